@@ -4,13 +4,6 @@
  * valid UTF-8, and corosync 3.1.8 and later take the single byte 0xA0 for white space even inside a UTF-8 character.
  */
 
-/** @param bytes a file's content @returns the byte string that `parse` takes */
-export const byteString = (bytes: Uint8Array): string => {
-  let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return text;
-};
-
 /**
  * @param text a byte string, for example what `print` returned
  * @returns the bytes to write

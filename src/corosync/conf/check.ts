@@ -1,8 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
-import { cmapOf, type Cmap } from './cmap.ts';
-import { isSameDevice, type NetDevice } from './net-device.ts';
+import { cmapOf } from './cmap.ts';
+import type { NetDevice } from './net-device.ts';
 import { readConf } from './read.ts';
-import { readDevice } from './read-device.ts';
 import { nodeVotes } from './read-nodes.ts';
 import { readQuorumOptions, type QuorumOptions } from './read-quorum.ts';
 import { isWithin, type CorosyncConf } from './tree.ts';
@@ -12,13 +11,10 @@ import { itemsOf, sectionsOf } from './walk.ts';
 export interface Intent {
   /** If missing, rules that depend on the algorithm are skipped. */
   readonly algorithm?: NetDevice['algorithm'];
-  /** The device that an earlier attempt of this job has written. It is not an obstacle. */
-  readonly ownMemo?: { readonly device: NetDevice };
 }
 
 interface Candidate extends Intent {
   readonly conf: CorosyncConf;
-  readonly cmap: Cmap;
   readonly options: QuorumOptions;
   readonly votes: readonly number[];
 }
@@ -40,7 +36,7 @@ const RULES: readonly Rule[] = [
   {
     code: 'device_already_there',
     subject: 'quorum.device',
-    forbids: hasForeignDevice,
+    forbids: ({ conf }) => hasDevice(conf),
     because: 'The cluster already has a quorum device.',
     instead: 'Remove it first, with the tool that set it up.',
     source: 'pcs quorum.py:add_device and pvecm.pm:setup_qdevice refuse it as well',
@@ -138,7 +134,7 @@ const RULES: readonly Rule[] = [
  */
 export const deviceObstacles = (conf: CorosyncConf, intent: Intent = {}): readonly Finding[] => {
   const cmap = cmapOf(conf);
-  const candidate: Candidate = { ...intent, conf, cmap, options: readQuorumOptions(cmap), votes: nodeVotes(cmap) };
+  const candidate: Candidate = { ...intent, conf, options: readQuorumOptions(cmap), votes: nodeVotes(cmap) };
   return [
     ...readConf(conf).findings,
     ...RULES.filter((rule) => rule.forbids(candidate)).map(({ code, subject, because, instead, source }) =>
@@ -148,11 +144,5 @@ export const deviceObstacles = (conf: CorosyncConf, intent: Intent = {}): readon
 };
 
 /** An empty `device` section counts as well, because another person may be editing it. */
-function hasForeignDevice({ conf, cmap, ownMemo }: Candidate): boolean {
-  const device = readDevice(cmap);
-  const isOurs = ownMemo && device.ok && device.value && isSameDevice(device.value, ownMemo.device);
-  return hasDevice(conf) && !isOurs;
-}
-
 export const hasDevice = (conf: CorosyncConf): boolean =>
   [...itemsOf(conf), ...sectionsOf(conf)].some(({ path }) => isWithin(path, 'quorum.device'));

@@ -67,10 +67,6 @@ export const DatabaseDirectory = {
 
 /** What certutil(1) makes in a database directory of type `sql`, NSS's default since 3.35. */
 export const DATABASE_FILES = ['cert9.db', 'key4.db', 'pkcs11.txt'] as const;
-/** The files of the old type `dbm` (CERTDB_FILES of both scripts). */
-export const LEGACY_DATABASE_FILES = ['cert8.db', 'key3.db', 'secmod.db'] as const;
-/** Beside the database: an empty file, as the daemons open the database without a password. */
-export const PASSWORD_FILE = 'pwdfile.txt';
 
 /** Debian's owner of qnetd's database (corosync-qnetd.service, User=). */
 export const QNETD_OWNER = 'coroqnetd';

@@ -8,14 +8,11 @@ import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 const MESSAGE_HEADER_BYTES = 6;
 const OPTION_HEADER_BYTES = 4;
 
-const MessageType = { preinit: 0, preinitReply: 1, startTls: 2, serverError: 5, echoRequest: 8 } as const;
+const MessageType = { preinit: 0, preinitReply: 1, startTls: 2, serverError: 5 } as const;
 const OptionType = { sequenceNumber: 0, clusterName: 1, tlsSupported: 2, clientCertRequired: 3, errorCode: 6 } as const;
 
 /** QNETD_DEFAULT_MAX_CLIENT_SEND_SIZE: nothing qnetd sends before INIT is longer. */
 export const MAX_MESSAGE_BYTES = 1 << 15;
-
-/** TLV_REPLY_ERROR_CODE_INIT_REQUIRED, the answer to a request that passed the TLS check but came before INIT. */
-export const INIT_REQUIRED = 11;
 
 /** qnetd's option `-s`: `off`, `on` (clients may continue without encryption) or `req`. */
 export type TlsMode = 'off' | 'on' | 'required';
@@ -58,15 +55,8 @@ export const startTlsMessage = (sequenceNumber: number): Uint8Array =>
   message(MessageType.startTls, sequence(sequenceNumber));
 
 /**
- * ECHO_REQUEST. Before INIT, qnetd checks the client's certificate and its name, and only then answers that INIT is
- * missing (`qnetd-client-msg-received.c`: echo_request, check_tls). So it proves that the certificate is accepted, without joining.
- */
-export const echoRequestMessage = (sequenceNumber: number): Uint8Array =>
-  message(MessageType.echoRequest, sequence(sequenceNumber));
-
-/**
  * How long the message is that begins with these bytes.
- * @returns its length in bytes; null while the header is incomplete; or `not_qnetd` when no probe's answer begins so
+ * @returns its length in bytes; null while the header is incomplete; or `not_qnetd` if no valid answer begins with these bytes
  */
 export const messageLength = (received: Uint8Array): Result<number | null> => {
   const view = viewOf(received);
@@ -102,23 +92,10 @@ export const parsePreinitReply = (received: Uint8Array, sequenceNumber: number):
 /** `enum tlv_tls_supported`, in the order of its values. */
 const tlsModes: readonly TlsMode[] = ['off', 'on', 'required'];
 
-/**
- * Reads the SERVER_ERROR with which qnetd answers a request before INIT.
- * @returns its error code, one of `enum tlv_reply_error_code`
- */
-export const parseServerError = (received: Uint8Array, sequenceNumber: number): Result<number> => {
-  const read = parseMessage(received, sequenceNumber);
-  if (!read.ok) return read;
-  const code = errorCode(read.value);
-  return read.value.type === MessageType.serverError && code !== null
-    ? succeed(code)
-    : notQnetd('it does not answer with an error code');
-};
-
 const parseMessage = (received: Uint8Array, sequenceNumber: number): Result<Message> => {
   const length = messageLength(received);
   if (!length.ok) return length;
-  if (length.value !== received.length) return notQnetd('its answer is cut off or goes on');
+  if (length.value !== received.length) return notQnetd('its answer is truncated or has trailing bytes');
   const options = parseOptions(received.subarray(MESSAGE_HEADER_BYTES));
   if (options === null) return notQnetd('the options of its answer are malformed');
   const type = viewOf(received).getUint16(0);

@@ -1,4 +1,4 @@
-import { messageLength, parsePreinitReply, parseServerError } from '../../../src/corosync/qnetd/probe.ts';
+import { messageLength, parsePreinitReply } from '../../../src/corosync/qnetd/probe.ts';
 import { readTrial, type Trial } from '../../../src/corosync/qnetd/trial.ts';
 import { mutatedBytes } from '../mutate-bytes.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
@@ -19,11 +19,15 @@ const MODES = { off: 0, on: 1, required: 2 };
 interface Answers {
   readonly length: ReturnType<typeof messageLength>;
   readonly reply: ReturnType<typeof parsePreinitReply>;
-  readonly error: ReturnType<typeof parseServerError>;
 }
 
 const holds = (received: Uint8Array, option: readonly number[]): boolean =>
   Buffer.from(received).includes(Buffer.from(option));
+
+const errorCodeIn = ({ findings }: Answers['reply']): number | null => {
+  const code = findings[0]?.params['errorCode'];
+  return typeof code === 'number' ? code : null;
+};
 
 const probe: Target<Uint8Array, Answers> = {
   name: 'qnetd-probe',
@@ -32,14 +36,13 @@ const probe: Target<Uint8Array, Answers> = {
   read: (received) => ({
     length: messageLength(received),
     reply: parsePreinitReply(received, SEQUENCE),
-    error: parseServerError(received, SEQUENCE),
   }),
-  takes: ({ reply, error }) => reply.ok || error.ok,
-  judge: (received, { length, reply, error }) =>
+  takes: ({ reply }) => reply.ok || errorCodeIn(reply) !== null,
+  judge: (received, { length, reply }) =>
     firstLie(
       [
         'a message is whole whose length does not say so',
-        () => !(reply.ok || error.ok) || (length.ok && length.value === received.length),
+        () => !(reply.ok || errorCodeIn(reply) !== null) || (length.ok && length.value === received.length),
       ],
       ['TLS has a mode that no option says', () => !reply.ok || holds(received, [0, 2, 0, 1, MODES[reply.value.tls]])],
       [
@@ -49,7 +52,10 @@ const probe: Target<Uint8Array, Answers> = {
       ['an answer to another question', () => !reply.ok || holds(received, [0, 0, 0, 4, 0, 0, 0, SEQUENCE])],
       [
         'an error code that no option says',
-        () => !error.ok || holds(received, [0, 6, 0, 2, error.value >> 8, error.value & 0xff]),
+        () => {
+          const code = errorCodeIn(reply);
+          return code === null || holds(received, [0, 6, 0, 2, code >> 8, code & 0xff]);
+        },
       ],
     ),
 };

@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { byteString, bytesOf } from '../../../../src/corosync/conf/bytes.ts';
+import { bytesOf } from '../../../../src/corosync/conf/bytes.ts';
+
+const byteString = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1');
 
 describe('byte strings', () => {
   it('give back every byte there is', () => {
@@ -16,10 +18,6 @@ describe('byte strings', () => {
         expect(bytesOf(text)).toEqual(bytes);
       }),
     );
-  });
-
-  it('take a text of two UTF-8 bytes for two characters', () => {
-    expect(byteString(new TextEncoder().encode('é'))).toBe('\u00c3\u00a9');
   });
 
   it('refuse a text that was never bytes', () => {

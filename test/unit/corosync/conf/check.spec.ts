@@ -2,6 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deviceObstacles } from '../../../../src/corosync/conf/check.ts';
 import { addDevice } from '../../../../src/corosync/conf/edit.ts';
+import { isSameDevice, type NetDevice } from '../../../../src/corosync/conf/net-device.ts';
+import { readConf } from '../../../../src/corosync/conf/read.ts';
+import type { CorosyncConf } from '../../../../src/corosync/conf/tree.ts';
 import { clusterText, ffsplit, lms } from './clusters.ts';
 import { clusterFile } from './generated-files.ts';
 import { parsed, realFile, valueOf } from './real-files.ts';
@@ -103,17 +106,21 @@ describe('what forbids a quorum device (invariant 13)', () => {
 
 describe('a device of our own', () => {
   const withOurs = (device = ffsplit()) => valueOf(addDevice(parsed(clusterText()), device)).conf;
+  const matches = (conf: CorosyncConf, ours: NetDevice): boolean | null => {
+    const { device } = valueOf(readConf(conf)).quorum;
+    return device && isSameDevice(device, ours);
+  };
 
   it('is no obstacle to the one who remembers having written it', () => {
-    expect(deviceObstacles(withOurs(), { ownMemo: { device: ffsplit() } })).toEqual([]);
-    expect(deviceObstacles(withOurs(lms(5404)), { ownMemo: { device: lms(5404) } })).toEqual([]);
+    expect(matches(withOurs(), ffsplit())).toBe(true);
+    expect(matches(withOurs(lms(5404)), lms(5404))).toBe(true);
   });
 
   it('is one without the memory, or with the memory of another', () => {
     const obstacle = expect.objectContaining({ code: 'device_already_there' });
     expect(deviceObstacles(withOurs())).toEqual([obstacle]);
-    expect(deviceObstacles(withOurs(), { ownMemo: { device: ffsplit(5404) } })).toEqual([obstacle]);
-    expect(deviceObstacles(withOurs(), { ownMemo: { device: lms() } })).toEqual([obstacle]);
+    expect(matches(withOurs(), ffsplit(5404))).toBe(false);
+    expect(matches(withOurs(), lms())).toBe(false);
   });
 
   it.each(['tie_breaker: highest', 'connect_timeout: 5000', 'tls: on', 'port: 5404'])(
@@ -122,8 +129,8 @@ describe('a device of our own', () => {
       const quorum = ['device {', 'model: net', 'votes: 1', 'net {', 'host: 192.0.2.250', 'algorithm: ffsplit'];
       const own = clusterText({ quorum: [...quorum, 'tls: required', '}', '}'] });
       const touched = clusterText({ quorum: [...quorum, 'tls: required', line, '}', '}'] });
-      expect(codes(own, { ownMemo: { device: ffsplit() } })).toEqual([]);
-      expect(codes(touched, { ownMemo: { device: ffsplit() } })).toEqual(['device_already_there']);
+      expect(matches(parsed(own), ffsplit())).toBe(true);
+      expect(matches(parsed(touched), ffsplit())).toBe(false);
     },
   );
 });

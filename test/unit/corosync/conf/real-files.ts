@@ -1,5 +1,4 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { byteString } from '../../../../src/corosync/conf/bytes.ts';
 import { parse } from '../../../../src/corosync/conf/parse.ts';
 import type { CorosyncConf } from '../../../../src/corosync/conf/tree.ts';
 
@@ -8,7 +7,7 @@ const directory = new URL('../../../fixtures/corosync-conf/', import.meta.url);
 /** Files in the shapes in which Debian, Proxmox VE, pcs, crmsh and people write them. */
 export const realFiles: readonly string[] = readdirSync(directory).toSorted();
 
-export const realFile = (name: string): string => byteString(readFileSync(new URL(name, directory)));
+export const realFile = (name: string): string => readFileSync(new URL(name, directory), 'latin1');
 
 /** Parses a file that the test knows to be good. */
 export const parsed = (text: string): CorosyncConf => {

@@ -3,11 +3,9 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { commonNameOf, readCertificate } from '../../../../src/certificates/rules/certificate-reading.ts';
-import { clusterName, hostAddress } from '../../../../src/kernel/names.ts';
-import { generateKeys } from '../../../../src/certificates/x509/keys.ts';
-import { Secret } from '../../../../src/platform/crypto/secret.ts';
-import { probeQnetd, type ProbeIdentity, type ProbeOptions } from '../../../../src/corosync/probe/qnetd-probe.ts';
-import { makeAuthority, must, orderFor, type TestAuthority } from '../../certificates/x509/authority.ts';
+import { hostAddress } from '../../../../src/kernel/names.ts';
+import { probeQnetd, type ProbeOptions } from '../../../../src/corosync/probe/qnetd-probe.ts';
+import { makeAuthority, must, type TestAuthority } from '../../certificates/x509/authority.ts';
 import { QNETD, startQnetd, type RealQnetd } from './real-qnetd.ts';
 
 const LOOPBACK = must(hostAddress('127.0.0.1'));
@@ -126,7 +124,6 @@ describe('a server that is not what it should be', () => {
 
 describe.skipIf(!existsSync(QNETD))('a real corosync-qnetd', () => {
   let authority: TestAuthority;
-  let foreign: TestAuthority;
   const running: RealQnetd[] = [];
   const start = async (...how: [tls: 'off' | 'on' | 'req', ...options: string[]]): Promise<RealQnetd> => {
     const qnetd = await startQnetd(authority, ...how);
@@ -135,24 +132,16 @@ describe.skipIf(!existsSync(QNETD))('a real corosync-qnetd', () => {
   };
   let required: RealQnetd;
   beforeAll(async () => {
-    [authority, foreign] = [await makeAuthority('p256'), await makeAuthority('p256')];
+    authority = await makeAuthority('p256');
     required = await start('req');
   });
   afterAll(() => Promise.all(running.map((qnetd) => qnetd.stop())));
 
-  const identity = async (by: TestAuthority, name = 'lab1', now = authority.now): Promise<ProbeIdentity> => {
-    const pair = await generateKeys('p256');
-    const order = orderFor({ ...by, now }, 'client', pair.publicKey);
-    const { pem } = must(await by.issuer.issue(order, by.profile('client')));
-    return { clusterName: must(clusterName(name)), certificatePem: pem, privateKeyPem: pair.privateKeyPem };
-  };
-
   it('started with -s req shows its mode and its certificate', async () => {
-    const { tls, clientCertificateRequired, certificate, identityAccepted } = must(await probe(required.port));
-    expect({ tls, clientCertificateRequired, identityAccepted }).toEqual({
+    const { tls, clientCertificateRequired, certificate } = must(await probe(required.port));
+    expect({ tls, clientCertificateRequired }).toEqual({
       tls: 'required',
       clientCertificateRequired: true,
-      identityAccepted: null,
     });
     const reading = must(readCertificate(certificate ?? Buffer.alloc(0), 'qnetd'));
     expect(commonNameOf(reading.subject)).toBe('Qnetd Server');
@@ -168,34 +157,18 @@ describe.skipIf(!existsSync(QNETD))('a real corosync-qnetd', () => {
     const { port } = await start('off');
     expect(await probe(port)).toMatchObject({
       ok: true,
-      value: { tls: 'off', certificate: null, identityAccepted: null },
+      value: { tls: 'off', certificate: null },
     });
   });
 
   it('started with -c off asks for no client certificate, so none is proven', async () => {
     const { port } = await start('req', '-c', 'off');
-    const tried = must(await probe(port, { identity: await identity(authority) }));
-    expect(tried).toMatchObject({ clientCertificateRequired: false, identityAccepted: null });
-  });
-
-  it('accepts a certificate of its CA for its own cluster', async () => {
-    const tried = await probe(required.port, { identity: await identity(authority) });
-    expect(tried).toMatchObject({ ok: true, value: { identityAccepted: true } });
-  });
-
-  it('refuses a certificate of another CA', async () => {
-    const tried = await probe(required.port, { identity: await identity(foreign) });
-    expect(tried).toMatchObject({ ok: true, value: { identityAccepted: false } });
-  });
-
-  it('refuses the certificate of another cluster', async () => {
-    const tried = await probe(required.port, { identity: await identity(authority, 'lab2') });
-    expect(tried).toMatchObject({ ok: true, value: { identityAccepted: false } });
+    const tried = must(await probe(port));
+    expect(tried).toMatchObject({ clientCertificateRequired: false });
   });
 
   it('is not disturbed: no probe makes a cluster or stays connected', async () => {
-    const tried = await identity(authority);
-    for (let i = 0; i < 10; i += 1) await probe(required.port, i % 2 === 0 ? {} : { identity: tried });
+    for (let i = 0; i < 10; i += 1) await probe(required.port);
     await expect.poll(() => required.tool('-s'), { timeout: 3_000 }).toMatch(/Connected clients:\s+0\s/);
     expect(required.tool('-s')).toMatch(/Connected clusters:\s+0\s/);
     expect(required.tool('-l').trim()).toBe('');
@@ -205,12 +178,5 @@ describe.skipIf(!existsSync(QNETD))('a real corosync-qnetd', () => {
     const start = performance.now();
     await probe(required.port);
     expect(performance.now() - start).toBeLessThan(4_000);
-  });
-
-  it('never sees a private key that is none', async () => {
-    const broken = { ...(await identity(authority)), privateKeyPem: new Secret('not a key') };
-    const tried = await probe(required.port, { identity: broken });
-    expect(tried.ok).toBe(false);
-    expect(JSON.stringify(tried)).not.toContain('not a key');
   });
 });

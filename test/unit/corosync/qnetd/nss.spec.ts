@@ -4,9 +4,7 @@ import {
   CertutilUsage,
   DATABASE_FILES,
   DatabaseDirectory,
-  LEGACY_DATABASE_FILES,
   Nickname,
-  PASSWORD_FILE,
   TrustFlags,
 } from '../../../../src/corosync/qnetd/nss.ts';
 
@@ -19,8 +17,6 @@ describe("the names of NSS's entries", () => {
     expect(script).toContain(`CA_NICKNAME="${Nickname.qnetCa}"`);
     expect(script).toContain(`SERVER_NICKNAME="${Nickname.qnetdCert}"`);
     expect(script).toContain(`CERTDB_FILES=("${DATABASE_FILES.join(' ')}"`);
-    expect(script).toContain(`"${LEGACY_DATABASE_FILES.join(' ')}")`);
-    expect(script).toContain(`PWD_FILE="$DB_DIR/${PASSWORD_FILE}"`);
     expect(DatabaseDirectory.qnetd).toBe(`${/CONFIG_DIR="(.*)"/.exec(script)?.[1]}/nssdb`);
   });
 

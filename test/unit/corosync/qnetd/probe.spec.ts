@@ -1,12 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  echoRequestMessage,
-  INIT_REQUIRED,
   MAX_MESSAGE_BYTES,
   messageLength,
   parsePreinitReply,
-  parseServerError,
   preinitMessage,
   startTlsMessage,
 } from '../../../../src/corosync/qnetd/probe.ts';
@@ -18,7 +15,6 @@ const hex = (message: Uint8Array): string => Buffer.from(message).toString('hex'
 /** As corosync-qnetd 3.0.3 sent it, started with `-s on` and with `-s req` (measured on Debian 12). */
 const REPLY_ON = bytes('0001 00000012 0000 0004 00000001 0002 0001 01 0003 0001 01');
 const REPLY_REQUIRED = bytes('0001 00000012 0000 0004 00000001 0002 0001 02 0003 0001 01');
-const INIT_IS_REQUIRED = bytes('0005 0000000e 0000 0004 00000003 0006 0002 000b');
 
 describe('what the probe says', () => {
   it('is PREINIT with a sequence number and a cluster name, byte for byte as qdevice sends it', () => {
@@ -29,15 +25,9 @@ describe('what the probe says', () => {
     expect(hex(startTlsMessage(2))).toBe('0002000000080000000400000002');
   });
 
-  it('is ECHO_REQUEST with a sequence number', () => {
-    expect(hex(echoRequestMessage(3))).toBe('0008000000080000000400000003');
-  });
-
   it('is never INIT (type 3), with which a cluster would be joined', () => {
-    const types = [preinitMessage(1, 'a'), startTlsMessage(1), echoRequestMessage(1)].map((message) =>
-      hex(message).slice(0, 4),
-    );
-    expect(types).toEqual(['0000', '0002', '0008']);
+    const types = [preinitMessage(1, 'a'), startTlsMessage(1)].map((message) => hex(message).slice(0, 4));
+    expect(types).toEqual(['0000', '0002']);
   });
 
   it('counts the bytes of a name, not its characters', () => {
@@ -141,21 +131,20 @@ describe('parsePreinitReply', () => {
   });
 });
 
-describe('parseServerError', () => {
-  it('reads that INIT is missing, which proves that the TLS check was passed', () => {
-    expect(parseServerError(INIT_IS_REQUIRED, 3)).toMatchObject({ ok: true, value: INIT_REQUIRED });
-  });
-
-  it('takes an error without a sequence number, as qnetd sends it of a message that it could not read', () => {
-    expect(parseServerError(bytes('0005 00000006 0006 0002 0005'), 3)).toMatchObject({ ok: true, value: 5 });
-  });
-
+describe('a SERVER_ERROR in reply to PREINIT', () => {
   it.each([
-    ['an answer to another question', '0005 0000000e 0000 0004 00000002 0006 0002 000b'],
-    ['a PREINIT_REPLY', '0001 00000012 0000 0004 00000003 0002 0001 01 0003 0001 01'],
-    ['no error code', '0005 00000008 0000 0004 00000003'],
-    ['an error code of one byte', '0005 0000000d 0000 0004 00000003 0006 0001 0b'],
-  ])('refuses %s', (_, text) => {
-    expect(parseServerError(bytes(text), 3)).toMatchObject({ ok: false, findings: [{ code: 'not_qnetd' }] });
+    ['no sequence number, as for a message that qnetd cannot decode', '0005 00000006 0006 0002 0005', 5],
+    ['no error code', '0005 00000008 0000 0004 00000003', 'unreadable'],
+    ['a one-byte error code', '0005 0000000d 0000 0004 00000003 0006 0001 0b', 'unreadable'],
+  ])('is reported if it has %s', (_, text, errorCode) => {
+    expect(parsePreinitReply(bytes(text), 3)).toMatchObject({
+      ok: false,
+      findings: [{ code: 'qnetd_error', params: { errorCode } }],
+    });
+  });
+
+  it('is refused if it answers another request', () => {
+    const answer = bytes('0005 0000000e 0000 0004 00000002 0006 0002 000b');
+    expect(parsePreinitReply(answer, 3)).toMatchObject({ ok: false, findings: [{ code: 'not_qnetd' }] });
   });
 });
