@@ -11,23 +11,23 @@ const composed = (name: string, ...files: readonly string[]): Script => {
   return { name: `${name}.sh`, text, sha256: createHash('sha256').update(text).digest('hex') };
 };
 
-const looking = (name: string): Script => composed(name, 'report', name);
+const looking = (name: string, ...helpers: readonly string[]): Script => composed(name, 'report', ...helpers, name);
 /** For scripts that list the clients of a qnetd, which may be a long list. */
 const listing = (script: Script): Script => ({ ...script, maxOutputBytes: MOST_OF_LIST.characters + MOST.characters });
 /** For scripts that read one qnetd instance, which is their last argument. */
-const lookingAtQnetd = (name: string): Script => listing(composed(name, 'report', 'qnetd-instance', name));
+const lookingAtQnetd = (name: string): Script => listing(looking(name, 'qnetd-instance'));
 /** Reads several instances of an arbiter at once. */
 export const lookingAtInstances = (count: number): Script => {
   const { lookArbiter } = SCRIPTS;
   return { ...lookArbiter, maxOutputBytes: count * (MOST_OF_LIST.characters + MOST.characters) };
 };
 /** For scripts that read everything needed to plan a change, with a timeout for hanging daemons. */
-const gathering = (name: string, ...functions: readonly string[]): Script =>
-  composed(name, 'report', 'signs', 'watchdog', ...functions, name, 'gather-degradation');
-const changing = (name: string): Script => composed(name, 'change', name);
+const gathering = (name: string, ...helpers: readonly string[]): Script =>
+  composed(name, 'report', 'signs', 'watchdog', ...helpers, name, 'gather-degradation');
+const changing = (name: string, ...helpers: readonly string[]): Script => composed(name, 'change', ...helpers, name);
 /** For scripts that change one qnetd instance. */
-const changingQnetd = (name: string, ...functions: readonly string[]): Script =>
-  composed(name, 'change', 'qnetd-instance', ...functions, name);
+const changingQnetd = (name: string, ...helpers: readonly string[]): Script =>
+  changing(name, 'qnetd-instance', ...helpers);
 
 /** An arbiter's certificate database in base64. Each certificate that was ever distrusted adds a few kilobytes. */
 const MOST_OF_DATABASE = 64 * 2 ** 20;
@@ -45,11 +45,11 @@ export const SCRIPTS = {
   lookNode: looking('look-node'),
   lookArbiter: lookingAtQnetd('look-arbiter'),
   lookClients: lookingAtQnetd('look-clients'),
-  lookGates: composed('look-gates', 'report', 'signs', 'look-gates'),
+  lookGates: looking('look-gates', 'signs'),
   gatherCertificates: looking('gather-certificates'),
-  lookConformanceArbiter: composed('look-conformance-arbiter', 'report', 'service-address', 'look-conformance-arbiter'),
+  lookConformanceArbiter: looking('look-conformance-arbiter', 'service-address'),
   lookConformanceInstance: lookingAtQnetd('look-conformance-instance'),
-  lookConformanceNode: composed('look-conformance-node', 'report', 'sbd-state', 'look-conformance-node'),
+  lookConformanceNode: looking('look-conformance-node', 'sbd-state'),
   configState: looking('config-state'),
   awaitConfig: load('await-config'),
   leave: changing('leave'),
@@ -58,11 +58,11 @@ export const SCRIPTS = {
   removePackages: changing('remove-packages'),
   forgetPackages: changing('forget-packages'),
   requestKey: changing('request-key'),
-  installCertificates: composed('install-certificates', 'change', 'complete-database', 'install-certificates'),
+  installCertificates: changing('install-certificates', 'complete-database'),
   buildDatabase: composed('build-database', 'change', 'complete-database', 'check-inheritance'),
   completeDatabase: changing('complete-database'),
-  swapDatabase: composed('swap-database', 'change', 'swap-link', 'swap-database'),
-  adoptCertificate: composed('adopt-certificate', 'change', 'swap-link', 'keep-database', 'adopt-certificate'),
+  swapDatabase: changing('swap-database', 'swap-link'),
+  adoptCertificate: changing('adopt-certificate', 'swap-link', 'keep-database'),
   giveBackDatabase: changing('give-back-database'),
   deleteOldDatabases: changing('delete-old-databases'),
   removeCertificates: changing('remove-certificates'),
@@ -81,15 +81,12 @@ export const SCRIPTS = {
   purgePackages: changing('purge-packages'),
   distrustCertificate: changingQnetd('distrust-certificate', 'qnetd-settings'),
   trustCertificate: changing('trust-certificate'),
-  readRevocations: {
-    ...composed('read-revocations', 'change', 'standing-list', 'read-revocations'),
-    maxOutputBytes: MOST_OF_DATABASE,
-  },
-  publishRevocations: composed('publish-revocations', 'change', 'standing-list', 'publish-revocations'),
-  withdrawRevocations: composed('withdraw-revocations', 'change', 'standing-list', 'withdraw-revocations'),
-  trustCa: composed('trust-ca', 'change', 'standing-ca', 'keep-database', 'trust-ca'),
-  withdrawCa: composed('withdraw-ca', 'change', 'standing-ca', 'withdraw-ca'),
-  distrustCa: composed('distrust-ca', 'change', 'standing-ca', 'keep-database', 'distrust-ca'),
+  readRevocations: { ...changing('read-revocations', 'standing-list'), maxOutputBytes: MOST_OF_DATABASE },
+  publishRevocations: changing('publish-revocations', 'standing-list'),
+  withdrawRevocations: changing('withdraw-revocations', 'standing-list'),
+  trustCa: changing('trust-ca', 'standing-ca', 'keep-database'),
+  withdrawCa: changing('withdraw-ca', 'standing-ca'),
+  distrustCa: changing('distrust-ca', 'standing-ca', 'keep-database'),
   endConnection: changing('end-connection'),
   startQnetd: changingQnetd('start-qnetd', 'qnetd-settings', 'run-qnetd'),
   stopQnetd: changingQnetd('stop-qnetd'),
@@ -97,8 +94,8 @@ export const SCRIPTS = {
   stopInstance: changingQnetd('stop-instance'),
   deleteInstance: changingQnetd('delete-instance', 'firewall'),
   putFirewall: changingQnetd('put-firewall', 'service-address', 'firewall'),
-  admitNodes: composed('admit-nodes', 'change', 'service-address', 'firewall', 'admit-nodes'),
-  dropFirewall: composed('drop-firewall', 'change', 'firewall', 'drop-firewall'),
+  admitNodes: changing('admit-nodes', 'service-address', 'firewall'),
+  dropFirewall: changing('drop-firewall', 'firewall'),
   replaceQnetdDatabase: changingQnetd('replace-qnetd-database', 'swap-link', 'qnetd-settings', 'qnetd-clients'),
   restoreQnetdDatabase: changingQnetd('restore-qnetd-database', 'qnetd-settings', 'qnetd-clients'),
   raiseFence: changing('raise-fence'),

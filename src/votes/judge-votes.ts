@@ -14,7 +14,7 @@ import { EventLoopYielder } from './event-loop-yielder.ts';
 import type { NewestView } from './newest-view.ts';
 import { NewestViews } from './newest-views.ts';
 import type { NodeSight } from './raw-reading.ts';
-import type { InstanceSource, NodeSource, Source } from './source.ts';
+import { nodeSource, type InstanceSource, type NodeSource, type Source } from './source.ts';
 
 /** The vote state of a cluster at one moment. */
 export interface Judgement {
@@ -26,12 +26,6 @@ export interface Judgement {
   readonly sources: readonly Source[];
   /** When the first of those views expires. */
   readonly freshUntil: Instant | null;
-}
-
-/** A source with its newest view. */
-interface Viewed<S extends Source, Sight> {
-  readonly source: S;
-  readonly view: NewestView<Sight>;
 }
 
 /** Judges the votes of clusters from the newest views. Changes nothing. */
@@ -47,13 +41,16 @@ export class JudgeVotes {
 
   async judge(cluster: ClusterWithNodes): Promise<Judgement> {
     const { instance, nodes } = sourcesOf(cluster);
-    const ofArbiter = viewed(instance, await this.views.of(instance));
-    const ofNodes: Viewed<NodeSource, NodeSight>[] = [];
-    for (const source of nodes) ofNodes.push(...viewed(source, await this.views.of(source)));
+    const ofArbiter = await this.views.of(instance);
+    const ofNodes: { source: NodeSource; view: NewestView<NodeSight> }[] = [];
+    for (const source of nodes) {
+      const view = await this.views.of(source);
+      if (view) ofNodes.push({ source, view });
+    }
     const at = this.clock.now();
     const evidence: VoteEvidence = {
       inventory: inventoryOf(cluster),
-      arbiter: ofArbiter.map(({ view }) => ({ ...view.sight, at: view.lastAt }))[0] ?? null,
+      arbiter: ofArbiter && { ...ofArbiter.sight, at: ofArbiter.lastAt },
       nodes: ofNodes.map(({ source, view }) => ({
         ...view.sight,
         id: source.nodeId,
@@ -64,8 +61,9 @@ export class JudgeVotes {
       at,
       limits: limitsOf(this.config.cadence),
     };
-    const counting = [...ofArbiter, ...ofNodes].filter(({ source, view }) => this.counts(source, view.lastAt, at));
-    const sources = counting.map(({ source }) => source);
+    const sources = [{ source: instance, view: ofArbiter }, ...ofNodes]
+      .filter(({ source, view }) => view && this.counts(source, view.lastAt, at))
+      .map(({ source }) => source);
     return { cluster, vote: voteState(evidence), evidence, at, sources, freshUntil: freshUntil(evidence) };
   }
 
@@ -108,19 +106,10 @@ export class JudgeVotes {
   }
 }
 
-const viewed = <S extends Source, Sight>(source: S, view: NewestView<Sight> | null): Viewed<S, Sight>[] =>
-  view ? [{ source, view }] : [];
-
 /** All sources of readings about a cluster. */
-export const sourcesOf = ({
-  instanceId,
-  arbiterId,
-  nodes,
-}: ClusterWithNodes): { readonly instance: InstanceSource; readonly nodes: readonly NodeSource[] } => ({
-  instance: { kind: 'arbiter', instanceId, arbiterId },
-  nodes: nodes.flatMap(({ id, clusterId, customerId, address }) =>
-    (['node', 'push'] as const).map((kind) => ({ kind, nodeId: id, clusterId, customerId, address })),
-  ),
+export const sourcesOf = (cluster: ClusterWithNodes): { instance: InstanceSource; nodes: readonly NodeSource[] } => ({
+  instance: { kind: 'arbiter', instanceId: cluster.instanceId, arbiterId: cluster.arbiterId },
+  nodes: cluster.nodes.flatMap((node) => [nodeSource(node), nodeSource(node, 'push')]),
 });
 
 /** The registered cluster in the form that the rules use. */

@@ -15,7 +15,7 @@ import { ReportPace } from './report-pace.ts';
 import { isInFuture } from './rules/clock-change.ts';
 import type { NewReading, Source } from './source.ts';
 import type { Reading } from './vote.entity.ts';
-import { VotesStore } from './votes.store.ts';
+import { VotesStore, type RepeatedReading } from './votes.store.ts';
 
 interface Waiting {
   readonly readings: readonly NewReading[];
@@ -38,7 +38,7 @@ const LARGE_BATCH = 30;
 /** The database changes that a batch of readings causes. */
 interface Batch {
   readonly rows: Map<string, Reading>;
-  readonly repeated: Map<string, { id: string; lastAt: Reading['lastAt']; looks: number }>;
+  readonly repeated: Map<string, RepeatedReading>;
   readonly changes: ReadingChanges;
   /** Sources whose last stored reading lies in the future. */
   readonly inFuture: { readonly source: Source; readonly at: Instant }[];
@@ -138,16 +138,14 @@ export class KeepReadings {
     await this.clientAddresses.run(judgements);
     await this.yielder.yieldIfDue();
     const judged = new Set(judgements.map(({ cluster }) => cluster.id));
+    const unwatched = clusterIds.filter((id) => !judged.has(id));
     await this.database.write(async (tx) => {
       await this.votes.clampFutureReadings(tx, batch.inFuture);
       await this.votes.insertReadings(tx, [...batch.rows.values()]);
       await this.votes.extendReadings(tx, [...batch.repeated.values()]);
       await this.votes.putInstanceStates(tx, instances);
       await this.states.run(tx, judgements);
-      await this.states.forget(
-        tx,
-        clusterIds.filter((id) => !judged.has(id)),
-      );
+      await this.states.forget(tx, unwatched);
     });
   }
 
@@ -175,13 +173,9 @@ export class KeepReadings {
   }
 }
 
-const columnsOf = (source: Source): Pick<Reading, 'source' | 'instanceId' | 'clusterId' | 'customerId' | 'nodeId'> =>
-  source.kind === 'arbiter'
-    ? { source: 'arbiter', instanceId: source.instanceId, clusterId: null, customerId: null, nodeId: null }
-    : {
-        source: source.kind,
-        instanceId: null,
-        clusterId: source.clusterId,
-        customerId: source.customerId,
-        nodeId: source.nodeId,
-      };
+const columnsOf = (source: Source): Pick<Reading, 'source' | 'instanceId' | 'clusterId' | 'customerId' | 'nodeId'> => {
+  if (source.kind === 'arbiter')
+    return { source: 'arbiter', instanceId: source.instanceId, clusterId: null, customerId: null, nodeId: null };
+  const { kind, clusterId, customerId, nodeId } = source;
+  return { source: kind, instanceId: null, clusterId, customerId, nodeId };
+};

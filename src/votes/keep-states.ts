@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
-import type { State } from './rules/vote-state.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
@@ -13,7 +12,7 @@ import { countedThroughout, limitsOf } from './rules/cadence.ts';
 import { isInFuture } from './rules/clock-change.ts';
 import { closing, gapBetween, stateChange, type NewTransition, type StateChange } from './state-change.ts';
 import { JudgedClusters } from './judged-clusters.ts';
-import type { VoteStateRow } from './vote.entity.ts';
+import type { VoteStateRow, VoteTransition } from './vote.entity.ts';
 import { VotesStore } from './votes.store.ts';
 
 interface Change extends StateChange {
@@ -36,31 +35,20 @@ export class KeepStates {
   async run(tx: Transaction, judgements: readonly Judgement[]): Promise<void> {
     if (judgements.length === 0) return;
     const changes = await this.changesBy(tx, judgements);
-    await this.votes.putStates(
-      tx,
-      changes.flatMap(({ row }) => (row ? [row] : [])),
+    const rows = changes.flatMap(({ row }) => row ?? []);
+    const extended = changes.flatMap(({ row, known, judgement: { cluster, freshUntil } }) =>
+      row || known?.freshUntil === freshUntil ? [] : [{ clusterId: cluster.id, freshUntil }],
     );
-    await this.freshness.putFreshUntil(
-      tx,
-      changes.flatMap(({ row, known, judgement: { cluster, freshUntil } }) =>
-        row || known?.freshUntil === freshUntil ? [] : [{ clusterId: cluster.id, freshUntil }],
-      ),
+    const inFuture = changes.flatMap(({ known, judgement: { cluster, at } }) =>
+      known && isInFuture(known.judgedAt, at) ? [{ clusterId: cluster.id, at }] : [],
     );
-    await this.votes.clampFutureTransitions(
-      tx,
-      changes.flatMap(({ known, judgement: { cluster, at } }) =>
-        known && isInFuture(known.judgedAt, at) ? [{ clusterId: cluster.id, at }] : [],
-      ),
-    );
-    await this.insert(
-      tx,
-      changes.flatMap((change) => change.transitions),
-    );
-    await this.audit.recordAll(
-      tx,
-      THE_SERVICE,
-      changes.flatMap(({ row, from }) => (row && from !== undefined ? [auditOf(row, from)] : [])),
-    );
+    const transitions = changes.flatMap((change) => change.transitions);
+    const events = changes.flatMap(({ row, known }) => (row && row.state !== known?.state ? auditOf(row, known) : []));
+    await this.votes.putStates(tx, rows);
+    await this.freshness.putFreshUntil(tx, extended);
+    await this.votes.clampFutureTransitions(tx, inFuture);
+    await this.votes.insertTransitions(tx, transitions.map(withId));
+    await this.audit.recordAll(tx, THE_SERVICE, events);
     tx.afterCommit(() => {
       for (const { judgement, row, known } of changes) this.judged.note(judgement, (row ?? known)?.since);
     });
@@ -71,10 +59,8 @@ export class KeepStates {
     if (clusterIds.length === 0) return;
     const known = await this.votes.statesForChange(tx, clusterIds);
     const now = this.clock.now();
-    await this.insert(
-      tx,
-      [...known.values()].flatMap((state) => closing(state, now) ?? []),
-    );
+    const transitions = [...known.values()].flatMap((state) => closing(state, now) ?? []);
+    await this.votes.insertTransitions(tx, transitions.map(withId));
     for (const clusterId of clusterIds) {
       await this.votes.forgetCluster(tx, clusterId);
       this.judged.forget(clusterId);
@@ -90,15 +76,11 @@ export class KeepStates {
       const { cluster, at } = judgement;
       const known = before.get(cluster.id);
       if (known && known.judgedAt > at && !isInFuture(known.judgedAt, at)) continue;
-      const gap = known ? await this.gapBefore(tx, known, judgement) : null;
-      changes.push({ judgement, known, ...stateChange(known, judgement, gap) });
+      const gap = known && gapBetween(known, at);
+      const isUnwatched = gap && !(await this.wasWatched(tx, judgement, gap.at));
+      changes.push({ judgement, known, ...stateChange(known, judgement, isUnwatched ? gap : null) });
     }
     return changes;
-  }
-
-  private async gapBefore(tx: Transaction, known: VoteStateRow, judgement: Judgement): Promise<NewTransition | null> {
-    const gap = gapBetween(known, judgement.at);
-    return gap && (await this.wasWatched(tx, judgement, gap.at)) ? null : gap;
   }
 
   /**
@@ -116,19 +98,14 @@ export class KeepStates {
     }
     return true;
   }
-
-  private insert(tx: Transaction, transitions: readonly NewTransition[]): Promise<void> {
-    return this.votes.insertTransitions(
-      tx,
-      transitions.map((transition) => ({ id: randomUUIDv7(), ...transition })),
-    );
-  }
 }
 
-const auditOf = ({ clusterId, customerId, state: to, findings }: VoteStateRow, from: State | null) => ({
+const withId = (transition: NewTransition): VoteTransition => ({ id: randomUUIDv7(), ...transition });
+
+const auditOf = ({ clusterId, customerId, state: to, findings }: VoteStateRow, before: VoteStateRow | undefined) => ({
   customerId,
   event: {
     kind: 'vote.changed',
-    data: { clusterId, from, to, findings: findings.map((finding) => finding.code) },
+    data: { clusterId, from: before?.state ?? null, to, findings: findings.map((finding) => finding.code) },
   } as const,
 });

@@ -1,19 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { InstanceSight } from './rules/instance-state.ts';
 import type { Instant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { NewestView, type AnySight, type StoredReading } from './newest-view.ts';
 import { instanceSight, nodeSight, rawOf, type NodeSight, type RawReading } from './raw-reading.ts';
-import { keyOf, type InstanceSource, type NodeSource, type Source } from './source.ts';
+import { keyOf, nodeSource, type InstanceSource, type NodeAtAddress, type NodeSource, type Source } from './source.ts';
 import { VotesStore } from './votes.store.ts';
 
-type NodeAtAddress = Pick<Node, 'id' | 'clusterId' | 'customerId' | 'address'>;
+type AnyView = NewestView<AnySight>;
 
 export const sightOf = (source: Source, raw: RawReading): AnySight =>
   source.kind === 'arbiter' ? instanceSight(raw) : nodeSight(raw, source.address);
 
-const viewOf = (source: Source, stored: StoredReading, sight: AnySight, before?: AnySight): NewestView<AnySight> =>
+const viewOf = (source: Source, stored: StoredReading, sight: AnySight, before?: AnySight): AnyView =>
   source.kind === 'arbiter'
     ? NewestView.ofArbiter(stored, sight as InstanceSight, before as InstanceSight | undefined)
     : NewestView.ofNode(stored, sight as NodeSight);
@@ -34,7 +33,7 @@ const withLastAddresses = (before: AnySight | undefined, sight: AnySight): AnySi
 @Injectable()
 export class NewestViews {
   /** null: the source has never been read. */
-  private readonly views = new Map<string, NewestView<AnySight> | null>();
+  private readonly views = new Map<string, AnyView | null>();
   /** Sources whose newest view is not stored yet, so the database only has an older one. */
   private readonly unstored = new Set<string>();
 
@@ -46,8 +45,8 @@ export class NewestViews {
   /** @returns null if the source has never been read */
   async of(source: InstanceSource): Promise<NewestView<InstanceSight> | null>;
   async of(source: NodeSource): Promise<NewestView<NodeSight> | null>;
-  async of(source: Source): Promise<NewestView<AnySight> | null>;
-  async of(source: Source): Promise<NewestView<AnySight> | null> {
+  async of(source: Source): Promise<AnyView | null>;
+  async of(source: Source): Promise<AnyView | null> {
     const key = keyOf(source);
     const known = this.views.get(key);
     if (known !== undefined && (!this.database.isShared || this.unstored.has(key))) return known;
@@ -55,8 +54,8 @@ export class NewestViews {
   }
 
   /** The last known addresses of a node. They rarely change, so the cache is good enough even if other processes read the node too. */
-  async addressesOf({ id: nodeId, clusterId, customerId, address }: NodeAtAddress): Promise<readonly string[]> {
-    const source: NodeSource = { kind: 'node', nodeId, clusterId, customerId, address };
+  async addressesOf(node: NodeAtAddress): Promise<readonly string[]> {
+    const source = nodeSource(node);
     return addressesIn((this.views.get(keyOf(source)) ?? (await this.of(source)))?.sight);
   }
 
@@ -69,7 +68,7 @@ export class NewestViews {
   }
 
   /** Caches a later reading with unchanged content. */
-  putAgain(source: Source, view: NewestView<AnySight>, at: Instant): void {
+  putAgain(source: Source, view: AnyView, at: Instant): void {
     this.views.set(keyOf(source), view.confirmedAt(at));
     this.unstored.add(keyOf(source));
   }
@@ -90,7 +89,7 @@ export class NewestViews {
     for (const nodeId of nodeIds) this.views.delete(`push ${nodeId}`);
   }
 
-  private async load(source: Source, known: NewestView<AnySight> | null): Promise<NewestView<AnySight> | null> {
+  private async load(source: Source, known: AnyView | null): Promise<AnyView | null> {
     const session = this.database.read;
     const head = await this.votes.newestOf(session, source);
     if (!head) return this.keep(source, null, known);
@@ -107,11 +106,7 @@ export class NewestViews {
   }
 
   /** @param before the cached view when the query began; a view that arrived since then is newer than the row */
-  private keep(
-    source: Source,
-    view: NewestView<AnySight> | null,
-    before: NewestView<AnySight> | null,
-  ): NewestView<AnySight> | null {
+  private keep(source: Source, view: AnyView | null, before: AnyView | null): AnyView | null {
     const meanwhile = this.views.get(keyOf(source));
     if (meanwhile && meanwhile !== before && meanwhile.lastAt > (view?.lastAt ?? 0)) return meanwhile;
     this.views.set(keyOf(source), view);

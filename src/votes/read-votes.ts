@@ -17,7 +17,7 @@ import { JudgeVotes } from './judge-votes.ts';
 import { JudgedClusters } from './judged-clusters.ts';
 import { KeepReadings } from './keep-readings.ts';
 import type { RawReading } from './raw-reading.ts';
-import type { InstanceSource, NewReading, Source } from './source.ts';
+import { nodeSource, type InstanceSource, type NewReading } from './source.ts';
 
 /**
  * A healthy arbiter answers within tenths of a second, one whose qnetd hangs within three seconds (`look-arbiter.sh`). One that takes longer
@@ -75,15 +75,15 @@ export class ReadVotes {
     sessionOf: (node: Node) => HostSession,
   ): Promise<ReadonlyMap<string, boolean>> {
     // Each reading is stored as soon as it arrives, so that it does not wait for a node that does not answer.
-    const looks = await Promise.all(
+    const reached = await Promise.all(
       nodes.map(async (node) => {
         const look = await this.lookAtNode(node, sessionOf(node));
         await this.readings.run([look]);
-        return look;
+        return [node.id, wasReached(look)] as const;
       }),
     );
     if (!this.judged.isJudged(cluster)) await this.readings.rejudge([cluster.id]);
-    return new Map(nodes.map(({ id }, index) => [id, looks[index] !== undefined && wasReached(looks[index])]));
+    return new Map(reached);
   }
 
   /**
@@ -110,13 +110,9 @@ export class ReadVotes {
     return asked.map(({ source, key }) => ({ source, at, raw: { tools: outputOf(key, sections) } }));
   }
 
-  private async lookAtNode(
-    { id: nodeId, clusterId, customerId, address }: Node,
-    session: HostSession,
-  ): Promise<NewReading> {
-    const source: Source = { kind: 'node', nodeId, clusterId, customerId, address };
+  private async lookAtNode(node: Node, session: HostSession): Promise<NewReading> {
     const raw = await rawOf(session, SCRIPTS.lookNode, { timeoutMs: NODE_LOOK_MS });
-    return { source, at: this.clock.now(), raw };
+    return { source: nodeSource(node), at: this.clock.now(), raw };
   }
 }
 

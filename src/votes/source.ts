@@ -1,3 +1,4 @@
+import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { RawReading } from './raw-reading.ts';
 
@@ -28,3 +29,10 @@ export interface NewReading {
 
 export const keyOf = (source: Source): string =>
   source.kind === 'arbiter' ? `arbiter ${source.instanceId}` : `${source.kind} ${source.nodeId}`;
+
+export type NodeAtAddress = Pick<Node, 'id' | 'clusterId' | 'customerId' | 'address'>;
+
+export const nodeSource = (node: NodeAtAddress, kind: NodeSource['kind'] = 'node'): NodeSource => {
+  const { id: nodeId, clusterId, customerId, address } = node;
+  return { kind, nodeId, clusterId, customerId, address };
+};

@@ -1,5 +1,4 @@
 import { info, warning, type Finding } from '../kernel/finding.ts';
-import type { State } from './rules/vote-state.ts';
 import { iso, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { told } from '../kernel/told.ts';
 import type { Judgement } from './judge-votes.ts';
@@ -13,8 +12,6 @@ export interface StateChange {
   /** The new row; null if nothing has changed. */
   readonly row: VoteStateRow | null;
   readonly transitions: readonly NewTransition[];
-  /** The previous state; undefined if it has not changed. */
-  readonly from: State | null | undefined;
 }
 
 /** A judgement is due when the first view expires. If it is later than this, the service was not watching. */
@@ -28,26 +25,12 @@ export const stateChange = (
 ): StateChange => {
   const known = gap && before ? { ...before, state: gap.to, presence: gap.presence, since: gap.at } : before;
   const row = rowOf(known, judgement);
-  const isNewState = known?.state !== row.state;
-  const arrival: NewTransition[] =
-    isNewState || known.presence !== row.presence
-      ? [
-          {
-            clusterId: row.clusterId,
-            customerId: row.customerId,
-            at: judgement.at,
-            from: known?.state ?? null,
-            to: row.state,
-            presence: row.presence,
-            findings: row.findings,
-          },
-        ]
-      : [];
-  return {
-    row: before && !gap && !isInFuture(before.judgedAt, judgement.at) && !differs(before, row) ? null : row,
-    transitions: [...(gap ? [gap] : []), ...arrival],
-    from: before?.state === row.state ? undefined : (before?.state ?? null),
-  };
+  const { clusterId, customerId, state, presence, findings, judgedAt: at } = row;
+  const transitions = gap ? [gap] : [];
+  if (known?.state !== state || known.presence !== presence)
+    transitions.push({ clusterId, customerId, at, from: known?.state ?? null, to: state, presence, findings });
+  const isUnchanged = before && !gap && !isInFuture(before.judgedAt, at) && !differs(before, row);
+  return { row: isUnchanged ? null : row, transitions };
 };
 
 const rowOf = (known: VoteStateRow | undefined, { cluster, vote, at, freshUntil }: Judgement): VoteStateRow => {

@@ -30,17 +30,9 @@ export const voteSchema = z.object({
   ),
 });
 
-export const presentVote = (
-  { state: now, findings, votes: figures, nodes, arbiter, lossesSurvived, sources }: VoteState,
-  since: Instant | null,
-) => ({
-  state: now,
+export const presentVote = ({ sources, ...vote }: VoteState, since: Instant | null) => ({
+  ...vote,
   since: since === null ? null : iso(since),
-  findings,
-  votes: figures,
-  nodes,
-  arbiter,
-  lossesSurvived,
   sources: sources.map((source) => ({ ...source, at: iso(source.at) })),
 });
 
@@ -59,11 +51,4 @@ export const historySchema = pageOf(
   }),
 );
 
-export const presentTransition = ({ id, at, from, to, presence, findings }: VoteTransition) => ({
-  id,
-  at: iso(at),
-  from,
-  to,
-  presence,
-  findings,
-});
+export const presentTransition = (transition: VoteTransition) => ({ ...transition, at: iso(transition.at) });

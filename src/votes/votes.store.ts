@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { And, In, LessThan, LessThanOrEqual, Like, MoreThanOrEqual, type FindOptionsWhere } from 'typeorm';
+import { Between, In, LessThan, Like, type FindOptionsWhere } from 'typeorm';
 import type { Finding } from '../kernel/finding.ts';
-import type { Instant } from '../kernel/time.ts';
+import { instant, type Instant, type Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../platform/database/each-row.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
@@ -61,6 +61,8 @@ const PUT_INSTANCE_STATE = `${insertInto(INSTANCE_COLUMNS, 'instance_states')} $
 const bound = (value: Bound | readonly Finding[]): Bound =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
 
+export type RepeatedReading = Pick<Reading, 'id' | 'lastAt' | 'looks'>;
+
 @Injectable()
 export class VotesStore {
   async insertReadings(tx: Transaction, readings: readonly Reading[]): Promise<void> {
@@ -69,10 +71,7 @@ export class VotesStore {
   }
 
   /** Extends rows whose content was read again. */
-  async extendReadings(
-    tx: Transaction,
-    readings: readonly { id: string; lastAt: Instant; looks: number }[],
-  ): Promise<void> {
+  async extendReadings(tx: Transaction, readings: readonly RepeatedReading[]): Promise<void> {
     const rows = readings.map(({ id, lastAt, looks }) => [lastAt, looks, id]);
     await eachRow(tx, 'UPDATE readings SET last_at = ?, looks = looks + ? WHERE id = ?', rows);
   }
@@ -134,7 +133,7 @@ export class VotesStore {
     await eachRow(tx, PUT_STATE, values);
   }
 
-  /** The same for transitions: none may lie after those that follow. */
+  /** Like `clampFutureReadings`, so that old transitions do not sort after new ones. */
   async clampFutureTransitions(
     tx: Transaction,
     inFuture: readonly { clusterId: string; at: Instant }[],
@@ -152,19 +151,11 @@ export class VotesStore {
     session: Session,
     scope: Scope,
     clusterId: string,
-    period: { from?: Instant | undefined; to?: Instant | undefined },
+    period: Partial<Period>,
     request: PageRequest,
   ): Promise<Page<VoteTransition>> {
-    const bounds = [
-      ...(period.from === undefined ? [] : [MoreThanOrEqual(period.from)]),
-      ...(period.to === undefined ? [] : [LessThanOrEqual(period.to)]),
-    ];
-    const where: FindOptionsWhere<VoteTransition> = {
-      clusterId,
-      ...(bounds.length > 0 ? { at: And(...bounds) } : {}),
-      ...ownedBy(scope),
-    };
-    return findPage(session.manager, VoteTransition, where, request);
+    const at = Between(period.from ?? instant(0), period.to ?? instant(Number.MAX_SAFE_INTEGER));
+    return findPage(session.manager, VoteTransition, { clusterId, at, ...ownedBy(scope) }, request);
   }
 
   /** @returns the number of deleted rows */

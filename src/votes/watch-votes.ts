@@ -116,7 +116,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     const { wasReached, unsettled } = await this.votes.ofInstances(prepared, this.session(arbiter));
     this.unreachable.record(arbiter.id, wasReached);
     // The views of the nodes should be as recent as the change that the arbiter shows.
-    for (const clusterId of unsettled) await this.queue.wake(LOOK_AT_NODES, clusterId);
+    for (const clusterId of unsettled) await this.nodesNow(clusterId);
     return 'done';
   }
 

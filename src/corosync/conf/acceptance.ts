@@ -1,18 +1,11 @@
 import { checkOf } from './known-keys.ts';
-import type { Item, Visit } from './tree.ts';
+import type { Fault } from './parse-faults.ts';
+import type { Entry, Item, Visit } from './tree.ts';
 
-/**
+/*
  * What corosync refuses beyond the shape of the lines: names that its configuration map cannot hold, values of the
  * wrong kind, keys and sections where none are allowed (coroparse.c:main_config_parser_cb, icmap.c).
  */
-export type ContentFault =
-  | 'path_too_long'
-  | 'key_name_not_allowed'
-  | 'key_not_allowed_here'
-  | 'value_not_allowed'
-  | 'subsection_not_allowed_here'
-  | 'logger_subsys_missing'
-  | 'logging_daemon_name_missing';
 
 /** ICMAP_KEYNAME_MAXLEN; parse_section refuses a path that, with a dot it always counts, reaches it. */
 const PATH_LIMIT = 255;
@@ -43,11 +36,11 @@ export const pathIsTooLong = (sectionPath: string, name: string): boolean =>
   sectionPath.length + name.length + 1 >= PATH_LIMIT;
 
 /** @param around the nearest known section around a section @returns why corosync would not have one there, or null */
-export const faultOfSection = (around: string | null): ContentFault | null =>
+export const faultOfSection = (around: string | null): Fault | null =>
   around !== null && WITHOUT_SUBSECTIONS.includes(around) ? 'subsection_not_allowed_here' : null;
 
 /** @returns why corosync would refuse the item where it stands, or null */
-export const faultOfItem = ({ entry, path, known }: Omit<Visit<Item>, 'line'>): ContentFault | null => {
+export const faultOfItem = ({ entry, path, known }: Omit<Visit<Item>, 'line'>): Fault | null => {
   if (path.length < MIN_PATH_BYTES || !PATH.test(path)) return 'key_name_not_allowed';
   const onlyKeys = known === null ? undefined : ONLY_KEYS.get(known);
   if (onlyKeys && !onlyKeys.includes(path)) return 'key_not_allowed_here';
@@ -57,13 +50,13 @@ export const faultOfItem = ({ entry, path, known }: Omit<Visit<Item>, 'line'>): 
 };
 
 /** The key without which a section may not end, and what it is called when it is missing. */
-const REQUIRED_KEYS: ReadonlyMap<string, readonly [key: string, fault: ContentFault]> = new Map([
+const REQUIRED_KEYS: ReadonlyMap<string, readonly [key: string, fault: Fault]> = new Map([
   ['logging.logger_subsys', ['subsys', 'logger_subsys_missing']],
   ['logging.logging_daemon', ['name', 'logging_daemon_name_missing']],
 ]);
 
-/** @param keys the keys that stood in the section @returns why corosync would not let it end here, or null */
-export const faultOfEnd = (path: string, keys: readonly string[]): ContentFault | null => {
+/** @returns why corosync would refuse a section that ends with only these entries, or null */
+export const faultOfEnd = (path: string, entries: readonly Entry[]): Fault | null => {
   const [key, fault] = REQUIRED_KEYS.get(path) ?? [];
-  return key !== undefined && fault !== undefined && !keys.includes(key) ? fault : null;
+  return fault && !entries.some((entry) => entry.kind === 'item' && entry.key === key) ? fault : null;
 };

@@ -34,3 +34,9 @@ export const cmapOf = (conf: CorosyncConf): Cmap => {
   }
   return stored;
 };
+
+/** The number stored under a key; null if the key is missing or holds text. */
+export const numberAt = (cmap: Cmap, key: string): number | null => {
+  const stored = cmap.get(key)?.number ?? null;
+  return stored === null ? null : Number(stored);
+};

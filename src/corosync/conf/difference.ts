@@ -1,7 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import { rawLines } from './print.ts';
-import { rewrite } from './rewrite.ts';
-import { isWithin, type CorosyncConf, type Item } from './tree.ts';
+import { rewrite, withValue } from './rewrite.ts';
+import { isWithin, type CorosyncConf } from './tree.ts';
 
 /**
  * Proves that a change touched nothing but `quorum.device`, `quorum.two_node` and the value of
@@ -21,16 +21,10 @@ export const onlyAllowedDifference = (before: CorosyncConf, after: CorosyncConf)
 
 const linesThatMustStay = (conf: CorosyncConf): readonly string[] => {
   const rest = rewrite(conf, (entry, path) => {
-    if (path === 'quorum.two_node' || isWithin(path, 'quorum.device')) return null;
-    return entry.kind === 'item' && path === 'totem.config_version' ? withoutValue(entry) : entry;
+    if (path === 'quorum.two_node' || isWithin(path, 'quorum.device')) return [];
+    return entry.kind === 'item' && path === 'totem.config_version' ? withValue(entry, '') : entry;
   });
   return rawLines(rest.entries);
-};
-
-/** Keeps the line and its white space, so that only the number may differ. */
-const withoutValue = (item: Item): Item => {
-  const afterColon = item.raw.indexOf(':') + 1;
-  return { ...item, raw: item.raw.slice(0, afterColon) + item.raw.slice(afterColon).replace(item.value, '') };
 };
 
 const forbiddenDifference = (line: number): Finding =>

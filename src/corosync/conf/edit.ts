@@ -6,7 +6,7 @@ import { unsignedNumber } from './number.ts';
 import { deviceSection, type NetDevice } from './net-device.ts';
 import { DEFAULT_PORT } from './read-device.ts';
 import { countNodes } from './read-nodes.ts';
-import { rewrite, without } from './rewrite.ts';
+import { replaced, without, withValue } from './rewrite.ts';
 import { styleOf } from './style.ts';
 import { isWithin, type CorosyncConf, type Entry, type Item, type Section } from './tree.ts';
 import { itemsOf } from './walk.ts';
@@ -82,31 +82,13 @@ export const withDevicePort = (conf: CorosyncConf, port: number): Result<Corosyn
   const written = items.findLast(({ path }) => path === DEVICE_PORT);
   if (written?.entry.value === String(port)) return succeed(conf);
   if (written && port === DEFAULT_PORT) return succeed(without(conf, (path) => path === DEVICE_PORT));
-  if (written)
-    return succeed(
-      rewrite(conf, (entry) => (entry === written.entry ? withValue(written.entry, String(port)) : entry)),
-    );
+  if (written) return succeed(replaced(conf, written.entry, withValue(written.entry, String(port))));
   const host = items.findLast(({ path }) => path === DEVICE_HOST);
   if (!host) return fail(deviceNotThere());
   if (port === DEFAULT_PORT) return succeed(conf);
-  const line = { ...host.entry, key: 'port', value: String(port), raw: portLine(host.entry, port) };
-  return succeed(insertAfter(conf, host.entry, line));
-};
-
-/** Uses the white space of the line with the host. */
-const portLine = ({ raw, key, value }: Item, port: number): string => {
-  const at = raw.indexOf(value, raw.indexOf(':') + 1);
-  const before = raw.slice(0, at).replace(key, 'port');
-  return before + String(port) + raw.slice(at + value.length);
-};
-
-const insertAfter = (conf: CorosyncConf, after: Item, item: Item): CorosyncConf => {
-  const within = (entries: readonly Entry[]): readonly Entry[] =>
-    entries.flatMap((entry): readonly Entry[] => {
-      if (entry === after) return [entry, item];
-      return [entry.kind === 'section' ? { ...entry, entries: within(entry.entries) } : entry];
-    });
-  return { entries: within(conf.entries) };
+  // The new line copies the white space of the host's line.
+  const line = { ...host.entry, key: 'port', raw: host.entry.raw.replace(host.entry.key, 'port') };
+  return succeed(replaced(conf, host.entry, host.entry, withValue(line, String(port))));
 };
 
 /**
@@ -120,12 +102,7 @@ export const withConfigVersion = (conf: CorosyncConf, version: number): Result<C
   if (!line) return fail(configVersionMissing());
   const present = unsignedNumber(line.entry.value) ?? 0n;
   if (!Number.isSafeInteger(version) || version <= present) return fail(configVersionNotHigher(version));
-  return succeed(rewrite(conf, (entry) => (entry === line.entry ? withValue(line.entry, String(version)) : entry)));
-};
-
-const withValue = (item: Item, value: string): Item => {
-  const start = item.raw.indexOf(item.value, item.raw.indexOf(':') + 1);
-  return { ...item, value, raw: item.raw.slice(0, start) + value + item.raw.slice(start + item.value.length) };
+  return succeed(replaced(conf, line.entry, withValue(line.entry, String(version))));
 };
 
 const isQuorumSection = (entry: Entry): entry is Section => entry.kind === 'section' && entry.name === 'quorum';

@@ -1,3 +1,5 @@
+import type { Fault } from './parse-faults.ts';
+
 /**
  * What one line of corosync.conf is. The tests stand in the order of coroparse.c:parse_section, which decides: `{`
  * anywhere makes a line a section's opening, then `:` anywhere makes it an item, then `}` a closing brace. So
@@ -8,17 +10,8 @@ export type LineMeaning =
   | { readonly kind: 'opening'; readonly name: string }
   | { readonly kind: 'item'; readonly key: string; readonly value: string }
   | { readonly kind: 'closing' }
-  | { readonly kind: 'wrong'; readonly code: LineFault };
-
-/** Why corosync refuses a line; each is one `parse_error` of coroparse.c but for `no_break_space`, which is ours. */
-export type LineFault =
-  | 'line_too_long'
-  | 'section_name_missing'
-  | 'text_after_opening_brace'
-  | 'key_missing'
-  | 'text_beside_closing_brace'
-  | 'line_not_understood'
-  | 'no_break_space';
+  /** Each code is a `parse_error` of coroparse.c, except our own `no_break_space`. */
+  | { readonly kind: 'wrong'; readonly code: Fault };
 
 /** coroparse.c reads with `char line[512]` and fgets: 511 bytes with the line feed, which makes 510 without it. */
 export const MAX_LINE_BYTES = 510;
@@ -34,26 +27,22 @@ const BLANKS_SINCE_3_1_8 = ' \t\u00a0';
  * byte 0xA0 at the edge of a word, is `wrong`: the nodes of one cluster need not run the same release.
  */
 export const meaningOf = (raw: string): LineMeaning => {
-  const line = withoutTerminator(raw);
+  const line = raw.replace(/\n$/, '');
   if (line.length > MAX_LINE_BYTES) return { kind: 'wrong', code: 'line_too_long' };
-  const text = withoutTrailingReturn(line);
+  const text = line.replace(/\r$/, '');
   const meaning = read(text, BLANKS);
   return text.includes('\u00a0') && !same(meaning, read(text, BLANKS_SINCE_3_1_8))
     ? { kind: 'wrong', code: 'no_break_space' }
     : meaning;
 };
 
-const withoutTerminator = (raw: string): string => (raw.endsWith('\n') ? raw.slice(0, -1) : raw);
-const withoutTrailingReturn = (line: string): string => (line.endsWith('\r') ? line.slice(0, -1) : line);
-
 const read = (text: string, blanks: string): LineMeaning => {
   const line = trim(text, blanks);
   if (line === '' || line.startsWith('#')) return { kind: 'remark' };
   if (line.includes('{')) return readOpening(line, blanks);
   if (line.includes(':')) return readItem(line, blanks);
-  if (line.includes('}')) {
-    return line === '}' ? { kind: 'closing' } : { kind: 'wrong', code: 'text_beside_closing_brace' };
-  }
+  if (line === '}') return { kind: 'closing' };
+  if (line.includes('}')) return { kind: 'wrong', code: 'text_beside_closing_brace' };
   return { kind: 'wrong', code: 'line_not_understood' };
 };
 

@@ -37,10 +37,6 @@ export const numberInAnyBase = (text: string): number | null => {
   const match = ANY_BASE.exec(text);
   if (!match) return null;
   const [, hexadecimal, octal, digits] = match;
-  const magnitude = hexadecimal
-    ? parseInt(hexadecimal, 16)
-    : octal !== undefined
-      ? parseInt(octal || '0', 8)
-      : Number(digits);
+  const magnitude = octal === undefined ? Number(digits ?? `0x${hexadecimal}`) : parseInt(`0${octal}`, 8);
   return text.includes('-') ? 0 - magnitude : magnitude;
 };

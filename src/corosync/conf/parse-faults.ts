@@ -1,21 +1,9 @@
 import { error, type Finding } from '../../kernel/finding.ts';
-import type { ContentFault } from './acceptance.ts';
-import type { LineFault } from './line.ts';
-
-/** Errors that are not in a single line. */
-export type FileFault =
-  | 'file_too_large'
-  | 'too_many_lines'
-  | 'sections_too_deep'
-  | 'nul_byte'
-  | 'not_a_byte_string'
-  | 'closing_brace_missing'
-  | 'closing_brace_unexpected';
 
 const NAME_CHARACTERS = 'Letters, digits, ".", "_", "-", "/" and ":" are allowed, three characters at least.';
 
 /** Explains each error. The line itself is never quoted, because it may contain a secret. */
-const WORDS: Readonly<Record<FileFault | LineFault | ContentFault, string>> = {
+const WORDS = {
   file_too_large:
     'The file is larger than 128 KiB, which is too large for a corosync.conf. Check that it is the right file.',
   too_many_lines:
@@ -42,6 +30,9 @@ const WORDS: Readonly<Record<FileFault | LineFault | ContentFault, string>> = {
   logging_daemon_name_missing: 'A logging_daemon section has no name. Add "name: <name>" to it.',
 };
 
+/** Why a file is refused. */
+export type Fault = keyof typeof WORDS;
+
 /** @param line counted from 1 @returns the finding for a file that is refused at this line */
-export const explain = (fault: keyof typeof WORDS, line: number): Finding =>
+export const explain = (fault: Fault, line: number): Finding =>
   error(fault, `corosync.conf:${line}`, WORDS[fault], { line });

@@ -1,8 +1,8 @@
 import { fail, succeed, type Result } from '../../kernel/finding.ts';
-import { faultOfEnd, faultOfItem, faultOfSection, pathIsTooLong, type ContentFault } from './acceptance.ts';
+import { faultOfEnd, faultOfItem, faultOfSection, pathIsTooLong } from './acceptance.ts';
 import { knownSection } from './known-keys.ts';
-import { meaningOf, type LineFault } from './line.ts';
-import { explain, type FileFault } from './parse-faults.ts';
+import { meaningOf } from './line.ts';
+import { explain, type Fault } from './parse-faults.ts';
 import { joinPath, type CorosyncConf, type Entry } from './tree.ts';
 
 /*
@@ -21,8 +21,6 @@ interface OpenSection {
   readonly opening: string;
   readonly entries: Entry[];
 }
-
-type Fault = FileFault | LineFault | ContentFault;
 
 /**
  * Reads corosync.conf as corosync does, and refuses what any release since 3.1.7 would refuse.
@@ -49,7 +47,7 @@ export const parse = (text: string): Result<CorosyncConf> => {
     : fail(explain('closing_brace_missing', lines.length));
 };
 
-const faultOfFile = (text: string): FileFault | null => {
+const faultOfFile = (text: string): Fault | null => {
   if (text.length > MAX_FILE_BYTES) return 'file_too_large';
   if (text.includes('\0')) return 'nul_byte';
   return /[^\u0000-\u00ff]/.test(text) ? 'not_a_byte_string' : null;
@@ -97,8 +95,5 @@ const closeSection = (open: OpenSection[], section: OpenSection, closing: string
   const { name, opening, entries } = section;
   around.entries.push({ kind: 'section', name, opening, entries, closing });
   open.pop();
-  return faultOfEnd(
-    section.path,
-    entries.flatMap((entry) => (entry.kind === 'item' ? [entry.key] : [])),
-  );
+  return faultOfEnd(section.path, entries);
 };

@@ -13,23 +13,19 @@ const LISTS = ['node', 'interface'];
  * @returns an error finding for each such line
  */
 export const pveObstacles = (conf: CorosyncConf): readonly Finding[] => [
-  ...itemsOf(conf)
-    .filter((visit) => !isOneWord(visit.entry))
-    .map(valueNotOneWord),
-  ...sectionsOf(conf)
-    .filter((visit) => !isOpenedByWord(visit.entry))
-    .map(braceNotApart),
+  ...itemsOf(conf).filter(isMisreadItem).map(valueNotOneWord),
+  ...sectionsOf(conf).filter(isMisreadOpening).map(braceNotApart),
   ...sectionsOf(conf).filter(isRepeated).map(sectionRepeated),
 ];
 
-const isOneWord = ({ raw, key, value }: Item): boolean => {
+const isMisreadItem = ({ entry: { raw, key, value } }: Visit<Item>): boolean => {
   const words = raw.trim().split(/\s+/);
-  return words.length === 2 && words[0] === `${key}:` && words[1] === value && !raw.includes('#');
+  return words.length !== 2 || words[0] !== `${key}:` || words[1] !== value || raw.includes('#');
 };
 
-const isOpenedByWord = ({ opening, name }: Section): boolean => {
+const isMisreadOpening = ({ entry: { opening, name } }: Visit<Section>): boolean => {
   const [word, brace, ...rest] = opening.trim().split(/\s+/);
-  return word === name && brace === '{' && rest.length === 0 && !opening.includes('#');
+  return word !== name || brace !== '{' || rest.length > 0 || opening.includes('#');
 };
 
 const isRepeated = ({ entry, path }: Visit<Section>, index: number, all: readonly Visit<Section>[]): boolean =>

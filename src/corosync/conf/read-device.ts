@@ -1,7 +1,7 @@
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { nodeId } from '../../kernel/names.ts';
 import type { Algorithm, TieBreaker } from '../tools/qnetd-tool.ts';
-import type { Cmap } from './cmap.ts';
+import { numberAt, type Cmap } from './cmap.ts';
 import { signedNumber } from './number.ts';
 
 /** `quorum.device` as it will be in force, defaults filled in (corosync-qdevice(8)). */
@@ -46,15 +46,15 @@ type Reader<T> = (text: string) => T | null;
 export const readDevice = (cmap: Cmap): Result<ConfDevice | null> => {
   if (![...cmap.keys()].some((path) => path.startsWith('quorum.device.'))) return succeed(null);
   const model = cmap.get('quorum.device.model')?.text ?? '';
-  const heuristics = readKey(cmap, 'heuristics.mode', 'off', toHeuristics, 'on, off or sync');
+  const heuristics = readKey(cmap, 'heuristics.mode', 'off', toOnOffOr('sync'), 'on, off or sync');
   const net = model === 'net' ? readNet(cmap) : succeed(null);
   const findings = [...(model === '' ? [modelMissing()] : []), ...heuristics.findings, ...net.findings];
   if (!heuristics.ok || !net.ok || model === '') return fail(...findings);
   return succeed({
     model,
-    votes: numberOf(cmap, 'votes'),
-    timeoutMs: numberOf(cmap, 'timeout') ?? DEFAULT_TIMEOUT_MS,
-    syncTimeoutMs: numberOf(cmap, 'sync_timeout') ?? DEFAULT_SYNC_TIMEOUT_MS,
+    votes: numberAt(cmap, 'quorum.device.votes'),
+    timeoutMs: numberAt(cmap, 'quorum.device.timeout') ?? DEFAULT_TIMEOUT_MS,
+    syncTimeoutMs: numberAt(cmap, 'quorum.device.sync_timeout') ?? DEFAULT_SYNC_TIMEOUT_MS,
     heuristics: heuristics.value,
     net: net.value,
   });
@@ -63,7 +63,7 @@ export const readDevice = (cmap: Cmap): Result<ConfDevice | null> => {
 const readNet = (cmap: Cmap): Result<DeviceNet> => {
   const host = readKey(cmap, 'net.host', null, toText, 'a name or an address');
   const port = readKey(cmap, 'net.port', DEFAULT_PORT, toNumber(1, 65_535), 'a port, 1 to 65535');
-  const tls = readKey(cmap, 'net.tls', 'on', toTls, 'on, off or required');
+  const tls = readKey(cmap, 'net.tls', 'on', toOnOffOr('required'), 'on, off or required');
   const algorithm = readKey(cmap, 'net.algorithm', 'ffsplit', toAlgorithm, 'ffsplit or lms');
   const tieBreaker = readKey(cmap, 'net.tie_breaker', 'lowest', toTieBreaker, 'lowest, highest or a node id');
   const connect = readKey(cmap, 'net.connect_timeout', null, toNumber(1_000, 120_000), '1000 to 120000 ms');
@@ -98,11 +98,6 @@ const readKey = <T, const U>(
   return value === null ? fail(notAllowed(key, allowed, stored.line)) : succeed(value);
 };
 
-const numberOf = (cmap: Cmap, key: string): number | null => {
-  const stored = cmap.get(`quorum.device.${key}`)?.number ?? null;
-  return stored === null ? null : Number(stored);
-};
-
 const toText: Reader<string> = (text) => (text === '' ? null : text);
 
 const toNumber =
@@ -118,17 +113,13 @@ const toSwitch: Reader<boolean> = (text) => {
   return /^(no|off|0)$/i.test(text) ? false : null;
 };
 
-const toTls: Reader<DeviceNet['tls']> = (text) => {
-  if (/^required$/i.test(text)) return 'required';
-  const on = toSwitch(text);
-  return on === null ? null : on ? 'on' : 'off';
-};
-
-const toHeuristics: Reader<ConfDevice['heuristics']> = (text) => {
-  if (/^sync$/i.test(text)) return 'sync';
-  const on = toSwitch(text);
-  return on === null ? null : on ? 'on' : 'off';
-};
+const toOnOffOr =
+  <const Word extends string>(word: Word): Reader<'on' | 'off' | Word> =>
+  (text) => {
+    if (text.toLowerCase() === word) return word;
+    const on = toSwitch(text);
+    return on === null ? null : on ? 'on' : 'off';
+  };
 
 const ALGORITHMS: readonly Algorithm[] = ['test', 'ffsplit', '2nodelms', 'lms'];
 const toAlgorithm: Reader<Algorithm> = (text) => ALGORITHMS.find((algorithm) => algorithm === text) ?? null;

@@ -1,6 +1,6 @@
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { nodeId, type NodeId } from '../../kernel/names.ts';
-import type { Cmap, StoredValue } from './cmap.ts';
+import { numberAt, type Cmap, type StoredValue } from './cmap.ts';
 
 /** A node as `nodelist` names it. */
 export interface ConfNode {
@@ -49,7 +49,7 @@ const nodeEntries = (cmap: Cmap): readonly NodeKeys[] => {
   return [...nodes].sort(([a], [b]) => a - b).map(([, node]) => node);
 };
 
-const votesOf = (keys: NodeKeys): number => Number(keys.get('quorum_votes')?.number ?? 1n);
+const votesOf = (keys: NodeKeys): number => numberAt(keys, 'quorum_votes') ?? 1;
 
 const readNode = (keys: NodeKeys, index: number): Result<ConfNode> => {
   const id = readId(keys, index);
@@ -61,9 +61,9 @@ const readNode = (keys: NodeKeys, index: number): Result<ConfNode> => {
 };
 
 const readId = (keys: NodeKeys, index: number): Result<NodeId> => {
-  const written = keys.get('nodeid')?.number ?? null;
+  const written = numberAt(keys, 'nodeid');
   if (written === null) return fail(idMissing(index));
-  const id = nodeId(Number(written));
+  const id = nodeId(written);
   return id === null ? fail(idNotAllowed(index)) : succeed(id);
 };
 

@@ -1,4 +1,4 @@
-import type { Cmap } from './cmap.ts';
+import { numberAt, type Cmap } from './cmap.ts';
 
 /** The `quorum` section but for the device. A flag is on when its number is not 0, as votequorum.c tests it. */
 export interface QuorumOptions {
@@ -18,17 +18,12 @@ export interface QuorumOptions {
 export const readQuorumOptions = (cmap: Cmap): QuorumOptions => ({
   provider: cmap.get('quorum.provider')?.text ?? null,
   twoNode: isOn(cmap, 'two_node'),
-  waitForAll: numberOf(cmap, 'wait_for_all') === null ? null : isOn(cmap, 'wait_for_all'),
+  waitForAll: numberAt(cmap, 'quorum.wait_for_all') === null ? null : isOn(cmap, 'wait_for_all'),
   autoTieBreaker: isOn(cmap, 'auto_tie_breaker'),
   lastManStanding: isOn(cmap, 'last_man_standing'),
   allowDownscale: isOn(cmap, 'allow_downscale'),
   expectedVotesTracking: isOn(cmap, 'expected_votes_tracking'),
-  expectedVotes: numberOf(cmap, 'expected_votes') || null,
+  expectedVotes: numberAt(cmap, 'quorum.expected_votes') || null,
 });
 
-const numberOf = (cmap: Cmap, key: string): number | null => {
-  const stored = cmap.get(`quorum.${key}`)?.number ?? null;
-  return stored === null ? null : Number(stored);
-};
-
-const isOn = (cmap: Cmap, key: string): boolean => (numberOf(cmap, key) ?? 0) !== 0;
+const isOn = (cmap: Cmap, key: string): boolean => (numberAt(cmap, `quorum.${key}`) ?? 0) !== 0;

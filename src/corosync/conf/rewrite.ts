@@ -1,7 +1,7 @@
 import { joinPath, type CorosyncConf, type Entry, type Item, type Section } from './tree.ts';
 
-/** What becomes of an entry: itself, another, or nothing. Of a section it is asked before what stands inside. */
-type Rewrite = (entry: Item | Section, path: string) => Entry | null;
+/** Returns what replaces an entry: one entry or any number. It is called for a section before the section's contents. */
+type Rewrite = (entry: Item | Section, path: string) => Entry | readonly Entry[];
 
 /** Gives a tree in which the entries are rewritten; remarks and everything rewritten to itself keep their lines. */
 export const rewrite = (conf: CorosyncConf, change: Rewrite): CorosyncConf => ({
@@ -10,15 +10,23 @@ export const rewrite = (conf: CorosyncConf, change: Rewrite): CorosyncConf => ({
 
 /** Takes out every item and section whose path the test names. */
 export const without = (conf: CorosyncConf, drops: (path: string) => boolean): CorosyncConf =>
-  rewrite(conf, (entry, path) => (drops(path) ? null : entry));
+  rewrite(conf, (entry, path) => (drops(path) ? [] : entry));
+
+export const replaced = (conf: CorosyncConf, item: Item, ...replacements: readonly Item[]): CorosyncConf =>
+  rewrite(conf, (entry) => (entry === item ? replacements : entry));
+
+/** Changes only the value; the line keeps its white space. */
+export const withValue = (item: Item, value: string): Item => {
+  const start = item.raw.indexOf(item.value, item.raw.indexOf(':') + 1);
+  return { ...item, value, raw: item.raw.slice(0, start) + value + item.raw.slice(start + item.value.length) };
+};
 
 const rewriteEntries = (entries: readonly Entry[], around: string, change: Rewrite): readonly Entry[] =>
   entries.flatMap((entry): readonly Entry[] => {
     if (entry.kind === 'remark') return [entry];
     const path = joinPath(around, entry.kind === 'item' ? entry.key : entry.name);
-    const changed = change(entry, path);
-    if (changed === null) return [];
-    return changed.kind === 'section'
-      ? [{ ...changed, entries: rewriteEntries(changed.entries, path, change) }]
-      : [changed];
+    const replacements = [change(entry, path)].flat();
+    return replacements.map((one) =>
+      one.kind === 'section' ? { ...one, entries: rewriteEntries(one.entries, path, change) } : one,
+    );
   });

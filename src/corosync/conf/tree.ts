@@ -50,7 +50,3 @@ export const joinPath = (path: string, name: string): string => (path === '' ? n
 
 /** True for `path` itself and for everything under it. */
 export const isWithin = (path: string, section: string): boolean => path === section || path.startsWith(`${section}.`);
-
-/** How many lines an entry takes up. */
-export const lineCount = (entry: Entry): number =>
-  entry.kind === 'section' ? entry.entries.reduce((lines, inner) => lines + lineCount(inner), 2) : 1;

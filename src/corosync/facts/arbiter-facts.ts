@@ -1,5 +1,4 @@
-import { qnetdListTool, qnetdStatusTool } from '../tools/qnetd-tool.ts';
-import type { QnetdCluster, QnetdStatus } from '../tools/qnetd-tool.ts';
+import { qnetdListTool, qnetdStatusTool, type QnetdCluster, type QnetdStatus } from '../tools/qnetd-tool.ts';
 import type { ToolReading } from '../tools/tool.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { hostFacts, type HostFacts } from './host-facts.ts';

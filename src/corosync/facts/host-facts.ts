@@ -50,32 +50,25 @@ export const hostFacts = (
 
 /** `2: eth0    inet 10.0.0.1/24 brd … scope global eth0` */
 const addressesOf = (text: string): string[] =>
-  text.split('\n').flatMap((line) => {
-    const match = /\binet6? ([0-9a-fA-F.:]+)\//.exec(line);
-    return match?.[1] ? [match[1].toLowerCase()] : [];
-  });
+  text.split('\n').flatMap((line) => /\binet6? ([0-9a-fA-F.:]+)\//.exec(line)?.[1]?.toLowerCase() ?? []);
 
 /** `corosync installed 3.1.7-1+deb12u2`; a package that dpkg does not know has no line. */
 const packagesOf = (text: string): Map<string, string> => {
-  const lines = text.split('\n').map((line) => line.split(' '));
-  return new Map(
-    lines.flatMap(([name, status, version]) =>
-      name && status === 'installed' && version ? [[name, version] as const] : [],
-    ),
-  );
+  const packages = new Map<string, string>();
+  for (const [name, status, version] of text.split('\n').map((line) => line.split(' ')))
+    if (name && status === 'installed' && version) packages.set(name, version);
+  return packages;
 };
 
 /** Blocks of `Key=value` lines, one block a unit (`systemctl show`). */
 const unitsOf = (text: string): Map<string, Unit> => {
-  const blocks = text.split('\n\n').map((block) => new Map(block.split('\n').map((line) => splitOnce(line, '='))));
-  return new Map(
-    blocks.flatMap((block) => {
-      const id = block.get('Id');
-      return id
-        ? [[id, { active: block.get('ActiveState') ?? '', enabled: block.get('UnitFileState') ?? '' }] as const]
-        : [];
-    }),
-  );
+  const units = new Map<string, Unit>();
+  for (const block of text.split('\n\n')) {
+    const values = new Map(block.split('\n').map((line) => splitOnce(line, '=')));
+    const id = values.get('Id');
+    if (id) units.set(id, { active: values.get('ActiveState') ?? '', enabled: values.get('UnitFileState') ?? '' });
+  }
+  return units;
 };
 
 const splitOnce = (line: string, by: string): [string, string] => {
@@ -87,5 +80,5 @@ const splitOnce = (line: string, by: string): [string, string] => {
 const freeOf = (text: string): number | null => {
   const free = text.split('\n').map((row) => row.trim().split(/\s+/)[3] ?? '');
   const known = free.filter((column) => /^\d{1,15}$/.test(column)).map(Number);
-  return known.length > 0 ? known.reduce((least, one) => Math.min(least, one)) : null;
+  return known.length > 0 ? Math.min(...known) : null;
 };

@@ -1,7 +1,5 @@
-import { qdeviceTool } from '../tools/qdevice-tool.ts';
-import type { QdeviceStatus } from '../tools/qdevice-tool.ts';
-import { quorumtool } from '../tools/quorumtool.ts';
-import type { QuorumStatus } from '../tools/quorumtool.ts';
+import { qdeviceTool, type QdeviceStatus } from '../tools/qdevice-tool.ts';
+import { quorumtool, type QuorumStatus } from '../tools/quorumtool.ts';
 import type { ToolReading } from '../tools/tool.ts';
 import { sbdFacts, type SbdFacts } from '../sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
@@ -34,12 +32,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   runningVersion: runningVersionOf(answer(sections, 'runningVersion')),
   quorum: quorumtool.parse(section(sections, 'quorum'), subject),
   device: qdeviceTool.parse(section(sections, 'device'), subject),
-  files:
-    answer(sections, 'files') === null
-      ? []
-      : listing(sections, 'files')
-          .split('\n')
-          .filter((path) => path !== ''),
+  files: answer(sections, 'files') === null ? [] : listing(sections, 'files').split('\n').filter(Boolean),
   database: answer(sections, 'database') ?? 'unknown',
   canTry: section(sections, 'means').exitCode === 0,
   sbd: sbdFacts(sections),

@@ -53,16 +53,15 @@ const between = (text: string, one: Frame, edge: string, other: Frame | undefine
 export const readSections = (text: string, nonce: string): Sections => {
   if (!NONCE.test(nonce)) throw new RangeError('a nonce is 16 to 64 hexadecimal digits');
   const frames = framesIn(text, nonce);
-  return new Map(
-    frames.flatMap((out, at) => {
-      const err = frames[at + 1];
-      const stdout = out.edge === 'out' ? between(text, out, 'err', err) : null;
-      const stderr = err && stdout !== null ? between(text, err, 'end', frames[at + 2]) : null;
-      return err && stdout !== null && stderr !== null
-        ? [[out.name, { exitCode: err.exitCode, stdout, stderr }] as const]
-        : [];
-    }),
-  );
+  const sections = new Map<string, ToolOutput>();
+  for (const [at, out] of frames.entries()) {
+    const err = frames[at + 1];
+    if (out.edge !== 'out' || !err) continue;
+    const stdout = between(text, out, 'err', err);
+    const stderr = between(text, err, 'end', frames[at + 2]);
+    if (stdout !== null && stderr !== null) sections.set(out.name, { exitCode: err.exitCode, stdout, stderr });
+  }
+  return sections;
 };
 
 const ABSENT: ToolOutput = { exitCode: -1, stdout: '', stderr: 'the look was cut short' };

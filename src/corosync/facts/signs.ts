@@ -1,5 +1,4 @@
 import { wasKilled } from '../tools/tool.ts';
-import { type ToolOutput } from '../../kernel/tool-output.ts';
 import { section, type Sections } from './sections.ts';
 
 /** The kinds that `src/corosync/scripts/signs.sh` prints. */
@@ -31,23 +30,17 @@ const isKnown = (kind: string): kind is SignKind => KINDS.some((known) => known 
  * @returns null if the signs could not be read, which does not mean that there are none
  */
 export const signsOf = (sections: Sections, tools: Readonly<Record<string, string>> = {}): readonly Sign[] | null => {
-  const printed = signLines(section(sections, 'signs'));
-  if (printed === null) return null;
-  const hung = Object.entries(tools)
-    .filter(([name]) => wasKilled(section(sections, name)))
-    .map(([, daemon]) => ({ kind: 'hung' as const, detail: daemon }));
-  return [...printed, ...hung.filter(({ detail }, index) => hung.findIndex((one) => one.detail === detail) === index)];
-};
-
-/** One unknown line makes all signs unknown, because it may be an important one. */
-const signLines = ({ exitCode, stdout }: ToolOutput): readonly Sign[] | null => {
+  const { exitCode, stdout } = section(sections, 'signs');
   if (exitCode !== 0) return null;
   const signs: Sign[] = [];
   for (const line of stdout.split('\n').filter((text) => text.trim() !== '')) {
     const [, kind = '', detail = ''] = /^([a-z-]+) (.+)$/.exec(line) ?? [];
+    // One unknown line makes all signs unknown, because it may be an important one.
     if (!isKnown(kind)) return null;
     signs.push({ kind, detail });
   }
+  const killed = Object.entries(tools).filter(([name]) => wasKilled(section(sections, name)));
+  for (const detail of new Set(killed.map(([, daemon]) => daemon))) signs.push({ kind: 'hung', detail });
   return signs;
 };
 

@@ -33,12 +33,8 @@ export const readListing = (
   const lines = text.split('\n', MOST[side] + 1).filter((line) => line !== '');
   if (lines.length > MOST[side]) return null;
   const listed = lines.map((line) => LINE.exec(line));
-  if (listed.includes(null)) return null;
-  return listed.flatMap((match) => {
-    const [, nickname, trust, base64] = match ?? [];
-    if (nickname === undefined || trust === undefined || base64 === undefined) return [];
-    return [{ nickname: shown(decode(nickname)), trust, base64 }];
-  });
+  if (!listed.every((match) => match !== null)) return null;
+  return listed.map(([, name = '', trust = '', base64 = '']) => ({ nickname: shown(decode(name)), trust, base64 }));
 };
 
 /** A nickname can be any text, so this removes control characters and limits the length to that of a database column. */

@@ -1,5 +1,4 @@
-import type { ConfDevice } from '../conf/read-device.ts';
-import { DEFAULT_SYNC_TIMEOUT_MS } from '../conf/read-device.ts';
+import { DEFAULT_SYNC_TIMEOUT_MS, type ConfDevice } from '../conf/read-device.ts';
 import type { SbdFacts } from './sbd-facts.ts';
 
 /** How much longer than the device's timeout the watchdog's should be; crmsh uses the same margin. */

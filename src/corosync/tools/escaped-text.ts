@@ -1,7 +1,4 @@
-const isPlain = (unit: number): boolean => unit >= 0x20 && unit <= 0x7e && unit !== 0x5c;
-
-const escapeUnit = (unit: number): string =>
-  isPlain(unit) ? String.fromCharCode(unit) : `\\u${unit.toString(16).padStart(4, '0')}`;
+const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
 /**
  * Makes untrusted text safe for findings, logs and pages. Printable ASCII stays; everything else and the backslash become `\uXXXX`, including
@@ -9,11 +6,8 @@ const escapeUnit = (unit: number): string =>
  * and ends in `…`, which a completely escaped text never contains.
  * @param limit how many characters of the original are kept
  */
-export const escaped = (text: string, limit: number): string => {
-  const kept = text.slice(0, limit);
-  const units = Array.from({ length: kept.length }, (_, index) => escapeUnit(kept.charCodeAt(index)));
-  return units.join('') + (text.length > limit ? '…' : '');
-};
+export const escaped = (text: string, limit: number): string =>
+  text.slice(0, limit).replaceAll(/[^ -~]|\\/g, escapeUnit) + (text.length > limit ? '…' : '');
 
 /** The beginning of a line for use in a finding. */
 export const excerpt = (line: string): string => escaped(line, 80);

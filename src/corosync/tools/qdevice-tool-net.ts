@@ -71,9 +71,7 @@ const heuristicsLine: Printed<NonNullable<QdeviceNet['heuristicsResult']>> = (te
     text,
   );
   const [result, regular, membership, connect] = (parts ?? []).slice(1).map(heuristicsResult);
-  if (result === undefined || regular === undefined || membership === undefined || connect === undefined)
-    return undefined;
-  return { result, regular, membership, connect };
+  return result && regular && membership && connect && { result, regular, membership, connect };
 };
 
 type Connection = Pick<QdeviceNet, 'tlsActive' | 'connectedSince' | 'echoReplyReceived'>;

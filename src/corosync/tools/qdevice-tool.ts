@@ -47,22 +47,12 @@ const nodeState = oneOf({ member: 'member', dead: 'dead', leaving: 'leaving' } a
 /** `1`, or nothing at all before the first membership. */
 const membership: Printed<readonly NodeId[]> = (text) => (text === '' ? [] : commaSeparated(decimalNodeId)(text));
 
-const lastPoll: Printed<QdeviceStatus['lastPoll'] | 'never'> = (text) => {
-  if (text === 'Never') return 'never';
+const lastPoll: Printed<QdeviceStatus['lastPoll']> = (text) => {
+  if (text === 'Never') return null;
   const castVote = text.endsWith(' (cast vote)');
   const at = localTime(castVote ? text.slice(0, -' (cast vote)'.length) : text);
   return at === undefined ? undefined : { at, castVote };
 };
-
-/** `0<tab>Node ID = 1` and what follows: the numbers before the tab are internal indexes of the daemon. */
-const listed =
-  <T>(member: Printed<T>): Printed<T> =>
-  (text) => {
-    const tab = text.indexOf('\tNode ID = ');
-    return u32(text.slice(0, Math.max(tab, 0))) === undefined
-      ? undefined
-      : member(text.slice(tab + '\tNode ID = '.length));
-  };
 
 const configuredNode: Printed<QdeviceStatus['configuredNodes'][number]> = (text) => {
   const [id = '', dataCenter] = text.split(', Data center ID = ', 2);
@@ -81,7 +71,11 @@ const quorumNode: Printed<QdeviceStatus['quorumNodes'][number]> = (text) => {
 /** A list with its heading. The indexes may have gaps, because votequorum also lists the device, as node 0. */
 const readList = <T>(lines: LineReader, heading: string, member: Printed<T>): readonly T[] => {
   lines.literally(heading);
-  return lines.fields('    ', listed(member));
+  return lines.fields('    ', (text) => {
+    // `0<tab>Node ID = 1`: the number before the tab is an internal index of the daemon.
+    const [, index = '', rest = ''] = /^(\d+)\tNode ID = (.*)$/s.exec(text) ?? [];
+    return u32(index) === undefined ? undefined : member(rest);
+  });
 };
 
 const readStatus = (lines: LineReader): QdeviceStatus => {
@@ -99,11 +93,11 @@ const readStatus = (lines: LineReader): QdeviceStatus => {
     quorate: lines.field('Quorate:\t\t', yesOrNo),
     quorumNodes: readList(lines, 'Quorum node list:', quorumNode),
     expectedVotes: lines.field('Expected votes:\t\t', u32),
+    lastPoll: lines.field('Last poll call:\t\t', lastPoll),
   };
-  const polled = lines.field('Last poll call:\t\t', lastPoll);
   lines.literally('');
   const heuristicsRun = daemon.heuristics === 'enabled' || daemon.heuristics === 'sync';
-  return { ...daemon, lastPoll: polled === 'never' ? null : polled, net: readNetStatus(lines, heuristicsRun) };
+  return { ...daemon, net: readNetStatus(lines, heuristicsRun) };
 };
 
 /**

@@ -27,9 +27,7 @@ const tls = oneOf<Tls>({
 
 /** `32768/32768 bytes` */
 const maximumSizes: Printed<Pick<QnetdStatus, 'maximumSendBytes' | 'maximumReceiveBytes'>> = (text) => {
-  const slash = text.indexOf('/');
-  const maximumSendBytes = size(text.slice(0, Math.max(slash, 0)));
-  const maximumReceiveBytes = text.endsWith(' bytes') ? size(text.slice(slash + 1, -' bytes'.length)) : undefined;
+  const [maximumSendBytes, maximumReceiveBytes] = /^(\d+)\/(\d+) bytes$/.exec(text)?.slice(1).map(size) ?? [];
   return maximumSendBytes === undefined || maximumReceiveBytes === undefined
     ? undefined
     : { maximumSendBytes, maximumReceiveBytes };

@@ -27,14 +27,9 @@ export const vote = oneOf<Vote>({
   'No change': 'noChange',
 });
 
-const NODE_WITH = 'Node with ';
-const NODE_ID = 'node ID ';
-const lowestOrHighest = oneOf<TieBreaker>({ 'lowest node ID': 'lowest', 'highest node ID': 'highest' });
-
 /** `Node with lowest node ID`, `Node with highest node ID` or `Node with node ID 3` */
 export const tieBreaker: Printed<TieBreaker> = (text) => {
-  if (!text.startsWith(NODE_WITH)) return undefined;
-  const which = text.slice(NODE_WITH.length);
-  if (which.startsWith(NODE_ID)) return claimedNodeId(which.slice(NODE_ID.length));
-  return lowestOrHighest(which);
+  if (text === 'Node with lowest node ID') return 'lowest';
+  if (text === 'Node with highest node ID') return 'highest';
+  return claimedNodeId(/^Node with node ID (\d+)$/.exec(text)?.[1] ?? '');
 };

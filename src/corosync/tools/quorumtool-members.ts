@@ -1,6 +1,6 @@
 import { nodeId, type NodeId } from '../../kernel/names.ts';
 import { refuseWhole, type LineReader } from './line-reader.ts';
-import { hexadecimalU32, oneOf, printableOrNothing, splitRemark, u32, type Printed } from './printed-values.ts';
+import { hexadecimalU32, printableOrNothing, splitRemark, u32, type Printed } from './printed-values.ts';
 
 /** One node's device column: registered with its three flags, or `not-registered` (printed NR). */
 export type DeviceColumn =
@@ -51,16 +51,11 @@ export const decimalIds: IdFormat = { alone: nodeIdFrom(u32), column: padded(u32
 /** As printed with `-H`. */
 export const hexadecimalIds: IdFormat = { alone: nodeIdFrom(hexadecimalU32), column: padded(hexadecimalU32) };
 
-const registered = (text: string): readonly [string, DeviceColumn][] =>
-  text.split(' ').map((flags) => {
-    const [alive, cast, masterWins] = flags.split(',');
-    return [flags, { alive: alive === 'A', cast: cast === 'V', masterWins: masterWins === 'MW' }];
-  });
-
-const deviceColumn: Printed<DeviceColumn> = oneOf<DeviceColumn>({
-  NR: 'not-registered',
-  ...Object.fromEntries(registered('A,V,MW A,V,NMW A,NV,MW A,NV,NMW NA,V,MW NA,V,NMW NA,NV,MW NA,NV,NMW')),
-});
+const deviceColumn: Printed<DeviceColumn> = (text) => {
+  if (text === 'NR') return 'not-registered';
+  const [match, alive, cast, masterWins] = /^(N?A),(N?V),(N?MW)$/.exec(text) ?? [];
+  return match ? { alive: alive === 'A', cast: cast === 'V', masterWins: masterWins === 'MW' } : undefined;
+};
 
 /**
  * A name from nodelist.node.name or getnameinfo(3), without the text in square brackets that `corosync-quorumtool -X` adds after corosync 3.1.10.

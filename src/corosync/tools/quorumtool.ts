@@ -12,8 +12,7 @@ import { strictTool } from './strict-tool.ts';
 import type { RingId, Tool } from './tool.ts';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
 
-export type QuorumFlag =
-  '2Node' | 'Quorate' | 'WaitForAll' | 'LastManStanding' | 'AutoTieBreaker' | 'AllowDownscale' | 'Qdevice';
+export type QuorumFlag = (typeof FLAGS)[number];
 
 /**
  * `corosync-quorumtool -s`: one node's view. It only lists current members. `quorate` is the line "Quorate:", and `flags` the line "Flags:". The
@@ -37,7 +36,7 @@ export interface QuorumStatus {
 }
 
 /** In the order in which `display_quorum_data` prints them. */
-const FLAGS: readonly QuorumFlag[] = [
+const FLAGS = [
   '2Node',
   'Quorate',
   'WaitForAll',
@@ -45,7 +44,7 @@ const FLAGS: readonly QuorumFlag[] = [
   'AutoTieBreaker',
   'AllowDownscale',
   'Qdevice',
-];
+] as const;
 
 /** Printed if the tool cannot connect to corosync; in the spelling of `init_all`. */
 const CANNOT_CONNECT = [

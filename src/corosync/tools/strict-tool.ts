@@ -1,7 +1,7 @@
 import { error, type Finding, type Params } from '../../kernel/finding.ts';
 import { excerpt } from './escaped-text.ts';
 import { LineReader, Unreadable } from './line-reader.ts';
-import { wasKilled, type Tool, type ToolReading } from './tool.ts';
+import { wasKilled, type Tool } from './tool.ts';
 import { type ToolOutput } from '../../kernel/tool-output.ts';
 
 /** The longest output that is parsed. */
@@ -44,7 +44,7 @@ export const strictTool = <T>(tool: StrictTool<T>): Tool<T> => ({
     try {
       return { kind: 'known', value: readAll(tool, output) };
     } catch (fault) {
-      if (fault instanceof Unreadable) return unreadable(tool, output, fault, subject);
+      if (fault instanceof Unreadable) return { kind: 'unknown', finding: unreadable(tool, output, fault, subject) };
       throw fault;
     }
   },
@@ -53,21 +53,16 @@ export const strictTool = <T>(tool: StrictTool<T>): Tool<T> => ({
 const readAll = <T>(tool: StrictTool<T>, { exitCode, stdout }: ToolOutput): T => {
   if (!tool.exitCodes.includes(exitCode))
     throw new Unreadable(`exit code ${tool.exitCodes.join(' or ')}`, null, `exit code ${exitCode}`);
-  const { most = MOST } = tool;
-  if (isTooLong(stdout, most))
-    throw new Unreadable(
-      `at most ${most.characters} characters in ${most.lines} lines`,
-      null,
-      `${stdout.length} characters`,
-    );
+  const most = tool.most ?? MOST;
+  if (stdout.length > most.characters || stdout.split('\n', most.lines + 2).length > most.lines + 1) {
+    const expected = `at most ${most.characters} characters in ${most.lines} lines`;
+    throw new Unreadable(expected, null, `${stdout.length} characters`);
+  }
   const lines = new LineReader(stdout);
   const value = tool.read(lines, exitCode);
   lines.end();
   return value;
 };
-
-const isTooLong = (text: string, { characters, lines }: Most): boolean =>
-  text.length > characters || text.split('\n', lines + 2).length > lines + 1;
 
 const firstLine = (text: string): string => excerpt(text.slice(0, 1000).trim().split('\n', 1)[0] ?? '');
 
@@ -86,12 +81,7 @@ const hung = <T>(tool: StrictTool<T>, subject: string): Finding =>
     `${tool.daemon} hangs: it did not answer ${tool.command[0]} in time. Check its journal, and whether the machine is out of memory or disk space.`,
   );
 
-const unreadable = <T>(
-  tool: StrictTool<T>,
-  output: ToolOutput,
-  fault: Unreadable,
-  subject: string,
-): ToolReading<never> => {
+const unreadable = <T>(tool: StrictTool<T>, output: ToolOutput, fault: Unreadable, subject: string): Finding => {
   const where = fault.lineNumber === null ? '' : ` in line ${fault.lineNumber}`;
   const seen = fault.seen === null ? '' : ` but saw "${fault.seen}"`;
   const stderr = firstLine(output.stderr);
@@ -106,5 +96,5 @@ const unreadable = <T>(
     `The output of "${tool.command.join(' ')}" could not be parsed: expected ${fault.expected}${where}${seen}.` +
     (stderr === '' ? '' : ` It printed this error: "${stderr}".`) +
     ' The output is ignored. Check the version and the state of the program.';
-  return { kind: 'unknown', finding: error(`${tool.code}_unreadable`, subject, message, params) };
+  return error(`${tool.code}_unreadable`, subject, message, params);
 };

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In } from 'typeorm';
+import { In, type SelectQueryBuilder } from 'typeorm';
 import type { Finding } from '../../kernel/finding.ts';
 import type { PresenceChange } from '../rules/stretches.ts';
 import { instant, type Instant, type Period } from '../../kernel/time.ts';
@@ -27,11 +27,16 @@ export class HistoryStore {
       id: '',
     };
     while (last) {
-      const batch = await this.batch(session, scope, clusterId, last, to);
+      const rows = await this.of(session, scope, clusterId)
+        .andWhere('t.at < :to', { to })
+        .andWhere('(t.at > :at OR (t.at = :at AND t.id > :id))', last)
+        .limit(BATCH)
+        .getMany();
+      const batch = changesOf(rows);
       yield batch;
       last = batch.length < BATCH ? undefined : batch.at(-1);
     }
-    yield await this.next(session, scope, clusterId, to);
+    yield changesOf(await this.of(session, scope, clusterId).andWhere('t.at >= :to', { to }).limit(1).getMany());
   }
 
   /** The findings of transitions, by their ids. */
@@ -56,35 +61,12 @@ export class HistoryStore {
     return row?.at ?? instant(0);
   }
 
-  private async next(session: Session, scope: Scope, clusterId: string, from: Instant): Promise<PresenceChange[]> {
-    const query = this.of(session, scope, clusterId).andWhere('t.at >= :from', { from });
-    return changesOf(await query.orderBy({ 't.at': 'ASC', 't.id': 'ASC' }).limit(1).getMany());
-  }
-
-  private async batch(
-    session: Session,
-    scope: Scope,
-    clusterId: string,
-    after: Pick<PresenceChange, 'at' | 'id'>,
-    to: Instant,
-  ): Promise<PresenceChange[]> {
-    const rows = await this.of(session, scope, clusterId)
-      .andWhere('t.at < :to', { to })
-      .andWhere('(t.at > :at OR (t.at = :at AND t.id > :id))', after)
-      .orderBy({ 't.at': 'ASC', 't.id': 'ASC' })
-      .limit(BATCH)
-      .getMany();
-    return changesOf(rows);
-  }
-
-  private of(session: Session, scope: Scope, clusterId: string) {
-    const query = session.manager
+  private of(session: Session, scope: Scope, clusterId: string): SelectQueryBuilder<VoteTransition> {
+    return session.manager
       .createQueryBuilder(VoteTransition, 't')
       .select(['t.id', 't.at', 't.presence', 't.to'])
-      .where('t.clusterId = :clusterId', { clusterId });
-    return scope.kind === 'customer'
-      ? query.andWhere('t.customerId = :customerId', { customerId: scope.customerId })
-      : query;
+      .where({ clusterId, ...ownedBy(scope) })
+      .orderBy({ 't.at': 'ASC', 't.id': 'ASC' });
   }
 }
 

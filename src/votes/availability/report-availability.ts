@@ -73,7 +73,8 @@ export class ReportAvailability {
     const { clusterId } = cluster;
     const scope = onlyCustomer(cluster.customerId);
     const now = this.clock.now();
-    const evidenceUntil = await this.evidenceUntil(cluster);
+    const stored = await this.votes.findState(session, scope, clusterId);
+    const evidenceUntil = stored && (stored.freshUntil ?? stored.judgedAt);
     const until = endOf(period, now, evidenceUntil);
     const reported = { from: period.from, to: until };
     const windows = await this.windows.over(session, cluster, reported);
@@ -98,11 +99,6 @@ export class ReportAvailability {
       until,
       incidents: incidents.map((incident) => ({ ...incident, findings: findings.get(incident.changeId ?? '') ?? [] })),
     };
-  }
-
-  private async evidenceUntil({ clusterId, customerId }: ClusterWithHistory): Promise<Instant | null> {
-    const row = await this.votes.findState(this.database.read, onlyCustomer(customerId), clusterId);
-    return row && (row.freshUntil ?? row.judgedAt);
   }
 }
 

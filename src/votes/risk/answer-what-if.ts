@@ -4,7 +4,7 @@ import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/c
 import type { QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import { nodeId, type NodeId } from '../../kernel/names.ts';
 import { effectiveVote } from '../rules/opinion.ts';
-import { whatIf, type WhatIfQuestion } from '../rules/what-if.ts';
+import { whatIf } from '../rules/what-if.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { invalid, conflict, notFound } from '../../kernel/refusal.ts';
@@ -29,23 +29,21 @@ export class AnswerWhatIf {
     const cluster = await this.clusters.find(this.database.read, scope, clusterId);
     if (!cluster) throw notFound('cluster');
     const listed = await this.asListed(cluster);
-    const partitions = partitionsIn(query);
-    const question: WhatIfQuestion = {
-      nodes: idsOf(cluster),
+    const nodes = idsOf(cluster);
+    const assumed = {
       device: cluster.device,
       tieBreaker: listed?.tieBreaker ?? 'lowest',
-      down: downIn(query),
-      arbiter: query.arbiter,
+      tieBreakerSeen: listed !== null,
       twoNode: cluster.device === null && (await this.views.isTwoNode(cluster)),
-      ...(partitions === undefined ? {} : { partitions }),
-      ...(listed?.keepActivePartitionTieBreaker ? { activePartition: votersOf(listed) } : {}),
+      activePartition: listed?.keepActivePartitionTieBreaker ? votersOf(listed) : null,
     };
-    const result = whatIf(question);
+    const failure = { down: downIn(query), arbiter: query.arbiter, partitions: partitionsIn(query) };
+    const result = whatIf({ nodes, ...assumed, ...failure });
     if (!result.ok) {
       const [first] = result.findings;
       throw invalid(first?.code ?? 'invalid_request', first?.message ?? 'The request is invalid.', result.findings);
     }
-    return { answer: result.value, question, tieBreakerSeen: listed !== null };
+    return { ...result.value, assumed };
   }
 
   private async asListed({ instanceId, name }: ClusterWithNodes): Promise<QnetdCluster | null> {

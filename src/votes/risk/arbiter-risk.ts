@@ -115,7 +115,8 @@ export class ArbiterRisk {
       const { id: clusterId, customerId, name } = cluster;
       impacts.push({ clusterId, customerId, name, ...(await this.impactOn(cluster)) });
     }
-    const findings = isWhole && instance.state === 'prepared' ? doubtsOf(seen, arbiter.name) : [];
+    const isListKnown = seen.isFresh && seen.view?.reading.kind === 'known';
+    const findings = isWhole && instance.state === 'prepared' && !isListKnown ? [listUnknown(arbiter.name)] : [];
     return { instance, clusters: impacts, findings, safe: isSafe(impacts) && findings.length === 0 };
   }
 
@@ -131,12 +132,10 @@ const rowsOf = ({ instance, view }: InstanceView, clusters: readonly ServedClust
   if (view?.reading.kind !== 'known') return [];
   const own = clusters.filter(({ instanceId }) => instanceId === instance.id);
   const byName = new Map(own.map((cluster) => [cluster.name, cluster]));
-  return view.reading.value.flatMap(({ name: clusterName, clients }) =>
-    clients.map((client) => {
-      const cluster = byName.get(clusterName) ?? null;
-      return { instanceId: instance.id, clusterName, client, cluster };
-    }),
-  );
+  return view.reading.value.flatMap(({ name: clusterName, clients }) => {
+    const cluster = byName.get(clusterName) ?? null;
+    return clients.map((client) => ({ instanceId: instance.id, clusterName, client, cluster }));
+  });
 };
 
 const unknownImpact = (name: string): RestartImpact =>
@@ -158,16 +157,12 @@ const unwatchedOn = ({ view }: InstanceView, own: readonly ServedCluster[]): Clu
   });
 };
 
-const doubtsOf = ({ view, isFresh }: InstanceView, arbiterName: string): Finding[] =>
-  isFresh && view?.reading.kind === 'known'
-    ? []
-    : [
-        warning(
-          'connected_clusters_unknown',
-          arbiterName,
-          'qnetd has not been read recently, so clusters that are not registered here may depend on it. Check GET …/clients and the findings of the arbiter.',
-        ),
-      ];
+const listUnknown = (arbiterName: string): Finding =>
+  warning(
+    'connected_clusters_unknown',
+    arbiterName,
+    'qnetd has not been read recently, so clusters that are not registered here may depend on it. Check GET …/clients and the findings of the arbiter.',
+  );
 
 export const withImpact = ({ clusters }: InstanceImpact, impact: Impact): ClusterImpact[] =>
   clusters.filter((cluster) => cluster.impact === impact);

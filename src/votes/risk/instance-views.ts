@@ -32,15 +32,11 @@ export class InstanceViews {
 
   /** Whether any node last reported `two_node` as active. */
   async isTwoNode(cluster: ClusterWithNodes): Promise<boolean> {
-    const ofNodes = sourcesOf(cluster).nodes.filter(({ kind }) => kind === 'node');
-    const answers = await Promise.all(
-      ofNodes.map(async (source) => {
-        const sight = (await this.newest.of(source))?.sight;
-        return (
-          sight && 'quorum' in sight && sight.quorum.kind === 'known' && sight.quorum.value.flags.includes('2Node')
-        );
-      }),
-    );
-    return answers.includes(true);
+    for (const source of sourcesOf(cluster).nodes.filter(({ kind }) => kind === 'node')) {
+      const sight = (await this.newest.of(source))?.sight;
+      const quorum = sight && 'quorum' in sight ? sight.quorum : null;
+      if (quorum?.kind === 'known' && quorum.value.flags.includes('2Node')) return true;
+    }
+    return false;
   }
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { iso } from '../../kernel/time.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
-import { withImpact, type ArbiterImpact, type ClusterImpact, type InstanceImpact } from './arbiter-risk.ts';
+import { withImpact, type ArbiterImpact, type InstanceImpact } from './arbiter-risk.ts';
 
 const impactSchema = z.object({
   clusterId: uuid.nullable().describe('null for a connected cluster that is not registered.'),
@@ -31,13 +31,6 @@ export const restartImpactSchema = z.object({
   ),
 });
 
-const presentImpact = ({ clusterId, customerId, name, reason }: ClusterImpact) => ({
-  clusterId,
-  customerId,
-  name,
-  reason,
-});
-
 const presentInstance = (impact: InstanceImpact) => ({
   instanceId: impact.instance.id,
   name: impact.instance.name,
@@ -45,14 +38,13 @@ const presentInstance = (impact: InstanceImpact) => ({
   safe: impact.safe,
   findings: impact.findings,
   staysQuorate: withImpact(impact, 'stays-quorate').length,
-  wouldLose: withImpact(impact, 'would-lose').map(presentImpact),
-  notKnown: withImpact(impact, 'not-known').map(presentImpact),
-  lost: withImpact(impact, 'lost').map(presentImpact),
+  wouldLose: withImpact(impact, 'would-lose'),
+  notKnown: withImpact(impact, 'not-known'),
+  lost: withImpact(impact, 'lost'),
 });
 
-export const presentRestartImpact = ({ arbiterId, at, safe, instances }: ArbiterImpact) => ({
-  arbiterId,
+export const presentRestartImpact = ({ at, instances, ...impact }: ArbiterImpact) => ({
+  ...impact,
   at: iso(at),
-  safe,
   instances: instances.map(presentInstance),
 });

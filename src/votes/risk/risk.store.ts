@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { In } from 'typeorm';
 import { Cluster } from '../../inventory/clusters/cluster.entity.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
@@ -19,18 +18,13 @@ export class RiskStore {
       where: { arbiterId, ...ownedBy(scope) },
       order: { id: 'ASC' },
     });
-    const votes = new Map<string, VoteStateRow>();
-    for (let begin = 0; begin < clusters.length; begin += BATCH) {
-      const ids = clusters.slice(begin, begin + BATCH).map(({ id }) => id);
-      const rows = await session.manager.find(VoteStateRow, {
-        select: { clusterId: true, state: true, freshUntil: true },
-        where: { clusterId: In(ids) },
-      });
-      for (const row of rows) votes.set(row.clusterId, row);
-    }
+    const states = await session.manager
+      .createQueryBuilder(VoteStateRow, 's')
+      .select(['s.clusterId', 's.state', 's.freshUntil'])
+      .innerJoin(Cluster, 'c', 'c.id = s.clusterId AND c.arbiterId = :arbiterId', { arbiterId })
+      .where(ownedBy(scope))
+      .getMany();
+    const votes = new Map(states.map((row) => [row.clusterId, row]));
     return clusters.map((cluster) => ({ ...cluster, vote: votes.get(cluster.id) ?? null }));
   }
 }
-
-/** Ids per query. */
-const BATCH = 1_000;

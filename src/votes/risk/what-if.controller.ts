@@ -6,7 +6,7 @@ import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { AnswerWhatIf } from './answer-what-if.ts';
-import { presentWhatIf, whatIfQuery, whatIfSchema, type WhatIfQuery } from './what-if.schema.ts';
+import { whatIfQuery, whatIfSchema, type WhatIfQuery } from './what-if.schema.ts';
 
 @ApiTags('votes')
 @Controller('v1/clusters/:id/what-if')
@@ -21,6 +21,6 @@ export class WhatIfController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: whatIfQuery }) query: WhatIfQuery,
   ) {
-    return presentWhatIf(await this.whatIf.run(caller, id, query));
+    return this.whatIf.run(caller, id, query);
   }
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { NodeId } from '../../kernel/names.ts';
 import type { Partition } from '../rules/device-vote.ts';
-import type { WhatIf, WhatIfQuestion } from '../rules/what-if.ts';
+import type { WhatIf } from '../rules/what-if.ts';
 
 const ids = String.raw`\d{1,10}(?:,\d{1,10})*`;
 
@@ -62,19 +62,6 @@ export const whatIfSchema = z.object({
     .describe('What the answer assumes.'),
 });
 
-export interface AnsweredWhatIf {
-  readonly answer: WhatIf;
-  readonly question: WhatIfQuestion;
-  readonly tieBreakerSeen: boolean;
+export interface AnsweredWhatIf extends WhatIf {
+  readonly assumed: z.input<typeof whatIfSchema>['assumed'];
 }
-
-export const presentWhatIf = ({ answer, question, tieBreakerSeen }: AnsweredWhatIf) => ({
-  ...answer,
-  assumed: {
-    device: question.device,
-    tieBreaker: question.tieBreaker,
-    tieBreakerSeen,
-    twoNode: question.twoNode ?? false,
-    activePartition: question.activePartition ?? null,
-  },
-});

@@ -1,16 +1,6 @@
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
 import { deviceFor, figures, type QuorumFigures } from './arithmetic.ts';
 
-/** The codes `adviceFor` can return. */
-export type AdviceCode =
-  | 'too_few_nodes'
-  | 'qdevice_strongly_recommended'
-  | 'qdevice_recommended'
-  | 'odd_node_risk_not_accepted'
-  | 'qdevice_single_point_of_failure'
-  | 'last_node_overload'
-  | 'ceph_stops_without_majority';
-
 export interface AdviceQuestion {
   readonly nodeCount: number;
   /** The user has read the three warnings for odd clusters and still wants the device. */
@@ -40,7 +30,7 @@ const compare = (nodeCount: number): Comparison => {
 
 const tooFewNodes = (nodeCount: number): Finding =>
   error(
-    'too_few_nodes' satisfies AdviceCode,
+    'too_few_nodes',
     SUBJECT,
     `A quorum device needs at least 2 nodes; this cluster has ${nodeCount}. Join a second node first.`,
     { nodeCount },
@@ -48,7 +38,7 @@ const tooFewNodes = (nodeCount: number): Finding =>
 
 const stronglyRecommended = ({ voting, away }: Comparison): Finding =>
   info(
-    'qdevice_strongly_recommended' satisfies AdviceCode,
+    'qdevice_strongly_recommended',
     SUBJECT,
     `A quorum device is strongly recommended for 2 nodes. With its 1 vote, ${voting.quorum} of ${voting.expectedVotes} votes make quorum, so either node can continue alone, and never both at once. While the arbiter is unavailable, the cluster stays quorate only while both nodes are up (it survives ${away.nodeLossesSurvived} node losses).`,
     { nodeCount: 2, lossesWithArbiter: voting.nodeLossesSurvived, lossesWithoutArbiter: away.nodeLossesSurvived },
@@ -56,7 +46,7 @@ const stronglyRecommended = ({ voting, away }: Comparison): Finding =>
 
 const recommended = ({ nodeCount, plain, voting, away }: Comparison): Finding =>
   info(
-    'qdevice_recommended' satisfies AdviceCode,
+    'qdevice_recommended',
     SUBJECT,
     `A quorum device is recommended for ${nodeCount} nodes. With its 1 vote the cluster survives the loss of ${counted(voting.nodeLossesSurvived, 'node')} instead of ${plain.nodeLossesSurvived}, and while the arbiter is unavailable it still survives ${away.nodeLossesSurvived}, exactly as without a device.`,
     { nodeCount, lossesWithArbiter: voting.nodeLossesSurvived, lossesWithoutArbiter: away.nodeLossesSurvived },
@@ -64,7 +54,7 @@ const recommended = ({ nodeCount, plain, voting, away }: Comparison): Finding =>
 
 const riskNotAccepted = ({ nodeCount }: Comparison): Finding =>
   error(
-    'odd_node_risk_not_accepted' satisfies AdviceCode,
+    'odd_node_risk_not_accepted',
     'acceptOddNodeRisk',
     `A quorum device is not recommended for an odd number of nodes (${nodeCount}). Read the accompanying warnings. Then do without the device, add a node, or repeat the request with acceptOddNodeRisk set to true.`,
     { nodeCount },
@@ -72,7 +62,7 @@ const riskNotAccepted = ({ nodeCount }: Comparison): Finding =>
 
 const singlePointOfFailure = ({ nodeCount, plain, voting, away }: Comparison): Finding =>
   warning(
-    'qdevice_single_point_of_failure' satisfies AdviceCode,
+    'qdevice_single_point_of_failure',
     SUBJECT,
     `The device would hold ${voting.qdeviceVotes} of ${voting.expectedVotes} votes. While the arbiter is unavailable, all ${nodeCount} nodes together have exactly the ${away.quorum} votes needed for quorum, and the loss of a single node stops the whole cluster. Without a device the same cluster survives the loss of ${counted(plain.nodeLossesSurvived, 'node')}. The arbiter becomes a single point of failure.`,
     {
@@ -87,7 +77,7 @@ const singlePointOfFailure = ({ nodeCount, plain, voting, away }: Comparison): F
 
 const lastNodeOverload = ({ nodeCount, voting }: Comparison): Finding =>
   warning(
-    'last_node_overload' satisfies AdviceCode,
+    'last_node_overload',
     SUBJECT,
     `With the device the cluster stays quorate after the loss of ${counted(voting.nodeLossesSurvived, 'node')} of ${nodeCount}. High availability then moves all services to the one remaining node, which may be overloaded.`,
     { nodeCount, lossesWithArbiter: voting.nodeLossesSurvived },
@@ -97,7 +87,7 @@ const lastNodeOverload = ({ nodeCount, voting }: Comparison): Finding =>
 const cephStops = ({ nodeCount }: Comparison): Finding => {
   const tooFew = (nodeCount - 1) / 2;
   return warning(
-    'ceph_stops_without_majority' satisfies AdviceCode,
+    'ceph_stops_without_majority',
     SUBJECT,
     `If this cluster runs Ceph: Ceph stops serving when only ${counted(tooFew, 'node')} or fewer of ${nodeCount} remain, even if the device keeps the cluster quorate. The remaining nodes may then be quorate but have no storage.`,
     { nodeCount, cephStopsAtNodes: tooFew },

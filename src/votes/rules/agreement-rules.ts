@@ -26,40 +26,37 @@ export const membersAreOurs: ClusterRule = (world) => {
   if (!allIdsAreKnown(world)) return null;
   const ids = inventoryIds(world);
   const strangers = world.reference?.members.filter((member) => !ids.includes(member.nodeId)) ?? [];
-  return strangers.length > 0
-    ? voteWarning(
-        'unexpected_member',
-        world.inventory.clusterName,
-        `The cluster has members that are not registered here (${inOrder(strangers.map((member) => member.nodeId))}). Register them; until then the figures for this cluster are wrong.`,
-        { nodeIds: strangers.map((member) => member.nodeId).toSorted((a, b) => a - b) },
-      )
-    : null;
+  if (strangers.length === 0) return null;
+  return voteWarning(
+    'unexpected_member',
+    world.inventory.clusterName,
+    `The cluster has members that are not registered here (${inOrder(strangers.map((member) => member.nodeId))}). Register them; until then the figures for this cluster are wrong.`,
+    { nodeIds: strangers.map((member) => member.nodeId).toSorted((a, b) => a - b) },
+  );
 };
 
 /** Every view lists the same members. */
 export const membershipsAgree: ClusterRule = (world) => {
   const testimonies = testimoniesIn(world);
-  return differ(testimonies.map(membershipOf))
-    ? voteError(
-        'memberships_differ',
-        world.inventory.clusterName,
-        'The nodes and the arbiter report different members. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
-        { members: bySource(testimonies, membershipInWords) },
-      )
-    : null;
+  if (!differ(testimonies.map(membershipOf))) return null;
+  return voteError(
+    'memberships_differ',
+    world.inventory.clusterName,
+    'The nodes and the arbiter report different members. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
+    { members: bySource(testimonies, membershipInWords) },
+  );
 };
 
 /** Every view has the same ring id. Different ones mean a partition or a transition, even if the members look the same. */
 export const ringIdsAgree: ClusterRule = (world) => {
   const testimonies = testimoniesIn(world);
-  return differ(testimonies.map(ringOf))
-    ? voteError(
-        'ring_ids_differ',
-        world.inventory.clusterName,
-        'The nodes and the arbiter report different ring ids. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
-        { rings: bySource(testimonies, ringOf) },
-      )
-    : null;
+  if (!differ(testimonies.map(ringOf))) return null;
+  return voteError(
+    'ring_ids_differ',
+    world.inventory.clusterName,
+    'The nodes and the arbiter report different ring ids. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
+    { rings: bySource(testimonies, ringOf) },
+  );
 };
 
 /** Every node is configured with the nodes of the inventory, or ffsplit never settles (`qnetd_algo_ffsplit_is_membership_stable`). */
@@ -69,14 +66,13 @@ export const configuredNodesAreOurs: ClusterRule = (world) => {
   const deviating = testimoniesIn(world).filter(
     ({ configuredNodes }) => configuredNodes !== null && !sameIds(configuredNodes, ids),
   );
-  return deviating.length > 0
-    ? voteWarning(
-        'configured_nodes_differ',
-        world.inventory.clusterName,
-        `The nodelist in corosync.conf does not match the registered nodes (${inOrder(ids)}). Correct the nodelist on all nodes, or the registration.`,
-        { nodelists: bySource(deviating, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
-      )
-    : null;
+  if (deviating.length === 0) return null;
+  return voteWarning(
+    'configured_nodes_differ',
+    world.inventory.clusterName,
+    `The nodelist in corosync.conf does not match the registered nodes (${inOrder(ids)}). Correct the nodelist on all nodes, or the registration.`,
+    { nodelists: bySource(deviating, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
+  );
 };
 
 /**
@@ -88,14 +84,13 @@ export const parityFitsTheDevice: ClusterRule = (world) => {
   const flipped = testimoniesIn(world).filter(
     ({ configuredNodes }) => configuredNodes !== null && configuredNodes.length % 2 !== nodes.length % 2,
   );
-  return device !== null && flipped.length > 0
-    ? voteError(
-        'parity_flipped',
-        clusterName,
-        `The cluster was onboarded with ${nodes.length} nodes and ${device.algorithm}, but now has ${nodes.length % 2 === 0 ? 'an odd' : 'an even'} number of nodes, so the quorum device no longer fits. Off-board the cluster, register its nodes, and onboard it again.`,
-        { nodelists: bySource(flipped, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
-      )
-    : null;
+  if (device === null || flipped.length === 0) return null;
+  return voteError(
+    'parity_flipped',
+    clusterName,
+    `The cluster was onboarded with ${nodes.length} nodes and ${device.algorithm}, but now has ${nodes.length % 2 === 0 ? 'an odd' : 'an even'} number of nodes, so the quorum device no longer fits. Off-board the cluster, register its nodes, and onboard it again.`,
+    { nodelists: bySource(flipped, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
+  );
 };
 
 /**
@@ -105,14 +100,13 @@ export const parityFitsTheDevice: ClusterRule = (world) => {
  */
 export const configVersionsAgree: ClusterRule = (world) => {
   const testimonies = testimoniesIn(world);
-  return differ(testimonies.map(({ configVersion }) => configVersion))
-    ? voteInfo(
-        'config_versions_differ',
-        world.inventory.clusterName,
-        'The device daemons report different versions of corosync.conf. This may be harmless, because each daemon reports the version from its own start. Compare the files on the nodes before you change anything.',
-        { versions: bySource(testimonies, ({ configVersion }) => configVersion) },
-      )
-    : null;
+  if (!differ(testimonies.map(({ configVersion }) => configVersion))) return null;
+  return voteInfo(
+    'config_versions_differ',
+    world.inventory.clusterName,
+    'The device daemons report different versions of corosync.conf. This may be harmless, because each daemon reports the version from its own start. Compare the files on the nodes before you change anything.',
+    { versions: bySource(testimonies, ({ configVersion }) => configVersion) },
+  );
 };
 
 /** At most one partition is quorate. After a network split, two were for 2.7 s (measured on Debian 12). */
@@ -122,16 +116,13 @@ export const onePartitionIsQuorate: ClusterRule = (world) => {
     .filter((status) => status !== null)
     .filter((status) => opinionOf(status) === 'quorate');
   const apart = quorate.find((a) => quorate.some((b) => !b.members.some((member) => member.nodeId === a.nodeId)));
-  return apart
-    ? voteError(
-        'two_quorate_partitions',
-        world.inventory.clusterName,
-        'Two nodes that do not see each other both report that they are quorate. This is normal for a few seconds after a network split. If it lasts, it is a split brain: fence one side before both write to shared storage.',
-        {
-          quorate: quorate.map(
-            (status) => `node ${status.nodeId} with ${inOrder(status.members.map((m) => m.nodeId))}`,
-          ),
-        },
-      )
-    : null;
+  if (!apart) return null;
+  return voteError(
+    'two_quorate_partitions',
+    world.inventory.clusterName,
+    'Two nodes that do not see each other both report that they are quorate. This is normal for a few seconds after a network split. If it lasts, it is a split brain: fence one side before both write to shared storage.',
+    {
+      quorate: quorate.map((status) => `node ${status.nodeId} with ${inOrder(status.members.map((m) => m.nodeId))}`),
+    },
+  );
 };

@@ -74,17 +74,16 @@ export const hasNoStrangers: ClusterRule = (world) => {
   if (!allIdsAreKnown(world)) return null;
   const ids = inventoryIds(world);
   const strangers = (ownCluster(world)?.clients ?? []).filter((client) => !ids.includes(client.nodeId));
-  return world.inventory.device !== null && strangers.length > 0
-    ? voteError(
-        'unexpected_client',
-        world.inventory.clusterName,
-        'Clients that are not registered nodes are connected to the arbiter as this cluster: a cluster of the same name, a node added by hand, or an unauthorised client. As long as they are connected, qnetd may give its vote to the wrong side. Register the node, or remove the client.',
-        {
-          nodeIds: strangers.map((client) => client.nodeId).toSorted((a, b) => a - b),
-          addresses: strangers.map((client) => client.address).toSorted(),
-        },
-      )
-    : null;
+  if (world.inventory.device === null || strangers.length === 0) return null;
+  return voteError(
+    'unexpected_client',
+    world.inventory.clusterName,
+    'Clients that are not registered nodes are connected to the arbiter as this cluster: a cluster of the same name, a node added by hand, or an unauthorised client. As long as they are connected, qnetd may give its vote to the wrong side. Register the node, or remove the client.',
+    {
+      nodeIds: strangers.map((client) => client.nodeId).toSorted((a, b) => a - b),
+      addresses: strangers.map((client) => client.address).toSorted(),
+    },
+  );
 };
 
 /** Exactly one client is connected as this node. */
@@ -121,14 +120,13 @@ export const strangersAreVerified: ClusterRule = (world) => {
   const ids = inventoryIds(world);
   const clients = ownCluster(world)?.clients ?? [];
   const unverified = clients.filter((client) => !ids.includes(client.nodeId) && !isVerified(client));
-  return world.inventory.device !== null && unverified.length > 0
-    ? voteError(
-        'client_not_verified',
-        world.inventory.clusterName,
-        'Clients without a certificate are connected to the arbiter as this cluster, so they could be any machine that reaches the port. Run qnetd with "-s req".',
-        { addresses: unverified.map((client) => client.address).toSorted() },
-      )
-    : null;
+  if (world.inventory.device === null || unverified.length === 0) return null;
+  return voteError(
+    'client_not_verified',
+    world.inventory.clusterName,
+    'Clients without a certificate are connected to the arbiter as this cluster, so they could be any machine that reaches the port. Run qnetd with "-s req".',
+    { addresses: unverified.map((client) => client.address).toSorted() },
+  );
 };
 
 /**

@@ -36,12 +36,8 @@ export const countedThroughout = (heard: readonly Heard[], from: Instant, to: In
  * @returns null if no view is fresh
  */
 export const freshUntil = ({ arbiter, nodes, at, limits }: VoteEvidence): Instant | null => {
-  const views = [
-    ...(arbiter ? [{ view: arbiter, limitMs: limits.arbiterFreshMs }] : []),
-    ...nodes.map((view) => ({ view, limitMs: limits.nodeFreshMs })),
-  ];
-  const ends = views
-    .filter(({ view, limitMs }) => isFresh(view, at, limitMs))
-    .map(({ view, limitMs }) => view.at + limitMs + 1);
+  const endOf = (view: { readonly at: Instant } | null, limitMs: number): number[] =>
+    view && isFresh(view, at, limitMs) ? [view.at + limitMs + 1] : [];
+  const ends = [...endOf(arbiter, limits.arbiterFreshMs), ...nodes.flatMap((view) => endOf(view, limits.nodeFreshMs))];
   return ends.length > 0 ? (Math.min(...ends) as Instant) : null;
 };

@@ -40,7 +40,7 @@ export const nodesInWords = (nodes: readonly NodeId[]): string => {
 
 const is = (nodes: readonly NodeId[]): string => (nodes.length === 1 ? 'is' : 'are');
 
-const grant = (holders: readonly NodeId[], text: string, source: string): Grant => ({
+export const grant = (holders: readonly NodeId[], text: string, source: string): Grant => ({
   holders,
   reason: { text, source },
 });

@@ -133,11 +133,7 @@ const nodeEvidence = (node: InventoryNode, evidence: VoteEvidence): NodeEvidence
 };
 
 const byIdThenAddress = (a: NodeEvidence, b: NodeEvidence): number =>
-  (a.nodeId ?? Infinity) === (b.nodeId ?? Infinity)
-    ? a.address < b.address
-      ? -1
-      : 1
-    : (a.nodeId ?? Infinity) - (b.nodeId ?? Infinity);
+  a.nodeId === b.nodeId ? (a.address < b.address ? -1 : 1) : (a.nodeId ?? Infinity) - (b.nodeId ?? Infinity);
 
 /**
  * The list is trusted only if the status confirms it: a cluster name can imitate further clusters, and a busy qnetd that closes the

@@ -1,84 +1,54 @@
-import {
-  configuredNodesAreOurs,
-  configVersionsAgree,
-  membersAreOurs,
-  membershipsAgree,
-  onePartitionIsQuorate,
-  parityFitsTheDevice,
-  ringIdsAgree,
-} from './agreement-rules.ts';
-import {
-  arbiterRunsTheAlgorithm,
-  clientComesFromItsNode,
-  clientHasAck,
-  clientIsVerified,
-  hasNoStrangers,
-  hasOneClient,
-  isListedOnce,
-  nameIsUnique,
-  strangersAreVerified,
-  viewsAgreeOnTheVote,
-} from './arbiter-rules.ts';
+import * as agreement from './agreement-rules.ts';
+import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type World } from './evidence.ts';
-import {
-  castsTheVote,
-  deviceIsAsExpected,
-  deviceIsConfigured,
-  deviceIsConnected,
-  deviceUsesTls,
-  hasNoIncompatibleOption,
-  hasTheQuorumOfItsShape,
-  isOnline,
-  isSettled,
-  sharesTheQuorum,
-} from './node-rules.ts';
-import { hasADevice, hasNoUnexpectedDevice, survivesOneMoreFailure } from './risk-rules.ts';
+import * as onNode from './node-rules.ts';
+import * as risk from './risk-rules.ts';
 import { type ClusterRule, type NodeRule } from './rule.ts';
-import { arbiterIsSeen, arbiterRequiresTls, deviceDaemonIsSeen, nodeIsSeen } from './sight-rules.ts';
+import * as sight from './sight-rules.ts';
 import { isProvenQuorate } from './verdict.ts';
 import type { VoteFinding } from './vote-finding.ts';
 
 /** What is true of a healthy cluster, most important first. */
 const clusterRules: readonly ClusterRule[] = [
   isProvenQuorate,
-  onePartitionIsQuorate,
-  survivesOneMoreFailure,
-  hasADevice,
-  hasNoUnexpectedDevice,
-  arbiterIsSeen,
-  arbiterRequiresTls,
-  isListedOnce,
-  nameIsUnique,
-  arbiterRunsTheAlgorithm,
-  hasNoStrangers,
-  strangersAreVerified,
-  membersAreOurs,
-  membershipsAgree,
-  ringIdsAgree,
-  configuredNodesAreOurs,
-  parityFitsTheDevice,
-  configVersionsAgree,
+  agreement.onePartitionIsQuorate,
+  risk.survivesOneMoreFailure,
+  risk.hasADevice,
+  risk.hasNoUnexpectedDevice,
+  sight.arbiterIsSeen,
+  sight.arbiterRequiresTls,
+  atArbiter.isListedOnce,
+  atArbiter.nameIsUnique,
+  atArbiter.arbiterRunsTheAlgorithm,
+  atArbiter.hasNoStrangers,
+  atArbiter.strangersAreVerified,
+  agreement.membersAreOurs,
+  agreement.membershipsAgree,
+  agreement.ringIdsAgree,
+  agreement.configuredNodesAreOurs,
+  agreement.parityFitsTheDevice,
+  agreement.configVersionsAgree,
 ];
 
 /** What is true of each node of a healthy cluster. */
 const nodeRules: readonly NodeRule[] = [
-  nodeIsSeen,
-  isSettled,
-  isOnline,
-  sharesTheQuorum,
-  hasTheQuorumOfItsShape,
-  hasNoIncompatibleOption,
-  deviceIsConfigured,
-  castsTheVote,
-  deviceDaemonIsSeen,
-  deviceIsConnected,
-  deviceUsesTls,
-  deviceIsAsExpected,
-  hasOneClient,
-  clientIsVerified,
-  clientComesFromItsNode,
-  clientHasAck,
-  viewsAgreeOnTheVote,
+  sight.nodeIsSeen,
+  onNode.isSettled,
+  onNode.isOnline,
+  onNode.sharesTheQuorum,
+  onNode.hasTheQuorumOfItsShape,
+  onNode.hasNoIncompatibleOption,
+  onNode.deviceIsConfigured,
+  onNode.castsTheVote,
+  sight.deviceDaemonIsSeen,
+  onNode.deviceIsConnected,
+  onNode.deviceUsesTls,
+  onNode.deviceIsAsExpected,
+  atArbiter.hasOneClient,
+  atArbiter.clientIsVerified,
+  atArbiter.clientComesFromItsNode,
+  atArbiter.clientHasAck,
+  atArbiter.viewsAgreeOnTheVote,
 ];
 
 /**
@@ -86,11 +56,11 @@ const nodeRules: readonly NodeRule[] = [
  * would do harm: to start a daemon that cannot start, or to remove `two_node` from two nodes that need it.
  */
 const rulesThatNeedTheDevice: readonly NodeRule[] = [
-  hasTheQuorumOfItsShape,
-  hasNoIncompatibleOption,
-  castsTheVote,
-  deviceDaemonIsSeen,
-  hasOneClient,
+  onNode.hasTheQuorumOfItsShape,
+  onNode.hasNoIncompatibleOption,
+  onNode.castsTheVote,
+  sight.deviceDaemonIsSeen,
+  atArbiter.hasOneClient,
 ];
 
 const rulesFor = ({ lacksItsDevice }: NodeEvidence): readonly NodeRule[] =>

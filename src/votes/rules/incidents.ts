@@ -36,33 +36,15 @@ const rank = ({ stretch }: Part): number =>
   WORSE.indexOf(stretch.presence) * STATES.length + STATES.indexOf(stretch.state);
 
 /** An incident that may still continue. */
-interface OpenIncident {
-  readonly from: Instant;
+interface OpenIncident extends Pick<Incident, 'from' | 'lengthMs' | 'maintenanceMs'> {
   /** Null while no part of it lies in the period. */
   readonly worst: Part | null;
   readonly end: Instant | null;
-  readonly lengthMs: number;
-  readonly maintenanceMs: number;
 }
 
 const worseOf = (worst: Part | null, part: Part): Part | null => {
   if (part.lengthMs === 0) return worst;
   return worst === null || rank(part) > rank(worst) ? part : worst;
-};
-
-const incidentOf = ({ from, worst, end, lengthMs, maintenanceMs }: OpenIncident, { to }: Period): Incident | null => {
-  if (worst === null || worst.stretch.presence === 'present') return null;
-  const { presence, state, changeId } = worst.stretch;
-  return {
-    from,
-    to: end === null || end > to ? null : end,
-    presence,
-    state,
-    changeId,
-    lengthMs,
-    maintenanceMs,
-    inMaintenance: maintenanceMs === lengthMs,
-  };
 };
 
 /** Joins consecutive parts into incidents. Only parts within the period count towards the worst presence. */
@@ -97,11 +79,15 @@ export class Incidents {
   }
 
   private close(): void {
-    const incident = this.open && incidentOf(this.open, this.period);
+    const { open } = this;
     this.open = null;
-    if (!incident) return;
+    if (!open?.worst || open.worst.stretch.presence === 'present') return;
+    const { presence, state, changeId } = open.worst.stretch;
+    const { from, end, lengthMs, maintenanceMs } = open;
+    const to = end === null || end > this.period.to ? null : end;
+    const inMaintenance = maintenanceMs === lengthMs;
     this.count += 1;
-    this.last.push(incident);
+    this.last.push({ from, to, presence, state, changeId, lengthMs, maintenanceMs, inMaintenance });
     if (this.last.length > this.most) this.last.shift();
   }
 }

@@ -14,16 +14,11 @@ import type { ArbiterVote, SourceState, State, Votes, VoteState } from './vote-s
 
 /** If either side denies the vote, it is absent: `present` needs proof. */
 export const presenceOf = ({ state, votes, arbiter }: Pick<VoteState, 'state' | 'votes' | 'arbiter'>): Presence => {
+  if (state === 'ok') return 'present';
+  if (state === 'unknown') return 'unknown';
   const nodesCountIt = (votes.qdevice ?? 0) > 0;
   const arbiterDeniesIt = arbiter.vote !== 'ack' && arbiter.vote !== 'unknown';
-  const whenAtRisk = nodesCountIt && !arbiterDeniesIt ? 'degraded' : 'absent';
-  const presences: Readonly<Record<State, Presence>> = {
-    ok: 'present',
-    'at-risk': whenAtRisk,
-    lost: 'absent',
-    unknown: 'unknown',
-  };
-  return presences[state];
+  return state === 'at-risk' && nodesCountIt && !arbiterDeniesIt ? 'degraded' : 'absent';
 };
 
 /**

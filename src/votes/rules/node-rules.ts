@@ -67,14 +67,13 @@ const INCOMPATIBLE: readonly QuorumFlag[] = ['2Node', 'LastManStanding', 'AutoTi
 /** No option is set that votequorum does not allow together with a device (corosync, `exec/votequorum.c:votequorum_readconfig`). */
 export const hasNoIncompatibleOption: NodeRule = ({ inventory }, node) => {
   const found = valueOf(node.quorum)?.flags.filter((flag) => INCOMPATIBLE.includes(flag)) ?? [];
-  return inventory.device !== null && found.length > 0
-    ? voteWarning(
-        'quorum_option_conflicts',
-        node.address,
-        `${capitalised(called(node))} runs with ${found.join(', ')}, which corosync does not allow together with a quorum device. It will not start again with this configuration. Remove the option from corosync.conf, unless the file has no quorum.device section.`,
-        { flags: found },
-      )
-    : null;
+  if (inventory.device === null || found.length === 0) return null;
+  return voteWarning(
+    'quorum_option_conflicts',
+    node.address,
+    `${capitalised(called(node))} runs with ${found.join(', ')}, which corosync does not allow together with a quorum device. It will not start again with this configuration. Remove the option from corosync.conf, unless the file has no quorum.device section.`,
+    { flags: found },
+  );
 };
 
 /** The running configuration of the node still contains the device. */

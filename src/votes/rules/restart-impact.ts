@@ -26,9 +26,6 @@ export interface RestartImpact {
   readonly reason: Finding;
 }
 
-export type RestartImpactCode =
-  'restart_keeps_quorum' | 'restart_loses_quorum' | 'restart_impact_unknown' | 'quorum_lost_already';
-
 /** With one of these findings, the figures of one node may not apply to the others. */
 const CONTRADICTIONS: readonly VoteFindingCode[] = [
   'two_quorate_partitions',
@@ -42,35 +39,20 @@ const CONTRADICTIONS: readonly VoteFindingCode[] = [
 const notKnown = (name: string, why: string): RestartImpact => ({
   impact: 'not-known',
   reason: warning(
-    'restart_impact_unknown' satisfies RestartImpactCode,
+    'restart_impact_unknown',
     name,
     `It is unknown whether this cluster would stay quorate without qnetd: ${why} Assume that it would lose quorum.`,
   ),
 });
 
-const KEEPS: RestartImpact['impact'] = 'stays-quorate';
-
 const byVotes = (name: string, { own, quorum }: NonNullable<ClusterStanding['votes']>): RestartImpact => {
   const params = { votesWithoutDevice: own, quorum };
-  return own >= quorum
-    ? {
-        impact: KEEPS,
-        reason: info(
-          'restart_keeps_quorum' satisfies RestartImpactCode,
-          name,
-          `Its nodes have ${own} votes of their own, and ${quorum} are needed for quorum.`,
-          params,
-        ),
-      }
-    : {
-        impact: 'would-lose',
-        reason: error(
-          'restart_loses_quorum' satisfies RestartImpactCode,
-          name,
-          `Its nodes have only ${own} votes of their own, and ${quorum} are needed for quorum, so it depends on the arbiter's vote. Bring its nodes back first.`,
-          params,
-        ),
-      };
+  if (own >= quorum) {
+    const text = `Its nodes have ${own} votes of their own, and ${quorum} are needed for quorum.`;
+    return { impact: 'stays-quorate', reason: info('restart_keeps_quorum', name, text, params) };
+  }
+  const text = `Its nodes have only ${own} votes of their own, and ${quorum} are needed for quorum, so it depends on the arbiter's vote. Bring its nodes back first.`;
+  return { impact: 'would-lose', reason: error('restart_loses_quorum', name, text, params) };
 };
 
 /**
@@ -81,14 +63,14 @@ const byVotes = (name: string, { own, quorum }: NonNullable<ClusterStanding['vot
 export const restartImpact = ({ name, state, votes, codes }: ClusterStanding): RestartImpact => {
   if (state === 'lost') {
     const text = 'The cluster has already lost quorum. It may need the arbiter to recover.';
-    return { impact: 'lost', reason: info('quorum_lost_already' satisfies RestartImpactCode, name, text) };
+    return { impact: 'lost', reason: info('quorum_lost_already', name, text) };
   }
   if (state === 'unknown' && (votes === null || isUnproven(codes))) {
     return notKnown(name, 'none of its nodes was read recently.');
   }
   if (state === 'ok') {
     const text = 'All its nodes are online, and they have quorum without the device.';
-    return { impact: KEEPS, reason: info('restart_keeps_quorum' satisfies RestartImpactCode, name, text) };
+    return { impact: 'stays-quorate', reason: info('restart_keeps_quorum', name, text) };
   }
   const doubt = codes.find((code) => CONTRADICTIONS.includes(code));
   if (doubt !== undefined) return notKnown(name, `its nodes contradict each other (${doubt}).`);

@@ -79,14 +79,13 @@ export const survivesOneMoreFailure: ClusterRule = (world) => {
   const fatal = healthy.nodeLossesSurvived > 0 ? members.filter((one) => !survivesLossOf(one, members, standing)) : [];
   const arbiter = inventory.device !== null && standing.online < standing.quorum ? ['the arbiter'] : [];
   const failures = [...fatal.map((member) => member.called).toSorted(), ...arbiter];
-  return failures.length > 0
-    ? voteError(
-        'one_failure_from_loss',
-        inventory.clusterName,
-        `The cluster is quorate, but the failure of ${failures.join(' or ')} alone would stop it. Repair the cluster before any maintenance, including maintenance of the arbiter.`,
-        { failures, online: standing.online, quorum: standing.quorum },
-      )
-    : null;
+  if (failures.length === 0) return null;
+  return voteError(
+    'one_failure_from_loss',
+    inventory.clusterName,
+    `The cluster is quorate, but the failure of ${failures.join(' or ')} alone would stop it. Repair the cluster before any maintenance, including maintenance of the arbiter.`,
+    { failures, online: standing.online, quorum: standing.quorum },
+  );
 };
 
 /**

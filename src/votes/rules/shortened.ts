@@ -7,17 +7,14 @@ const isTooLong = (value: Params[string]): value is readonly string[] | readonly
   Array.isArray(value) && value.length > MOST_NAMED;
 
 /** Cuts long lists and adds their original length as `<name>Count`. */
-export const shortened = (params: Params): Params =>
-  Object.fromEntries(
-    Object.entries(params).flatMap(([name, value]): [string, Params[string]][] =>
-      isTooLong(value)
-        ? [
-            [name, value.slice(0, MOST_NAMED)],
-            [`${name}Count`, value.length],
-          ]
-        : [[name, value]],
-    ),
-  );
+export const shortened = (params: Params): Params => {
+  const kept: Record<string, Params[string]> = {};
+  for (const [name, value] of Object.entries(params)) {
+    kept[name] = isTooLong(value) ? value.slice(0, MOST_NAMED) : value;
+    if (isTooLong(value)) kept[`${name}Count`] = value.length;
+  }
+  return kept;
+};
 
 /** `1, 2, 3`, or for many ids the lowest ones and the number of the others. */
 export const inOrder = (ids: readonly number[]): string => {

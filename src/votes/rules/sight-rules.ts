@@ -65,14 +65,13 @@ export const arbiterIsSeen: ClusterRule = ({ clusters, inventory }) => {
   }
 };
 
+export const ACCEPTS_PLAINTEXT =
+  'qnetd accepts clients without TLS and without a certificate, under any cluster name. Run it with "-s req".';
+
 /** qnetd refuses clients without TLS. This is not a fault of the cluster, so it is only information. */
 export const arbiterRequiresTls: ClusterRule = (world) =>
   world.acceptsPlaintext && ownCluster(world) !== null
-    ? voteInfo(
-        'arbiter_accepts_plaintext',
-        ARBITER,
-        'qnetd accepts clients without TLS and without a certificate, under any cluster name. Run it with "-s req".',
-      )
+    ? voteInfo('arbiter_accepts_plaintext', ARBITER, ACCEPTS_PLAINTEXT)
     : null;
 
 /** There is a fresh, readable quorum view of the node, and it comes from the right machine. */

@@ -2,7 +2,7 @@ import { error, fail, succeed, type Finding, type Result } from '../../kernel/fi
 import type { NodeId } from '../../kernel/names.ts';
 import type { TieBreaker } from '../../corosync/tools/qnetd-tool.ts';
 import { expectedVotesOf, quorumNeeded, type ArbiterPresence, type Device, type Shape } from './arithmetic.ts';
-import { deviceVote, nodesInWords, type Grant, type Partition, type Reason } from './device-vote.ts';
+import { deviceVote, grant, nodesInWords, type Grant, type Partition, type Reason } from './device-vote.ts';
 
 export interface WhatIfQuestion {
   /** Every configured node. */
@@ -15,7 +15,7 @@ export interface WhatIfQuestion {
   /** How the running nodes are split. By default they all see each other. */
   readonly partitions?: readonly Partition[];
   /** The nodes that last had the vote, for keepActivePartitionTieBreaker. Unknown by default. */
-  readonly activePartition?: Partition;
+  readonly activePartition?: Partition | null;
   readonly twoNode?: boolean;
 }
 
@@ -39,8 +39,6 @@ export interface WhatIf {
   readonly reasons: readonly Reason[];
 }
 
-export type WhatIfCode = 'what_if_unknown_node' | 'what_if_bad_partitions' | 'what_if_unknown_tie_breaker';
-
 const VOTEQUORUM = 'corosync exec/votequorum.c:calculate_quorum';
 
 const ascending = (nodes: readonly NodeId[]): NodeId[] => nodes.toSorted((a, b) => a - b);
@@ -48,67 +46,35 @@ const ascending = (nodes: readonly NodeId[]): NodeId[] => nodes.toSorted((a, b) 
 const unknownNodes = (question: WhatIfQuestion): Finding[] => {
   const mentioned = [...question.down, ...(question.partitions ?? []).flat(), ...(question.activePartition ?? [])];
   const unknown = [...new Set(mentioned)].filter((id) => !question.nodes.includes(id));
-  return unknown.length === 0
-    ? []
-    : [
-        error(
-          'what_if_unknown_node' satisfies WhatIfCode,
-          'down',
-          `This cluster has no ${nodesInWords(ascending(unknown))}; its nodes are ${ascending(question.nodes).join(', ')}.`,
-          { unknown },
-        ),
-      ];
+  if (unknown.length === 0) return [];
+  const text = `This cluster has no ${nodesInWords(ascending(unknown))}; its nodes are ${ascending(question.nodes).join(', ')}.`;
+  return [error('what_if_unknown_node', 'down', text, { unknown })];
 };
 
 const badPartitions = (question: WhatIfQuestion): Finding[] => {
   const up = question.nodes.filter((id) => !question.down.includes(id));
   const placed = question.partitions?.flat() ?? up;
   const eachOnce = placed.length === up.length && up.every((id) => placed.includes(id));
-  return eachOnce && !question.partitions?.some((partition) => partition.length === 0)
-    ? []
-    : [
-        error(
-          'what_if_bad_partitions' satisfies WhatIfCode,
-          'partitions',
-          'Put each running node into exactly one partition, and leave no partition empty.',
-          { up },
-        ),
-      ];
+  if (eachOnce && !question.partitions?.some((partition) => partition.length === 0)) return [];
+  const text = 'Put each running node into exactly one partition, and leave no partition empty.';
+  return [error('what_if_bad_partitions', 'partitions', text, { up })];
 };
 
 /** qnetd accepts such a tie-breaker, but the result then depends on the order of its clients, which is not predictable. */
-const unknownTieBreaker = ({ tieBreaker, nodes }: WhatIfQuestion): Finding[] =>
-  typeof tieBreaker !== 'number' || nodes.includes(tieBreaker)
-    ? []
-    : [
-        error(
-          'what_if_unknown_tie_breaker' satisfies WhatIfCode,
-          'tieBreaker',
-          `The tie-breaker is node ${tieBreaker}, which is not in this cluster. Use one of its nodes, "lowest" or "highest".`,
-          { tieBreaker },
-        ),
-      ];
+const unknownTieBreaker = ({ tieBreaker, nodes }: WhatIfQuestion): Finding[] => {
+  if (typeof tieBreaker !== 'number' || nodes.includes(tieBreaker)) return [];
+  const text = `The tie-breaker is node ${tieBreaker}, which is not in this cluster. Use one of its nodes, "lowest" or "highest".`;
+  return [error('what_if_unknown_tie_breaker', 'tieBreaker', text, { tieBreaker })];
+};
 
 const grantIn = (question: WhatIfQuestion, partitions: readonly Partition[]): Grant => {
   const { device, arbiter, nodes, tieBreaker, activePartition = null } = question;
-  if (device === null) {
-    return { holders: [], reason: { text: 'There is no device: only the nodes vote.', source: 'votequorum(5)' } };
-  }
+  if (device === null) return grant([], 'There is no device: only the nodes vote.', 'votequorum(5)');
   if (arbiter === 'down') {
-    return {
-      holders: [],
-      reason: {
-        text: 'The arbiter is unavailable, so no node counts the votes of the device.',
-        source: `corosync-qdevice qdevice-net-algo-${device.algorithm}.c:qdevice_net_algo_${device.algorithm}_disconnected`,
-      },
-    };
+    const source = `corosync-qdevice qdevice-net-algo-${device.algorithm}.c:qdevice_net_algo_${device.algorithm}_disconnected`;
+    return grant([], 'The arbiter is unavailable, so no node counts the votes of the device.', source);
   }
   return deviceVote({ device, configured: nodes, partitions, tieBreaker, activePartition });
-};
-
-const outcomeOf = (nodeId: NodeId, partition: Partition, deviceVotes: number, quorum: number): NodeOutcome => {
-  const votes = partition.length + deviceVotes;
-  return { nodeId, partition: ascending(partition), votes, quorate: votes >= quorum };
 };
 
 const countInWords = ({ nodeId, partition, votes, quorate }: NodeOutcome, quorum: number): Reason => ({
@@ -143,18 +109,16 @@ export const whatIf = (question: WhatIfQuestion): Result<WhatIf> => {
   const problems = [...unknownNodes(question), ...badPartitions(question), ...unknownTieBreaker(question)];
   if (problems.length > 0) return fail(...problems);
 
-  const shape: Shape = {
-    nodeCount: question.nodes.length,
-    device: question.device,
-    twoNode: question.twoNode ?? false,
-  };
+  const { nodes, down, device, twoNode = false } = question;
+  const shape: Shape = { nodeCount: nodes.length, device, twoNode };
   const quorum = quorumNeeded(shape);
-  const up = ascending(question.nodes.filter((id) => !question.down.includes(id)));
+  const up = ascending(nodes.filter((id) => !down.includes(id)));
   const partitions = question.partitions ?? (up.length > 0 ? [up] : []);
   const { holders, reason } = grantIn(question, partitions.map(ascending));
-  const outcomes = up.map((id) => {
+  const outcomes = up.map((id): NodeOutcome => {
     const partition = partitions.find((candidate) => candidate.includes(id)) ?? [id];
-    return outcomeOf(id, partition, holders.includes(id) ? (question.device?.votes ?? 0) : 0, quorum);
+    const votes = partition.length + (device && holders.includes(id) ? device.votes : 0);
+    return { nodeId: id, partition: ascending(partition), votes, quorate: votes >= quorum };
   });
   const quorate = outcomes.filter((outcome) => outcome.quorate);
   const counts = outcomes.map((outcome) => countInWords(outcome, quorum));
