@@ -2,7 +2,7 @@ import type { Target } from './target.ts';
 
 /** No input may keep a reader busy for longer: one event loop serves all clusters. */
 export const MAX_MS = 50;
-/** A suspect must be slow each time: the first look may have met a garbage collection or a busy machine. */
+/** An input must be slow on every try, because the first may have hit a garbage collection or a busy machine. */
 const LOOKS = 3;
 
 /** What a reader did wrong. */
@@ -11,7 +11,7 @@ export interface Fault {
   readonly says: string;
 }
 
-/** What came of an input: whether the reader understood it, and what went wrong if anything did. */
+/** The outcome for one input: whether the reader accepted it, and any fault. */
 export interface Attempt {
   readonly taken: boolean;
   readonly fault: Fault | null;
@@ -35,7 +35,7 @@ export const attempt = <Input, Reading>(target: Target<Input, Reading>, input: I
   return { taken, fault: judged(target, input, reading) };
 };
 
-/** A judge that cannot even look at a reading has found something that no honest input reads as. */
+/** If the judge throws, the reader has returned something that no valid input produces. */
 const judged = <Input, Reading>(target: Target<Input, Reading>, input: Input, reading: Reading): Fault | null => {
   try {
     const lie = target.judge(input, reading);
@@ -48,7 +48,7 @@ const judged = <Input, Reading>(target: Target<Input, Reading>, input: Input, re
 const wordsOf = (thrown: unknown): string =>
   thrown instanceof Error ? (thrown.stack ?? thrown.message).split('\n').slice(0, 4).join('\n') : String(thrown);
 
-/** The processor time of this thread, which other work on the machine does not lengthen. */
+/** The CPU time of this thread, which is not affected by other load on the machine. */
 const fastestCpuMs = (work: () => unknown): number => {
   const looks = Array.from({ length: LOOKS }, () => {
     const before = process.threadCpuUsage();

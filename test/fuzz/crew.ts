@@ -1,35 +1,35 @@
 import { Worker } from 'node:worker_threads';
 import type { Find } from './slice.ts';
-import type { Errand, Report } from './worker.ts';
+import type { Task, Report } from './worker.ts';
 
-/** No input takes a hundredth of it; a reader that does is lost. */
+/** No input takes even a hundredth of this time, so a reader that reaches it has hung. */
 const HANGS_MS = 60_000;
-/** A worker's heap. Its honest need is a tenth of that, so a reader that lets memory grow ends it. */
+/** A worker's heap limit: ten times its normal use, so that a reader that leaks memory crashes it. */
 const HEAP_MB = 768;
 
-/** What came of an errand: how long it took, or why it never ended. */
+/** The outcome of a task: its duration, or why it never finished. */
 export type Outcome =
   | { readonly kind: 'done'; readonly ms: number; readonly understood: number }
   | { readonly kind: 'lost'; readonly why: string; readonly index: number };
 
-/** One worker thread and what it is at. One errand at a time. */
-export class Hand {
+/** A worker thread and its progress. It runs one task at a time. */
+export class FuzzThread {
   readonly #at = new SharedArrayBuffer(4);
   #worker: Worker | null = null;
 
   /**
-   * Gives an errand to the worker, a new one where the last was lost.
-   * @param hears of each find
+   * Runs a task, starting a new thread if the last one died.
+   * @param onFind called for each find
    */
-  async run(errand: Errand, hears: (find: Find) => void): Promise<Outcome> {
-    const worker = (this.#worker ??= this.#hire());
+  async run(task: Task, onFind: (find: Find) => void): Promise<Outcome> {
+    const worker = (this.#worker ??= this.#spawn());
     const { promise, resolve } = Promise.withResolvers<Outcome>();
     const lost = (why: string): void => resolve({ kind: 'lost', why, index: this.index });
-    const onMessage = (report: Report): void => (report.kind === 'find' ? hears(report.find) : resolve(report));
+    const onMessage = (report: Report): void => (report.kind === 'find' ? onFind(report.find) : resolve(report));
     const onError = (failure: Error): void => lost(failure.message);
     worker.on('message', onMessage).on('error', onError);
     const watch = this.#watch(() => lost(`no answer within ${HANGS_MS / 1_000} s`));
-    worker.postMessage(errand);
+    worker.postMessage(task);
     const outcome = await promise;
     clearInterval(watch);
     worker.off('message', onMessage).off('error', onError);
@@ -37,7 +37,7 @@ export class Hand {
     return outcome;
   }
 
-  /** The input that the worker is at. */
+  /** The index of the input being processed. */
   get index(): number {
     return Atomics.load(new Int32Array(this.#at), 0);
   }
@@ -48,12 +48,12 @@ export class Hand {
     await worker?.terminate();
   }
 
-  #hire(): Worker {
+  #spawn(): Worker {
     const worker = new Worker(new URL('./worker.ts', import.meta.url), {
       workerData: { at: this.#at },
       resourceLimits: { maxOldGenerationSizeMb: HEAP_MB },
     });
-    // Beside the errand's own listener, so that a worker that dies between two errands does not end the run.
+    // In addition to the task's own listener, so that a worker that dies between tasks does not end the run.
     worker.on('error', () => (this.#worker = null));
     return worker;
   }

@@ -1,7 +1,7 @@
 import type { Fault } from './attempt.ts';
 import type { Find } from './slice.ts';
 
-/** A find as it is written to a file: one line of JSON, which needs nothing else to be tried again. */
+/** A stored find: one line of JSON with everything needed to replay it. */
 interface WrittenFind {
   readonly target: string;
   readonly seed: number;
@@ -10,15 +10,15 @@ interface WrittenFind {
   readonly input: { readonly base64: string } | { readonly value: unknown };
 }
 
-/** An input that was found once, to be given to its reader again. */
+/** An input that once caused a fault, kept for replay. */
 export interface Case {
   readonly target: string;
   readonly input: unknown;
-  /** What it did then. */
+  /** The fault that it caused. */
   readonly fault: Fault;
 }
 
-/** Bytes become base64. Text stands as it is, as JSON escapes what is no character. */
+/** Bytes become base64. Text is kept as is, because JSON escapes invalid characters. */
 export const writeFind = ({ input, ...rest }: Find): string => {
   const written: WrittenFind = {
     ...rest,
@@ -27,7 +27,7 @@ export const writeFind = ({ input, ...rest }: Find): string => {
   return `${JSON.stringify(written)}\n`;
 };
 
-/** Reads what `writeFind` wrote, one find a line. */
+/** Reads the output of `writeFind`, one find per line. */
 export const readCases = (text: string): readonly Case[] =>
   text
     .split('\n')

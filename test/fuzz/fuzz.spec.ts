@@ -15,7 +15,7 @@ const told = (finds: readonly Find[]): readonly unknown[] => finds.map(({ index,
 
 describe('a short run of mutated inputs', () => {
   it.each(sharesOf(TARGETS, INPUTS).map(([target, share]) => [target.name, share, target] as const))(
-    'finds nothing in the reader %s: none of %i throws, takes long, or makes health of garbage (invariant 21)',
+    'finds nothing in the reader %s: none of %i inputs throws, is slow, or turns garbage into a healthy result (invariant 21)',
     { timeout: 120_000 },
     (_, count, target) => {
       const finds: Find[] = [];
@@ -27,7 +27,7 @@ describe('a short run of mutated inputs', () => {
   );
 });
 
-describe('what was found once', () => {
+describe('an earlier find', () => {
   const files = globSync('finds/*.jsonl', { cwd: import.meta.dirname });
   const cases = files.flatMap((file) => readCases(readFileSync(new URL(file, import.meta.url), 'utf8')));
 
@@ -36,14 +36,14 @@ describe('what was found once', () => {
   });
 
   it.each(cases.map((one) => [one.target, one.fault.says.split('\n')[0] ?? '', one] as const))(
-    'is mended in the reader %s: %s',
+    'is fixed in the reader %s: %s',
     (target, _, { input }) => {
       expect(attempt(targetNamed(target), input).fault).toBeNull();
     },
   );
 });
 
-describe('the search itself', () => {
+describe('the fuzzer itself', () => {
   const reader = (
     read: (input: string) => string,
     judge: (input: string, reading: string) => string | null,
@@ -111,7 +111,7 @@ describe('the search itself', () => {
     expect(finds[0]?.fault.says).toMatch(says);
   });
 
-  it('does not take a reader for slow that was so only once', () => {
+  it('does not report a reader that was slow only once', () => {
     let first = true;
     const target = reader(
       (input) => {
@@ -125,7 +125,7 @@ describe('the search itself', () => {
   });
 
   it.each(TARGETS.map((target) => [target.name, target] as const))(
-    'makes the same inputs of one seed, and others of another: %s',
+    'generates the same inputs for the same seed, and different ones for another: %s',
     (name, target) => {
       const drawn = (seed: number): unknown[] =>
         Array.from({ length: 20 }, (_, index) => target.draw(chanceFor(name, seed, index)));
@@ -134,7 +134,7 @@ describe('the search itself', () => {
     },
   );
 
-  it('writes an input so that it can be tried again: text, bytes, and what is made of text', () => {
+  it('stores text, bytes and structured inputs so that they can be replayed', () => {
     const fault = { kind: 'untrue', says: 'x' } as const;
     const inputs = ['\ud800\0\n"', Buffer.from([0, 255, 10]), [{ exitCode: 1, stdout: '\n', stderr: '' }]];
     const finds = inputs.map((input, index) => ({ target: 't', seed: 1, index, fault, input }));

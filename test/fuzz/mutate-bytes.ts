@@ -10,7 +10,7 @@ type Edit = (bytes: Buffer, chance: Chance, seeds: readonly Uint8Array[]) => Buf
 const cut = (bytes: Buffer, from: number, to: number, between: Uint8Array = Buffer.alloc(0)): Buffer =>
   Buffer.concat([bytes.subarray(0, from), between, bytes.subarray(to)]);
 
-/** A byte changed in place; of an empty input there is none. */
+/** Changes one byte in place, unless the input is empty. */
 const changed =
   (byte: (old: number, chance: Chance) => number): Edit =>
   (bytes, chance) => {
@@ -43,12 +43,12 @@ const RAW: readonly Edit[] = [
   },
 ];
 
-/** Where a value of DER lies in a text of them. */
+/** The position of a DER value in the input. */
 interface Place {
   readonly start: number;
   readonly content: number;
   readonly end: number;
-  /** The places of the values around it, outermost first. */
+  /** The positions of the enclosing values, outermost first. */
   readonly around: readonly Place[];
 }
 
@@ -64,7 +64,7 @@ const placeAt = (bytes: Buffer, start: number, limit: number, around: readonly P
   return content + length > limit ? null : { start, content, end: content + length, around };
 };
 
-/** Every value that stands in the bytes, those inside others too. */
+/** Every value in the bytes, including nested ones. */
 const placesIn = (bytes: Buffer, start = 0, limit = bytes.length, around: readonly Place[] = []): Place[] => {
   const found: Place[] = [];
   for (let at = start; at < limit;) {
@@ -87,7 +87,7 @@ const lengthOf = (length: number): Buffer => {
   return bytes;
 };
 
-/** Puts other bytes in the place of a value, and writes the lengths of all values around it anew, so that the whole stays DER. */
+/** Replaces a value and updates the lengths of all enclosing values, so that the result is still DER. */
 const replaced = (bytes: Buffer, place: Place, by: Buffer): Buffer => {
   let piece = by;
   let inner: { readonly start: number; readonly end: number } = place;
@@ -108,7 +108,7 @@ const wrapped = (tag: number, content: Buffer): Buffer =>
   Buffer.concat([Buffer.from([tag]), lengthOf(content.length), content]);
 
 const DEEP = 300;
-/** Kept below the caps of the readers, which would not even begin with more. */
+/** Below the size limits of the readers, which would reject larger inputs without parsing them. */
 const LARGE = 12_000;
 
 type DerEdit = (bytes: Buffer, place: Place, chance: Chance, places: readonly Place[]) => Buffer;
@@ -152,7 +152,7 @@ const DER: readonly DerEdit[] = [
 
 const GARBAGE_ONE_IN = 30;
 
-/** Changes bytes without an eye for what they mean; now and then makes some up. */
+/** Mutates bytes regardless of their meaning, and sometimes generates random ones. */
 export const mutatedBytes = (bytes: Uint8Array, chance: Chance, seeds: readonly Uint8Array[]): Buffer => {
   if (below(GARBAGE_ONE_IN, chance) === 0) return randomBytes(below(200, chance), chance);
   let mutant = Buffer.from(bytes);
@@ -161,7 +161,7 @@ export const mutatedBytes = (bytes: Uint8Array, chance: Chance, seeds: readonly 
   return mutant;
 };
 
-/** Changes DER value by value, most often so that it stays DER: what is wrong is then the meaning. */
+/** Mutates DER values, usually keeping the encoding valid so that only the content is wrong. */
 export const mutatedDer = (bytes: Uint8Array, chance: Chance, seeds: readonly Uint8Array[]): Buffer => {
   if (chance() < 0.4) return mutatedBytes(bytes, chance, seeds);
   let mutant = Buffer.from(bytes);

@@ -1,13 +1,13 @@
 import type { Chance } from '../faults/chance.ts';
 import { below, pick } from './target.ts';
 
-/** Honest texts, and the words out of which they and their like are made. */
+/** Valid texts, and the words that they consist of. */
 export interface TextSeeds {
   readonly texts: readonly string[];
   readonly words: readonly string[];
 }
 
-/** @param more words that no seed holds, but which mean something to the reader */
+/** @param more words that are in no seed but are meaningful to the reader */
 export const textSeeds = (texts: readonly string[], more: readonly string[] = []): TextSeeds => {
   const tokens = texts.flatMap((text) => text.split(/[\s,]+/));
   const values = texts.flatMap((text) => text.split('\n').map((line) => line.slice(line.indexOf(':') + 1).trim()));
@@ -53,7 +53,7 @@ type LineEdit = (lines: string[], at: number, chance: Chance, seeds: TextSeeds) 
 
 const lineOf = ({ texts }: TextSeeds, chance: Chance): string => pick(pick(texts, chance).split('\n'), chance);
 
-/** A line without what stands behind its colon and the blanks that follow. */
+/** A line without the value after its colon and padding. */
 const upToValue = (line: string): string => {
   const colon = line.indexOf(':');
   return line.slice(0, line.length - line.slice(colon + 1).trimStart().length);
@@ -83,7 +83,7 @@ const onLines: Edit = (text, chance, seeds) => {
   return lines.join('\n');
 };
 
-/** Puts something in the place of the next match at or behind a random position. */
+/** Replaces the next match at or after a random position. */
 const replaceNear =
   (pattern: () => RegExp, replacement: (found: string, chance: Chance, seeds: TextSeeds) => string): Edit =>
   (text, chance, seeds) => {
@@ -128,7 +128,7 @@ const onCharacter: Edit = (text, chance, { words }) => {
 
 const LARGE = 1 << 20;
 
-/** Repeats a line, a word or a character until it is large: the food of readers that are quadratic or go back. */
+/** Repeats a line, word or character many times, to expose quadratic or backtracking readers. */
 const inflate: Edit = (text, chance, seeds) => {
   const lines = text.split('\n');
   const at = below(lines.length, chance);
@@ -148,7 +148,7 @@ const inflate: Edit = (text, chance, seeds) => {
   return text.slice(0, position) + many + text.slice(position);
 };
 
-/** Most mutants are small; of large ones, one in some hundreds is enough. */
+/** Most mutants are small; one large one in a few hundred is enough. */
 const SMALL: readonly Edit[] = [onLines, onLines, onNumber, onWord, onBlanks, onCharacter, onCharacter];
 const LARGE_ONE_IN = 1_500;
 const GARBAGE_ONE_IN = 30;
@@ -161,7 +161,7 @@ const garbage = (chance: Chance, { words }: TextSeeds): string => {
   return Array.from({ length: below(200, chance) }, () => unit() + pick(['', ' ', '\n'], chance)).join('');
 };
 
-/** Changes a text here and there, as a damaged, a foreign or a hostile tool would print it; now and then makes one up. */
+/** Mutates a text to imitate a broken, unknown or hostile tool, and sometimes generates a random one. */
 export const mutatedText = (text: string, chance: Chance, seeds: TextSeeds): string => {
   if (below(GARBAGE_ONE_IN, chance) === 0) return garbage(chance, seeds);
   let mutant = below(LARGE_ONE_IN, chance) === 0 ? inflate(text, chance, seeds) : text;

@@ -4,21 +4,22 @@ import { dirname } from 'node:path';
 import { Command } from 'commander';
 import { chanceFor, type Find } from './slice.ts';
 import { attempt } from './attempt.ts';
-import { Hand } from './crew.ts';
+import { FuzzThread } from './crew.ts';
 import { readCases, writeFind } from './finds.ts';
 import { sharesOf, TARGETS, targetNamed } from './targets.ts';
 import type { Target } from './target.ts';
-import type { Errand } from './worker.ts';
+import type { Task } from './worker.ts';
 
 /*
- * `npm run fuzz -- [--inputs N] [--seed S] [--only NAME]`: mutated and random inputs for every parser. Exits with 1 when any
- * threw, took longer than 50 ms of processor time, or read what its input does not say; the inputs stand in the file of finds.
+ * `npm run fuzz -- [--inputs N] [--seed S] [--only NAME]` feeds mutated and random inputs to every parser. Exits with 1 if
+ * a parser threw, used more than 50 ms of CPU time, or returned something that was not in its input. Those inputs are
+ * written to the finds file.
  */
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
-/** So many inputs go to a worker at once: some seconds of work. */
-const ERRAND = 20_000;
-/** More of one reader tell nothing new. */
+/** Inputs per task: a few seconds of work. */
+const TASK_SIZE = 20_000;
+/** Further finds for the same reader add nothing. */
 const FINDS_PER_TARGET = 20;
 
 interface Flags {
@@ -39,16 +40,16 @@ interface Tally {
 
 const nothing = (): Tally => ({ given: 0, ms: 0, understood: 0, finds: 0 });
 
-const errandsFor = ({ name }: Target, seed: number, inputs: number): Errand[] =>
-  Array.from({ length: Math.ceil(inputs / ERRAND) }, (_, at) => ({
+const tasksFor = ({ name }: Target, seed: number, inputs: number): Task[] =>
+  Array.from({ length: Math.ceil(inputs / TASK_SIZE) }, (_, at) => ({
     target: name,
     seed,
-    from: at * ERRAND,
-    count: Math.min(ERRAND, inputs - at * ERRAND),
+    from: at * TASK_SIZE,
+    count: Math.min(TASK_SIZE, inputs - at * TASK_SIZE),
   }));
 
-/** The input that a worker did not come back from, made once more. */
-const lostAt = ({ target, seed }: Errand, index: number, why: string): Find => ({
+/** Regenerates the input on which a worker hung or crashed. */
+const lostAt = ({ target, seed }: Task, index: number, why: string): Find => ({
   target,
   seed,
   index,
@@ -59,22 +60,22 @@ const lostAt = ({ target, seed }: Errand, index: number, why: string): Find => (
 const speedOf = ({ given, ms, understood }: Tally): string =>
   `${given} inputs, ${Math.round((given * 1_000) / Math.max(ms, 1))} a second, ${Math.round((100 * understood) / Math.max(given, 1))} % understood`;
 
-/** Runs all errands, as many at a time as there are hands. @returns how many finds there were */
-const runErrands = async (errands: Errand[], hands: readonly Hand[], finds: string): Promise<number> => {
-  const tallies = new Map<string, Tally>(errands.map(({ target }) => [target, nothing()]));
-  const total = errands.reduce((sum, { count }) => sum + count, 0);
+/** Runs all tasks, one per worker at a time. @returns the number of finds */
+const runTasks = async (tasks: Task[], threads: readonly FuzzThread[], finds: string): Promise<number> => {
+  const tallies = new Map<string, Tally>(tasks.map(({ target }) => [target, nothing()]));
+  const total = tasks.reduce((sum, { count }) => sum + count, 0);
   const keep = (tally: Tally, find: Find): void => {
     tally.finds += 1;
     if (tally.finds > FINDS_PER_TARGET) return;
     appendFileSync(finds, writeFind(find));
     say(`FOUND ${find.target} ${find.index}: ${find.fault.kind}, ${find.fault.says.split('\n')[0] ?? ''}`);
   };
-  const work = async (hand: Hand): Promise<void> => {
-    for (let errand = errands.shift(); errand !== undefined; errand = errands.shift()) {
-      const { target, count, from } = errand;
+  const work = async (thread: FuzzThread): Promise<void> => {
+    for (let task = tasks.shift(); task !== undefined; task = tasks.shift()) {
+      const { target, count, from } = task;
       const tally = tallies.get(target) ?? nothing();
-      const outcome = await hand.run(errand, (find) => keep(tally, find));
-      if (outcome.kind === 'lost') keep(tally, lostAt(errand, outcome.index, outcome.why));
+      const outcome = await thread.run(task, (find) => keep(tally, find));
+      if (outcome.kind === 'lost') keep(tally, lostAt(task, outcome.index, outcome.why));
       tally.given += outcome.kind === 'lost' ? outcome.index - from : count;
       tally.ms += outcome.kind === 'lost' ? 0 : outcome.ms;
       tally.understood += outcome.kind === 'lost' ? 0 : outcome.understood;
@@ -82,7 +83,7 @@ const runErrands = async (errands: Errand[], hands: readonly Hand[], finds: stri
       say(`${((100 * given) / total).toFixed(1).padStart(5)} %  ${target.padEnd(24)}${speedOf(tally)}`);
     }
   };
-  await Promise.all(hands.map(work));
+  await Promise.all(threads.map(work));
   for (const [target, tally] of tallies) say(`${target.padEnd(24)}${speedOf(tally)}, ${tally.finds} finds`);
   return [...tallies.values()].reduce((sum, one) => sum + one.finds, 0);
 };
@@ -94,19 +95,19 @@ const fuzz = async ({ inputs, only, seed, workers, finds }: Flags): Promise<numb
   mkdirSync(dirname(finds), { recursive: true });
   rmSync(finds, { force: true });
   const targets = only === undefined ? TARGETS : [targetNamed(only)];
-  const errands = sharesOf(targets, Number(inputs)).flatMap(([target, share]) => errandsFor(target, sown, share));
-  // All readers in turn, so that a run which is ended early has been with each of them.
-  errands.sort((a, b) => a.from - b.from);
-  const hands = Array.from({ length: Math.max(1, Number(workers)) }, () => new Hand());
-  const found = await runErrands(errands, hands, finds);
-  await Promise.all(hands.map((hand) => hand.end()));
+  const tasks = sharesOf(targets, Number(inputs)).flatMap(([target, share]) => tasksFor(target, sown, share));
+  // Interleaves the readers, so that even an aborted run covers them all.
+  tasks.sort((a, b) => a.from - b.from);
+  const threads = Array.from({ length: Math.max(1, Number(workers)) }, () => new FuzzThread());
+  const found = await runTasks(tasks, threads, finds);
+  await Promise.all(threads.map((thread) => thread.end()));
   say(
     `${inputs} inputs in ${Math.round((performance.now() - begun) / 1_000)} s, ${found} finds${found > 0 ? `, in ${finds}` : ''}`,
   );
   return found > 0 ? 1 : 0;
 };
 
-/** Gives the inputs of a file to their readers again. */
+/** Replays the inputs in a file. */
 const replay = (file: string): number => {
   const faults = readCases(readFileSync(file, 'utf8')).map(({ target, input }) => ({
     target,

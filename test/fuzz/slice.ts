@@ -2,7 +2,7 @@ import { chanceOf, type Chance } from '../faults/chance.ts';
 import { attempt, type Fault } from './attempt.ts';
 import type { Target } from './target.ts';
 
-/** An input that brought a fault to light, with all that is needed to bring it about again. */
+/** An input that exposed a fault, with everything needed to reproduce it. */
 export interface Find {
   readonly target: string;
   readonly seed: number;
@@ -18,7 +18,7 @@ export interface Slice {
   readonly count: number;
 }
 
-/** Each input has a chance of its own, so that it can be made again without all those before it. */
+/** Each input has its own random generator, so that it can be regenerated on its own. */
 export const chanceFor = (target: string, seed: number, index: number): Chance => {
   let mixed = seed ^ 0x811c9dc5;
   for (const character of target) mixed = Math.imul(mixed ^ character.charCodeAt(0), 0x01000193);
@@ -26,22 +26,23 @@ export const chanceFor = (target: string, seed: number, index: number): Chance =
 };
 
 /**
- * Gives a reader so many inputs, one after another.
- * @returns how many of them it understood
- * @param hears of each find; @param begins is told before an input is made, in case that it never ends
+ * Feeds a range of inputs to a reader.
+ * @param onFind called for each find
+ * @param onBegin called before each input is generated, in case the reader hangs on it
+ * @returns how many inputs the reader accepted
  */
 export const runSlice = (
   { target, seed, from, count }: Slice,
-  hears: (find: Find) => void,
-  begins?: (index: number) => void,
+  onFind: (find: Find) => void,
+  onBegin?: (index: number) => void,
 ): number => {
   let understood = 0;
   for (let index = from; index < from + count; index += 1) {
-    begins?.(index);
+    onBegin?.(index);
     const input = target.draw(chanceFor(target.name, seed, index));
     const { taken, fault } = attempt(target, input);
     if (taken) understood += 1;
-    if (fault !== null) hears({ target: target.name, seed, index, fault, input });
+    if (fault !== null) onFind({ target: target.name, seed, index, fault, input });
   }
   return understood;
 };

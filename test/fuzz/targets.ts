@@ -7,7 +7,7 @@ import { probeTargets } from './targets/probe.ts';
 import { toolTargets } from './targets/tools.ts';
 import { voteStateTargets } from './targets/vote-state.ts';
 
-/** Every reader of what a host, a node, a stranger or a requester says. */
+/** Every reader of untrusted input. */
 export const TARGETS: readonly Target[] = [
   ...toolTargets,
   ...confTargets,
@@ -18,7 +18,7 @@ export const TARGETS: readonly Target[] = [
   ...inventoryTargets,
 ];
 
-/** @throws Error where there is none of that name */
+/** @throws Error if no target has that name */
 export const targetNamed = (name: string): Target => {
   const target = TARGETS.find((candidate) => candidate.name === name);
   if (target === undefined)

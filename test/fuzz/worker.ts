@@ -2,13 +2,13 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { runSlice, type Find } from './slice.ts';
 import { targetNamed } from './targets.ts';
 
-/** Where a worker writes which input it is at: seen from outside even while a reader does not come back. */
-export interface Desk {
+/** Shared memory with the index of the current input, which stays readable even if the worker hangs. */
+export interface Progress {
   readonly at: SharedArrayBuffer;
 }
 
-/** Some inputs of one reader, to be given to it by a worker. */
-export interface Errand {
+/** A range of inputs for one reader. */
+export interface Task {
   readonly target: string;
   readonly seed: number;
   readonly from: number;
@@ -19,18 +19,18 @@ export type Report =
   | { readonly kind: 'find'; readonly find: Find }
   | { readonly kind: 'done'; readonly ms: number; readonly understood: number };
 
-/** Readers refuse most inputs by throwing inside, and the stack is what costs most about that. `--replay` tells it. */
+/** Readers reject most inputs by throwing internally, and capturing the stack is the main cost. `--replay` shows it. */
 Error.stackTraceLimit = 0;
 
-const desk = new Int32Array((workerData as Desk).at);
+const progress = new Int32Array((workerData as Progress).at);
 
-parentPort?.on('message', (errand: Errand) => {
+parentPort?.on('message', (task: Task) => {
   const begun = performance.now();
-  const tell = (report: Report): void => parentPort?.postMessage(report);
+  const send = (report: Report): void => parentPort?.postMessage(report);
   const understood = runSlice(
-    { ...errand, target: targetNamed(errand.target) },
-    (find) => tell({ kind: 'find', find }),
-    (index) => Atomics.store(desk, 0, index),
+    { ...task, target: targetNamed(task.target) },
+    (find) => send({ kind: 'find', find }),
+    (index) => Atomics.store(progress, 0, index),
   );
-  tell({ kind: 'done', ms: performance.now() - begun, understood });
+  send({ kind: 'done', ms: performance.now() - begun, understood });
 });

@@ -15,8 +15,8 @@ const MIN_PATH_BYTES = 3;
 const PATH = /^[a-zA-Z0-9._/:-]+$/;
 
 /**
- * Sections in which no other section may stand. corosync 3.1.10 refuses one in `uidgid` and in `member`; of one in
- * the others the releases make different keys, and 3.1.7 frees a logger's memory twice.
+ * Sections that may not contain another section. corosync 3.1.10 refuses one in `uidgid` and in `member`; in
+ * the others, releases store it under different keys, and 3.1.7 frees a logger's memory twice.
  */
 const WITHOUT_SUBSECTIONS = [
   ...['uidgid', 'totem.interface.member', 'nodelist.node'],
@@ -35,11 +35,11 @@ const NAMING_KEYS = ['logging.logger_subsys.subsys', 'logging.logging_daemon.sub
 export const pathIsTooLong = (sectionPath: string, name: string): boolean =>
   sectionPath.length + name.length + 1 >= PATH_LIMIT;
 
-/** @param around the nearest known section around a section @returns why corosync would not have one there, or null */
+/** @param around the nearest known section around a section @returns why corosync would refuse one there, or null */
 export const faultOfSection = (around: string | null): Fault | null =>
   around !== null && WITHOUT_SUBSECTIONS.includes(around) ? 'subsection_not_allowed_here' : null;
 
-/** @returns why corosync would refuse the item where it stands, or null */
+/** @returns why corosync would refuse the item in this position, or null */
 export const faultOfItem = ({ entry, path, known }: Omit<Visit<Item>, 'line'>): Fault | null => {
   if (path.length < MIN_PATH_BYTES || !PATH.test(path)) return 'key_name_not_allowed';
   const onlyKeys = known === null ? undefined : ONLY_KEYS.get(known);
@@ -49,7 +49,7 @@ export const faultOfItem = ({ entry, path, known }: Omit<Visit<Item>, 'line'>): 
   return check && !check(entry.value) ? 'value_not_allowed' : null;
 };
 
-/** The key without which a section may not end, and what it is called when it is missing. */
+/** The key that a section requires, and the fault if it is missing. */
 const REQUIRED_KEYS: ReadonlyMap<string, readonly [key: string, fault: Fault]> = new Map([
   ['logging.logger_subsys', ['subsys', 'logger_subsys_missing']],
   ['logging.logging_daemon', ['name', 'logging_daemon_name_missing']],

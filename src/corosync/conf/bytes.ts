@@ -1,5 +1,5 @@
 /**
- * The way between a file's bytes and the byte strings of this folder: one character for each byte (ISO 8859-1 without
+ * This folder represents files as byte strings: one character for each byte (ISO 8859-1 without
  * the meaning), so nothing is lost whatever encoding a comment was written in. UTF-8 would not do: a file need not be
  * valid UTF-8, and corosync 3.1.8 and later take the single byte 0xA0 for white space even inside a UTF-8 character.
  */

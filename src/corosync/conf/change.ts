@@ -20,8 +20,8 @@ export interface ConfTexts {
 
 /**
  * The texts of a change that was made in the tree.
- * @param configVersion of `before`; corosync takes no version back, so each later text has a higher one
- * @returns the texts, or why they may not be written: anything else than the device, two_node and the version differs
+ * @param configVersion of `before`; corosync never accepts a lower version, so each later text has a higher one
+ * @returns the texts, or why they may not be written: something other than the device, two_node and the version differs
  */
 export const textsOfChange = (
   before: CorosyncConf,

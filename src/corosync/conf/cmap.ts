@@ -7,17 +7,17 @@ export interface StoredValue {
   readonly text: string;
   /** Set when corosync stores a number under this key; text that merely looks like one is not. */
   readonly number: bigint | null;
-  /** Where the value stands, counted from 1: of several lines with the same key the last. */
+  /** The line of the value, counted from 1; the last one if the key is repeated. */
   readonly line: number;
 }
 
 export type Cmap = ReadonlyMap<string, StoredValue>;
 
 /**
- * What corosync makes of a file: of equal paths the last wins, sections of one name are one, and the n-th `node` of a
+ * How corosync stores a file: the last duplicate path wins, sections of the same name are merged, and the n-th `node` of a
  * `nodelist` is `nodelist.node.n`. A second `nodelist` counts from 0 again, so its nodes are laid over the first's
  * (coroparse.c:main_config_parser_cb). Interfaces and loggers, which corosync files under a number or name of their
- * own, stand here under their plain path; nothing reads them.
+ * own, are stored here under their plain path; nothing reads them.
  */
 export const cmapOf = (conf: CorosyncConf): Cmap => {
   const stored = new Map<string, StoredValue>();

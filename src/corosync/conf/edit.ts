@@ -54,11 +54,11 @@ export const addDevice = (
 };
 
 /**
- * Takes the device out, whoever added it, and puts back what was set aside for it. With what `addDevice` set aside
- * the result is the file before it, byte for byte (invariant 9), but for edits made by others in between.
+ * Removes the device, even one added by another tool, and restores what was set aside for it. With what `addDevice` set aside
+ * the result is the original file, byte for byte (invariant 9), except for edits made by others in between.
  *
  * @param setAside leave it out for a device that we did not add: two_node is then not ours to write
- * @returns the new tree; with a warning, and without the lines, where the cluster has another number of nodes now or
+ * @returns the new tree; with a warning, and without the lines, if the number of nodes has changed or
  * two_node is back already. Fails when there is no device.
  */
 export const removeDevice = (conf: CorosyncConf, setAside?: SetAside): Result<CorosyncConf> => {
@@ -92,7 +92,7 @@ export const withDevicePort = (conf: CorosyncConf, port: number): Result<Corosyn
 };
 
 /**
- * Writes another config_version over the one in force, and nothing else of its line.
+ * Replaces the effective config_version and keeps the rest of its line.
  *
  * @param version higher than the present one: pmxcfs keeps the file with the higher version
  * (pmxcfs/dcdb.c:dcdb_sync_corosync_conf), so one that is not would never reach the nodes
@@ -130,7 +130,7 @@ const twoNodeLines = (conf: CorosyncConf): SetAside => ({
   ),
 });
 
-/** Puts the lines back in the order in which they stood, so that each finds its place among those before it. */
+/** Restores the lines in their original order, because each index counts the lines before it. */
 const putBack = (conf: CorosyncConf, { lines }: SetAside): Result<CorosyncConf> => {
   const sections = quorumSections(conf);
   const items = lines.map(({ raw }) => twoNodeItem(raw));

@@ -2,11 +2,11 @@ import { numberInAnyBase, signedNumber, unsignedNumber } from './number.ts';
 
 /**
  * The keys whose values corosync checks while it parses, from coroparse.c:main_config_parser_cb. A file with another
- * value is refused whole: at a start corosync stops, at a reload it keeps what it has. Up to 3.1.9 it does worse with a
- * 64-bit key (`config_version`, `poll_period`): it fails an assertion and aborts, and the node is gone (measured on
+ * value is refused entirely: corosync fails to start, or ignores the reload. Up to 3.1.9 it does worse with a
+ * 64-bit key (`config_version`, `poll_period`): it fails an assertion and aborts, taking the node down (measured on
  * Debian 12: `corosync -t`, "Assertion `safe_atoq_range(…) == 0' failed").
  *
- * Where the releases differ (3.1.7 of Debian 12 up to 3.1.10) the stricter stands, so that what passes here passes
+ * Where the releases differ (3.1.7 of Debian 12 up to 3.1.10) the stricter one applies, so that what passes here passes
  * on every node. What depends on the node itself is not judged: which ciphers, hashes and compressions its libknet
  * has, and whether a user of a `uidgid` section exists.
  */
@@ -43,7 +43,7 @@ const TOTEM_UINT32 = [
   ...['token_retransmits_before_loss_const', 'join', 'send_join', 'consensus', 'merge', 'downcheck'],
   ...['fail_recv_const', 'seqno_unchanged_const', 'heartbeat_failures_allowed', 'max_network_delay', 'window_size'],
   ...['max_messages', 'miss_count_const', 'knet_pmtud_interval', 'knet_mtu', 'knet_compression_threshold', 'netmtu'],
-  // Checked up to 3.1.7, gone since.
+  // Checked up to 3.1.7, removed since.
   ...['rrp_token_expired_timeout', 'rrp_problem_count_timeout', 'rrp_problem_count_threshold'],
   ...['rrp_problem_count_mcast_threshold', 'rrp_autorecovery_check_timeout'],
 ];
@@ -113,7 +113,7 @@ export const knownSection = (path: string, around: string | null): string | null
 /**
  * @param path the item's path; in `resources` corosync looks at the key alone, elsewhere at the whole path
  * @param known the nearest known section around the item
- * @returns the check that corosync puts the value to, or null when any text will do
+ * @returns the check that corosync applies to the value, or null when any text will do
  */
 export const checkOf = (path: string, key: string, known: string | null): Check | null => {
   if (known === null) return null;

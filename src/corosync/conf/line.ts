@@ -1,7 +1,7 @@
 import type { Fault } from './parse-faults.ts';
 
 /**
- * What one line of corosync.conf is. The tests stand in the order of coroparse.c:parse_section, which decides: `{`
+ * The meaning of a line of corosync.conf. The checks follow the order of coroparse.c:parse_section, which matters: `{`
  * anywhere makes a line a section's opening, then `:` anywhere makes it an item, then `}` a closing brace. So
  * `exec_check: /bin/sh -c "{ true; }"` is a broken opening, for corosync as well.
  */
@@ -22,8 +22,8 @@ const BLANKS = ' \t';
 const BLANKS_SINCE_3_1_8 = ' \t\u00a0';
 
 /**
- * @param raw one line as it stands in the file, with its terminator if it has one
- * @returns what corosync takes it for. A line that the releases before and since 3.1.8 read differently, because of a
+ * @param raw one unmodified line of the file, with its terminator if it has one
+ * @returns how corosync interprets it. A line that the releases before and since 3.1.8 read differently, because of a
  * byte 0xA0 at the edge of a word, is `wrong`: the nodes of one cluster need not run the same release.
  */
 export const meaningOf = (raw: string): LineMeaning => {

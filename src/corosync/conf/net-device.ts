@@ -35,7 +35,7 @@ export const netDevice = (
 };
 
 /**
- * The device as a section, indented like the section it goes into. The keys stand in alphabetical order, as Proxmox
+ * The device as a section, indented like the section it goes into. The keys are in alphabetical order, as Proxmox
  * VE writes them (PVE/Corosync.pm:write_conf), so its tools leave them where they are.
  */
 export const deviceSection = (device: NetDevice, style: Style): Section => {

@@ -1,6 +1,6 @@
 /**
  * Numbers as the C library reads them, because a value that corosync accepts must not be refused here, nor the other
- * way round: `" +3"` is 3, `0x3` is none. (coroparse.c: safe_atoq, str_to_ull, get_dscp_value.)
+ * way round: `" +3"` is 3, `0x3` is invalid. (coroparse.c: safe_atoq, str_to_ull, get_dscp_value.)
  */
 
 /** isspace() in the C locale; the parser has already taken blanks and tabs off both ends. */

@@ -28,7 +28,7 @@ interface OpenSection {
  * @param text the file as a byte string (see `bytes.ts`)
  * @returns the tree, or one error finding whose `params.line` is the line at which corosync, too, would have stopped.
  * A finding never quotes the line: `totem.key` may hold the cluster's shared key. Beyond corosync's own errors a file
- * is refused that is too large or too deep, holds a NUL byte (at which fgets and strlen part ways), is not a byte string, or
+ * is refused that is too large or too deep, holds a NUL byte (on which fgets and strlen disagree), is not a byte string, or
  * reads differently in different releases.
  */
 export const parse = (text: string): Result<CorosyncConf> => {
@@ -53,7 +53,7 @@ const faultOfFile = (text: string): Fault | null => {
   return /[^\u0000-\u00ff]/.test(text) ? 'not_a_byte_string' : null;
 };
 
-/** Takes one line into the innermost open section. @returns what is wrong with it, or null */
+/** Adds one line to the innermost open section. @returns what is wrong with it, or null */
 const takeLine = (open: OpenSection[], raw: string): Fault | null => {
   const section = open.at(-1);
   if (!section) return 'closing_brace_unexpected';

@@ -107,7 +107,7 @@ const toNumber =
     return number !== null && number >= min && number <= max ? Number(number) : null;
   };
 
-/** utils.c:utils_parse_bool_str, which does not mind the case. */
+/** utils.c:utils_parse_bool_str, which ignores case. */
 const toSwitch: Reader<boolean> = (text) => {
   if (/^(yes|on|1)$/i.test(text)) return true;
   return /^(no|off|0)$/i.test(text) ? false : null;

@@ -18,7 +18,7 @@ type NodeKeys = ReadonlyMap<string, StoredValue>;
 
 /**
  * @returns the nodes in the file's order, or everything that is missing: the list itself, a node's id or address, or
- * two nodes of one id. knet needs explicit ids (totemconfig.c: "Knet requires an explicit nodeid"), corosync-qdevice
+ * two nodes with the same id. knet needs explicit ids (totemconfig.c: "Knet requires an explicit nodeid"), corosync-qdevice
  * needs the list.
  */
 export const readNodes = (cmap: Cmap): Result<readonly ConfNode[]> => {
@@ -30,7 +30,7 @@ export const readNodes = (cmap: Cmap): Result<readonly ConfNode[]> => {
   return findings.length === 0 ? succeed(nodes) : fail(...findings);
 };
 
-/** How many nodes votequorum counts: sections without any key are none. */
+/** How many nodes votequorum counts: empty sections are ignored. */
 export const countNodes = (cmap: Cmap): number => nodeEntries(cmap).length;
 
 /** The votes of each node, readable even where the rest of the list is not. */

@@ -1,6 +1,6 @@
 import { numberAt, type Cmap } from './cmap.ts';
 
-/** The `quorum` section but for the device. A flag is on when its number is not 0, as votequorum.c tests it. */
+/** The `quorum` section without the device. A flag is on when its number is not 0, as votequorum.c tests it. */
 export interface QuorumOptions {
   readonly provider: string | null;
   readonly twoNode: boolean;

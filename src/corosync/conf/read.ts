@@ -6,7 +6,7 @@ import { readNodes, type ConfNode } from './read-nodes.ts';
 import { readQuorumOptions, type QuorumOptions } from './read-quorum.ts';
 import type { CorosyncConf } from './tree.ts';
 
-/** What a corosync.conf says of its cluster, as corosync will take it. */
+/** What a corosync.conf says about its cluster, as corosync interprets it. */
 export interface ConfView {
   readonly clusterName: ClusterName;
   readonly configVersion: number;
@@ -16,7 +16,7 @@ export interface ConfView {
 }
 
 /**
- * Reads the tree as corosync does: the last of equal keys wins, sections of one name are one.
+ * Reads the tree as corosync does: the last duplicate key wins, and sections of the same name are merged.
  *
  * @returns the view, or an error finding for each thing that is missing or malformed
  */

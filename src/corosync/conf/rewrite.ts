@@ -3,12 +3,12 @@ import { joinPath, type CorosyncConf, type Entry, type Item, type Section } from
 /** Returns what replaces an entry: one entry or any number. It is called for a section before the section's contents. */
 type Rewrite = (entry: Item | Section, path: string) => Entry | readonly Entry[];
 
-/** Gives a tree in which the entries are rewritten; remarks and everything rewritten to itself keep their lines. */
+/** Returns a rewritten tree; comments and unchanged entries keep their lines. */
 export const rewrite = (conf: CorosyncConf, change: Rewrite): CorosyncConf => ({
   entries: rewriteEntries(conf.entries, '', change),
 });
 
-/** Takes out every item and section whose path the test names. */
+/** Removes every item and section whose path matches. */
 export const without = (conf: CorosyncConf, drops: (path: string) => boolean): CorosyncConf =>
   rewrite(conf, (entry, path) => (drops(path) ? [] : entry));
 

@@ -1,6 +1,6 @@
 /**
  * corosync.conf as a lossless tree. Every entry keeps its lines as they were read, terminators included, so that
- * printing a tree that nobody changed gives back the file byte for byte.
+ * printing an unchanged tree reproduces the file byte for byte.
  *
  * Text is a byte string: each character is one byte, U+0000 to U+00FF (see `bytes.ts`), because coroparse.c reads
  * bytes: it counts a line's length in them and knows no encoding.
@@ -25,7 +25,7 @@ export interface Item {
   readonly value: string;
 }
 
-/** `name {`, what stands inside, and `}`; the braces' lines are kept raw. */
+/** `name {`, its contents, and `}`; the braces' lines are kept raw. */
 export interface Section {
   readonly kind: 'section';
   readonly name: string;
@@ -34,7 +34,7 @@ export interface Section {
   readonly closing: string;
 }
 
-/** An entry met on the way through a file, with where it stands. */
+/** An entry with its position in the file. */
 export interface Visit<E extends Entry = Entry> {
   readonly entry: E;
   /** The names of the enclosing sections and the entry's own, joined by dots, as coroparse.c:parse_section does. */

@@ -60,7 +60,7 @@ const packagesOf = (text: string): Map<string, string> => {
   return packages;
 };
 
-/** Blocks of `Key=value` lines, one block a unit (`systemctl show`). */
+/** Blocks of `Key=value` lines, one block per unit (`systemctl show`). */
 const unitsOf = (text: string): Map<string, Unit> => {
   const units = new Map<string, Unit>();
   for (const block of text.split('\n\n')) {

@@ -162,7 +162,7 @@ export const readClusters = (lines: LineReader): readonly QnetdCluster[] => {
   const clusters: QnetdCluster[] = [];
   while (lines.peek() !== null) clusters.push(readCluster(lines));
   if (new Set(clusters.map((cluster) => cluster.name)).size < clusters.length)
-    refuseWhole('each cluster once: one of them is not what it says');
+    refuseWhole('each cluster once: one of them is forged');
   return clusters.map((cluster) => ({ ...cluster, name: shown(cluster.name) }));
 };
 

@@ -20,7 +20,7 @@ export const VOTE_FINDING_CODES = [
   'arbiter_unreadable',
   'qnetd_down',
   'arbiter_accepts_plaintext',
-  // what the arbiter says of the cluster
+  // what the arbiter says about the cluster
   'cluster_absent_at_arbiter',
   'cluster_listed_twice',
   'cluster_name_collision',
@@ -40,7 +40,7 @@ export const VOTE_FINDING_CODES = [
   'node_unreadable',
   'node_is_another',
   'corosync_down',
-  // what a node's agent brings
+  // what a node's agent reports
   'agent_silent',
   'node_clock_differs',
   // what a node says
@@ -59,7 +59,7 @@ export const VOTE_FINDING_CODES = [
   'device_not_connected',
   'device_without_tls',
   'device_differs',
-  // what the arbiter says of a node
+  // what the arbiter says about a node
   'client_absent',
   'client_duplicated',
   'client_not_verified',

@@ -10,18 +10,18 @@ const SECOND_ADDRESS = '10.88.0.1';
 
 let first: JobsApp;
 let next: TestApp | null;
-/** The service that is running. */
+/** The running service. */
 const app = (): JobsApp => ({ ...first, ...next });
 const { state, instance, saying, keep } = sourcesOf(app);
 
-/** The next process on the same data: what was in memory is not there any more. */
+/** Starts a new process on the same data, with empty caches. */
 const restart = async (): Promise<void> => {
   await first.stop();
   const { dataDirectory, cadence } = first.config;
   next = await startApp({ dataDirectory, clock: first.clock, config: { cadence } });
 };
 
-/** The arbiter looked at once more: it lists node 1 under its second address. */
+/** Reads the arbiter again; it lists node 1 under its second address. */
 const lookAtArbiter = async (): Promise<void> => {
   first.clock.advance(SECOND_MS);
   await keep(
@@ -49,8 +49,8 @@ afterEach(async () => {
   await first.close();
 });
 
-describe('a node that speaks to the arbiter from its second address is no stranger', () => {
-  it('once it has told its addresses', async () => {
+describe('a node that connects to the arbiter from its second address is recognised', () => {
+  it('once it has reported its addresses', async () => {
     expect([codesOf(await instance()), codesOf(await state())]).toEqual([[], []]);
   });
 
@@ -60,7 +60,7 @@ describe('a node that speaks to the arbiter from its second address is no strang
     expect(await instance()).toMatchObject({ state: 'ok', findings: [], judgedAt: first.clock.now() });
   });
 
-  it('while it cannot be reached, also after a restart', async () => {
+  it('while it is unreachable, even after a restart', async () => {
     await loseSight();
     await lookAtArbiter();
     expect([codesOf(await instance()), codesOf(await state())]).toEqual([[], ['node_unreachable']]);

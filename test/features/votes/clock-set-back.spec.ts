@@ -5,7 +5,7 @@ import { onEachDatabase } from '../each-database.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
 import { codesOf, DOWN, sourcesOf, startWellApp, type Outputs } from './sources.ts';
 
-/** Longer than any view counts. */
+/** Longer than any view stays fresh. */
 const AHEAD_MS = 20 * HOUR_MS;
 
 const withoutQnetd = (outputs: Outputs): Outputs => ({ ...outputs, status: DOWN, clients: DOWN });
@@ -24,7 +24,7 @@ onEachDatabase('a clock that was ahead and is set back', (start) => {
   });
   afterEach(() => app.close());
 
-  it('holds up no news, and so no alert', async () => {
+  it('delays neither new readings nor alerts', async () => {
     const well = await everybody();
     const fault = await saying('arbiter', withoutQnetd);
     app.clock.advance(-AHEAD_MS);
@@ -35,7 +35,7 @@ onEachDatabase('a clock that was ahead and is set back', (start) => {
     expect(codesOf((await shown()) as never)).toContain('qnetd_down');
   });
 
-  it('leaves no moment on record that is still to come, where all is as it was', async () => {
+  it('leaves no stored timestamp in the future, even if nothing has changed', async () => {
     const well = await everybody();
     app.clock.advance(-AHEAD_MS);
     const at = app.clock.now();
@@ -47,7 +47,7 @@ onEachDatabase('a clock that was ahead and is set back', (start) => {
     expect(transitions.filter((transition) => transition.at > at)).toEqual([]);
   });
 
-  it('does not have what was said then for the newest word once that hour has come', async () => {
+  it('does not treat the old readings as the newest once the clock catches up', async () => {
     const well = await everybody();
     app.clock.advance(-AHEAD_MS);
     await keep(...well.map((reading) => ({ ...reading, at: app.clock.now() })));

@@ -21,8 +21,8 @@ const kept = (everyMs = MINUTE_MS) => {
 };
 const host = (id: string): HostRef => ({ id }) as HostRef;
 
-describe('the connections of looks', () => {
-  it('stay open while looks follow each other', async () => {
+describe('pooled connections', () => {
+  it('stay open between regular checks', async () => {
     const { clock, opened, closed, connections } = kept();
     for (let look = 0; look < 10; look += 1) {
       connections.to(host('a'));
@@ -32,7 +32,7 @@ describe('the connections of looks', () => {
     expect([opened, closed]).toEqual([['a'], []]);
   });
 
-  it('are closed when a look has not come, and opened anew by the next', async () => {
+  it('are closed after a missed check and reopened by the next', async () => {
     const { clock, opened, closed, connections } = kept();
     connections.to(host('a'));
     clock.advance(MINUTE_MS);
@@ -44,7 +44,7 @@ describe('the connections of looks', () => {
     expect(opened).toEqual(['a', 'b', 'a']);
   });
 
-  it('do not stay open for an hour where looks are an hour apart', async () => {
+  it('do not stay open if checks are an hour apart', async () => {
     const { clock, closed, connections } = kept(60 * MINUTE_MS);
     connections.to(host('a'));
     clock.advance(MINUTE_MS);
@@ -52,7 +52,7 @@ describe('the connections of looks', () => {
     expect(closed).toEqual(['a']);
   });
 
-  it('are closed after their look where two thousand are open already, and not before', async () => {
+  it('are closed right after use only if two thousand are already open', async () => {
     const { opened, closed, connections } = kept();
     const hosts = Array.from({ length: 2_001 }, (_, index) => host(String(index)));
     for (const one of hosts.slice(0, -1)) {

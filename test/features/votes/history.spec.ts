@@ -34,7 +34,7 @@ onEachDatabase('the history of a cluster’s vote', (start) => {
     return (to - from) / SECOND_MS;
   };
 
-  it('is read page by page, newest first, each change once, also where one comes meanwhile', async () => {
+  it('is paged newest first without duplicates, even if a change arrives between pages', async () => {
     const begin = plus(app.clock.now(), -DAY_MS);
     const changes = Array.from({ length: 7 }, (_, index) => plus(begin, index * MINUTE_MS));
     for (const at of changes) await putTransition(app, app, at, 'ok');
@@ -55,7 +55,7 @@ onEachDatabase('the history of a cluster’s vote', (start) => {
     expect(second.nextCursor).toBeNull();
   });
 
-  it('ends with the off-boarding: what was present stays so, and no month without a device becomes it', async () => {
+  it('ends at off-boarding: past presence is kept, and later months do not count as present', async () => {
     const forget = () =>
       app.database.write((tx) => app.umpire.app.get(KeepStates, { strict: false }).forget(tx, [app.clusterId]));
     await putTransition(app, app, instant(Date.UTC(2026, 8, 1)), 'ok');
@@ -81,7 +81,7 @@ onEachDatabase('the history of a cluster’s vote', (start) => {
     expect(await month('2026-12')).toMatchObject({ present: 0, unknown: lengthOf('2026-12') });
   });
 
-  it('ends where the last views stopped counting, when that was before', async () => {
+  it('ends when the last views expired, if that was earlier', async () => {
     await putTransition(app, app, plus(app.clock.now(), -DAY_MS), 'ok');
     await putState(app, app, 'ok', { freshUntil: plus(app.clock.now(), -MINUTE_MS) });
     await app.database.write((tx) => app.umpire.app.get(KeepStates, { strict: false }).forget(tx, [app.clusterId]));

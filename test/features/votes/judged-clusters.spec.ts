@@ -23,7 +23,7 @@ const found = (state: State, id = 'a', instanceId = 'one', sinceMsAgo?: number):
   judged.note({ ...judgement, evidence: {} as VoteEvidence, freshUntil: null }, since);
 };
 
-/** At which seconds its nodes are to be asked, when it is asked for each second. */
+/** The seconds at which a check is granted if one is requested every second. */
 const askedAt = (seconds: number): number[] =>
   Array.from({ length: seconds }, (_, second) => {
     const isAsked = judged.claimCheck('a');
@@ -31,21 +31,21 @@ const askedAt = (seconds: number): number[] =>
     return isAsked ? [second] : [];
   }).flat();
 
-describe('the nodes of a cluster with which all is not well', () => {
-  it('are asked at once when something else is found, and then each time after three times as long', () => {
+describe('the nodes of an unhealthy cluster', () => {
+  it('are checked right after a change, and then at intervals that triple', () => {
     found('ok');
     found('at-risk');
     expect(askedAt(300)).toEqual([0, 2, 6, 18, 54, 162]);
   });
 
-  it('are not asked beside the regular looks once nothing else was found for five minutes', () => {
+  it('get no extra checks after five minutes without a change', () => {
     found('ok');
     found('lost');
     clock.advance(5 * MINUTE_MS);
     expect(askedAt(60)).toEqual([]);
   });
 
-  it('are asked at once again when something else is said of it later', () => {
+  it('are checked again immediately after a later change', () => {
     found('ok');
     found('at-risk');
     askedAt(60);
@@ -53,12 +53,12 @@ describe('the nodes of a cluster with which all is not well', () => {
     expect(askedAt(10)).toEqual([0, 2, 6]);
   });
 
-  it('take turns when an arbiter takes the vote of a whole fleet along: thirty clusters a second, until each was asked', () => {
+  it('take turns, thirty clusters a second, when an arbiter outage affects the whole fleet', () => {
     const fleet = Array.from({ length: 100 }, (_, index) => `cluster ${index}`);
     for (const id of fleet) found('ok', id);
     for (const id of fleet) found('at-risk', id);
     const asked = Array.from({ length: 10 }, () => {
-      // Neither a later look at the arbiter nor a node's report in the same second gets more.
+      // Neither another arbiter reading nor an agent's report gets more checks in the same second.
       const now = [...judged.claimChecksOf('one'), ...judged.claimChecksOf('one')];
       clock.advance(SECOND_MS);
       return now;
@@ -67,7 +67,7 @@ describe('the nodes of a cluster with which all is not well', () => {
     expect(new Set(asked.flat())).toEqual(new Set(fleet));
   });
 
-  it('are asked once there is room, though that comes after more than five minutes', () => {
+  it('are checked once there is capacity, even if that takes more than five minutes', () => {
     const fleet = Array.from({ length: 50 }, (_, index) => `cluster ${index}`);
     for (const id of fleet) found('ok', id);
     for (const id of fleet) found('at-risk', id);
@@ -80,7 +80,7 @@ describe('the nodes of a cluster with which all is not well', () => {
     expect(judged.claimChecksOf('one')).toEqual([]);
   });
 
-  it('are asked every two seconds at most, however much is said', () => {
+  it('are checked at most every two seconds, however often the state changes', () => {
     found('ok');
     const asked = Array.from({ length: 100 }, () => {
       found('at-risk');
@@ -91,12 +91,12 @@ describe('the nodes of a cluster with which all is not well', () => {
     expect(asked.filter(Boolean)).toHaveLength(5);
   });
 
-  it('are not asked because the service has just started: it has been so for long', () => {
+  it('get no extra check at service start if the fault is old', () => {
     found('at-risk', 'a', 'one', 10 * MINUTE_MS);
     expect(askedAt(60)).toEqual([]);
   });
 
-  it('are not asked beside the regular looks once all is well, nor when it is forgotten', () => {
+  it('get no extra checks once the cluster is healthy or forgotten', () => {
     found('ok');
     found('at-risk');
     found('ok');
@@ -107,7 +107,7 @@ describe('the nodes of a cluster with which all is not well', () => {
     expect(judged.claimChecksOf('one')).toEqual([]);
   });
 
-  it('are those of the one instance that is asked for', () => {
+  it('are returned only for the requested instance', () => {
     for (const [id, instanceId] of [
       ['a', 'one'],
       ['b', 'one'],

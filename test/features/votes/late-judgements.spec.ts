@@ -22,7 +22,7 @@ onEachDatabase('a judgement that comes late', (start) => {
   });
   afterEach(() => app.close());
 
-  it('makes no gap in the history while everybody was looked at', async () => {
+  it('leaves no gap in the history if all hosts were read throughout', async () => {
     const { freshUntil } = (await state()) ?? expect.fail('it was never judged');
     for (let looks = 0; looks < 5; looks += 1) {
       app.clock.advance(10 * MINUTE_MS);
@@ -36,7 +36,7 @@ onEachDatabase('a judgement that comes late', (start) => {
     expect(now?.freshUntil).toBeGreaterThan(app.clock.now());
   });
 
-  it('makes one where the arbiter was not looked at for a time', async () => {
+  it('leaves a gap if the arbiter was not read for a while', async () => {
     const { freshUntil } = (await state()) ?? expect.fail('it was never judged');
     app.clock.advance(60 * MINUTE_MS);
     await keep(...(await everybody()));
@@ -53,7 +53,7 @@ describe('several processes on one PostgreSQL', () => {
     });
     afterEach(() => app.close());
 
-    it('judge each cluster once: what one has taken up is another’s only when it was not judged soon', async () => {
+    it('judge each cluster once, and take over a claimed cluster only if it is not judged soon', async () => {
       const ids = Array.from({ length: 6 }, () => randomUUIDv7());
       const freshUntil = plus(app.clock.now(), -SECOND_MS);
       for (const clusterId of ids) await putState(app, { clusterId, customerId: randomUUIDv7() }, 'ok', { freshUntil });

@@ -9,14 +9,14 @@ import type { JobsApp } from '../changes/jobs-app.ts';
 import { codesOf, DOWN, sourcesOf, startWellApp, withoutTheVote, type Outputs } from './sources.ts';
 
 let app: JobsApp;
-/** What everybody said while all was well: the most that a liar, or a replay of better days, can do. */
+/** The output of all hosts while healthy: the best that a forgery or a replay can offer. */
 let well: Awaited<ReturnType<typeof newest>>;
 const { state, instance, newest, saying, keep, sweep } = sourcesOf(() => app);
 
 beforeAll(async () => {
   app = await startWellApp();
   well = await newest();
-  // Hours pass here, and what is said is not what the hosts would say to a look that falls due.
+  // Hours pass here, and a regular check would return something other than the test's readings.
   vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue({ wasReached: false, unsettled: [] });
   vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue(new Map());
 });
@@ -40,14 +40,14 @@ const both =
 
 const said = (which: 'arbiter' | number, say: Say = honest): Promise<NewReading> => saying(which, say, well);
 
-/** What the nodes say, or that they say nothing; in each of these worlds the vote is not what it should be. */
+/** Node readings, or their absence; in each case something is wrong with the vote. */
 const TRUTHS: Record<string, { readonly is: State; readonly told: () => Promise<NewReading[]> }> = {
   'both nodes lack the vote': {
     is: 'at-risk',
     told: async () => [await said(1, withoutTheVote), await said(2, withoutTheVote)],
   },
   'node 2 lacks the vote': { is: 'at-risk', told: async () => [await said(1), await said(2, withoutTheVote)] },
-  'node 2 is gone, and node 1 alone': {
+  'node 2 is down and node 1 is alone': {
     is: 'at-risk',
     told: async () => {
       app.hosts.cluster.down.add(2);
@@ -78,7 +78,7 @@ const TRUTHS: Record<string, { readonly is: State; readonly told: () => Promise<
   },
 };
 
-/** What an arbiter could say that is not so, also while the nodes are well. */
+/** False arbiter readings, which may also occur while the nodes are healthy. */
 const LIES: Record<string, Say> = {
   'the other membership of a node': clients((text) =>
     text.replace('Membership node list:\t1, 2', 'Membership node list:\t1'),
@@ -108,7 +108,7 @@ const LIES: Record<string, Say> = {
   'clients without a certificate': clients((text) => text.replaceAll(' (client certificate verified)', '')),
 };
 
-/** All sources as they were when all was well: what is tested is not that nothing is ever ok. */
+/** Starts with healthy sources, so that the test cannot pass just because nothing is ever ok. */
 const mend = async (): Promise<void> => {
   app.clock.advance(SECOND_MS);
   await keep(await said('arbiter'), await said(1), await said(2));
@@ -126,11 +126,11 @@ const expectNotOk = async (): Promise<void> => {
   expect(summary.body.clusters.byState.ok).toBe(0);
 };
 
-describe('an arbiter that says that all is well is never believed against its nodes (invariant 21)', () => {
+describe('an arbiter that reports good health never overrides its nodes (invariant 21)', () => {
   it.each(Object.entries(TRUTHS))('while %s', async (_truth, { is, told }) => {
     app.clock.advance(SECOND_MS);
     await keep(...(await told()));
-    // In the next look, and in each that follows.
+    // For the next reading and all later ones.
     for (let looks = 0; looks < 3; looks += 1) {
       app.clock.advance(5 * SECOND_MS);
       await keep(await said('arbiter'));
@@ -140,7 +140,7 @@ describe('an arbiter that says that all is well is never believed against its no
     await mend();
   });
 
-  it('nor while it gives itself out for more than is so: a client more, newly acknowledged', async () => {
+  it('nor when it lists an extra, newly acknowledged client', async () => {
     await keep(await said(1, withoutTheVote), await said(2, withoutTheVote));
     await keep(
       await said(
@@ -153,7 +153,7 @@ describe('an arbiter that says that all is well is never believed against its no
   });
 });
 
-describe('an arbiter that says what is not so, while its nodes are well, makes nothing ok (invariant 21)', () => {
+describe('a false arbiter reading never yields ok, even with healthy nodes (invariant 21)', () => {
   it.each(Object.entries(LIES))('%s', async (_lie, lie) => {
     app.clock.advance(SECOND_MS);
     const lied = await said('arbiter', lie);
@@ -163,7 +163,7 @@ describe('an arbiter that says what is not so, while its nodes are well, makes n
     await mend();
   });
 
-  it('and is degraded itself where its own words contradict each other', async () => {
+  it('and degrades the instance if it contradicts itself', async () => {
     for (const lie of ['an empty list, while it counts two clients', 'fewer clients than it lists', 'one node twice']) {
       app.clock.advance(SECOND_MS);
       await keep(await said('arbiter', LIES[lie]));
@@ -173,8 +173,8 @@ describe('an arbiter that says what is not so, while its nodes are well, makes n
   });
 });
 
-describe('a line about another customer’s cluster that is not understood', () => {
-  it('is quoted to nobody but those who see the whole arbiter', async () => {
+describe('an unparsable line about another customer’s cluster', () => {
+  it('is quoted only to callers who can see the whole arbiter', async () => {
     app.clock.advance(SECOND_MS);
     await keep(
       await said(
@@ -198,8 +198,8 @@ describe('a line about another customer’s cluster that is not understood', () 
   });
 });
 
-describe('a lie on top of a trouble', () => {
-  it.each(Object.keys(TRUTHS))('makes nothing better of: %s', async (name) => {
+describe('a false reading on top of a real fault', () => {
+  it.each(Object.keys(TRUTHS))('does not improve the state: %s', async (name) => {
     for (const lie of Object.values(LIES)) {
       app.clock.advance(SECOND_MS);
       await keep(...((await TRUTHS[name]?.told()) ?? []));

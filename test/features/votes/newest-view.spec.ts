@@ -8,19 +8,19 @@ import { arbiterTools, type Condition } from '../../bench/readings/fleet.ts';
 
 const ON_RECORD = { readingId: 'r1', digest: 'd1', lastAt: instant(1) };
 
-/** What an arbiter of three clusters says. */
+/** A reading of an arbiter with three clusters. */
 const said = (...conditions: readonly Condition[]): InstanceSight =>
   instanceSight({ tools: arbiterTools(conditions.map((condition, cluster) => ({ cluster, condition }))) });
 
 const clustersOf = ({ reading }: InstanceSight) => (reading.kind === 'known' ? reading.value : expect.fail());
 
 describe('the newest view of an arbiter', () => {
-  it('is what the arbiter said', () => {
+  it('matches the reading', () => {
     const sight = said('well', 'without-arbiter', 'well');
     expect(NewestView.ofArbiter(ON_RECORD, sight).sight).toEqual(sight);
   });
 
-  it('keeps what was said before of a cluster that has not changed, and takes the new word of one that has', () => {
+  it('reuses unchanged clusters and replaces changed ones', () => {
     const before = NewestView.ofArbiter(ON_RECORD, said('well', 'well', 'well')).sight;
     const now = said('well', 'without-arbiter', 'well');
     const { sight } = NewestView.ofArbiter(ON_RECORD, now, before);
@@ -29,14 +29,14 @@ describe('the newest view of an arbiter', () => {
     expect(same).toEqual([true, false, true]);
   });
 
-  it('forgets the clusters as soon as the arbiter is not understood', () => {
+  it('drops the clusters as soon as the output is unreadable', () => {
     const before = NewestView.ofArbiter(ON_RECORD, said('well')).sight;
     const finding = error('ssh_unreachable', 'north', 'No.');
     const sight: InstanceSight = { reading: { kind: 'unknown', finding }, unreachable: finding };
     expect(NewestView.ofArbiter(ON_RECORD, sight, before).sight).toEqual(sight);
   });
 
-  it('is the same once it is said again, only newer', () => {
+  it('changes only its time when a later reading confirms it', () => {
     const view = NewestView.ofArbiter(ON_RECORD, said('well'));
     const again = view.confirmedAt(instant(2));
     expect(again.sight).toBe(view.sight);

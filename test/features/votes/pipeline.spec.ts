@@ -16,8 +16,8 @@ afterEach(() => app.close());
 
 const { rows, state, instance, newest, saying, keep, sweep } = sourcesOf(() => app);
 
-describe('what is said again', () => {
-  it('stands in one row, which tells from when to when and how often; another meaning has a row of its own', async () => {
+describe('a repeated reading', () => {
+  it('extends the time span and count of its row, while a different reading gets a new row', async () => {
     const { arbiter } = await newest();
     const before = await rows(Reading);
     for (let i = 0; i < 3; i += 1) {
@@ -36,27 +36,27 @@ describe('what is said again', () => {
     expect(await rows(Reading)).toHaveLength(before.length + 1);
   });
 
-  it('is judged no more: a look that brings nothing new writes no state and no transition', async () => {
+  it('is not judged again, and writes no state or transition', async () => {
     const judged = await state();
     app.clock.advance(SECOND_MS);
     await keep(await saying('arbiter'), await saying(1), await saying(2));
     expect(await state()).toEqual(judged);
   });
 
-  it('by a source that had grown old is news again', async () => {
+  it('counts as new if the previous view had expired', async () => {
     app.clock.advance(10 * 3_600_000);
     await sweep();
     expect((await state())?.state).toBe('unknown');
     const before = await rows(Reading);
     await keep(await saying('arbiter'), await saying(1), await saying(2));
     expect((await state())?.state).toBe('ok');
-    // A row tells of looks without a gap between them: none of the old ones is said to have gone on through the silence.
+    // A row stands for readings without a gap, so no old row is extended across the silence.
     const now = await rows(Reading);
     expect(now.filter(({ id }) => before.some((old) => old.id === id))).toEqual(before);
     expect(now).toHaveLength(before.length + 3);
   });
 
-  it('by an arbiter that had grown old counts for every cluster, whichever it says something else of', async () => {
+  it('of an arbiter whose view had expired applies to all clusters, not just the changed ones', async () => {
     app.clock.advance(800 * SECOND_MS);
     await sweep();
     expect((await state())?.state).toBe('unknown');
@@ -72,8 +72,8 @@ describe('what is said again', () => {
   });
 });
 
-describe('what is said otherwise', () => {
-  it('changes state, presence and figures at that very look, with a transition and a moment to draw alerts at', async () => {
+describe('a changed reading', () => {
+  it('updates state, presence and figures immediately, adds a transition and schedules alert evaluation', async () => {
     app.clock.advance(SECOND_MS);
     await keep(await saying('arbiter', (outputs) => ({ ...outputs, status: DOWN, clients: DOWN })));
     const row = await state();
@@ -92,7 +92,7 @@ describe('what is said otherwise', () => {
     expect(arbiter.raw).toContain('is QNetd running');
   });
 
-  it('of an imposter is on the arbiter and on the cluster at once', async () => {
+  it('that shows an impostor affects both the arbiter and the cluster immediately', async () => {
     await keep(
       await saying('arbiter', (outputs) => ({
         ...outputs,
@@ -104,7 +104,7 @@ describe('what is said otherwise', () => {
     expect((await state())?.state).toBe('at-risk');
   });
 
-  it('and could not be stored was not said', async () => {
+  it('is discarded if it cannot be stored', async () => {
     const judged = await state();
     const lie = await saying('arbiter', (outputs) => ({ ...outputs, status: DOWN, clients: DOWN }));
     await expect(keep({ ...lie, at: null as never })).rejects.toThrow(/NOT NULL/);
@@ -115,7 +115,7 @@ describe('what is said otherwise', () => {
 });
 
 describe('silence', () => {
-  it('moves the state at the moment at which the views stop counting, and not before (invariant 21)', async () => {
+  it('changes the state exactly when the views expire (invariant 21)', async () => {
     const { freshUntil } = (await state()) ?? expect.fail();
     app.clock.advance((freshUntil ?? 0) - app.clock.now() - 1);
     await sweep();
@@ -129,7 +129,7 @@ describe('silence', () => {
     expect(body).toMatchObject({ state: 'unknown', lossesSurvived: { withArbiter: 1, withoutArbiter: 0 } });
   });
 
-  it('of the arbiter hides no fault that a node shows meanwhile', async () => {
+  it('of the arbiter does not hide a fault that a node reports', async () => {
     app.clock.advance(800 * SECOND_MS);
     await sweep();
     await keep(await saying(2, withoutTheVote));
@@ -137,7 +137,7 @@ describe('silence', () => {
     expect(codes(await state())).toEqual(expect.arrayContaining(['arbiter_view_stale', 'vote_not_cast']));
   });
 
-  it('of the service itself was unknown time, from the moment on at which its views stopped counting', async () => {
+  it('of the service itself counts as unknown from the moment its views expired', async () => {
     const { freshUntil } = (await state()) ?? expect.fail();
     const again = await saying('arbiter');
     const nodes = [await saying(1), await saying(2)];
@@ -161,7 +161,7 @@ describe('silence', () => {
     await next.stop();
   });
 
-  it('is no silence while the same is said: the moment only moves on', async () => {
+  it('does not include repeated readings, which just postpone the expiry', async () => {
     const before = (await state()) ?? expect.fail();
     app.clock.advance((before.freshUntil ?? 0) - app.clock.now() - SECOND_MS);
     await keep(await saying('arbiter'), await saying(1), await saying(2));

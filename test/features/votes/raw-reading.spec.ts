@@ -9,17 +9,17 @@ const lookOf = (clusters: number): RawReading => {
   return { tools: { clients: { exitCode: 0, stdout, stderr: '' } } };
 };
 
-describe('a reading on record', () => {
-  it.each([1, 1_000, 10_000])('is read as it came, whatever its length: %d clusters', (clusters) => {
+describe('a stored reading', () => {
+  it.each([1, 1_000, 10_000])('is restored unchanged at any length: %d clusters', (clusters) => {
     expect(rawOf(textOf(lookOf(clusters)))).toEqual(lookOf(clusters));
   });
 
-  it('is small even where a qnetd has thousands of clusters to tell of', () => {
+  it('is small even for a qnetd with thousands of clusters', () => {
     const look = lookOf(10_000);
     expect(textOf(look).length).toBeLessThan(JSON.stringify(look).length / 4);
   });
 
-  it('of a node stays JSON, by which its answers are found', () => {
+  it('of a node stays JSON, so that queries can find successful readings', () => {
     expect(textOf(lookOf(1))).toMatch(/^\{"tools":/);
   });
 });

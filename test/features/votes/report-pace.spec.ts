@@ -18,7 +18,7 @@ const reporting = async (say: (outputs: Outputs) => Outputs = (same) => same): P
   return { ...reading, source: { ...source, kind: 'push' } as NewReading['source'] };
 };
 
-describe('a node that reports something else each time', () => {
+describe('a node whose reports keep changing', () => {
   it('lowers the state at once, and changes it no more often than every ten seconds in the long run', async () => {
     const before = (await rows(VoteTransition)).length;
     const [bad, good] = [await reporting(withoutTheVote), await reporting()];
@@ -33,7 +33,7 @@ describe('a node that reports something else each time', () => {
     expect((await rows(VoteTransition)).length - before).toBeLessThanOrEqual(6 + 300 / 10);
   });
 
-  it('is judged by its last word when its time has come', async () => {
+  it('is judged by its latest report once the rate limit allows', async () => {
     const [bad, good] = [await reporting(withoutTheVote), await reporting()];
     app.clock.advance(SECOND_MS);
     for (let reports = 0; reports < 7; reports += 1)
@@ -46,7 +46,7 @@ describe('a node that reports something else each time', () => {
     expect(await state()).toMatchObject({ state: 'at-risk' });
   });
 
-  it('holds up no look of ours', async () => {
+  it('does not delay the service’s own readings', async () => {
     const [bad, good] = [await reporting(withoutTheVote), await reporting()];
     app.clock.advance(SECOND_MS);
     for (let reports = 0; reports < 10; reports += 1)

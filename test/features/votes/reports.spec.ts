@@ -30,7 +30,7 @@ const NOT_RUNNING: ToolOutput = {
   stderr: "corosync-qdevice-tool: Can't connect to QDevice socket (is QDevice running?): No such file or directory\n",
 };
 
-/** What a node of the test would report now. */
+/** What a test node would report now. */
 const reportOf = (app: JobsApp, position: number, sequence: number, change: object = {}) => {
   const node = app.hosts.cluster.nodes[position];
   if (!node) throw new Error('no such node');
@@ -43,7 +43,7 @@ interface Installed {
   readonly text: string;
 }
 
-/** An agent with a token, as a job leaves it on a node. */
+/** An agent with a token, as installed by a job. */
 const agentOn = async (app: JobsApp, position: number): Promise<Installed> => {
   const cluster = (await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(200)).body as {
     nodes: { id: string }[];
@@ -83,7 +83,7 @@ describe('a report', () => {
   });
   afterEach(() => app.close());
 
-  it('that all is well is taken, and is one of the sources', async () => {
+  it('of a healthy node is accepted and listed as a source', async () => {
     await agent.bearer
       .post(path)
       .send(reportOf(app, 1, 1))
@@ -94,7 +94,7 @@ describe('a report', () => {
     expect(await tokens(app)).toMatchObject([{ sequence: 1, reportedAt: app.clock.now() }]);
   });
 
-  it('that a device has stopped lowers the state at once, and history says why', async () => {
+  it('of a stopped device lowers the state immediately, and the history shows why', async () => {
     app.clock.advance(1_000);
     const tools = { ...app.hosts.cluster.viewOf(app.hosts.cluster.nodes[1]!), device: NOT_RUNNING };
     await agent.bearer
@@ -103,14 +103,14 @@ describe('a report', () => {
       .expect(204);
     const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history`).expect(200);
     expect(body.items[0]).toMatchObject({ to: 'at-risk', findings: [{ code: 'qdevice_down' }] });
-    // A look of ours follows, and bears it out or not.
+    // The service then reads the node itself to confirm the report.
     await eventually(
       () => voteOf(app),
       ({ state }) => state === 'ok',
     );
   });
 
-  it('that was sent before, or was overtaken, changes nothing and is answered like the first (invariant 21)', async () => {
+  it('that is replayed or out of order changes nothing and gets the same response (invariant 21)', async () => {
     const bad = { tools: { ...app.hosts.cluster.viewOf(app.hosts.cluster.nodes[1]!), device: NOT_RUNNING } };
     await agent.bearer
       .post(path)
@@ -130,7 +130,7 @@ describe('a report', () => {
     expect(metrics).toMatch(/umpire_reports_total\{outcome="taken"\} 1/);
   });
 
-  it('that is sent many times at once is taken once', async () => {
+  it('that is sent many times concurrently is accepted once', async () => {
     const answers = await Promise.all(
       Array.from({ length: 20 }, () => agent.bearer.post(path).send(reportOf(app, 1, 3))),
     );
@@ -138,19 +138,22 @@ describe('a report', () => {
     expect(await readings(app)).toHaveLength(1);
   });
 
-  it.each([-24 * HOUR_MS, 24 * HOUR_MS])('of a node whose clock is %i ms off counts from when it came', async (off) => {
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 1, { sentAt: iso(plus(app.clock.now(), off)) }))
-      .expect(204);
-    expect(await readings(app)).toMatchObject([{ at: app.clock.now() }]);
-    expect(await voteOf(app)).toMatchObject({
-      state: 'ok',
-      findings: [{ code: 'node_clock_differs', severity: 'info' }],
-    });
-  });
+  it.each([-24 * HOUR_MS, 24 * HOUR_MS])(
+    'of a node whose clock is %i ms off counts from its time of receipt',
+    async (off) => {
+      await agent.bearer
+        .post(path)
+        .send(reportOf(app, 1, 1, { sentAt: iso(plus(app.clock.now(), off)) }))
+        .expect(204);
+      expect(await readings(app)).toMatchObject([{ at: app.clock.now() }]);
+      expect(await voteOf(app)).toMatchObject({
+        state: 'ok',
+        findings: [{ code: 'node_clock_differs', severity: 'info' }],
+      });
+    },
+  );
 
-  it('that is late is no news each time: what is late already would have more to do, and be later still', async () => {
+  it('that is delayed does not count as a change each time, which would worsen an overload', async () => {
     for (const [index, lateMs] of [40_000, 44_000, 47_000, 55_000, 43_000].entries())
       await agent.bearer
         .post(path)
@@ -165,7 +168,7 @@ describe('a report', () => {
     expect(await voteOf(app)).toMatchObject({ findings: [{ code: 'node_clock_differs', params: { seconds: -3600 } }] });
   });
 
-  it('has no line in the log once it was taken, and one where it was refused', async () => {
+  it('is logged only if it is refused', async () => {
     await agent.bearer
       .post(path)
       .send(reportOf(app, 1, 1))
@@ -176,7 +179,7 @@ describe('a report', () => {
     expect(lines.find((line) => line.includes('/readings'))).toContain('"status":400');
   });
 
-  it('of another node’s view is known for what it is', async () => {
+  it('that contains another node’s view is detected', async () => {
     app.clock.advance(1_000);
     await agent.bearer
       .post(path)
@@ -186,12 +189,12 @@ describe('a report', () => {
     expect(body.items[0]).toMatchObject({ to: 'at-risk', findings: [{ code: 'node_is_another' }] });
   });
 
-  it('never raises a state that a look of ours has lowered (invariant 21)', async () => {
+  it('never raises a state that the service’s own reading has lowered (invariant 21)', async () => {
     app.hosts.before('look-node.sh', ({ address }) => {
       throw new SshFailure('ssh_connect_timeout', address as HostAddress);
     });
     app.clock.advance(3 * HOUR_MS);
-    // Nothing that we saw is fresh any more, and both nodes say that all is well.
+    // All of our own readings have expired, and both nodes report good health.
     const other = await agentOn(app, 0);
     await agent.bearer
       .post(path)
@@ -206,7 +209,7 @@ describe('a report', () => {
     expect(await voteOf(app)).toMatchObject({ state: 'unknown' });
   });
 
-  it('of a revoked token is refused from that moment on, although it was known just now (invariant 27)', async () => {
+  it('with a revoked token is refused immediately, even if the token was just used (invariant 27)', async () => {
     await agent.bearer
       .post(path)
       .send(reportOf(app, 1, 1))
@@ -222,11 +225,11 @@ describe('a report', () => {
     expect(await readings(app)).toHaveLength(1);
   });
 
-  it('whose output is no output of these tools makes the node unread, not well', async () => {
+  it('with unparsable output makes the node unreadable, not healthy', async () => {
     app.clock.advance(1_000);
     const garbage = { exitCode: 0, stdout: '\u0000Quorate: Yes\n', stderr: '' };
     const tools = { quorum: garbage, device: garbage };
-    // The look that follows an onboarding may come at once, and is told the same.
+    // The reading that follows an onboarding may come at once, and gets the same output.
     const { cluster } = app.hosts;
     const told = cluster.viewOf.bind(cluster);
     cluster.viewOf = (node) => (node === cluster.nodes[1] ? tools : told(node));
@@ -238,7 +241,7 @@ describe('a report', () => {
     expect(body.items[0]).toMatchObject({ to: 'unknown', findings: [{ code: 'node_unreadable' }] });
   });
 
-  it('goes when its cluster is off-boarded', async () => {
+  it('is deleted when its cluster is off-boarded', async () => {
     await agent.bearer
       .post(path)
       .send(reportOf(app, 1, 1))
@@ -254,7 +257,7 @@ describe('a report', () => {
   });
 });
 
-describe('a report that does not fit its schema', () => {
+describe('a report that does not match the schema', () => {
   let app: JobsApp;
   let agent: Installed;
   let path: string;
@@ -266,10 +269,10 @@ describe('a report that does not fit its schema', () => {
   afterAll(() => app.close());
 
   it.each([
-    ['a field that nobody knows', { color: 'red' }, 'unknown_field'],
+    ['an unknown field', { color: 'red' }, 'unknown_field'],
     ['no sequence', { sequence: undefined }, 'invalid_request'],
     ['sequence 0', { sequence: 0 }, 'invalid_request'],
-    ['a sequence past counting', { sequence: 2 ** 53 }, 'invalid_request'],
+    ['a sequence number that is too large', { sequence: 2 ** 53 }, 'invalid_request'],
     ['a time without a zone', { sentAt: '2026-11-22T10:00:00' }, 'invalid_request'],
     ['one tool only', { tools: { quorum: { exitCode: 0, stdout: '' } } }, 'invalid_request'],
     [
@@ -277,7 +280,7 @@ describe('a report that does not fit its schema', () => {
       { tools: { quorum: { exitCode: 0, stdout: 'x'.repeat(40_000) }, device: NOT_RUNNING } },
       'invalid_request',
     ],
-  ])('for it has %s, is refused whole', async (_, change, code) => {
+  ])('is refused entirely if it has %s', async (_, change, code) => {
     const { body } = await agent.bearer
       .post(path)
       .send(reportOf(app, 1, 1, change))
@@ -296,7 +299,7 @@ onEachDatabase('the token of an agent', (start) => {
   });
   afterAll(() => app.close());
 
-  it('opens no other route, whatever it asks for', async () => {
+  it('gives access to no other route', async () => {
     const document = (await app.nobody.get('/openapi.json').expect(200)).body as {
       paths: Record<string, Record<string, { security?: object[] }>>;
     };
@@ -316,7 +319,7 @@ onEachDatabase('the token of an agent', (start) => {
     expect(asked.length).toBeGreaterThan(30);
   });
 
-  it('is of one cluster: any other, there or not, is 404 and the same', async () => {
+  it('is valid for one cluster; any other returns the same 404, whether or not it exists', async () => {
     const essence = async (id: string) => {
       const { status, body } = await agent.bearer.post(`/v1/clusters/${id}/readings`).send(reportOf(app, 0, 1));
       return { status, body: { ...(body as object), requestId: '-' } };
@@ -326,7 +329,7 @@ onEachDatabase('the token of an agent', (start) => {
     expect(answers[0]).toEqual(answers[1]);
   });
 
-  it('is the only one that brings a report: none, a wrong one and an admin’s do not', async () => {
+  it('is required to report: a missing, wrong or admin token is refused', async () => {
     const path = `/v1/clusters/${app.clusterId}/readings`;
     const body = reportOf(app, 0, 1);
     expect((await app.nobody.post(path).send(body).expect(401)).body).toMatchObject({ code: 'unauthorized' });
@@ -336,7 +339,7 @@ onEachDatabase('the token of an agent', (start) => {
     expect((await owner.post(path).send(body).expect(403)).body).toMatchObject({ code: 'agents_only' });
   });
 
-  it('is kept as its hash, and goes with its cluster', async () => {
+  it('is stored as a hash and deleted with its cluster', async () => {
     await agent.bearer
       .post(`/v1/clusters/${app.clusterId}/readings`)
       .send(reportOf(app, 0, 1))

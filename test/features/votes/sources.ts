@@ -19,7 +19,7 @@ const exitOf = (text: string) => (text === DOWN ? { exitCode: 3, stdout: '', std
 export const DOWN =
   "corosync-qnetd-tool: Can't connect to qnetd socket (is QNetd running?): No such file or directory\n";
 
-/** What a node prints that lacks the vote, as while qnetd is away. */
+/** The output of a node without the vote, for example while qnetd is down. */
 export const withoutTheVote = ({ quorum = '', ...outputs }: Outputs): Outputs => ({
   ...outputs,
   quorum: quorum
@@ -28,11 +28,14 @@ export const withoutTheVote = ({ quorum = '', ...outputs }: Outputs): Outputs =>
     .replace(/(Total votes: +)3/, '$12'),
 });
 
-/** What is on record of the one cluster of a service, and what its sources say next. @param app the service; asked each time */
+/**
+ * Gives access to the stored state of a service's only cluster, and feeds it readings.
+ * @param app returns the service; called on each use
+ */
 export const sourcesOf = (app: () => JobsApp) => {
   const rows = <T extends object>(entity: new () => T): Promise<T[]> => app().database.read.manager.find(entity);
 
-  /** The newest reading of each source, as a template for what it says next. */
+  /** The newest reading of each source, as a template for the next. */
   const newest = async (): Promise<{ arbiter: Reading; nodes: Reading[] }> => {
     const all = (await rows(Reading)).toSorted((a, b) => b.at - a.at || (a.id < b.id ? 1 : -1));
     const arbiter = all.find(({ source }) => source === 'arbiter') ?? expect.fail('the arbiter said nothing');
@@ -48,8 +51,8 @@ export const sourcesOf = (app: () => JobsApp) => {
   };
 
   /**
-   * What a source says now: the same as then, with another output in the place of some.
-   * @param then what it said once; what it said last when left out
+   * A new reading of a source: a copy of an earlier one with some outputs replaced.
+   * @param then the earlier reading; by default the latest
    */
   const saying = async (
     which: 'arbiter' | number,
@@ -76,10 +79,10 @@ export const sourcesOf = (app: () => JobsApp) => {
   };
 };
 
-/** The service's own looks that are held back, for the next app to have them again. */
+/** The suspended regular checks, which are restored for the next app. */
 const ownLooks: { mockRestore(): void }[] = [];
 
-/** A service with a cluster that is onboarded and well, where nobody looks by himself: what is said, and when, is in the test's hand. */
+/** A service with a healthy, onboarded cluster and no regular checks, so that the test controls every reading. */
 export const startWellApp = async (start?: Start): Promise<JobsApp> => {
   for (const held of ownLooks.splice(0)) held.mockRestore();
   const app = await startJobsApp({
@@ -89,11 +92,11 @@ export const startWellApp = async (start?: Start): Promise<JobsApp> => {
   const { rows, state } = sourcesOf(() => app);
   const looks = async (): Promise<number> => (await rows(Reading)).reduce((sum, one) => sum + one.looks, 0);
   await app.ended(await app.onboard());
-  // One look at each host follows the job by itself.
+  // Each host is read once automatically after the job.
   const before = await looks();
   await eventually(looks, (now) => now >= before + 3);
   await eventually(state, (row) => row?.state === 'ok');
-  // From now on looks of the service's own would come between those that a test makes, as soon as a machine is slow.
+  // On a slow machine, the service's own readings would otherwise interleave with those of the test.
   ownLooks.push(
     vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue({ wasReached: true, unsettled: [] }),
     vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue(new Map()),

@@ -12,14 +12,14 @@ interface ShownVote {
 const voteOf = async (app: JobsApp) =>
   (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200)).body as ShownVote;
 
-describe('the vote of a cluster that was never looked at', () => {
+describe('the vote of a cluster that was never read', () => {
   let app: JobsApp;
   beforeAll(async () => {
     app = await startJobsApp();
   });
   afterAll(() => app.close());
 
-  it('is unknown, since never, from no source (invariant 21)', async () => {
+  it('is unknown, with no start time and no sources (invariant 21)', async () => {
     expect(await voteOf(app)).toMatchObject({
       state: 'unknown',
       since: null,
@@ -74,7 +74,7 @@ describe('the vote of an onboarded cluster', () => {
     ]);
   });
 
-  it('is unknown, and ok no more, when nobody has looked for ten minutes (invariant 21)', async () => {
+  it('changes from ok to unknown after ten minutes without a reading (invariant 21)', async () => {
     app.hosts.before('look-node.sh', () => Promise.reject(new Error('nobody looks')));
     app.hosts.before('look-arbiter.sh', () => Promise.reject(new Error('nobody looks')));
     app.clock.advance(10 * MINUTE_MS);

@@ -7,7 +7,7 @@ import { readRequest } from '../../../src/certificates/x509/request.ts';
 import { mutatedDer } from '../mutate-bytes.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
 import { certificates, requests, requestTexts } from '../recorded.ts';
-import { firstLie, pick, type Target } from '../target.ts';
+import { firstViolation, pick, type Target } from '../target.ts';
 
 const openssl = (der: Uint8Array): X509Certificate | null => {
   try {
@@ -31,12 +31,12 @@ const certificate: Target<Uint8Array, Result<CertificateReading>> = {
     const { serial, validity, spki, subject, issuer } = reading.value;
     const bytes = Buffer.from(der);
     const theirs = openssl(der);
-    return firstLie(
+    return firstViolation(
       [
-        'parts that do not stand in the certificate',
+        'parts that are not in the certificate',
         () => [spki, subject.der, issuer.der].every((part) => bytes.includes(Buffer.from(part))),
       ],
-      ['a serial number that does not stand there', () => bytes.includes(Buffer.from(serial, 'hex'))],
+      ['a serial number that is not in the input', () => bytes.includes(Buffer.from(serial, 'hex'))],
       [
         'another serial number than OpenSSL reads',
         () => theirs === null || isNegative(serial) || BigInt(`0x${serial}`) === BigInt(`0x${theirs.serialNumber}`),
@@ -55,7 +55,7 @@ const must = <T>(result: Result<T>): T => {
   if (!result.ok) throw new Error('a fixture cannot be read');
   return result.value;
 };
-/** The keys of the honest requests. Nobody has their private halves any more, so no other key can be proven. */
+/** The keys of the valid requests. Their private keys no longer exist, so no other key can pass the proof of possession. */
 const keys: readonly SubjectKey[] = requests.map((request) => must(readRequest(request, 'lab1')));
 const isOurs = (key: SubjectKey): boolean =>
   keys.some(
@@ -87,7 +87,7 @@ const requestAsPem: Target<string, Result<SubjectKey>> = {
 
 const spkis = keys.map(({ spki }) => spki);
 
-/** A key by itself proves nothing, so another one may be taken: but it must then be what it was taken for. */
+/** A bare key carries no proof, so a different one may be accepted, but it must be what the reader says it is. */
 const publicKey: Target<Uint8Array, Result<SubjectKey>> = {
   name: 'public-key',
   weight: 1.5,

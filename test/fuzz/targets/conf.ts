@@ -11,7 +11,7 @@ import type { Finding, Result } from '../../../src/kernel/finding.ts';
 import type { HostAddress } from '../../../src/kernel/names.ts';
 import { realFile, realFiles } from '../../unit/corosync/conf/real-files.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
-import { below, firstLie, pick, type Target } from '../target.ts';
+import { below, firstViolation, pick, type Target } from '../target.ts';
 
 interface Judged {
   readonly conf: Result<CorosyncConf>;
@@ -56,7 +56,7 @@ const seeds = textSeeds(realFiles.map(realFile), [
   ...KEYS.map((key) => `${key}:`),
 ]);
 
-/** Many small entries, deep or wide: what no file has, but a hostile node can show. */
+/** Many small entries, deeply nested or side by side, as only a hostile node would send them. */
 const monster = (unit: string, size: number, closing = ''): string => {
   const count = Math.ceil(size / (unit.length + closing.length));
   return unit.repeat(count) + closing.repeat(count);
@@ -71,7 +71,7 @@ const UNITS: readonly (readonly [string, string?])[] = [
   ['quorum {\ntwo_node: 1\n}\n'],
 ];
 
-/** A file that is read as it stands, whatever else it says: the shapes for which a reader could be quadratic. */
+/** Syntactically valid files in shapes that could make a reader quadratic. */
 const monstrous = (chance: Parameters<Target['draw']>[0]): string => {
   const [unit, closing] = pick(UNITS, chance);
   const size = 2 ** (8 + below(10, chance));
@@ -81,7 +81,7 @@ const monstrous = (chance: Parameters<Target['draw']>[0]): string => {
 const numbered = (size: number): string =>
   Array.from({ length: Math.ceil(size / 14) }, (_, index) => `a${index} {\n}\n`).join('');
 
-/** Where corosync finds each value, in as few words as the rules have; later ones replace earlier ones. */
+/** A minimal model of where corosync stores each value; later values replace earlier ones. */
 const valuesIn = (text: string): Map<string, string> => {
   const values = new Map<string, string>();
   const path: string[] = [];
@@ -99,7 +99,7 @@ const valuesIn = (text: string): Map<string, string> => {
 
 const DEVICE = netDevice('192.0.2.1' as HostAddress, 'ffsplit');
 
-/** Adding a device and taking it out again leaves the file as it was; between the two nothing else differs (invariants 9, 13). */
+/** Adding a device changes nothing else, and removing it restores the file (invariants 9, 13). */
 const survivesTheDevice = (conf: CorosyncConf): boolean => {
   if (!DEVICE.ok) return false;
   const added = addDevice(conf, DEVICE.value);
@@ -118,7 +118,7 @@ const survivesTheDevice = (conf: CorosyncConf): boolean => {
 const judgeView = (text: string, { clusterName, configVersion, nodes, quorum }: ConfView): string | null => {
   const values = valuesIn(text);
   const device = (key: string): string | undefined => values.get(`quorum.device.${key}`);
-  return firstLie(
+  return firstViolation(
     ['another cluster name', () => values.get('totem.cluster_name') === clusterName],
     [
       'another config_version',
@@ -167,9 +167,9 @@ const conf: Target<string, Judged> = {
   takes: ({ conf: read }) => read.ok,
   judge: (text, { conf: read, view }) => {
     if (!read.ok) return read.findings.length === 1 ? null : 'not one finding';
-    const lie = firstLie(
+    const lie = firstViolation(
       ['what was read prints as something else', () => print(read.value) === text],
-      ['a device comes and goes, and the file is another', () => survivesTheDevice(read.value)],
+      ['adding and removing a device changes the file', () => survivesTheDevice(read.value)],
     );
     return lie ?? (view?.ok ? judgeView(text, view.value) : null);
   },

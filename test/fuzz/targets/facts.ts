@@ -6,7 +6,7 @@ import * as printed from '../../unit/corosync/tools/printed-tools.ts';
 import { framed, NONCE } from '../../unit/corosync/facts/frames.ts';
 import { ASKED_AT, RECORDED, recordedText } from '../../unit/corosync/facts/recorded.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
-import { firstLie, pick, type Target } from '../target.ts';
+import { firstViolation, pick, type Target } from '../target.ts';
 import { judgeReading, quorum } from './tools.ts';
 
 interface Look {
@@ -26,7 +26,7 @@ const seeds = textSeeds(RECORDED.map(recordedText), [
 
 const isEmptyOrEvery = <T>(items: Iterable<T>, holds: (item: T) => boolean): boolean => [...items].every(holds);
 
-/** Free space is the least of what the rows say. */
+/** Free space is the minimum over all rows. */
 const spaceIsTold = (sections: Sections, freeKiB: number): boolean => {
   const rows = section(sections, 'space').stdout.split('\n');
   const told = rows.map((row) => row.trim().split(/\s+/)[3] ?? '').filter((column) => /^\d+$/.test(column));
@@ -34,7 +34,7 @@ const spaceIsTold = (sections: Sections, freeKiB: number): boolean => {
 };
 
 const judgeHost = (text: string, sections: Sections, facts: HostFacts): string | null =>
-  firstLie(
+  firstViolation(
     ['root, which id(1) did not say', () => !facts.isRoot || section(sections, 'user').stdout.trim() === '0'],
     ['a machine id that is not there', () => facts.machineId === null || text.includes(facts.machineId)],
     [
@@ -59,7 +59,10 @@ const judgeHost = (text: string, sections: Sections, facts: HostFacts): string |
         ),
     ],
     ['more room than a file system has', () => facts.freeKiB === null || spaceIsTold(sections, facts.freeKiB)],
-    ['signs though the look for them failed', () => facts.signs === null || section(sections, 'signs').exitCode === 0],
+    [
+      'signs although the check for them failed',
+      () => facts.signs === null || section(sections, 'signs').exitCode === 0,
+    ],
     [
       'a sign that is not there',
       () =>
@@ -68,8 +71,8 @@ const judgeHost = (text: string, sections: Sections, facts: HostFacts): string |
   );
 
 const judge = (text: string, { sections, node, arbiter }: Look): string | null =>
-  firstLie([
-    'a section that does not stand there',
+  firstViolation([
+    'a section that is not in the input',
     () => isEmptyOrEvery(sections, ([name, output]) => text.includes(framedAs(name, output, text))),
   ]) ??
   judgeHost(text, sections, node) ??
@@ -78,7 +81,7 @@ const judge = (text: string, { sections, node, arbiter }: Look): string | null =
   judgeReading(printed.qdevice, section(sections, 'device'), node.device) ??
   judgeReading(printed.qnetdStatus, section(sections, 'status'), arbiter.status) ??
   judgeReading(printed.qnetdList, section(sections, 'clients'), arbiter.clusters) ??
-  firstLie(
+  firstViolation(
     [
       'a running version that is not there',
       () => node.runningVersion === null || text.includes(` = ${node.runningVersion}`),
@@ -86,12 +89,12 @@ const judge = (text: string, { sections, node, arbiter }: Look): string | null =
     ['a file that is not there', () => isEmptyOrEvery(node.files, (path) => text.includes(path))],
     ['a configuration that is not there', () => text.includes(node.config ?? '')],
     [
-      'a writable /etc/pve though the look failed',
+      'a writable /etc/pve although the check failed',
       () => !node.pve?.writable || section(sections, 'pveWritable').exitCode === 0,
     ],
   );
 
-/** The frame of a section; its exit code may have stood there with zeros before it. */
+/** The frame of a section; its exit code may have leading zeros. */
 const framedAs = (name: string, output: Parameters<typeof framed>[1], text: string): string => {
   const whole = framed(name, output);
   if (text.includes(whole)) return whole;

@@ -9,7 +9,7 @@ import { NONCE, report, told } from '../../unit/corosync/facts/frames.ts';
 import { mutatedDer } from '../mutate-bytes.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
 import { certificates } from '../recorded.ts';
-import { firstLie, pick, type Target } from '../target.ts';
+import { firstViolation, pick, type Target } from '../target.ts';
 
 const base64 = (bytes: string | Uint8Array): string => Buffer.from(bytes as Uint8Array).toString('base64');
 const text = (encoded: string): string => Buffer.from(encoded, 'base64').toString('utf8');
@@ -28,16 +28,16 @@ const listing: Target<string, readonly ListedCertificate[] | null> = {
   read: (printed) => readListing(readSections(printed, NONCE), 'arbiter', text),
   takes: (listed) => listed !== null,
   judge: (printed, listed) =>
-    firstLie(
+    firstViolation(
       [
-        'certificates though the look failed',
+        'certificates although the listing failed',
         () => listed === null || section(readSections(printed, NONCE), 'certificates').exitCode === 0,
       ],
       [
-        'a certificate that does not stand there',
+        'a certificate that is not in the input',
         () => (listed ?? []).every((one) => printed.includes(` ${one.trust} ${one.base64}`)),
       ],
-      ['a nickname that could act', () => (listed ?? []).every(({ nickname }) => !/\p{Cc}/u.test(nickname))],
+      ['a nickname with unsafe characters', () => (listed ?? []).every(({ nickname }) => !/\p{Cc}/u.test(nickname))],
     ),
 };
 
@@ -48,9 +48,9 @@ const found: Target<Uint8Array, CertificateDescription> = {
   read: describeCertificate,
   takes: ({ serial }) => serial !== '',
   judge: (der, { sha256, subject, issuer, serial }) =>
-    firstLie(
+    firstViolation(
       ['another fingerprint', () => sha256 === createHash('sha256').update(der).digest('hex')],
-      ['a name that could act', () => !/\p{Cc}/u.test(subject + issuer + serial)],
+      ['a name with unsafe characters', () => !/\p{Cc}/u.test(subject + issuer + serial)],
       ['more than a column holds', () => [subject, issuer, serial].every(({ length }) => length <= 400)],
     ),
 };

@@ -2,7 +2,7 @@ import { messageLength, parsePreinitReply } from '../../../src/corosync/qnetd/pr
 import { readTrial, type Trial } from '../../../src/corosync/qnetd/trial.ts';
 import { mutatedBytes } from '../mutate-bytes.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
-import { firstLie, pick, type Target } from '../target.ts';
+import { firstViolation, pick, type Target } from '../target.ts';
 
 const bytes = (hexadecimal: string): Uint8Array => Uint8Array.from(Buffer.from(hexadecimal.replaceAll(' ', ''), 'hex'));
 
@@ -39,19 +39,19 @@ const probe: Target<Uint8Array, Answers> = {
   }),
   takes: ({ reply }) => reply.ok || errorCodeIn(reply) !== null,
   judge: (received, { length, reply }) =>
-    firstLie(
+    firstViolation(
       [
-        'a message is whole whose length does not say so',
+        'a message is accepted despite a wrong length',
         () => !(reply.ok || errorCodeIn(reply) !== null) || (length.ok && length.value === received.length),
       ],
-      ['TLS has a mode that no option says', () => !reply.ok || holds(received, [0, 2, 0, 1, MODES[reply.value.tls]])],
+      ['a TLS mode that is in no option', () => !reply.ok || holds(received, [0, 2, 0, 1, MODES[reply.value.tls]])],
       [
-        'the certificate is required, which no option says',
+        'a certificate requirement that is in no option',
         () => !reply.ok || holds(received, [0, 3, 0, 1, Number(reply.value.clientCertificateRequired)]),
       ],
       ['an answer to another question', () => !reply.ok || holds(received, [0, 0, 0, 4, 0, 0, 0, SEQUENCE])],
       [
-        'an error code that no option says',
+        'an error code that is in no option',
         () => {
           const code = errorCodeIn(reply);
           return code === null || holds(received, [0, 6, 0, 2, code >> 8, code & 0xff]);
@@ -79,8 +79,8 @@ const trial: Target<string, Trial> = {
   read: readTrial,
   takes: ({ verdict }) => verdict !== 'unclear',
   judge: (text, reading) =>
-    firstLie(
-      ['accepted, which is not all that was said', () => reading.verdict !== 'accepted' || text.trim() === 'accepted'],
+    firstViolation(
+      ['accepted despite other output', () => reading.verdict !== 'accepted' || text.trim() === 'accepted'],
       [
         'refused without an alert about the certificate',
         () => reading.verdict !== 'refused' || (text.trim().startsWith('closed') && text.includes(reading.alert)),

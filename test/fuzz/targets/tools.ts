@@ -8,18 +8,18 @@ import { mutatedText, textSeeds, type TextSeeds } from '../mutate-text.ts';
 import { outputsOf } from '../recorded.ts';
 import { below, pick, type Target } from '../target.ts';
 
-/** What a tool would have to print to be read like this; the only text that may be read so. */
-interface Opposite {
+/** The inverse of a parser: the only texts that may produce a given value. */
+interface Inverse {
   readonly print: (value: unknown) => readonly string[];
   /** Blanks out what a reading does not keep. */
   readonly forget: (text: string) => string;
-  /** Lines that must stand in the text, each as often as here, for what is healthy in the reading. */
+  /** Lines that the text must contain to justify the healthy parts of the reading. */
   readonly witnesses?: (value: unknown) => readonly string[];
 }
 
 const EXIT_CODES = [-1, 0, 1, 2, 3, 4, 127, 137, 255];
 
-/** What connect(2) and the tools say when nobody listens; without such words no daemon is down. */
+/** The errors printed when nothing is listening. A daemon counts as down only with one of them. */
 const SAYS_DOWN = /Cannot initiali[sz]e [A-Z]+ service|Can't connect to (?:QDevice|qnetd) socket/;
 
 const drawnFrom =
@@ -36,25 +36,27 @@ const drawnFrom =
 
 const MOST_WORDS = 1_500;
 
-/** A finding is shown to people and written to logs: nothing of what it quotes may do anything there. */
+/** Findings are displayed and logged, so any text that they quote must be harmless. */
 const isFitToShow = (message: string): boolean => message.length < MOST_WORDS && /^[ -~…]*$/.test(message);
 
-/** Judges any reading of a tool: what is known must be all that the text says, and what is down must have been said. */
-export const judgeReading = (opposite: Opposite, output: ToolOutput, reading: ToolReading<unknown>): string | null => {
+/** Checks a reading: `known` must account for the whole text, and `down` requires a matching error message. */
+export const judgeReading = (inverse: Inverse, output: ToolOutput, reading: ToolReading<unknown>): string | null => {
   if (reading.kind !== 'known') {
     if (!isFitToShow(reading.finding.message))
       return `a finding that is not fit to be shown: ${reading.finding.message}`;
-    return reading.kind === 'down' && !SAYS_DOWN.test(output.stderr) ? 'a daemon is down though nobody said so' : null;
+    return reading.kind === 'down' && !SAYS_DOWN.test(output.stderr)
+      ? 'a daemon is reported down without a matching error'
+      : null;
   }
-  const spoken = opposite.forget(output.stdout);
-  if (!opposite.print(reading.value).some((text) => opposite.forget(text) === spoken))
+  const spoken = inverse.forget(output.stdout);
+  if (!inverse.print(reading.value).some((text) => inverse.forget(text) === spoken))
     return 'it was read as something that would be printed otherwise';
   const lines = output.stdout.split('\n');
-  const missing = opposite.witnesses?.(reading.value).find((line) => !lines.includes(line));
+  const missing = inverse.witnesses?.(reading.value).find((line) => !lines.includes(line));
   return missing === undefined ? null : `there is no line "${missing}"`;
 };
 
-const target = (name: string, weight: number, tool: Tool<unknown>, opposite: Opposite, tools: readonly ToolName[]) => {
+const target = (name: string, weight: number, tool: Tool<unknown>, inverse: Inverse, tools: readonly ToolName[]) => {
   const outputs = outputsOf(...tools);
   const seeds = textSeeds(outputs.flatMap(({ stdout, stderr }) => [stdout, stderr]));
   return {
@@ -63,11 +65,11 @@ const target = (name: string, weight: number, tool: Tool<unknown>, opposite: Opp
     draw: drawnFrom(outputs, seeds),
     read: (output) => tool.parse(output, 'duo-1'),
     takes: ({ kind }) => kind === 'known',
-    judge: (output, reading) => judgeReading(opposite, output, reading),
+    judge: (output, reading) => judgeReading(inverse, output, reading),
   } satisfies Target<ToolOutput, ToolReading<unknown>>;
 };
 
-export const quorum: Opposite = {
+export const quorum: Inverse = {
   ...printed.quorum,
   witnesses: (value) => ((value as { quorate: boolean }).quorate ? ['Quorate:          Yes'] : []),
 };
@@ -78,7 +80,7 @@ const withHeader = ({ cluster }: PvecmStatus): string =>
     : `Cluster information\n-------------------\nName:             ${cluster.name}\nConfig Version:   ${cluster.configVersion ?? -1}\n` +
       `Transport:        ${cluster.transport}\nSecure auth:      ${cluster.secureAuth}\n\n`;
 
-const pvecm: Opposite = {
+const pvecm: Inverse = {
   print: (value) => {
     const status = value as PvecmStatus;
     return quorum.print(status.quorum).map((text) => `${withHeader(status)}${text}`);

@@ -10,9 +10,9 @@ import { instant } from '../../../src/kernel/time.ts';
 import type { Recording, ToolName } from '../../fixtures/tools/recording.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
 import { outputsOf, recordingOf } from '../recorded.ts';
-import { below, firstLie, pick, type Target } from '../target.ts';
+import { below, firstViolation, pick, type Target } from '../target.ts';
 
-/** Who is asked what about a cluster of two nodes. */
+/** The hosts and tools that are read for a two-node cluster. */
 const ASKED: readonly (readonly [host: string, tool: ToolName])[] = [
   ['arbiter', 'qnetdList'],
   ['arbiter', 'qnetdStatus'],
@@ -43,12 +43,12 @@ const NODES = ['duo-1', 'duo-2'];
 const outputOf = (evidence: Evidence, host: string, tool: ToolName): ToolOutput =>
   evidence[ASKED.findIndex(([who, what]) => who === host && what === tool)] ?? { exitCode: -1, stdout: '', stderr: '' };
 
-/** How often a text holds this one. */
+/** Counts the occurrences in a text. */
 const count = (text: string, part: string): number => text.split(part).length - 1;
 
 /**
- * The vote of a cluster, drawn from six outputs of which some are spoiled: `ok` needs the words of health in every single one of
- * them, whatever else stands there (invariant 21).
+ * Judges a cluster's vote from six outputs, some of them corrupted. `ok` requires the signs of health in every one of them
+ * (invariant 21).
  */
 const vote: Target<Evidence, VoteState> = {
   name: 'vote-state',
@@ -90,7 +90,7 @@ const vote: Target<Evidence, VoteState> = {
     const list = outputOf(evidence, 'arbiter', 'qnetdList').stdout;
     const texts = NODES.map((node) => outputOf(evidence, node, 'quorumtool').stdout);
     const devices = NODES.map((node) => outputOf(evidence, node, 'qdevice').stdout);
-    return firstLie(
+    return firstViolation(
       ['ok without a cluster of that name at the arbiter', () => count(list, 'Cluster "duo":\n') === 1],
       ['ok without two verified clients', () => count(list, 'Yes (client certificate verified)\n') >= 2],
       ['ok without the vote for both', () => count(list, 'ACK') - count(list, 'NACK') >= 2],

@@ -11,7 +11,7 @@ import { putState, putTransition } from '../../vote-rows.ts';
 
 const NOVEMBER = instant(Date.UTC(2026, 10, 1));
 
-onEachDatabase('the account of a cluster’s vote', (start) => {
+onEachDatabase('the availability of a cluster’s vote', (start) => {
   let app: JobsApp;
   beforeEach(async () => {
     app = await startJobsApp({ start });
@@ -22,7 +22,7 @@ onEachDatabase('the account of a cluster’s vote', (start) => {
   const account = async (query = '', agent = app.admin) =>
     (await agent.get(`/v1/clusters/${app.clusterId}/availability${query}`).expect(200)).body;
 
-  /** Present since October; away for an hour on the 10th; backed by views until a minute from now. */
+  /** Present since October, absent for an hour on the 10th, with views that stay fresh for another minute. */
   const anHourAway = async () => {
     await putTransition(app, app, at(-5), 'ok');
     const findings = [error('quorum_lost', 'c', 'It was lost.')];
@@ -49,7 +49,7 @@ onEachDatabase('the account of a cluster’s vote', (start) => {
     expect(rest.incidents[0].findings).toMatchObject([{ code: 'quorum_lost' }]);
   });
 
-  it('of a month long before the first look is unknown, and complete', async () => {
+  it('of a month long before the first reading is unknown and complete', async () => {
     await anHourAway();
     const { seconds, complete } = await account('?month=2026-09');
     expect({ seconds, complete }).toEqual({
@@ -58,7 +58,7 @@ onEachDatabase('the account of a cluster’s vote', (start) => {
     });
   });
 
-  it('of a range is what of it has passed; of a time to come it is nothing', async () => {
+  it('of a range covers only the past, and is empty for a future range', async () => {
     await anHourAway();
     const range = `?from=${iso(at(9))}&to=${iso(at(10))}`;
     expect((await account(range)).seconds).toMatchObject({ present: 82_800, absent: 3600 });
@@ -66,7 +66,7 @@ onEachDatabase('the account of a cluster’s vote', (start) => {
     expect(seconds).toEqual({ present: 0, degraded: 0, absent: 0, unknown: 0 });
   });
 
-  it('is unknown from the moment on at which views stopped counting, as when the service was away (invariant 21)', async () => {
+  it('is unknown from the moment the views expired, for example while the service was down (invariant 21)', async () => {
     await anHourAway();
     app.clock.advance(DAY_MS);
     const { seconds, incidents } = await account();
@@ -74,14 +74,14 @@ onEachDatabase('the account of a cluster’s vote', (start) => {
     expect(incidents.at(-1)).toMatchObject({ presence: 'unknown', to: null, findings: [] });
   });
 
-  it('ends where views have stopped counting just now: they are judged anew within seconds', async () => {
+  it('ends where the views have just expired, because the cluster is about to be judged again', async () => {
     await anHourAway();
     const freshUntil = plus(app.clock.now(), MINUTE_MS);
     app.clock.advance(MINUTE_MS + 2_000);
     expect(await account()).toMatchObject({ until: iso(freshUntil), seconds: { unknown: 0 } });
   });
 
-  it('tells maintenance apart when it was planned before, and not when it was planned after', async () => {
+  it('counts maintenance only if it was planned in advance', async () => {
     await putTransition(app, app, at(-5), 'ok');
     await putState(app, app, 'ok');
     const begin = app.clock.now();
@@ -104,7 +104,7 @@ onEachDatabase('the account of a cluster’s vote', (start) => {
     expect(incidents).toMatchObject([{ inMaintenance: false, maintenanceSeconds: 59 * 60 }]);
   });
 
-  it('counts windows over its customer and its arbiter', async () => {
+  it('counts the maintenance windows of its customer and its arbiter', async () => {
     await putTransition(app, app, at(-5), 'ok');
     const begin = app.clock.now();
     const period = { from: iso(begin), to: iso(plus(begin, HOUR_MS)), reason: 'All of it' };
@@ -157,7 +157,7 @@ onEachDatabase('the account of a cluster’s vote', (start) => {
     ['?month=2026-11&from=2026-11-01T00:00:00.000Z&to=2026-11-02T00:00:00.000Z', 'period_invalid'],
     ['?from=2026-11-02T00:00:00.000Z&to=2026-11-01T00:00:00.000Z', 'period_invalid'],
     ['?from=2024-11-02T00:00:00.000Z&to=2026-11-01T00:00:00.000Z', 'period_too_long'],
-  ])('is not told for %s', async (query, code) => {
+  ])('is refused for %s', async (query, code) => {
     const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/availability${query}`).expect(400);
     expect(body).toMatchObject({ code });
   });
@@ -169,7 +169,7 @@ onEachDatabase('the account of a cluster’s vote', (start) => {
     await account('', owner.agent);
   });
 
-  it('lasts as long as changes are kept; the last one of a cluster stays, for what it says still holds', async () => {
+  it('lasts as long as transitions are kept; a cluster’s last one stays because it still applies', async () => {
     const years = app.clock.now() - 6 * 366 * DAY_MS;
     await putTransition(app, app, instant(years), 'lost');
     await putTransition(app, app, instant(years + DAY_MS), 'at-risk');

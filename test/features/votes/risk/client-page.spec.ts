@@ -12,7 +12,7 @@ const row = (nodeId: number, address: string, port: number): ClientRow => ({
 });
 
 describe('a page of clients', () => {
-  it('shows two that say to be one node, each once, also where the page ends between them', () => {
+  it('lists two clients with the same node id once each, even across a page boundary', () => {
     const rows = [row(2, '10.66.6.6', 1), row(1, '10.77.1.1', 1), row(2, '10.77.1.2', 1), row(2, '10.77.1.2', 9)];
     const seen: string[] = [];
     let cursor: string | undefined;

@@ -9,7 +9,7 @@ import { addressOf } from '../../fake-cluster.ts';
 import { created, eventually, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putState, takeForOnboarded } from '../../vote-rows.ts';
 
-describe('what if, of a cluster that is onboarded', () => {
+describe('what-if for an onboarded cluster', () => {
   let app: JobsApp;
   beforeAll(async () => {
     app = await startJobsApp();
@@ -19,7 +19,7 @@ describe('what if, of a cluster that is onboarded', () => {
 
   const whatIf = (query: string) => app.admin.get(`/v1/clusters/${app.clusterId}/what-if${query}`);
 
-  it('a node is down: the other one stays quorate with the arbiter’s vote, and why', async () => {
+  it('explains that one node stays quorate with the arbiter’s vote if the other is down', async () => {
     const { body } = await whatIf('?down=1').expect(200);
     expect(body).toMatchObject({
       expectedVotes: 3,
@@ -37,18 +37,18 @@ describe('what if, of a cluster that is onboarded', () => {
     for (const reason of body.reasons) expect(reason.source).toMatch(/corosync|votequorum/);
   });
 
-  it('the arbiter is away too: nobody', async () => {
+  it('leaves no node quorate if the arbiter is down too', async () => {
     expect((await whatIf('?down=1&arbiter=down').expect(200)).body).toMatchObject({ quorate: [] });
     expect((await whatIf('?arbiter=down').expect(200)).body).toMatchObject({ quorate: [1, 2] });
   });
 
-  it('the nodes are cut from each other: the tie-breaker decides, by its name', async () => {
+  it('names the tie-breaker that decides a network split', async () => {
     const { body } = await whatIf('?partitions=1|2').expect(200);
     expect(body.quorate).toEqual([1]);
     expect(JSON.stringify(body.reasons)).toContain('tie-breaker (the lowest node id)');
   });
 
-  it('is not asked of nodes that it does not have, or in two places at once', async () => {
+  it('refuses unknown nodes and nodes that are listed in two places', async () => {
     expect((await whatIf('?down=3').expect(400)).body).toMatchObject({ code: 'what_if_unknown_node' });
     expect((await whatIf('?partitions=1,2|2').expect(400)).body).toMatchObject({ code: 'what_if_bad_partitions' });
     await whatIf('?down=one').expect(400);
@@ -61,8 +61,8 @@ describe('what if, of a cluster that is onboarded', () => {
   });
 });
 
-describe('what if, of a cluster that was never looked at', () => {
-  it('is refused while nobody knows its node ids', async () => {
+describe('what-if for a cluster that was never read', () => {
+  it('is refused while its node ids are unknown', async () => {
     const app = await startJobsApp();
     const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/what-if`).expect(409);
     expect(body).toMatchObject({ code: 'node_ids_unknown' });
@@ -107,7 +107,7 @@ describe('an arbiter with clusters of two customers', () => {
     (await agent.get(`/v1/arbiters/${app.arbiterId}/restart-impact`).expect(200)).body;
   const clients = (agent: Agent, query = '') => agent.get(`/v1/arbiters/${app.arbiterId}/clients${query}`);
 
-  it('may not stop while it is not known of one of them what would become of it (invariant 21)', async () => {
+  it('is unsafe to stop while the impact on one cluster is unknown (invariant 21)', async () => {
     const { safe, instances } = await impact(app.admin);
     expect(safe).toBe(false);
     expect(instances).toMatchObject([
@@ -124,7 +124,7 @@ describe('an arbiter with clusters of two customers', () => {
     ]);
   });
 
-  it('may stop when all are well, and not on a state that no view backs any more', async () => {
+  it('is safe to stop when all clusters are healthy, but not if their views have expired', async () => {
     await putState(app, { clusterId: otherCluster, customerId }, 'ok');
     expect(await impact(app.admin)).toMatchObject({ safe: true, instances: [{ staysQuorate: 2, notKnown: [] }] });
     await putState(app, { clusterId: otherCluster, customerId }, 'ok', { freshUntil: null });
@@ -133,7 +133,7 @@ describe('an arbiter with clusters of two customers', () => {
     expect(await impact(app.admin)).toMatchObject({ safe: false, instances: [{ lost: [] }] });
   });
 
-  it('may not stop while a cluster is connected whose onboarding is not done, and says which', async () => {
+  it('is unsafe to stop while a connected cluster is not onboarded, and names it', async () => {
     await putState(app, { clusterId: otherCluster, customerId }, 'ok');
     const turn = (state: Cluster['state']) =>
       app.database.write(async (tx) => void (await tx.manager.update(Cluster, { id: app.clusterId }, { state })));
@@ -179,7 +179,7 @@ describe('an arbiter with clusters of two customers', () => {
     expect((await clients(app.admin, '?cursor=abc').expect(400)).body).toMatchObject({ code: 'invalid_cursor' });
   });
 
-  it('shows a customer the clients of its own clusters, and not how many there are', async () => {
+  it('shows customers only their own clients, and hides the total', async () => {
     expect((await clients(customer).expect(200)).body.items).toHaveLength(2);
     const { body } = await clients(other).expect(200);
     expect(body).toMatchObject({ items: [], instances: [{ connected: null }] });
@@ -191,7 +191,7 @@ describe('an arbiter with clusters of two customers', () => {
     await clients(agent).expect(404);
   });
 
-  it('may not stop while the last node of a cluster lives on its vote, and says so', async () => {
+  it('is unsafe to stop while the last node of a cluster depends on its vote, and says so', async () => {
     await putState(app, { clusterId: otherCluster, customerId }, 'ok');
     const address = addressOf(2);
     app.hosts.cluster.down.add(2);
@@ -205,7 +205,7 @@ describe('an arbiter with clusters of two customers', () => {
       async () => (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`)).body.findings as { code: string }[],
       (findings) => findings.some(({ code }) => code === 'one_failure_from_loss'),
     );
-    // The watch may still be writing down what it saw: the record is as this test needs it once that is done.
+    // The watcher may still be storing a reading, so wait until the stored state is what this test needs.
     const { safe, instances } = await eventually(
       async () => {
         await putState(app, app, 'at-risk');
@@ -226,7 +226,7 @@ describe('an arbiter with clusters of two customers', () => {
     ]);
   });
 
-  it('may not stop when nobody has read it: unregistered clusters may hang on it', async () => {
+  it('is unsafe to stop if it was never read, because unregistered clusters may depend on it', async () => {
     await putState(app, { clusterId: otherCluster, customerId }, 'ok');
     app.hosts.before('look-arbiter.sh', () => Promise.reject(new Error('nobody looks')));
     app.clock.advance(10 * MINUTE_MS);

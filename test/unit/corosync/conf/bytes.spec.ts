@@ -5,12 +5,12 @@ import { bytesOf } from '../../../../src/corosync/conf/bytes.ts';
 const byteString = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1');
 
 describe('byte strings', () => {
-  it('give back every byte there is', () => {
+  it('round-trip every byte value', () => {
     const all = Uint8Array.from({ length: 256 }, (_, byte) => byte);
     expect(bytesOf(byteString(all))).toEqual(all);
   });
 
-  it('give back any bytes, valid UTF-8 or not', () => {
+  it('round-trip any bytes, valid UTF-8 or not', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 500 }), (bytes) => {
         const text = byteString(bytes);
@@ -20,7 +20,7 @@ describe('byte strings', () => {
     );
   });
 
-  it('refuse a text that was never bytes', () => {
+  it('refuse characters above U+00FF', () => {
     expect(() => bytesOf('€')).toThrow(RangeError);
     expect(() => bytesOf('😀')).toThrow(RangeError);
   });

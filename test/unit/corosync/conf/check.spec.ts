@@ -12,21 +12,21 @@ import { parsed, realFile, valueOf } from './real-files.ts';
 const codes = (text: string, intent: Parameters<typeof deviceObstacles>[1] = {}) =>
   deviceObstacles(parsed(text), intent).map(({ code }) => code);
 
-describe('what forbids a quorum device (invariant 13)', () => {
-  it('nothing does in a plain cluster, with two_node or without', () => {
+describe('obstacles to adding a quorum device (invariant 13)', () => {
+  it('finds none in a plain cluster, with or without two_node', () => {
     expect(codes(clusterText())).toEqual([]);
     expect(codes(clusterText({ quorum: ['two_node: 1', 'wait_for_all: 1'] }))).toEqual([]);
     expect(codes(clusterText({ votes: 1, nodes: 3 }), { algorithm: 'lms' })).toEqual([]);
   });
 
-  it('nothing does in the files of Proxmox VE and pcs', () => {
+  it('finds none in the files of Proxmox VE and pcs', () => {
     expect(codes(realFile('pve-2-nodes.conf'), { algorithm: 'ffsplit' })).toEqual([]);
     expect(codes(realFile('pve-3-nodes.conf'), { algorithm: 'lms' })).toEqual([]);
     expect(codes(realFile('pcs-2-nodes.conf'), { algorithm: 'ffsplit' })).toEqual([]);
     expect(codes(realFile('multi-link-4-nodes.conf'), { algorithm: 'ffsplit' })).toEqual([]);
   });
 
-  it('nothing does in any generated cluster of an even number of nodes', () => {
+  it('finds none in any generated cluster with an even number of nodes', () => {
     fc.assert(
       fc.property(clusterFile, (text) => {
         expect(codes(text, { algorithm: 'ffsplit' })).toEqual([]);
@@ -43,12 +43,12 @@ describe('what forbids a quorum device (invariant 13)', () => {
     ['expected_votes_tracking_set', ['expected_votes_tracking: 1']],
     ['expected_votes_set', ['expected_votes: 2']],
     ['provider_not_votequorum', ['provider: corosync_quorum_ykd']],
-  ])('%s does', (code, quorum) => {
+  ])('refuses %s', (code, quorum) => {
     expect(codes(clusterText({ quorum }))).toEqual([code]);
   });
 
   it.each(['auto_tie_breaker', 'last_man_standing', 'allow_downscale', 'expected_votes'])(
-    'a %s of 0 does not: that is off to votequorum',
+    'allows %s set to 0, which votequorum treats as off',
     (key) => {
       expect(codes(clusterText({ quorum: [`${key}: 0`] }))).toEqual([]);
       expect(codes(clusterText({ quorum: [`${key}: 1`, `${key}: 0`] }))).toEqual([]);
@@ -56,19 +56,19 @@ describe('what forbids a quorum device (invariant 13)', () => {
     },
   );
 
-  it('a node with more or less than one vote does', () => {
+  it('refuses a node that does not have exactly one vote', () => {
     expect(codes(clusterText({ votes: 2 }))).toEqual(['node_votes_not_one']);
     expect(codes(clusterText({ votes: 0 }))).toEqual(['node_votes_not_one']);
   });
 
-  it('ffsplit with an odd number of nodes does, lms does not', () => {
+  it('refuses ffsplit for an odd number of nodes, but allows lms', () => {
     expect(codes(clusterText({ nodes: 3 }), { algorithm: 'ffsplit' })).toEqual(['ffsplit_with_odd_node_count']);
     expect(codes(clusterText({ nodes: 3 }), { algorithm: 'lms' })).toEqual([]);
     expect(codes(clusterText({ nodes: 3 }))).toEqual([]);
     expect(codes(clusterText({ nodes: 1 }))).toEqual(['too_few_nodes']);
   });
 
-  it('whatever the file lacks does, and all of it is told at once', () => {
+  it('reports everything that the file lacks at once', () => {
     expect(codes('totem {\ntoken: 1\n}\n')).toEqual([
       'cluster_name_missing',
       'config_version_missing',
@@ -81,7 +81,7 @@ describe('what forbids a quorum device (invariant 13)', () => {
     ).toEqual(['auto_tie_breaker_set', 'last_man_standing_set', 'expected_votes_set', 'node_votes_not_one']);
   });
 
-  it('a device written as a path with dots does, too', () => {
+  it('detects a device written as a dotted path', () => {
     expect(codes(clusterText({ end: 'quorum.device {\n}\n' }))).toEqual(['device_already_there']);
     expect(codes(clusterText({ end: 'quorum.device.model: net\n' }))).toEqual([
       'device_host_missing',
@@ -89,7 +89,7 @@ describe('what forbids a quorum device (invariant 13)', () => {
     ]);
   });
 
-  it('only expected_votes does in the file of crmsh', () => {
+  it('finds only expected_votes in the file of crmsh', () => {
     expect(codes(realFile('crmsh-2-nodes.conf'))).toEqual(['expected_votes_set']);
   });
 
@@ -104,19 +104,19 @@ describe('what forbids a quorum device (invariant 13)', () => {
   });
 });
 
-describe('a device of our own', () => {
+describe('a device that the service wrote', () => {
   const withOurs = (device = ffsplit()) => valueOf(addDevice(parsed(clusterText()), device)).conf;
   const matches = (conf: CorosyncConf, ours: NetDevice): boolean | null => {
     const { device } = valueOf(readConf(conf)).quorum;
     return device && isSameDevice(device, ours);
   };
 
-  it('is no obstacle to the one who remembers having written it', () => {
+  it('is recognised', () => {
     expect(matches(withOurs(), ffsplit())).toBe(true);
     expect(matches(withOurs(lms(5404)), lms(5404))).toBe(true);
   });
 
-  it('is one without the memory, or with the memory of another', () => {
+  it('is an obstacle to adding another, and does not match different settings', () => {
     const obstacle = expect.objectContaining({ code: 'device_already_there' });
     expect(deviceObstacles(withOurs())).toEqual([obstacle]);
     expect(matches(withOurs(), ffsplit(5404))).toBe(false);
@@ -124,7 +124,7 @@ describe('a device of our own', () => {
   });
 
   it.each(['tie_breaker: highest', 'connect_timeout: 5000', 'tls: on', 'port: 5404'])(
-    'is one after somebody has added "%s" to it',
+    'is no longer recognised after "%s" was added to it',
     (line) => {
       const quorum = ['device {', 'model: net', 'votes: 1', 'net {', 'host: 192.0.2.250', 'algorithm: ffsplit'];
       const own = clusterText({ quorum: [...quorum, 'tls: required', '}', '}'] });

@@ -12,7 +12,7 @@ describe("corosync's configuration map", () => {
     expect(stored('quorum.device.net.host: h\n')).toEqual({ 'quorum.device.net.host': 'h' });
   });
 
-  it('lets the last of equal keys win, across repeated sections', () => {
+  it('uses the last of duplicate keys, across repeated sections', () => {
     const text = 'totem {\ntoken: 1\ntoken: 2\n}\ntotem {\njoin: 3\n}\ntotem {\ntoken: 4\n}\n';
     expect(stored(text)).toEqual({ 'totem.token': 4n, 'totem.join': 3n });
     expect(cmapOf(parsed(text)).get('totem.token')?.line).toBe(9);
@@ -26,7 +26,7 @@ describe("corosync's configuration map", () => {
     });
   });
 
-  it('lays the nodes of a second nodelist over those of the first', () => {
+  it('overlays the nodes of the first nodelist with those of a second', () => {
     const text =
       'nodelist {\nnode {\nnodeid: 1\nname: a\n}\n}\nnodelist {\nnode {\nnodeid: 2\n}\nnode {\nnodeid: 3\n}\n}\n';
     expect(stored(text)).toEqual({
@@ -36,7 +36,7 @@ describe("corosync's configuration map", () => {
     });
   });
 
-  it('counts on where nodes are written without a nodelist around them', () => {
+  it('continues the numbering for nodes outside a nodelist', () => {
     expect(stored('nodelist.node {\nnodeid: 1\n}\nnodelist.node {\nnodeid: 2\n}\n')).toEqual({
       'nodelist.node.0.nodeid': 1n,
       'nodelist.node.1.nodeid': 2n,

@@ -18,7 +18,7 @@ import { repeats } from '../../../runner/selection.ts';
 const add = (text: string, device = ffsplit()) => valueOf(addDevice(parsed(text), device));
 const refusal = (result: { ok: boolean; findings: readonly { code: string }[] }) =>
   result.ok ? null : result.findings.map(({ code }) => code);
-/** What the journal makes of it between two runs of the service. */
+/** The value after a round trip through the journal. */
 const stored = (setAside: SetAside): SetAside => JSON.parse(JSON.stringify(setAside));
 
 describe('adding a device', () => {
@@ -39,7 +39,7 @@ describe('adding a device', () => {
     expect(print(add(before).conf)).toBe(before.replace('  provider: corosync_votequorum', device));
   });
 
-  it('keeps to the four blanks of pcs, and takes two_node out', () => {
+  it('follows the four-space indent of pcs, and removes two_node', () => {
     const { conf, setAside } = add(realFile('pcs-2-nodes.conf'));
     expect(print(conf)).toContain(
       '    provider: corosync_votequorum\n    device {\n        model: net\n        net {\n            algorithm',
@@ -48,7 +48,7 @@ describe('adding a device', () => {
     expect(setAside).toEqual({ nodeCount: 2, lines: [{ section: 0, index: 1, raw: '    two_node: 1\n' }] });
   });
 
-  it('keeps to tabs and CRLF', () => {
+  it('preserves tabs and CRLF', () => {
     const text = clusterText().replaceAll('  ', '\t').replaceAll('\n', '\r\n');
     expect(print(add(text).conf)).toContain(
       '\r\n\tdevice {\r\n\t\tmodel: net\r\n\t\tnet {\r\n\t\t\talgorithm: ffsplit\r\n',
@@ -72,7 +72,7 @@ describe('adding a device', () => {
     );
   });
 
-  it('is refused where a device is already, whoever wrote it', () => {
+  it('is refused if the file already has any device', () => {
     const once = add(clusterText()).conf;
     expect(refusal(addDevice(once, ffsplit()))).toEqual(['device_already_there']);
     expect(refusal(addDevice(once, lms()))).toEqual(['device_already_there']);
@@ -81,7 +81,7 @@ describe('adding a device', () => {
     ]);
   });
 
-  it('is refused with every obstacle, ffsplit with an odd number of nodes among them (invariant 13)', () => {
+  it('reports every obstacle, including ffsplit with an odd number of nodes (invariant 13)', () => {
     const text = clusterText({ nodes: 3, quorum: ['auto_tie_breaker: 1'] });
     expect(refusal(addDevice(parsed(text), ffsplit()))).toEqual([
       'auto_tie_breaker_set',
@@ -90,7 +90,7 @@ describe('adding a device', () => {
     expect(refusal(addDevice(parsed(clusterText({ nodes: 3 })), lms()))).toBeNull();
   });
 
-  it('leaves a two_node alone that corosync does not see, and a comment that speaks of one', () => {
+  it('keeps a two_node that corosync ignores, and comments that mention it', () => {
     const text = clusterText({ quorum: ['# two_node: 1'], end: 'quorum.two_node: 1\n' });
     const { conf, setAside } = add(text);
     expect(setAside.lines).toEqual([]);
@@ -99,7 +99,7 @@ describe('adding a device', () => {
     expect(print(valueOf(removeDevice(conf, setAside)))).toBe(text);
   });
 
-  it('leaves the tree it was given as it was', () => {
+  it('does not modify its input', () => {
     const before = parsed(realFile('pcs-2-nodes.conf'));
     const copy = structuredClone(before);
     valueOf(addDevice(before, ffsplit()));
@@ -120,7 +120,7 @@ describe('removing a device', () => {
   });
 
   it.each(['pve-2-nodes.conf', 'pcs-2-nodes.conf', 'multi-link-4-nodes.conf'])(
-    'gives back %s byte for byte, but for config_version (invariant 9)',
+    'restores %s byte for byte, except for config_version (invariant 9)',
     (name) => {
       const text = realFile(name);
       const { conf, setAside } = add(text);
@@ -137,7 +137,7 @@ describe('removing a device', () => {
     expect(second).toEqual(first);
   });
 
-  it('puts several two_node lines back where each of them stood', () => {
+  it('restores several two_node lines to their original positions', () => {
     const end = 'quorum {\n\ttwo_node:1 \n\t# last\n\ttwo_node: 0\n}';
     const text = clusterText({ quorum: ['two_node: 1', '# between', 'two_node : 1'], end });
     const { conf, setAside } = add(text);
@@ -150,22 +150,22 @@ describe('removing a device', () => {
     expect(print(valueOf(removeDevice(conf, setAside)))).toBe(text);
   });
 
-  it('takes out a device that others added, and does not invent a two_node', () => {
+  it('removes a device that another tool added, without adding two_node', () => {
     const after = valueOf(removeDevice(parsed(realFile('pve-2-nodes-with-device.conf'))));
     const expected = realFile('pve-2-nodes.conf').replace('config_version: 4', 'config_version: 5');
     expect(print(after)).toBe(expected);
   });
 
-  it('takes out a device wherever it is written', () => {
+  it('removes a device wherever it is in the file', () => {
     const text = clusterText({ end: 'quorum.device {\nmodel: net\n}\nquorum.device.net {\nhost: a\n}\n# end\n' });
     expect(print(valueOf(removeDevice(parsed(text))))).toBe(clusterText({ end: '# end\n' }));
   });
 
-  it('is refused where there is none', () => {
+  it('is refused if there is none', () => {
     expect(refusal(removeDevice(parsed(clusterText())))).toEqual(['device_not_there']);
   });
 
-  it('finds a place for two_node in a section that somebody has shortened meanwhile', () => {
+  it('restores two_node in a section that has since been shortened', () => {
     const { conf, setAside } = add(clusterText({ quorum: ['# a', '# b', 'two_node: 1'] }));
     const shortened = parsed(print(conf).replace('  # a\n  # b\n', ''));
     expect(print(valueOf(removeDevice(shortened, setAside)))).toBe(clusterText({ quorum: ['two_node: 1'] }));
@@ -183,7 +183,7 @@ describe('removing a device', () => {
     ]);
   });
 
-  it('does not put two_node beside another that is back already', () => {
+  it('does not duplicate a two_node that was already restored', () => {
     const { conf, setAside } = add(clusterText({ quorum: ['two_node: 1'] }));
     const back = parsed(print(conf).replace('  device {', '  two_node: 1\n  device {'));
     const result = removeDevice(back, setAside);
@@ -204,7 +204,7 @@ describe('removing a device', () => {
 describe('a new config_version', () => {
   const bumped = (text: string, version: number) => withConfigVersion(parsed(text), version);
 
-  it('replaces the number and nothing else of its line', () => {
+  it('changes only the number in its line', () => {
     const line = '\tconfig_version  :\t7 \t\r\n';
     const text = `totem {\n${line}}\n`;
     expect(print(valueOf(bumped(text, 8)))).toBe(text.replace('7', '8'));
@@ -228,7 +228,7 @@ describe('a new config_version', () => {
     expect(refusal(bumped('totem {\n}\n', 1))).toEqual(['config_version_missing']);
   });
 
-  it('is read back, whatever stood there, and is no forbidden difference', () => {
+  it('is read back whatever the old value was, and is an allowed difference', () => {
     fc.assert(
       fc.property(clusterFile, fc.integer({ min: 1_000_001, max: Number.MAX_SAFE_INTEGER }), (text, version) => {
         const after = parsed(print(valueOf(bumped(text, version))));
@@ -239,15 +239,15 @@ describe('a new config_version', () => {
   });
 });
 
-describe('another port', () => {
-  it('stands beside the host, in the style of its line, where none was written', () => {
+describe('changing the port', () => {
+  it('adds a missing port after the host, in the style of that line', () => {
     const { conf } = add(realFile('pcs-2-nodes.conf'));
     expect(print(valueOf(withDevicePort(conf, 5410)))).toBe(
       print(conf).replace(/^( *)host: .*\n/m, (line, blanks: string) => `${line}${blanks}port: 5410\n`),
     );
   });
 
-  it('takes the place of the one that was written, and leaves whatever else others have set', () => {
+  it('replaces an existing port and keeps all other settings', () => {
     const text = print(add(clusterText()).conf).replace(
       /( *)host: .*\n/,
       (line, blanks: string) =>
@@ -257,7 +257,7 @@ describe('another port', () => {
     expect(print(valueOf(withDevicePort(parsed(text), 5403)))).toBe(text.replace(/.*5410.*\n/, ''));
   });
 
-  it('and back gives the file of before, byte for byte (invariant 9)', () => {
+  it('and changing it back restores the file byte for byte (invariant 9)', () => {
     fc.assert(
       fc.property(clusterFile, fc.integer({ min: 1, max: 65_535 }), (text, port) => {
         const { conf } = add(text, ffsplit());
@@ -266,7 +266,7 @@ describe('another port', () => {
     );
   });
 
-  it('changes nothing but the device in any file (invariant 13), and reads as that port', () => {
+  it('changes only the device in any file (invariant 13), and the new port is read back', () => {
     fc.assert(
       fc.property(
         clusterFile,
@@ -282,7 +282,7 @@ describe('another port', () => {
     );
   });
 
-  it('is not written where there is no device', () => {
+  it('fails if there is no device', () => {
     expect(refusal(withDevicePort(parsed(clusterText()), 5410))).toEqual(['device_not_there']);
   });
 });

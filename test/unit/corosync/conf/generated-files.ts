@@ -12,7 +12,7 @@ const bytes = (forbidden: string) =>
     .map((text) => [...text].filter((character) => !forbidden.includes(character)).join(''));
 
 const comment = bytes('\n').map((text) => `#${text}`);
-/** Anything may stand in a value but a brace that opens; a no-break space only where it cannot be taken for an edge. */
+/** A value may contain anything except an opening brace, and no-break spaces only in the middle. */
 const value = bytes('\n\r{\u00a0').map((text) => text.trim());
 const key = fc.stringMatching(/^x_[a-zA-Z0-9_./-]{1,12}$/);
 const separator = fc.constantFrom(':', ': ', ' : ', ':\t');
@@ -37,7 +37,7 @@ const { entries } = fc.letrec<{ entries: string; section: string }>((tie) => ({
 
 const withoutLastLineFeed = (text: string): string => text.replace(/\r?\n$/, '');
 
-/** Any file in corosync's syntax, about nothing in particular. */
+/** Any syntactically valid file. */
 export const anyFile: fc.Arbitrary<string> = fc
   .tuple(entries, fc.boolean())
   .map(([text, cut]) => (cut ? withoutLastLineFeed(text) : text));
@@ -103,7 +103,7 @@ const dressed = (lines: readonly string[]): fc.Arbitrary<string> =>
       .join(''),
   );
 
-/** A cluster without a device that may be given one: two, four or six nodes, two_node here and there or nowhere. */
+/** A cluster that can be given a device: two, four or six nodes, with two_node in various places or not at all. */
 export const clusterFile: fc.Arbitrary<string> = fc
   .tuple(fc.constantFrom(2, 4, 6), fc.nat(1_000_000), quorumSections, fc.boolean())
   .chain(([count, version, quorum, quorumFirst]) =>

@@ -42,27 +42,27 @@ describe('the meaning of a line', () => {
     expect(meaningOf(raw)).toEqual({ kind: 'closing' });
   });
 
-  it('asks for "{" before ":" before "}", as coroparse.c:parse_section does', () => {
+  it('checks for "{", then ":", then "}", as coroparse.c:parse_section does', () => {
     expect(meaningOf('a: b } {')).toEqual({ kind: 'opening', name: 'a: b }' });
     expect(meaningOf('} :')).toEqual({ kind: 'item', key: '}', value: '' });
     expect(meaningOf('} }')).toEqual({ kind: 'wrong', code: 'text_beside_closing_brace' });
   });
 
-  it('counts the bytes before the line feed, and a carriage return among them', () => {
+  it('counts the bytes before the line feed, including a carriage return', () => {
     const full = `#${'x'.repeat(MAX_LINE_BYTES - 1)}`;
     expect(meaningOf(`${full}\n`).kind).toBe('remark');
     expect(meaningOf(full).kind).toBe('remark');
     expect(meaningOf(`${full}\r\n`)).toEqual({ kind: 'wrong', code: 'line_too_long' });
   });
 
-  it('refuses a no-break space only where releases would differ over it', () => {
+  it('refuses a no-break space only if releases would read it differently', () => {
     expect(meaningOf('a: b\u00a0c')).toEqual({ kind: 'item', key: 'a', value: 'b\u00a0c' });
     for (const raw of ['\u00a0', 'a\u00a0: b', 'a:\u00a0b', 'a: b\u00a0', '\u00a0a: b', 'a\u00a0{', 'a {\u00a0']) {
       expect(meaningOf(raw)).toEqual({ kind: 'wrong', code: 'no_break_space' });
     }
   });
 
-  it('never throws, and finds the same with any terminator', () => {
+  it('never throws, and gives the same result for any line ending', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 80 }), (text) => {
         const line = text.replace(/[\r\n]/g, '');

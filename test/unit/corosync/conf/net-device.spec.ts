@@ -36,7 +36,7 @@ describe('the device we write', () => {
     expect(written(lms(), flat)).not.toContain('port');
   });
 
-  it('keeps to tabs and CRLF', () => {
+  it('preserves tabs and CRLF', () => {
     const text = written(ffsplit(), { indent: '\t', unit: '\t', lineEnd: '\r\n' });
     expect(text).toContain('\tdevice {\r\n\t\tmodel: net\r\n\t\tnet {\r\n\t\t\talgorithm: ffsplit\r\n');
     expect(text.replaceAll('\r\n', '')).not.toMatch(/[\r\n ]{2}/);
@@ -50,7 +50,7 @@ describe('the device we write', () => {
     expect(read?.net).toMatchObject({ host, port, tls, algorithm });
   });
 
-  it('takes an IPv6 address, whose colons are no separators', () => {
+  it('accepts an IPv6 address without treating its colons as separators', () => {
     const device = valueOf(netDevice(valueOf(hostAddress('fd00::2')), 'lms'));
     const read = valueOf(readDevice(cmapOf(parsed(`quorum {\n${written(device, flat)}}\n`))));
     expect(read?.net?.host).toBe('fd00::2');

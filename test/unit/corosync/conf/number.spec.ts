@@ -17,14 +17,14 @@ describe('numbers as strtoll reads them', () => {
   });
 
   it.each(['', ' ', '+', '-', '+-1', '- 1', '1 ', '1a', 'a1', '0x1', '1.0', '1e3', '１', '\u00a01'])(
-    '%j is none',
+    '%j is not a number',
     (text) => {
       expect(signedNumber(text)).toBeNull();
       expect(unsignedNumber(text)).toBeNull();
     },
   );
 
-  it('gives up beyond 64 bits instead of coming close', () => {
+  it('refuses numbers beyond 64 bits instead of approximating them', () => {
     expect(signedNumber('9223372036854775808')).toBeNull();
     expect(signedNumber('-9223372036854775809')).toBeNull();
     expect(unsignedNumber('18446744073709551616')).toBeNull();
@@ -36,7 +36,7 @@ describe('numbers as strtoll reads them', () => {
     expect(unsignedNumber('-18446744073709551615')).toBe(1n);
   });
 
-  it('reads back every number it is shown', () => {
+  it('reads back every printed number', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (number) => {
         expect(signedNumber(String(number))).toBe(number);
@@ -64,7 +64,7 @@ describe('numbers as strtol reads them in any base', () => {
     expect(numberInAnyBase(text)).toBe(number);
   });
 
-  it.each(['08', '0x', '1x', 'x', '1 ', '0b1'])('%j is none', (text) => {
+  it.each(['08', '0x', '1x', 'x', '1 ', '0b1'])('%j is not a number', (text) => {
     expect(numberInAnyBase(text)).toBeNull();
   });
 });

@@ -15,7 +15,7 @@ const refusal = (text: string) => {
 describe('parsing corosync.conf', () => {
   it.each(verdicts)('judges $about as corosync does, or stricter', ({ text, debian12, since3110, ours }) => {
     expect(refusal(text)).toEqual(ours === null ? null : [ours]);
-    // Whatever one release refuses must never pass here.
+    // A file that any release refuses must never pass here.
     if (ours === null) expect([debian12, since3110]).toEqual([true, true]);
   });
 
@@ -39,7 +39,7 @@ describe('parsing corosync.conf', () => {
     );
   });
 
-  it('builds the tree that the braces say', () => {
+  it('builds the tree according to the braces', () => {
     expect(parsed('# c\na {\n\tbcd: 1\n}\n')).toEqual({
       entries: [
         { kind: 'remark', raw: '# c\n' },
@@ -122,7 +122,7 @@ describe('a refusal', () => {
     }
   });
 
-  it('meets a file that is too large, holds a NUL byte or was decoded', () => {
+  it('is returned for a file that is too large, contains a NUL byte or was decoded', () => {
     const line = `#${'x'.repeat(62)}\n`;
     expect(finding(line.repeat(MAX_FILE_BYTES / line.length))).toBeUndefined();
     expect(finding(`#\n${line.repeat(MAX_FILE_BYTES / line.length)}`)?.code).toBe('file_too_large');

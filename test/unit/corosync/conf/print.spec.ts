@@ -6,21 +6,21 @@ import { parsed, realFile, realFiles } from './real-files.ts';
 import { repeats } from '../../../runner/selection.ts';
 
 describe('printing what was parsed', () => {
-  it.each(realFiles)('gives back %s byte for byte (invariant 13)', (name) => {
+  it.each(realFiles)('reproduces %s byte for byte (invariant 13)', (name) => {
     expect(print(parsed(realFile(name)))).toBe(realFile(name));
   });
 
-  it.each(realFiles)('gives back %s with CRLF, too', (name) => {
+  it.each(realFiles)('reproduces %s with CRLF', (name) => {
     const text = realFile(name).replaceAll('\n', '\r\n');
     expect(print(parsed(text))).toBe(text);
   });
 
-  it.each(realFiles)('gives back %s without its last line feed', (name) => {
+  it.each(realFiles)('reproduces %s without its last line feed', (name) => {
     const text = realFile(name).trimEnd();
     expect(print(parsed(text))).toBe(text);
   });
 
-  it('gives back every generated file byte for byte (invariant 13)', () => {
+  it('reproduces every generated file byte for byte (invariant 13)', () => {
     fc.assert(
       fc.property(fc.oneof(anyFile, clusterFile), (text) => {
         expect(print(parsed(text))).toBe(text);

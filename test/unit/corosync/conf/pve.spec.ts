@@ -6,19 +6,19 @@ import { parsed, realFile, valueOf } from './real-files.ts';
 
 const found = (text: string) => pveObstacles(parsed(text)).map(({ code, params }) => [code, params['line']]);
 
-describe("what Proxmox VE's own parser cannot read", () => {
-  it.each(['pve-2-nodes.conf', 'pve-3-nodes.conf', 'pve-2-nodes-with-device.conf'])('is nothing in %s', (name) => {
+describe('the check for lines that Proxmox VE cannot parse', () => {
+  it.each(['pve-2-nodes.conf', 'pve-3-nodes.conf', 'pve-2-nodes-with-device.conf'])('finds nothing in %s', (name) => {
     expect(found(realFile(name))).toEqual([]);
   });
 
-  it('is nothing that we write', () => {
+  it('finds nothing in what the service writes', () => {
     for (const port of [5403, 5404]) {
       const { conf } = valueOf(addDevice(parsed(realFile('pve-2-nodes.conf')), ffsplit(port)));
       expect(pveObstacles(conf)).toEqual([]);
     }
   });
 
-  it('is nothing in comments, blank lines, tabs and repeated interfaces', () => {
+  it('allows comments, blank lines, tabs and repeated interfaces', () => {
     expect(found('# a { b: c d\n\n\ttotem\t{\n\t\ttoken:\t 1 \n\tinterface {\n}\ninterface {\n}\n}\n')).toEqual([]);
   });
 
@@ -29,15 +29,15 @@ describe("what Proxmox VE's own parser cannot read", () => {
     ['a blank before the colon', 'name : a'],
     ['a hash, from which it reads no further', 'name: a#b'],
     ['a hash alone', 'name: #'],
-  ])('is %s', (_what, line) => {
+  ])('reports %s', (_what, line) => {
     expect(found(`totem {\n${line}\n}\n`)).toEqual([['pve_value_not_one_word', 2]]);
   });
 
-  it.each(['totem{\n}\n', 'totem: {\n}\n', 'my totem {\n}\n', 'a#b {\n}\n'])('is the section %j', (text) => {
+  it.each(['totem{\n}\n', 'totem: {\n}\n', 'my totem {\n}\n', 'a#b {\n}\n'])('reports the section %j', (text) => {
     expect(found(text)).toEqual([['pve_brace_not_apart', 1]]);
   });
 
-  it('is a section that comes twice', () => {
+  it('reports a repeated section', () => {
     expect(found(clusterText({ end: '# more\nquorum {\n}\n' }))).toEqual([['pve_section_repeated', 19]]);
   });
 });

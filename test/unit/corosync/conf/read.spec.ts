@@ -45,7 +45,7 @@ describe('the view of a corosync.conf', () => {
     expect(options.waitForAll).toBe(true);
   });
 
-  it('reads what pcs and crmsh write: two_node, and crmsh its expected_votes', () => {
+  it('reads two_node from pcs and crmsh, and expected_votes from crmsh', () => {
     expect(view(realFile('pcs-2-nodes.conf')).quorum).toMatchObject({ twoNode: true, expectedVotes: null });
     expect(view(realFile('crmsh-2-nodes.conf')).quorum).toMatchObject({ twoNode: true, expectedVotes: 2 });
   });
@@ -88,7 +88,7 @@ describe('the view of a corosync.conf', () => {
     expect(codes(text)).toEqual(['cluster_name_not_allowed']);
   });
 
-  it('does not count with a config_version that a number cannot hold exactly', () => {
+  it('refuses a config_version that a number cannot represent exactly', () => {
     const text = (version: string) => `totem {\ncluster_name: c1\nconfig_version: ${version}\n}\n${NODES}`;
     expect(view(text('9007199254740991')).configVersion).toBe(Number.MAX_SAFE_INTEGER);
     expect(codes(text('9007199254740992'))).toEqual(['config_version_too_high']);
@@ -120,7 +120,7 @@ describe('the view of a device', () => {
     });
   });
 
-  it('reads every key, and the words that qdevice takes for on and off in any case', () => {
+  it('reads every key, and qdevice’s words for on and off regardless of case', () => {
     const net = ['net {', 'host: arbiter', 'port: 5404', 'tls: Required', 'algorithm: lms', 'tie_breaker: 2'];
     const more = ['connect_timeout: 4000', 'force_ip_version: 6', 'keep_active_partition_tie_breaker: OFF', '}'];
     const generic = ['timeout: 20000', 'sync_timeout: 40000', 'heuristics {', 'mode: Sync', '}'];
@@ -171,14 +171,14 @@ describe('the view of a device', () => {
     expect(codes(TOTEM + NODES + quorum('device {', 'model:', '}'))).toEqual(['device_model_missing']);
   });
 
-  it('reads no net section of another model', () => {
+  it('ignores the net section for other models', () => {
     expect(view(TOTEM + NODES + quorum('device {', 'model: disk', '}')).quorum.device).toMatchObject({
       model: 'disk',
       net: null,
     });
   });
 
-  it('takes a device section without keys for none, as votequorum does', () => {
+  it('ignores an empty device section, as votequorum does', () => {
     expect(view(TOTEM + NODES + quorum('device {', '}')).quorum.device).toBeNull();
   });
 });

@@ -4,7 +4,7 @@ import type { CorosyncConf } from '../../../../src/corosync/conf/tree.ts';
 
 const directory = new URL('../../../fixtures/corosync-conf/', import.meta.url);
 
-/** Files in the shapes in which Debian, Proxmox VE, pcs, crmsh and people write them. */
+/** Files as Debian, Proxmox VE, pcs, crmsh and administrators write them. */
 export const realFiles: readonly string[] = readdirSync(directory).toSorted();
 
 export const realFile = (name: string): string => readFileSync(new URL(name, directory), 'latin1');
@@ -16,7 +16,7 @@ export const parsed = (text: string): CorosyncConf => {
   return result.value;
 };
 
-/** The value of a result that the test knows to be one. */
+/** The value of a result that must have succeeded. */
 export const valueOf = <T>(result: { ok: true; value: T } | { ok: false; findings: unknown }): T => {
   if (!result.ok) throw new Error(`refused: ${JSON.stringify(result.findings)}`);
   return result.value;

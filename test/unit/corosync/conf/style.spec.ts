@@ -29,15 +29,15 @@ describe("a section's own style", () => {
       '\tquorum {\n  provider: x\n\t}\n',
       { indent: '  ', unit: '', lineEnd: '\n' },
     ],
-  ])('is taken from it: %s', (_what, text, expected) => {
+  ])('is detected: %s', (_what, text, expected) => {
     expect(style(text)).toEqual(expected);
   });
 
-  it('goes by the first item, not by a comment or a section inside', () => {
+  it('follows the first item, not a comment or a subsection', () => {
     expect(style('quorum {\n# note\n\n        device {\n        }\n  provider: x\n}\n')?.indent).toBe('  ');
   });
 
-  it('is two blanks where nothing shows it', () => {
+  it('defaults to two spaces', () => {
     expect(style('quorum {\n}\n')).toEqual({ indent: '  ', unit: '  ', lineEnd: '\n' });
   });
 });

@@ -1,15 +1,15 @@
 /**
- * Tricky files and what corosync makes of them, measured: `debian12` is what `corosync -t` of Debian 12 (3.1.7) says,
- * `since3110` what the coroparse.c of 3.1.10 says. We refuse what either refuses. On a config_version or poll_period
- * that is no number 3.1.7 does not say anything: it fails an assertion and aborts, at a reload as well
- * (mended in 3.1.10, "coroparse: Implement handler for str_to_ull error").
+ * Tricky files with corosync's measured verdicts: `debian12` is from `corosync -t` on Debian 12 (3.1.7), `since3110` from
+ * coroparse.c of 3.1.10. We refuse what either refuses. For a non-numeric config_version or poll_period, 3.1.7 gives no
+ * verdict: it fails an assertion and aborts, even on a reload (fixed in 3.1.10, "coroparse: Implement handler for
+ * str_to_ull error").
  */
 export interface Verdict {
   readonly about: string;
   readonly text: string;
   readonly debian12: boolean;
   readonly since3110: boolean;
-  /** The code with which we refuse, null where we accept. */
+  /** The code of our refusal; null if we accept the file. */
   readonly ours: string | null;
 }
 
@@ -103,7 +103,7 @@ export const verdicts: readonly Verdict[] = [
   bad('path_too_long', 'a section name of 254 bytes', `${letters(254)} {\n}\n`),
   good('ten sections in one another', nested(10)),
   {
-    about: 'eleven sections in one another, which corosync would take',
+    about: 'eleven nested sections, which corosync would accept',
     text: nested(11),
     debian12: true,
     since3110: true,
@@ -129,20 +129,16 @@ export const verdicts: readonly Verdict[] = [
   bad('value_not_allowed', 'the same below a dotted section', 'quorum.device {\nvotes: x\n}\n'),
   good('the same as a dotted key, where nobody checks it', 'quorum {\ndevice.votes: x\n}\n'),
   good('a port that is no port: only qdevice looks', 'quorum {\ndevice {\nnet {\nport: x\n}\n}\n}\n'),
-  bad('value_not_allowed', 'a node id that is no number', 'nodelist {\nnode {\nnodeid: x\n}\n}\n'),
+  bad('value_not_allowed', 'a non-numeric node id', 'nodelist {\nnode {\nnodeid: x\n}\n}\n'),
   bad('value_not_allowed', 'an unknown ip_version', 'totem {\nip_version: ipv5\n}\n'),
   good('a negative compression level', 'totem {\nknet_compression_level: -3\n}\n'),
   bad('value_not_allowed', 'sched_rr: true', 'system {\nsched_rr: true\n}\n'),
   bad('value_not_allowed', 'a link number of 256', 'totem {\ninterface {\nlinknumber: 256\n}\n}\n'),
   bad('value_not_allowed', 'a port of 65536', 'totem {\ninterface {\nmcastport: 65536\n}\n}\n'),
   bad('value_not_allowed', 'a watchdog_timeout deep in resources', 'resources {\nabc {\nwatchdog_timeout: x\n}\n}\n'),
-  bad(
-    'value_not_allowed',
-    'a poll_period that is no number',
-    'resources {\nsystem {\nload {\npoll_period: x\n}\n}\n}\n',
-  ),
+  bad('value_not_allowed', 'a non-numeric poll_period', 'resources {\nsystem {\nload {\npoll_period: x\n}\n}\n}\n'),
   {
-    about: 'an ip_dscp that is none',
+    about: 'an invalid ip_dscp',
     text: 'totem {\nip_dscp: high\n}\n',
     debian12: true,
     since3110: false,
@@ -151,7 +147,7 @@ export const verdicts: readonly Verdict[] = [
   good('an ip_dscp in hexadecimal', 'totem {\nip_dscp: 0x2e\n}\n'),
   good('an ip_dscp by name', 'totem {\nip_dscp: af41\n}\n'),
   {
-    about: 'a redundant-ring timeout that is no number',
+    about: 'a non-numeric redundant-ring timeout',
     text: 'totem {\nrrp_problem_count_timeout: x\n}\n',
     debian12: false,
     since3110: true,

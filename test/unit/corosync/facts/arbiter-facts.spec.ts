@@ -9,7 +9,7 @@ const factsOf = (sections: Readonly<Record<string, ToolOutput>>) =>
   arbiterFacts(readSections(report(sections), NONCE), ASKED_AT, 'north');
 
 describe('the facts of an arbiter', () => {
-  it('tell of a fresh host that qnetd is installed, does not run and has no database', () => {
+  it('show that qnetd on a fresh host is installed, stopped and has no database', () => {
     const facts = arbiterFacts(recorded('fresh-arbiter.txt'), ASKED_AT, 'north');
     expect(facts).toMatchObject({ database: 'absent' });
     expect(facts.status).toMatchObject({ kind: 'down', finding: { subject: 'north' } });
@@ -17,14 +17,14 @@ describe('the facts of an arbiter', () => {
     expect(facts.packages.get('corosync-qnetd')).toBe('3.0.3-1');
   });
 
-  it('tell of a running qnetd its port, and that it takes clients without TLS', () => {
+  it('show the port of a running qnetd, and that it accepts clients without TLS', () => {
     const facts = arbiterFacts(recorded('running-arbiter.txt'), ASKED_AT, 'north');
     expect(facts.database).toBe('database');
     expect(facts.status).toMatchObject({ kind: 'known', value: { port: 5403, tls: 'supported', connectedClients: 0 } });
     expect(facts.clusters).toEqual({ kind: 'known', value: [] });
   });
 
-  it('tell of a qnetd that could not start that its unit failed', () => {
+  it('show a failed unit if qnetd could not start', () => {
     const facts = arbiterFacts(recorded('failed-arbiter.txt'), ASKED_AT, 'north');
     expect(facts.units.get('corosync-qnetd.service')?.active).toBe('failed');
     expect(facts).toMatchObject({ database: 'database' });
@@ -35,18 +35,18 @@ describe('the facts of an arbiter', () => {
     ['1024', 1024],
     ['infinity', null],
     ['', null],
-  ])('tell how many files qnetd may have open: "%s"', (text, openFiles) => {
+  ])('show the open file limit of qnetd: "%s"', (text, openFiles) => {
     expect(factsOf({ openFiles: told(`${text}\n`) })).toMatchObject({ openFiles });
   });
 
-  it('are unknown when nothing was answered, the database too', () => {
+  it('are unknown if there is no output, including the database', () => {
     const facts = factsOf({});
     expect(facts).toMatchObject({ database: 'unknown' });
     expect(facts.status.kind).toBe('unknown');
     expect(facts.clusters.kind).toBe('unknown');
   });
 
-  it('tell a link of ours by where it leads', () => {
+  it('identify the service’s own link by its target', () => {
     expect(factsOf({ database: told('link nssdb.umpire-1\n') }).database).toBe('link nssdb.umpire-1');
   });
 });

@@ -11,30 +11,30 @@ const factsOf = (sections: Readonly<Record<string, ToolOutput>>) =>
 describe('the facts of a plain node', () => {
   const facts = nodeFacts(recorded('plain-node.txt'), ASKED_AT, 'duo-1');
 
-  it('hold its configuration, every byte of it, and the version that corosync runs', () => {
+  it('include its exact configuration and the running version', () => {
     expect(atob(facts.config ?? '')).toContain('  two_node: 1\n');
     expect(facts.runningVersion).toBe('2');
   });
 
-  it('hold its view of the quorum, and that no device runs', () => {
+  it('include its quorum view, and that no device is running', () => {
     expect(facts.quorum).toMatchObject({ kind: 'known', value: { quorate: true, totalVotes: 2, device: null } });
     expect(facts.device).toMatchObject({ kind: 'down', finding: { subject: 'duo-1' } });
   });
 
-  it('hold no master copy and no file that is in the way', () => {
+  it('include no master copy and no conflicting files', () => {
     expect(facts.pve).toBeNull();
     expect(facts.files).toEqual([]);
   });
 });
 
 describe('the facts of a node of Proxmox VE', () => {
-  it('hold the master copy, equal to the local file, and that it can be written', () => {
+  it('include a writable master copy that equals the local file', () => {
     const facts = nodeFacts(recorded('pve-node.txt'), ASKED_AT, 'pve-2');
     expect(facts.pve).toEqual({ config: facts.config, writable: true });
     expect(facts.config).not.toBeNull();
   });
 
-  it('say that it cannot be written where the node told so, or the look ended before', () => {
+  it('mark the master copy read-only if the node says so or the output is truncated', () => {
     const pveConfig = told('YQ==');
     expect(factsOf({ pveConfig, pveWritable: { exitCode: 1, stdout: '', stderr: '' } }).pve?.writable).toBe(false);
     expect(factsOf({ pveConfig }).pve?.writable).toBe(false);
@@ -44,7 +44,7 @@ describe('the facts of a node of Proxmox VE', () => {
 describe('the facts of a node whose corosync is stopped', () => {
   const facts = nodeFacts(recorded('stopped-node.txt'), ASKED_AT, 'duo-2');
 
-  it('say that it is down, and know its file but no running version', () => {
+  it('show it as down, with its file but no running version', () => {
     expect(facts.quorum).toMatchObject({ kind: 'down', finding: { subject: 'duo-2' } });
     expect(facts.runningVersion).toBeNull();
     expect(facts.config).not.toBeNull();
@@ -53,7 +53,7 @@ describe('the facts of a node whose corosync is stopped', () => {
 });
 
 describe('the facts of a node', () => {
-  it('are unknown, and never good, when nothing was answered (invariant 21)', () => {
+  it('are unknown, never healthy, if there is no output (invariant 21)', () => {
     const facts = factsOf({});
     expect(facts).toMatchObject({ config: null, runningVersion: null, pve: null });
     expect(facts.quorum.kind).toBe('unknown');

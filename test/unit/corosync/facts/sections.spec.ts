@@ -4,7 +4,7 @@ import { answer, listing, readSections, section } from '../../../../src/corosync
 import { framed, NONCE, report, told } from './frames.ts';
 import { RECORDED, recordedText } from './recorded.ts';
 
-/** Text that a command may print: anything, and much that looks like a frame. */
+/** Arbitrary command output, much of which resembles a frame. */
 const anyText = fc.oneof(
   fc.string({ unit: 'binary' }),
   fc.stringMatching(/^[-a-z0-9 \n]{0,40}$/),
@@ -22,7 +22,7 @@ const anyOutput = fc.record({ exitCode: fc.integer({ min: 0, max: 255 }), stdout
 const anyName = fc.stringMatching(/^[A-Za-z]{1,12}$/);
 const anyReport = fc.dictionary(anyName, anyOutput, { maxKeys: 6, noNullPrototype: true });
 
-describe('the sections of a look', () => {
+describe('the sections of a script’s output', () => {
   it('come back byte for byte, with both streams and the exit code of each', () => {
     fc.assert(
       fc.property(anyReport, (sections) => {
@@ -31,14 +31,14 @@ describe('the sections of a look', () => {
     );
   });
 
-  it('keep every line break at the begin and the end of a stream', () => {
+  it('keep every line break at the start and end of a stream', () => {
     const output = { exitCode: 2, stdout: '\n\ntext\n\n\n', stderr: 'one\n\n' };
     const sections = readSections(report({ first: output, last: output }), NONCE);
     expect(section(sections, 'first')).toEqual(output);
     expect(section(sections, 'last')).toEqual(output);
   });
 
-  it('are whole or missing, wherever the output is cut', () => {
+  it('are either complete or missing, wherever the output is truncated', () => {
     const whole = { quorum: { exitCode: 127, stdout: 'a\nb\n', stderr: 'c\nd\n' }, space: told('e') };
     const text = report(whole);
     for (let length = 0; length < text.length; length += 1) {
@@ -48,7 +48,7 @@ describe('the sections of a look', () => {
     }
   });
 
-  it('are whole or missing as well where a real look is cut', () => {
+  it('are either complete or missing if recorded output is truncated', () => {
     for (const name of RECORDED) {
       const text = recordedText(name);
       const whole = readSections(text, NONCE);
@@ -80,12 +80,12 @@ describe('the sections of a look', () => {
     expect([...readSections(`x${framed('user', told('0'))}`, NONCE).keys()]).toEqual([]);
   });
 
-  it('survive what stands around them, such as the words of a login shell', () => {
+  it('ignore surrounding text, such as a login banner', () => {
     const text = `Welcome!\n${framed('user', told('0\n'))}rubbish\n${framed('clock', told('1'))}rest`;
     expect([...readSections(text, NONCE).keys()]).toEqual(['user', 'clock']);
   });
 
-  it('do not begin behind anything but a line feed, whatever else Unicode ends a line with', () => {
+  it('begin only after a line feed, not after other Unicode line endings', () => {
     for (const end of ['\r', '\u2028', '\u2029'])
       expect([...readSections(`x${end}${framed('user', told('0'))}`, NONCE).keys()]).toEqual([]);
   });
@@ -94,7 +94,7 @@ describe('the sections of a look', () => {
     ['that begin and never end', `--${NONCE} out user\n`],
     ['that have no end', `--${NONCE} out user\n\n--${NONCE} err user 0\n`],
     ['that end and never began', `--${NONCE} end user\n`],
-  ])('are found in one pass, so that a megabyte of frames %s does not keep anybody waiting', (_, frames) => {
+  ])('are found in one pass, so a megabyte of frames %s is parsed quickly', (_, frames) => {
     const text = frames.repeat(1_000_000 / frames.length);
     const begun = process.threadCpuUsage();
     expect(readSections(text, NONCE).size).toBe(0);
@@ -103,7 +103,7 @@ describe('the sections of a look', () => {
   });
 
   it.each(['', 'short', 'G'.repeat(32), '.*', 'a'.repeat(15), 'A1'.repeat(16)])(
-    'are not read under the nonce "%s"',
+    'are refused with the nonce "%s"',
     (nonce) => {
       expect(() => readSections('', nonce)).toThrow(RangeError);
     },
@@ -116,16 +116,16 @@ describe('the answer of a section', () => {
     NONCE,
   );
 
-  it('is what was printed, trimmed, when the command went well', () => {
+  it('is the trimmed output if the command succeeded', () => {
     expect(answer(sections, 'machine')).toBe('abc');
     expect(answer(sections, 'silent')).toBe('');
   });
 
-  it('is none when the command failed, whatever it printed', () => {
+  it('is null if the command failed, whatever it printed', () => {
     expect(answer(sections, 'failed')).toBeNull();
   });
 
-  it('is none when the section is missing, which reads like a command that failed', () => {
+  it('is null if the section is missing, as for a failed command', () => {
     expect(answer(sections, 'absent')).toBeNull();
     expect(section(sections, 'absent')).toEqual({ exitCode: -1, stdout: '', stderr: 'the look was cut short' });
   });
@@ -140,7 +140,7 @@ describe('a listing', () => {
     expect(listing(new Map(), 'units')).toBe('');
   });
 
-  it('is empty when it is longer than any host has to tell, instead of half', () => {
+  it('is empty rather than truncated if it is implausibly long', () => {
     expect(listed('a\n'.repeat(3_999))).toHaveLength(7_998);
     expect(listed('a\n'.repeat(4_000))).toBe('');
   });

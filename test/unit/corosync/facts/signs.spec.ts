@@ -8,7 +8,7 @@ const sections = (outputs: Readonly<Record<string, ToolOutput>>) => readSections
 const killed: ToolOutput = { exitCode: 137, stdout: '', stderr: '' };
 
 describe('the signs of a host', () => {
-  it('are each a kind and what it says', () => {
+  it('each have a kind and a detail', () => {
     const text = 'read-only /etc/corosync\npackage-lock apt-get 12 /var/lib/dpkg/lock\n\n';
     expect(signsOf(sections({ signs: told(text) }))).toEqual([
       { kind: 'read-only', detail: '/etc/corosync' },
@@ -16,26 +16,26 @@ describe('the signs of a host', () => {
     ]);
   });
 
-  it('are none where the host said so, and unknown where it did not (invariant 21)', () => {
+  it('are empty if the host reported none, and unknown if it did not report (invariant 21)', () => {
     expect(signsOf(sections({ signs: told('\n') }))).toEqual([]);
     expect(signsOf(sections({}))).toBeNull();
     expect(signsOf(sections({ signs: { exitCode: 1, stdout: '', stderr: '' } }))).toBeNull();
   });
 
   it.each(['sunny', 'hung corosync', 'read-only', 'READ-ONLY /etc', 'read-only /etc\nsh: not found'])(
-    'are unknown, all of them, when one line is none of ours: %j',
+    'are all unknown if one line is not recognised: %j',
     (text) => {
       expect(signsOf(sections({ signs: told(`going-down /run/nologin\n${text}\n`) }))).toBeNull();
     },
   );
 
-  it('name a daemon once whose tools had to be killed', () => {
+  it('name a hung daemon once, however many of its tools were killed', () => {
     const outputs = { quorum: killed, version: killed, device: told(''), signs: told('') };
     const tools = { quorum: 'corosync', version: 'corosync', device: 'qdevice' };
     expect(signsOf(sections(outputs), tools)).toEqual([{ kind: 'hung', detail: 'corosync' }]);
   });
 
-  it('are found by kind, and by what they say where that matters', () => {
+  it('can be looked up by kind and optionally by detail', () => {
     const signs = [{ kind: 'hung', detail: 'qdevice' } as const];
     expect(signOf(signs, 'hung')?.detail).toBe('qdevice');
     expect(signOf(signs, 'hung', 'corosync')).toBeNull();

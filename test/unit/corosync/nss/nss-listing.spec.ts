@@ -14,19 +14,19 @@ const read = (printed: string, side: DatabaseSide = 'node') =>
 const DER = base64('x'.repeat(60));
 
 describe('the listing of an NSS database', () => {
-  it('is one certificate a line, with its nickname and trust', () => {
+  it('has one certificate per line, with its nickname and trust', () => {
     expect(read(`${base64('QNet CA')} CT,c,c ${DER}\n${base64('Cluster Cert')} u,u,u ${DER}\n`)).toEqual([
       { nickname: 'QNet CA', trust: 'CT,c,c', base64: DER },
       { nickname: 'Cluster Cert', trust: 'u,u,u', base64: DER },
     ]);
   });
 
-  it('of no database is empty, and of a look that was cut short is unknown', () => {
+  it('is empty without a database, and unknown if the output is truncated', () => {
     expect(read('')).toEqual([]);
     expect(readListing(new Map(), 'node', text)).toBeNull();
   });
 
-  it('with a line that is none, or with more lines than any database has, is unknown, never a part of it', () => {
+  it('is unknown, never partial, if a line is invalid or there are too many', () => {
     expect(read(`${base64('a')} u,u,u ${DER}\nnonsense\n`)).toBeNull();
     for (const [side, most] of [
       ['node', 50],
@@ -37,7 +37,7 @@ describe('the listing of an NSS database', () => {
     }
   });
 
-  it('keeps control characters of a nickname from whoever reads it', () => {
+  it('replaces control characters in nicknames', () => {
     fc.assert(
       fc.property(fc.string({ minLength: 1, maxLength: 250, unit: 'binary' }), (nickname) => {
         const [only] = read(`${base64(nickname)} ,, ${DER}`) ?? [];

@@ -13,7 +13,7 @@ const probe = (port: number, options?: ProbeOptions) => probeQnetd({ host: LOOPB
 
 const REPLY_ON = Buffer.from('00010000001200000004000000010002000101'.concat('0003000101'), 'hex');
 
-/** Fake servers, of which a test may start some; all are gone after it. */
+/** The fake servers of a test; all are closed after it. */
 const servers: Server[] = [];
 const sockets = new Set<Socket>();
 const serve = async (talk: (socket: Socket) => void): Promise<number> => {
@@ -42,7 +42,7 @@ const answering = (...answers: readonly Buffer[]) => {
   };
 };
 
-describe('a server that is not what it should be', () => {
+describe('a misbehaving server', () => {
   it.each<[string, string, (socket: Socket) => void]>([
     ['says nothing', 'qnetd_timeout', () => undefined],
     ['stops in the middle of its answer', 'qnetd_timeout', answering(REPLY_ON.subarray(0, 9))],
@@ -60,7 +60,7 @@ describe('a server that is not what it should be', () => {
       'qnetd_tls_failed',
       answering(REPLY_ON, Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')),
     ],
-  ])('that %s is a finding (invariant 28)', async (_, code, talk) => {
+  ])('that %s yields a finding (invariant 28)', async (_, code, talk) => {
     const port = await serve(talk);
     const start = performance.now();
     const result = await probe(port, { deadlineMs: 400 });
@@ -68,7 +68,7 @@ describe('a server that is not what it should be', () => {
     expect(performance.now() - start).toBeLessThan(2_000);
   });
 
-  it('that floods with bytes is left alone at once', async () => {
+  it('that floods the connection is dropped immediately', async () => {
     let sent = 0;
     const port = await serve((socket) => {
       const flood = (): void => {
@@ -81,9 +81,9 @@ describe('a server that is not what it should be', () => {
     expect(sent).toBeLessThan(20_000_000);
   });
 
-  it('that comes byte by byte is understood', async () => {
+  it('that answers byte by byte is understood', async () => {
     const reply = Buffer.from(REPLY_ON);
-    // TLS off: behind the header, the sequence number and its own option header.
+    // TLS off: this byte follows the header, the sequence number and its own option header.
     reply[18] = 0;
     const port = await serve((socket) => {
       socket.setNoDelay(true);
@@ -99,7 +99,7 @@ describe('a server that is not what it should be', () => {
     expect(await probe(port)).toMatchObject({ ok: true, value: { tls: 'off', certificate: null } });
   });
 
-  it('that is not there is a finding with the port', async () => {
+  it('that is not listening yields a finding with the port', async () => {
     const port = await serve(() => undefined);
     const [server] = servers.splice(0);
     await new Promise((resolve) => server?.close(resolve));
@@ -109,13 +109,13 @@ describe('a server that is not what it should be', () => {
     });
   });
 
-  it('that has no address is a finding', async () => {
+  it('that has no address yields a finding', async () => {
     const host = must(hostAddress('no-such-host.invalid'));
     const result = await probeQnetd({ host, port: 5403 }, { deadlineMs: 3_000 });
     expect(['qnetd_unreachable', 'qnetd_timeout']).toContain(result.findings[0]?.code);
   });
 
-  it('has no connection left after any of this', async () => {
+  it('is left with no open connection', async () => {
     const port = await serve((socket) => socket.resume());
     await probe(port, { deadlineMs: 50 });
     await expect.poll(() => sockets.size, { timeout: 2_000 }).toBe(0);
@@ -161,13 +161,13 @@ describe.skipIf(!existsSync(QNETD))('a real corosync-qnetd', () => {
     });
   });
 
-  it('started with -c off asks for no client certificate, so none is proven', async () => {
+  it('started with -c off requires no client certificate', async () => {
     const { port } = await start('req', '-c', 'off');
     const tried = must(await probe(port));
     expect(tried).toMatchObject({ clientCertificateRequired: false });
   });
 
-  it('is not disturbed: no probe makes a cluster or stays connected', async () => {
+  it('is unaffected: no probe creates a cluster or stays connected', async () => {
     for (let i = 0; i < 10; i += 1) await probe(required.port);
     await expect.poll(() => required.tool('-s'), { timeout: 3_000 }).toMatch(/Connected clients:\s+0\s/);
     expect(required.tool('-s')).toMatch(/Connected clusters:\s+0\s/);

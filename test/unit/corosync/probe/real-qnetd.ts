@@ -11,7 +11,7 @@ import { createNssDatabase } from '../../certificates/x509/nss-database.ts';
 
 export const QNETD = '/usr/bin/corosync-qnetd';
 
-/** A corosync-qnetd of Debian's, on loopback, with its files in a directory of its own. */
+/** Debian's corosync-qnetd on loopback, with its files in a separate directory. */
 export interface RealQnetd {
   readonly port: number;
   /** What `corosync-qnetd-tool` prints with this option. */

@@ -7,7 +7,7 @@ import { freePort, placeOf, STOCK_INSTANCE } from '../../../../src/corosync/qnet
 const SCRIPT = readFileSync(new URL('../../../../src/corosync/scripts/qnetd-instance.sh', import.meta.url), 'utf8');
 
 describe('the place of an instance', () => {
-  it('is Debian’s own where customers share it, and its port’s otherwise', () => {
+  it('is Debian’s default for the shared instance, and depends on the port otherwise', () => {
     expect(placeOf({ customerId: null, port: 5403 })).toEqual(STOCK_INSTANCE);
     expect(placeOf({ customerId: 'acme', port: 5410 })).toEqual({
       key: '5410',
@@ -18,7 +18,7 @@ describe('the place of an instance', () => {
   });
 
   it.each([STOCK_INSTANCE, placeOf({ customerId: 'acme', port: 5410 })])(
-    'is known by the same names on the host ($key)',
+    'matches the names in the host script ($key)',
     ({ key, unit, database }) => {
       const asked = `${SCRIPT}\nqnetd_instance ${key}\nprintf '%s %s' "$qnetd_unit" "$qnetd_database"`;
       expect(execFileSync('sh', ['-c', asked], { encoding: 'utf8' })).toBe(`${unit} ${database}`);
@@ -29,7 +29,7 @@ describe('the place of an instance', () => {
 describe('a free port', () => {
   const ports = fc.tuple(fc.integer({ min: 1024, max: 65_535 }), fc.integer({ min: 0, max: 40 }));
 
-  it('is the lowest of the range that nobody has, or none', () => {
+  it('is the lowest unused port of the range, or null', () => {
     fc.assert(
       fc.property(ports, fc.array(fc.integer({ min: 0, max: 60 })), ([first, width], offsets) => {
         const last = Math.min(first + width, 65_535);

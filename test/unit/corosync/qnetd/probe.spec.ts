@@ -16,7 +16,7 @@ const hex = (message: Uint8Array): string => Buffer.from(message).toString('hex'
 const REPLY_ON = bytes('0001 00000012 0000 0004 00000001 0002 0001 01 0003 0001 01');
 const REPLY_REQUIRED = bytes('0001 00000012 0000 0004 00000001 0002 0001 02 0003 0001 01');
 
-describe('what the probe says', () => {
+describe('the probe’s message', () => {
   it('is PREINIT with a sequence number and a cluster name, byte for byte as qdevice sends it', () => {
     expect(hex(preinitMessage(1, 'probe'))).toBe('000000000011000000040000000100010005' + '70726f6265');
   });
@@ -25,7 +25,7 @@ describe('what the probe says', () => {
     expect(hex(startTlsMessage(2))).toBe('0002000000080000000400000002');
   });
 
-  it('is never INIT (type 3), with which a cluster would be joined', () => {
+  it('is never INIT (type 3), which would join a cluster', () => {
     const types = [preinitMessage(1, 'a'), startTlsMessage(1)].map((message) => hex(message).slice(0, 4));
     expect(types).toEqual(['0000', '0002']);
   });
@@ -40,7 +40,7 @@ describe('what the probe says', () => {
 });
 
 describe('messageLength', () => {
-  it('is known with the sixth byte', () => {
+  it('is known after six bytes', () => {
     for (let received = 0; received < 6; received += 1) {
       expect(messageLength(REPLY_ON.subarray(0, received))).toMatchObject({ ok: true, value: null });
     }
@@ -81,7 +81,7 @@ describe('parsePreinitReply', () => {
     });
   });
 
-  it('passes over options that it does not know, as the daemons do', () => {
+  it('skips unknown options, as the daemons do', () => {
     const reply = bytes('0001 00000018 0000 0004 00000001 0063 0002 abcd 0002 0001 01 0003 0001 01');
     expect(parsePreinitReply(reply, 1).ok).toBe(true);
   });
@@ -90,9 +90,9 @@ describe('parsePreinitReply', () => {
     ['another sequence number', '0001 00000012 0000 0004 00000009 0002 0001 01 0003 0001 01'],
     ['no sequence number', '0001 0000000a 0002 0001 01 0003 0001 01'],
     ['no TLS mode', '0001 0000000d 0000 0004 00000001 0003 0001 01'],
-    ['no word on client certificates', '0001 0000000d 0000 0004 00000001 0002 0001 01'],
+    ['no client certificate option', '0001 0000000d 0000 0004 00000001 0002 0001 01'],
     ['a TLS mode that does not exist', '0001 00000012 0000 0004 00000001 0002 0001 03 0003 0001 01'],
-    ['a truth value that is none', '0001 00000012 0000 0004 00000001 0002 0001 01 0003 0001 02'],
+    ['an invalid boolean', '0001 00000012 0000 0004 00000001 0002 0001 01 0003 0001 02'],
     ['a TLS mode of two bytes', '0001 00000013 0000 0004 00000001 0002 0002 0001 0003 0001 01'],
     ['an option twice', '0001 00000017 0000 0004 00000001 0002 0001 00 0002 0001 02 0003 0001 01'],
     ['an option that is cut off', '0001 00000011 0000 0004 00000001 0002 0001 01 0003 0001'],
@@ -105,7 +105,7 @@ describe('parsePreinitReply', () => {
     expect(parsePreinitReply(bytes(text), 1)).toMatchObject({ ok: false, findings: [{ code: 'not_qnetd' }] });
   });
 
-  it("hands on qnetd's own refusal with its code", () => {
+  it('reports qnetd’s own refusal with its code', () => {
     const refusal = bytes('0005 0000000e 0000 0004 00000001 0006 0002 0007');
     expect(parsePreinitReply(refusal, 1)).toMatchObject({
       ok: false,

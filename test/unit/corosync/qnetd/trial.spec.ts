@@ -11,17 +11,17 @@ const REFUSED = [
   '',
 ].join('\n');
 
-describe('what came of showing qnetd a certificate', () => {
+describe('the result of testing a certificate against qnetd', () => {
   it('is accepted only when qnetd has answered inside TLS', () => {
     expect(readTrial('accepted\n')).toEqual({ verdict: 'accepted' });
     expect(readTrial('accepted\nSSL_ERROR_ACCESS_DENIED_ALERT\n').verdict).toBe('unclear');
   });
 
-  it('is refused when qnetd says so by an alert about the certificate', () => {
+  it('is refused if qnetd sends a certificate alert', () => {
     expect(readTrial(REFUSED)).toEqual({ verdict: 'refused', alert: 'SSL_ERROR_ACCESS_DENIED_ALERT' });
   });
 
-  it('is unclear where a node prints without end, and is so at once', () => {
+  it('is unclear, without delay, for excessive output', () => {
     const endless = `accepted\n${'\n '.repeat(500_000)}`;
     const begun = process.threadCpuUsage();
     expect(readTrial(endless).verdict).toBe('unclear');

@@ -18,28 +18,28 @@ const printed = (change: Readonly<Record<string, string>> = {}): string =>
 const factsFrom = (text: string) => sbdFacts(readSections(report({ sbd: told(text) }), NONCE));
 
 describe('an sbd', () => {
-  it('that runs has the timeout of its settings', () => {
+  it('that is running has the timeout from its settings', () => {
     expect(factsFrom(printed())).toEqual({ watchdogSeconds: 20, isChangedSinceStart: false });
   });
 
-  it('may have another one where they were changed after its start', () => {
+  it('may have a different timeout if its settings changed after it started', () => {
     expect(factsFrom(printed({ Changed: '1001' }))?.isChangedSinceStart).toBe(true);
     expect(factsFrom(printed({ Changed: '1001', ActiveState: 'inactive' }))?.isChangedSinceStart).toBe(false);
   });
 
-  it('counts where it is enabled and failed, or systemd does not say', () => {
+  it('counts if it is enabled but failed, or if systemd reports no state', () => {
     expect(factsFrom(printed({ ActiveState: 'failed' }))).not.toBeNull();
     expect(factsFrom(printed({ ActiveState: 'active', UnitFileState: 'disabled' }))).not.toBeNull();
     expect(factsFrom('Settings=\n')).toEqual({ watchdogSeconds: 5, isChangedSinceStart: false });
   });
 
-  it('does not count where it is not installed, or neither runs nor is enabled', () => {
+  it('does not count if it is not installed, or neither running nor enabled', () => {
     expect(factsFrom('')).toBeNull();
     expect(factsFrom(printed({ ActiveState: 'inactive', UnitFileState: 'disabled' }))).toBeNull();
     expect(factsFrom(printed({ ActiveState: 'failed', UnitFileState: 'masked' }))).toBeNull();
   });
 
-  it('has its default where the settings cannot be read', () => {
+  it('has the default timeout if its settings cannot be read', () => {
     for (const Settings of ['', '!', 'YQ']) expect(factsFrom(printed({ Settings }))?.watchdogSeconds).toBe(5);
   });
 });
@@ -55,7 +55,7 @@ describe('the two timeouts', () => {
     expect(sbdTimeouts({ watchdogSeconds }, device).outlasts).toBe(outlasts);
   });
 
-  it('are apart by five seconds in the setting that is proposed', () => {
+  it('are five seconds apart in the suggested setting', () => {
     expect(sbdTimeouts({ watchdogSeconds: 5 }, null).setting).toBe('SBD_WATCHDOG_TIMEOUT=35');
     expect(sbdTimeouts({ watchdogSeconds: 5 }, { syncTimeoutMs: 60_000 }).setting).toBe('SBD_WATCHDOG_TIMEOUT=65');
   });

@@ -33,7 +33,7 @@ describe('the watchdog timeout in /etc/default/sbd', () => {
     ['35 # as crmsh sets it', 0],
     ['long', 0],
     ['-35', 0],
-  ])('%j is the duration that sbd takes it for: %i s', (value, seconds) => {
+  ])('%j is interpreted as sbd does: %i s', (value, seconds) => {
     expect(timeoutIn(`SBD_WATCHDOG_TIMEOUT=${value}`)).toBe(seconds);
   });
 
@@ -44,7 +44,7 @@ describe('the watchdog timeout in /etc/default/sbd', () => {
     ['-vR1 35', 35],
     ['-w /dev/watchdog1 -C 1', 5],
     ['-n -1 -5 35', 5],
-  ])('options come before it: SBD_OPTS="%s" makes %i s', (options, seconds) => {
+  ])('is overridden by options: SBD_OPTS="%s" gives %i s', (options, seconds) => {
     expect(timeoutIn(`SBD_WATCHDOG_TIMEOUT=5\nSBD_OPTS="${options}"`)).toBe(seconds);
   });
 
@@ -53,7 +53,7 @@ describe('the watchdog timeout in /etc/default/sbd', () => {
     ['SBD_OPTS="-d /dev/sdb1"', null],
     ['SBD_DEVICE=""', 5],
     ['SBD_DEVICE=/dev/sdb1\nSBD_OPTS=-z', 5],
-  ])('matters only where no disk keeps the node up: %j', (text, seconds) => {
+  ])('matters only if no disk keeps the node up: %j', (text, seconds) => {
     expect(timeoutIn(text)).toBe(seconds);
   });
 });

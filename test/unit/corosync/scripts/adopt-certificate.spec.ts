@@ -22,12 +22,12 @@ const REMOVE = await script('remove-certificates');
 const NICKNAME = 'Cluster Cert';
 const VOTES =
   'Nodes:            2\nQuorate:          Yes\nTotal votes:      3\nQuorum:           2  \n0          1            Qdevice\n';
-/** A database with a CA, of our making; what it signs is for the host in the test. */
+/** A database with a test CA that signs certificates for the test host. */
 const MAKE_CA = `umask 077; mkdir "$1" && : >"$1/pwdfile.txt" && head -c 64 /dev/urandom >"$1/noise"
 certutil -N -d "sql:$1" -f "$1/pwdfile.txt"
 printf 'y\\n0\\ny\\n' | certutil -S -n ca -s "CN=CA $2" -x -t CT,, -k ec -q nistp256 -z "$1/noise" -d "sql:$1" -f "$1/pwdfile.txt" -2 -m "$3" >/dev/null 2>&1
 certutil -L -n ca -a -d "sql:$1" >"$1/ca.pem"`;
-/** Signs what is in base64 on its input. */
+/** Signs the base64 request on its standard input. */
 const SIGN = `base64 -d >"$1/request" <<REQUEST
 $3
 REQUEST
@@ -38,8 +38,8 @@ printf -- '-----BEGIN CERTIFICATE-----\\n%s\\n-----END CERTIFICATE-----\\n' "$(b
 /** Adds a CA's certificate. */
 const ADD = 'certutil -A -n "$2" -t "$3" -a -i "$4/ca.pem" -d "sql:$1" -f "$1/pwdfile.txt"';
 
-describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNssSkipped}`, () => {
-  /** Where everything was made once: each test has a copy. */
+describe.skipIf(isNssSkipped)(`a node’s live database, with real NSS tools${whyNssSkipped}`, () => {
+  /** A template that is built once and copied for each test. */
   let maker: ScriptHost;
   let host: ScriptHost;
   let live: string;
@@ -65,7 +65,7 @@ describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNss
   const beside = async () => (await readdir(join(live, '..'))).toSorted();
   const ca = (name: string) => join(maker.directory, name);
 
-  /** Has a request signed, and its database completed. */
+  /** Signs a request and completes its database. */
   const complete = async (directory: string, request: string, text = BUILD): Promise<string> => {
     serial += 1;
     const { stdout } = await alone(SIGN, ca('one'), String(serial), request);
@@ -88,7 +88,7 @@ describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNss
     const first = `${live}.umpire-old`;
     await complete(first, (await run(REQUEST, first, 'office')).stdout, await script('complete-database'));
     await symlink('nssdb.umpire-old', live);
-    // What else is in it: another CA.
+    // The database also contains another CA.
     await alone(ADD, live, 'QNet CA 2', 'C,,', ca('two'));
     issuedOnce = await begin();
   });
@@ -109,7 +109,7 @@ describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNss
     expect(await run(REMOVE, stage, live)).toMatchObject({ exitCode: 0, stderr: '' });
   };
 
-  it('is copied but for its own certificate and key: every other entry is in the new one', async () => {
+  it('is copied with every entry except its own certificate and key', async () => {
     expect(await listed(stage)).toEqual(await listed(live));
     expect(await listed(stage)).toContain('QNet CA 2 C,,');
     const [old] = await keys(live);
@@ -117,7 +117,7 @@ describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNss
     expect(await keys(stage)).not.toContain(old);
   });
 
-  it('takes the new certificate and key, and keeps neither of the old ones; twice is as once (invariant 10)', async () => {
+  it('replaces its certificate and key, idempotently (invariant 10)', async () => {
     const before = await listed(live);
     const inode = async () => (await alone('stat -Lc %i "$1/cert9.db" "$1/key4.db"', live)).stdout;
     const files = await inode();
@@ -131,7 +131,7 @@ describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNss
     }
   });
 
-  it('gets back every byte, twice, and where nothing was adopted; and nothing is left beside it (invariants 9, 10)', async () => {
+  it('is restored byte for byte without leftovers, even twice or if nothing was adopted (invariants 9, 10)', async () => {
     const before = await sums();
     await undo();
     expect(await sums()).toBe(before);
@@ -144,9 +144,9 @@ describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNss
     expect(await beside()).toEqual(['nssdb', 'nssdb.umpire-old']);
   });
 
-  it('shows whoever has had it open all along what stands in it, also after an undo and another try', async () => {
+  it('stays current for a process that keeps it open, even after an undo and a retry', async () => {
     const open = new Sqlite(join(live, 'cert9.db'), { readonly: true });
-    // CKA_VALUE of what has a CKA_LABEL.
+    // The CKA_VALUE of each object with a CKA_LABEL.
     const own = open.prepare('SELECT a11 FROM nssPublic WHERE a3 = ?').pluck();
     const shown = () => sha256(own.get(Buffer.from(NICKNAME)) as Buffer);
     try {
@@ -171,7 +171,7 @@ describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNss
       'with no certificate at all',
       'mkdir "$1.kept"; cp -p "$2/cert9.db" "$2/key4.db" "$1.kept"; certutil -D -n "Cluster Cert" -d "sql:$2" -f "$2/pwdfile.txt"',
     ],
-  ])('goes on and back from where a death left it: %s (invariants 8, 9)', async (_, left) => {
+  ])('can be completed or restored after a crash: %s (invariants 8, 9)', async (_, left) => {
     const before = await sums();
     await alone(left, stage, live);
     expect((await adopt()).exitCode).toBe(0);
@@ -186,8 +186,8 @@ describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNss
       'certutil -M -n "QNet CA 2" -t ,, -d "sql:$1" -f "$1/pwdfile.txt"',
       'nss_database_changed',
     ],
-    ['is none of ours any more', 'rm "$1"; cp -r "$1.umpire-old" "$1"', 'foreign_nss_database'],
-  ])('is left alone where it %s', async (_, spoil, code) => {
+    ['is no longer ours', 'rm "$1"; cp -r "$1.umpire-old" "$1"', 'foreign_nss_database'],
+  ])('is left unchanged if it %s', async (_, spoil, code) => {
     await alone(spoil, live);
     const before = await sums();
     const { exitCode, stderr } = await adopt();
@@ -203,7 +203,7 @@ describe.skipIf(isNssSkipped)(`a node’s live database, with NSS itself${whyNss
     expect(await sums()).toBe(before);
   });
 
-  it('is not followed by one that lacks what it has: no revocation is forgotten', async () => {
+  it('is not replaced by a database that lacks some of its entries, so no revocation is lost', async () => {
     const check = `stage=$1 live=$2 nickname=$3 ca=$4\n${await script('check-inheritance')}`;
     const compare = () => run(check, stage, live, NICKNAME, 'QNet CA');
     expect(await compare()).toMatchObject({ exitCode: 0, stderr: '' });

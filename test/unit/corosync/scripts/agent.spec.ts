@@ -10,7 +10,7 @@ import { world } from '../../votes/rules/worlds.ts';
 
 const AGENT = await readFile(new URL('../../../../src/corosync/scripts/agent.sh', import.meta.url), 'utf8');
 
-/** The agent under a real sh, with tools, a curl and places of its own; it looks ten times as often as it would. */
+/** Runs the agent in a real sh with fake tools, a fake curl and its own directories, polling ten times faster than normal. */
 class RunningAgent implements AsyncDisposable {
   readonly directory: string;
   private process: ChildProcess | null = null;
@@ -28,7 +28,7 @@ class RunningAgent implements AsyncDisposable {
     return agent;
   }
 
-  /** What curl is answered; it keeps what it was sent, and with which arguments. */
+  /** Sets the response of the fake curl, which records its input and arguments. */
   async answers(status: string): Promise<void> {
     const { directory } = this;
     await this.program(
@@ -46,7 +46,7 @@ class RunningAgent implements AsyncDisposable {
     await this.replace(name, `#!/bin/sh\n${lines}\n`, 0o755);
   }
 
-  /** Puts a whole file in the place of the former one, so that the agent finds either and never half of one. */
+  /** Replaces a file atomically, so that the agent never reads half of it. */
   private async replace(name: string, content: string | Buffer, mode: number): Promise<void> {
     const path = join(this.directory, name);
     await writeFile(`${path}.new`, content);
@@ -105,7 +105,7 @@ describe('the agent of a node', { timeout: 30_000 }, () => {
   });
   afterEach(() => agent[Symbol.asyncDispose]());
 
-  it('reports as it starts, what its tools print byte for byte, with the time and no secret in an argument', async () => {
+  it('reports the exact tool output and the time at startup, with no secret in an argument', async () => {
     const [view] = world({ nodeCount: 2 }).nodes;
     if (!view || !('device' in view) || view.device.kind !== 'known') throw new Error('no such view');
     const printed = printQdeviceStatus(view.device.value);
@@ -125,21 +125,21 @@ describe('the agent of a node', { timeout: 30_000 }, () => {
     ['a line without an end', 'abc', 'abc\n'],
     ['format directives of printf', '%s %d %n \\c\n', '%s %d %n \\c\n'],
     ['nothing', '', ''],
-  ])('makes JSON of %s', async (_, output, read) => {
+  ])('encodes %s as JSON', async (_, output, read) => {
     await agent.tool('corosync-quorumtool', 2, output);
     agent.start();
     const [first] = await agent.until(1);
     expect(first?.tools.quorum).toMatchObject({ exitCode: 2, stdout: read });
   });
 
-  it('cuts what never ends', async () => {
+  it('truncates endless output', async () => {
     await agent.tool('corosync-quorumtool', 0, 'x'.repeat(1_000_000));
     agent.start();
     const [first] = await agent.until(1);
     expect(first?.tools.quorum.stdout.length).toBeLessThanOrEqual(16_385);
   });
 
-  it('says nothing more while only times change, and speaks at once when the vote does', async () => {
+  it('stays silent while only timestamps change, and reports a vote change immediately', async () => {
     const device = (time: number, cast: string) =>
       `State:\t\t\tConnected\nLast poll call:\t\t2026-01-01T00:00:0${time}\nEcho reply received:\t2026-01-01T00:00:0${time}\nPoll timer running:\tYes${cast}\n`;
     await agent.tool('corosync-qdevice-tool', 0, device(0, ' (cast vote)'));
@@ -156,7 +156,7 @@ describe('the agent of a node', { timeout: 30_000 }, () => {
     expect(quiet).toHaveLength(1);
   });
 
-  it('watches quorum itself where no qdevice answers', async () => {
+  it('watches quorum directly if qdevice does not answer', async () => {
     await agent.tool('corosync-qdevice-tool', 3, '');
     agent.start();
     await agent.until(1);
@@ -165,7 +165,7 @@ describe('the agent of a node', { timeout: 30_000 }, () => {
     expect(told.at(-1)?.tools.quorum).toMatchObject({ exitCode: 2, stdout: 'Quorate: No\n' });
   });
 
-  it('counts up, over its own end, a lost file and a clock that was put back', async () => {
+  it('keeps its sequence increasing across a restart, a lost file and a clock that was set back', async () => {
     agent.start();
     const [first] = await agent.until(1);
     await agent.stop();
@@ -183,7 +183,7 @@ describe('the agent of a node', { timeout: 30_000 }, () => {
     expect((await agent.until(4)).at(-1)?.sequence).toBe(4_000_000_011);
   });
 
-  it('waits longer and longer while it is not heard, and does not run against a shut door with every change', async () => {
+  it('backs off while its reports fail, and does not retry on every change', async () => {
     await agent.answers('503');
     agent.start();
     await agent.until(1);

@@ -33,7 +33,7 @@ const distrust = (...more: string[]): Promise<Ended> =>
   run(DISTRUST, [database.path, NEXT, fingerprint(next), ...more]);
 const withdraw = (): Promise<Ended> => run(WITHDRAW, [database.path, NEXT, fingerprint(next)]);
 
-/** The CAs that stand there, each with its trust. */
+/** The CAs in the database, with their trust. */
 const standing = async (): Promise<string[]> => {
   const { stdout } = await database.certutil('-L');
   return [...stdout.matchAll(/^(QNet CA(?: \d+)?) +(\S+) *$/gm)]
@@ -49,7 +49,7 @@ const view = (votes: number): string =>
   `Nodes:            ${votes}\nQuorate:          Yes\nExpected votes:   3\nTotal votes:      ${votes + 1}\nQuorum:           2\n` +
   `    Nodeid      Votes    Qdevice Name\n         1          1    A,V,NMW 10.0.0.1\n         0          1            Qdevice\n`;
 
-describe.skipIf(isNssSkipped)(`one more generation of a CA${whyNssSkipped}`, () => {
+describe.skipIf(isNssSkipped)(`a new CA generation${whyNssSkipped}`, () => {
   beforeEach(async () => {
     host = await ScriptHost.make();
     [first, next] = await Promise.all([makeAuthority('p256'), makeAuthority('p256')]);
@@ -59,14 +59,14 @@ describe.skipIf(isNssSkipped)(`one more generation of a CA${whyNssSkipped}`, () 
 
   afterEach(() => host[Symbol.asyncDispose]());
 
-  it('is trusted beside the first, and run twice equals once (invariants 10, 18)', async () => {
+  it('is trusted alongside the first, idempotently (invariants 10, 18)', async () => {
     expect(await trust()).toMatchObject(OK);
     expect(await standing()).toEqual(BOTH);
     expect(await trust()).toMatchObject(OK);
     expect(await standing()).toEqual(BOTH);
   });
 
-  it('is trusted again where its trust was taken', async () => {
+  it('is trusted again after it was distrusted', async () => {
     await trust();
     expect(await distrust()).toMatchObject(OK);
     expect(await standing()).toEqual(['QNet CA 2 ,,', 'QNet CA C,,']);
@@ -75,7 +75,7 @@ describe.skipIf(isNssSkipped)(`one more generation of a CA${whyNssSkipped}`, () 
     expect(await standing()).toEqual(BOTH);
   });
 
-  it('is taken out once and twice, and the first stays', async () => {
+  it('is removed idempotently, and the first stays', async () => {
     await trust();
     expect(await withdraw()).toMatchObject(OK);
     expect(await withdraw()).toMatchObject(OK);
@@ -83,7 +83,7 @@ describe.skipIf(isNssSkipped)(`one more generation of a CA${whyNssSkipped}`, () 
     expect(await standing()).toEqual(['QNet CA C,,']);
   });
 
-  it('is refused where another certificate stands under its nickname, and nothing is changed', async () => {
+  it('is refused without changes if another certificate has its nickname', async () => {
     const other = await makeAuthority('p256');
     await database.add(NEXT, TrustFlags.caOnNode, other.ca.pem);
     const before = await bytes();
@@ -96,7 +96,7 @@ describe.skipIf(isNssSkipped)(`one more generation of a CA${whyNssSkipped}`, () 
     ['was trusted', () => trust(next, stage()), () => Promise.resolve()],
     ['was distrusted', () => distrust('2', stage()), () => trust()],
   ])(
-    'leaves every byte as it was, where a change by which it %s is undone on a node (invariant 9)',
+    'leaves every byte as it was when a change in which it %s is undone on a node (invariant 9)',
     async (_, change, prepare) => {
       await prepare();
       await host.prints(view(2));

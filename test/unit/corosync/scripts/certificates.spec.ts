@@ -21,7 +21,7 @@ let host: ScriptHost;
 let authority: TestAuthority;
 let database: NssDatabase;
 
-/** What a look tells: nickname, trust and fingerprint of each; null when it does not tell. */
+/** The nickname, trust and fingerprint of each listed certificate; null if the listing failed. */
 const look = async (...args: readonly string[]): Promise<string[] | null> => {
   const text = SCRIPTS.gatherCertificates.text.replaceAll('/run/umpire-look', join(host.directory, 'look'));
   const { stdout } = await host.runAlone(text, NONCE, '-', ...args);
@@ -44,10 +44,10 @@ const distrust = async (certificates: readonly IssuedCertificate[]): Promise<voi
     await database.add(revokedNickname(serial), TrustFlags.blockedCertificate, pem);
 };
 
-/** Has `certutil` do a line of shell before its own work, with its arguments. */
+/** Makes `certutil` run a line of shell with its arguments first. */
 const beforeCertutil = (line: string) => host.program('certutil', `${line}\nPATH=\${PATH#*:} exec certutil "$@"`);
 
-describe.skipIf(isNssSkipped)(`a look at an NSS database${whyNssSkipped}`, () => {
+describe.skipIf(isNssSkipped)(`listing an NSS database${whyNssSkipped}`, () => {
   beforeEach(async () => {
     host = await ScriptHost.make();
     authority = await makeAuthority('p256');
@@ -68,7 +68,7 @@ describe.skipIf(isNssSkipped)(`a look at an NSS database${whyNssSkipped}`, () =>
     );
   });
 
-  it('tells of one that is distrusted no more, and of no other', async () => {
+  it('reports exactly the certificate that is no longer distrusted', async () => {
     const [first, second] = await issued(2);
     if (!first || !second) throw new Error('nothing was issued');
     await distrust([first, second]);
@@ -79,7 +79,7 @@ describe.skipIf(isNssSkipped)(`a look at an NSS database${whyNssSkipped}`, () =>
     expect(told).toHaveLength(3);
   });
 
-  it('takes no longer for each node that was ever taken out, and asks for one nickname alone where that is enough', async () => {
+  it('does not slow down with each removed node, and queries a single nickname if that is enough', async () => {
     await distrust(await issued(6));
     const runs = join(host.directory, 'runs');
     const runsOf = async (...args: readonly string[]): Promise<number> => {
@@ -96,7 +96,7 @@ describe.skipIf(isNssSkipped)(`a look at an NSS database${whyNssSkipped}`, () =>
     expect(await look(database.path, 'QNet CA 2')).toEqual([]);
   });
 
-  it('finds no more in a new database what was distrusted and has ended, and all else', async () => {
+  it('finds everything in a new database except expired distrusted certificates', async () => {
     const then = await makeAuthority('p256', plus(authority.now, -2 * 365 * DAY_MS));
     const [ended, valid] = [await issued(3, then), await issued(2)];
     await distrust([...ended, ...valid]);
@@ -113,7 +113,7 @@ describe.skipIf(isNssSkipped)(`a look at an NSS database${whyNssSkipped}`, () =>
     expect(await look(database.path)).toEqual(before);
   });
 
-  it('finds nothing where there is no database, and does not tell where one cannot be read', async () => {
+  it('finds nothing if there is no database, and fails if it is unreadable', async () => {
     expect(await look(join(host.directory, 'nowhere'))).toEqual([]);
     await writeFile(database.file('cert9.db'), 'rubbish');
     expect(await look(database.path)).toBeNull();
@@ -122,7 +122,7 @@ describe.skipIf(isNssSkipped)(`a look at an NSS database${whyNssSkipped}`, () =>
   it.each([
     ['certificate', '-L -n'],
     ['distrusted certificate', '-B'],
-  ])('does not tell a part of it where a %s cannot be read', async (_, options) => {
+  ])('returns no partial result if a %s cannot be read', async (_, options) => {
     await distrust(await issued(1));
     await beforeCertutil(`case "$*" in '${options}'*) exit 255 ;; esac`);
     expect(await look(database.path)).toBeNull();

@@ -11,7 +11,7 @@ export interface Ended {
   readonly stderr: string;
 }
 
-/** A host as `change.sh` sees it: its own /run/umpire and its own corosync-quorumtool, and nothing else of this machine's. */
+/** An isolated host for `change.sh`, with its own /run/umpire and corosync-quorumtool. */
 export class ScriptHost implements AsyncDisposable {
   readonly directory: string;
 
@@ -23,25 +23,25 @@ export class ScriptHost implements AsyncDisposable {
     return new ScriptHost(await mkdtemp(join(tmpdir(), 'umpire-change-')));
   }
 
-  /** Puts a program of a line of shell into the place of one of the machine's. */
+  /** Replaces a program with a line of shell. */
   async program(name: string, line: string): Promise<void> {
     const path = join(this.directory, name);
     await writeFile(path, `#!/bin/sh\n${line}\n`);
     await chmod(path, 0o755);
   }
 
-  /** Has `corosync-quorumtool` do this line of shell. */
+  /** Makes `corosync-quorumtool` run this line of shell. */
   quorumtool(line: string): Promise<void> {
     return this.program('corosync-quorumtool', line);
   }
 
-  /** Has `corosync-quorumtool` print a text. */
+  /** Makes `corosync-quorumtool` print this text. */
   async prints(text: string): Promise<void> {
     await writeFile(join(this.directory, 'view'), text);
     await this.quorumtool(`cat ${this.directory}/view`);
   }
 
-  /** What the host remembers in /run/umpire under a name; null when nothing. */
+  /** The content of a file in /run/umpire; null if it is missing. */
   async remembered(name: string): Promise<string | null> {
     return readFile(join(this.directory, 'umpire', name), 'utf8').catch(() => null);
   }
@@ -50,12 +50,12 @@ export class ScriptHost implements AsyncDisposable {
     return writeFile(join(this.directory, 'umpire', name), text);
   }
 
-  /** Runs a script of its own behind `change.sh`, with these arguments. */
+  /** Runs a script appended to `change.sh`, with these arguments. */
   run(own: string, ...args: readonly string[]): Promise<Ended> {
     return this.runAlone(`${CHANGE.replaceAll('/run/umpire', join(this.directory, 'umpire'))}\n${own}\n`, ...args);
   }
 
-  /** Runs a script that is whole in itself, with these arguments. */
+  /** Runs a standalone script with these arguments. */
   runAlone(text: string, ...args: readonly string[]): Promise<Ended> {
     const env = { PATH: `${this.directory}:${process.env['PATH'] ?? ''}`, LC_ALL: 'C' };
     return new Promise((resolve) => {

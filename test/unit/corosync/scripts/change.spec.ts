@@ -20,7 +20,7 @@ const change = (...args: readonly string[]) => host.run('echo passed "$@"', ...a
 const uptime = async () => Number((await host.run('cut -d. -f1 /proc/uptime', ...OURS)).stdout);
 
 describe('before a script changes a host', () => {
-  it('its own arguments are handed on', async () => {
+  it('its own arguments are passed through', async () => {
     expect(await change(...OURS, 'a b', 'c')).toEqual({ exitCode: 0, stdout: 'passed a b c\n', stderr: '' });
   });
 
@@ -35,9 +35,9 @@ describe('before a script changes a host', () => {
     expect(await host.remembered('cluster-1.fence')).toBe('5\n');
   });
 
-  it('a number that cannot be written down is refused, and the one before it stands', async () => {
+  it('a fencing number that cannot be stored is refused, and the previous one is kept', async () => {
     expect(await change('cluster-1', '5', 'ours')).toEqual(PASSED);
-    // A directory in the place of the file written aside: no write can succeed there, whoever runs it.
+    // A directory in place of the temporary file makes the write fail for any user.
     await host.run('mkdir "$1"', ...OURS, `${host.directory}/umpire/new`);
     expect(await change('cluster-1', '6', 'ours')).toMatchObject({
       exitCode: 70,
@@ -47,7 +47,7 @@ describe('before a script changes a host', () => {
     expect(await host.remembered('cluster-1.fence')).toBe('5\n');
   });
 
-  it('changes pass one at a time, whatever they are about and whoever asks', async () => {
+  it('changes run one at a time, regardless of subject and caller', async () => {
     const slow = host.run('echo begun; sleep 1; echo >"$1"', ...OURS, `${host.directory}/slow`);
     await expect.poll(() => host.remembered('change')).not.toBeNull();
     const second = await host.run('cat "$1"', 'arbiter-2', '1', 'ours', `${host.directory}/slow`);
@@ -77,13 +77,13 @@ describe('another installation of the service', () => {
     expect(await host.remembered('change')).toMatch(/^theirs /);
   });
 
-  it('is no obstacle to itself: other processes and later jobs of one installation go on', async () => {
+  it('does not block its own processes or later jobs', async () => {
     await change(...OURS);
     expect(await change('cluster-2', '1', 'ours')).toEqual(PASSED);
   });
 });
 
-describe('demand_votes, the last word on the node,', () => {
+describe('demand_votes, the final check on the node,', () => {
   const status = (): QuorumStatus => {
     const view = world({ nodeCount: 4 }).nodes[0];
     if (!view || !('quorum' in view) || view.quorum.kind !== 'known') throw new Error('no view in this world');
@@ -101,7 +101,7 @@ describe('demand_votes, the last word on the node,', () => {
   const three = () => ({ members: status().members.slice(0, 3), nodeCount: 3, totalVotes: 4 });
   const two = () => ({ members: status().members.slice(0, 2), nodeCount: 2, totalVotes: 3 });
 
-  it('lets a whole cluster through', async () => {
+  it('allows a complete cluster', async () => {
     expect(await seeing({}, '3', '4')).toEqual(PASSED);
   });
 
@@ -114,11 +114,11 @@ describe('demand_votes, the last word on the node,', () => {
     expect(await seeing(two(), '2')).toMatchObject(REFUSED);
   });
 
-  it('demands what the step will need, even where less makes quorum now', async () => {
+  it('requires the votes that the step will need, even if fewer are enough for quorum now', async () => {
     expect(await seeing({ quorum: 2 }, '5')).toMatchObject(REFUSED);
   });
 
-  it('refuses where corosync itself holds back', async () => {
+  it('refuses if corosync itself blocks activity', async () => {
     const flags = status().flags.filter((flag) => flag !== 'Quorate');
     expect(await seeing({ activityBlocked: true, flags }, '3')).toMatchObject(REFUSED);
     expect(await seeing({ quorate: false }, '3')).toMatchObject(REFUSED);
@@ -128,7 +128,7 @@ describe('demand_votes, the last word on the node,', () => {
     ['nothing', 'true'],
     ['an error', 'echo Cannot initialize CMAP service >&2; exit 1'],
     ['something else', 'echo Quorate: Yes'],
-  ])('takes %s from the tool for no vote at all', async (_, line) => {
+  ])('treats %s from the tool as no votes', async (_, line) => {
     await host.quorumtool(line);
     expect(await host.run('demand_votes 1; echo passed', ...OURS)).toMatchObject(REFUSED);
   });

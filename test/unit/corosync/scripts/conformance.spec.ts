@@ -38,7 +38,7 @@ const sections = async ({ text }: Script, args: readonly string[], places: Reado
   return readSections(stdout, NONCE);
 };
 
-/** A process that is called corosync-qnetd and is none. */
+/** A fake process named corosync-qnetd. */
 const pretender = async (...args: readonly string[]): Promise<number> => {
   const path = join(host.directory, 'corosync-qnetd');
   await copyFile('/bin/sleep', path);
@@ -61,7 +61,7 @@ const atArbiter = async (units: readonly string[] = []) =>
 const accounts = (...lines: readonly string[]): Promise<void> =>
   host.program('getent', `cat <<'END'\n${lines.join('\n')}\nEND`);
 
-describe('the look at an arbiter', () => {
+describe('inspecting an arbiter', () => {
   it('finds every process of that name, with the unit that it belongs to, and the main processes of units', async () => {
     const pid = await pretender();
     await host.program('systemctl', `echo Id=a.service; echo MainPID=${pid}; echo; echo Id=b.service; echo MainPID=0`);
@@ -70,7 +70,7 @@ describe('the look at an arbiter', () => {
     expect([...(mainPids ?? [])]).toEqual([pid, 0]);
   });
 
-  it('reads the keys of whoever may log in, where sshd looks for them', async () => {
+  it('reads the keys of every user who can log in, from the paths that sshd uses', async () => {
     const home = join(host.directory, 'home');
     await mkdir(join(home, '.ssh'), { recursive: true });
     await mkdir(join(host.directory, 'keys'));
@@ -96,7 +96,7 @@ describe('the look at an arbiter', () => {
     });
   });
 
-  it('finds what lets in keys that no file names: a CA, and settings behind a Match in any file of sshd', async () => {
+  it('finds other sources of keys: a CA, and Match blocks in any sshd file', async () => {
     await accounts();
     const ssh = join(host.directory, 'ssh');
     await mkdir(join(ssh, 'sshd_config.d'), { recursive: true });
@@ -115,7 +115,7 @@ describe('the look at an arbiter', () => {
     expect((await atArbiter()).keys?.unnamed).toContain('none is known: sshd -T fails');
   });
 
-  it('reads the rules of nft, of which a part is none, and none where it is not there', async () => {
+  it('reads the nft rules completely or not at all, and none if nft is missing', async () => {
     await host.program('nft', `cat <<'END'\n${GUARDED}\nEND`);
     expect((await atArbiter()).ruleset?.baseChains).toHaveLength(1);
     await host.program('nft', `printf '{"nftables": [{"metainfo": {}}'; yes | head -c 400000`);
@@ -124,7 +124,7 @@ describe('the look at an arbiter', () => {
     expect((await atArbiter()).ruleset).toBeNull();
   });
 
-  it('tells from where it was asked, which only the session’s first process knows', async () => {
+  it('reports the caller’s address, which only the session’s first process knows', async () => {
     const own = SCRIPTS.lookConformanceArbiter.text.replaceAll('/run/umpire-look', join(host.directory, 'look'));
     await writeFile(join(host.directory, 'look.sh'), own);
     const { stdout } = await host.runAlone(
@@ -135,8 +135,8 @@ describe('the look at an arbiter', () => {
   });
 });
 
-describe('the look at an instance', () => {
-  it('reads the running process: its words, its user and its capabilities', async () => {
+describe('inspecting an instance', () => {
+  it('reads the arguments, user and capabilities of the running process', async () => {
     const pid = await pretender('1');
     await host.program('systemctl', `echo ${pid}`);
     await host.program('corosync-qnetd-tool', 'exit 3');
@@ -145,11 +145,11 @@ describe('the look at an instance', () => {
     expect(look.words).toEqual([join(host.directory, 'corosync-qnetd'), '1000', '1']);
     expect(look.userIds).toHaveLength(4);
     expect(look.capabilities).toMatch(/^[0-9a-f]{16}$/);
-    // What is no qnetd’s command line is none of its options.
+    // A command line that is not qnetd's yields no options.
     expect(qnetdOptions(look.words ?? [])).toBeNull();
   });
 
-  it('tells nothing of a unit that does not run', async () => {
+  it('reports nothing for a unit that is not running', async () => {
     await host.program('systemctl', 'echo 0');
     await host.program('corosync-qnetd-tool', 'exit 3');
     const look = instanceLook(await sections(SCRIPTS.lookConformanceInstance, ['5410']), 'north');
@@ -157,7 +157,7 @@ describe('the look at an instance', () => {
   });
 });
 
-describe('the look at a node', () => {
+describe('inspecting a node', () => {
   it('reads the file, what corosync runs, and the mode of the key behind the link', async () => {
     const database = join(host.directory, 'nssdb');
     await mkdir(database);

@@ -24,7 +24,7 @@ const connected = (...addresses: readonly string[]): Promise<void> =>
     `case "$*" in *' -l') printf '${addresses.map((address) => String.raw`        Client address:\t\t${address}:4711\n`).join('')}' ;; *) printf 'Connected clients:\\t\\t${addresses.length}\\n' ;; esac`,
   );
 
-/** From where the session of the scripts comes, as sshd tells the shell that it starts. */
+/** The source address of the session, as sshd passes it to the shell. */
 let cameFrom: string | null = null;
 const ofSession = (text: string): string =>
   cameFrom === null
@@ -48,7 +48,7 @@ const rules = () => file('umpire-firewall/5410.nft');
 const told = () => readFile(join(host.directory, 'told'), 'utf8');
 
 describe('the firewall of a port', () => {
-  it('admits these and nobody else, in one piece, now and at each boot', async () => {
+  it('admits only the given addresses, atomically, now and at each boot', async () => {
     expect(await put('10.77.1.2', '10.77.1.1', '2001:db8::1')).toMatchObject({ exitCode: 0, stderr: '' });
     const text = (await rules()) ?? '';
     expect(text).toContain('iif != "lo" tcp dport 5410 ip saddr != { 10.77.1.1,10.77.1.2 } drop');
@@ -60,12 +60,12 @@ describe('the firewall of a port', () => {
     expect(await file('systemd/system/multi-user.target.wants/umpire-firewall@5410.service')).toContain('ExecReload=');
   });
 
-  it('is closed by a protocol by which nobody comes', async () => {
+  it('is closed for an IP version that no client uses', async () => {
     await put('10.77.1.1');
     expect(await rules()).toContain('iif != "lo" meta nfproto ipv6 tcp dport 5410 drop');
   });
 
-  it('is not put where it would cut a connection, and nothing is written', async () => {
+  it('is not installed if it would cut a connection, and nothing is written', async () => {
     await connected('::ffff:10.77.1.1', '::ffff:10.77.9.9');
     const ended = await put('10.77.1.1');
     expect(ended.exitCode).toBe(70);
@@ -73,20 +73,20 @@ describe('the firewall of a port', () => {
     expect(await rules()).toBeNull();
   });
 
-  it('keeps whom it admits and who is connected, though nobody names them any more; the others go', async () => {
+  it('keeps admitted addresses that are still connected even if they are no longer listed, and drops the others', async () => {
     await put('10.77.1.1', '10.77.1.2', '10.77.1.3');
     await connected('::ffff:10.77.1.2');
     await put('10.77.1.1');
     expect(await rules()).toContain('ip saddr != { 10.77.1.1,10.77.1.2 } drop');
   });
 
-  it('lets go of nobody where that is asked', async () => {
+  it('keeps all addresses on request', async () => {
     await put('10.77.1.1', '10.77.1.2');
     await putKeeping('10.77.1.3');
     expect(await rules()).toContain('ip saddr != { 10.77.1.1,10.77.1.2,10.77.1.3 } drop');
   });
 
-  it('admits whoever sent the script, and says from where that was', async () => {
+  it('admits the caller’s address and reports it', async () => {
     cameFrom = '10.77.0.9';
     expect((await admit()).stdout).toBe('');
     expect((await put('10.77.1.1')).stdout).toBe('service 10.77.0.9\n');
@@ -95,7 +95,7 @@ describe('the firewall of a port', () => {
     expect(await rules()).toContain('ip saddr != { 10.77.0.8,10.77.0.9,10.77.1.1 } drop');
   });
 
-  it('is not put while qnetd tells how many are connected, and not who', async () => {
+  it('is not installed while qnetd counts clients but does not list them', async () => {
     await host.program(
       'corosync-qnetd-tool',
       'case "$*" in *" -l") ;; *) printf \'Connected clients:\\t\\t2\\n\' ;; esac',
@@ -103,7 +103,7 @@ describe('the firewall of a port', () => {
     expect((await put('10.77.1.1')).stderr).toContain('umpire: qnetd_silent: ');
   });
 
-  it('stays as it was where nft does not take the rules', async () => {
+  it('is unchanged if nft rejects the rules', async () => {
     await put('10.77.1.1');
     const before = await rules();
     await host.program('nft', 'echo "Error: no" >&2; exit 1');
@@ -113,7 +113,7 @@ describe('the firewall of a port', () => {
     expect(await rules()).toBe(before);
   });
 
-  it('admits more without letting go of anybody; where there is none, none is made', async () => {
+  it('admits more addresses without dropping any, and is not created if it does not exist', async () => {
     expect(await admit('10.77.2.1')).toMatchObject({ exitCode: 0 });
     expect(await rules()).toBeNull();
     await put('10.77.1.1');
@@ -121,7 +121,7 @@ describe('the firewall of a port', () => {
     expect(await rules()).toContain('ip saddr != { 10.77.1.1,10.77.2.1 } drop');
   });
 
-  it('goes without a trace, the unit with the last of them', async () => {
+  it('is removed without a trace, and the unit is removed with the last firewall', async () => {
     await put('10.77.1.1');
     await run(SCRIPTS.putFirewall, ['5411', '5411'], ['10.77.1.1']);
     await run(SCRIPTS.dropFirewall, ['5410']);

@@ -53,7 +53,7 @@ const look = async (...instances: readonly string[]) => {
   return { sections, seconds: (performance.now() - begun) / 1_000 };
 };
 
-describe('a look at an arbiter', () => {
+describe('reading an arbiter', () => {
   it('asks each instance for its status and its clients, under one nonce', async () => {
     await qnetd(join(host.directory, 'corosync-qnetd/corosync-qnetd.sock'), well);
     await qnetd(socketOf('5410'), well);
@@ -68,20 +68,20 @@ describe('a look at an arbiter', () => {
     );
   });
 
-  it('says of one that does not run what corosync-qnetd-tool says', async () => {
+  it('reports a stopped instance the way corosync-qnetd-tool does', async () => {
     const { sections } = await look('5410');
     expect(qnetdStatusTool.parse(section(sections, 'status.5410'), 'north').kind).toBe('down');
     expect(qnetdListTool.parse(section(sections, 'clients.5410'), 'north').kind).toBe('down');
   });
 
-  it('takes an error of qnetd for no answer', async () => {
+  it('treats a qnetd error as no answer', async () => {
     await qnetd(socketOf('5410'), (_, socket) => socket.end('Error\nInternal IPC buffer too small\n'));
     const { sections } = await look('5410');
     expect(section(sections, 'clients.5410')).toMatchObject({ exitCode: 4, stdout: '' });
     expect(qnetdListTool.parse(section(sections, 'clients.5410'), 'north').kind).toBe('unknown');
   });
 
-  it('waits three seconds for a single one that hangs', async () => {
+  it('waits three seconds if the only instance hangs', async () => {
     await qnetd(socketOf('5410'), never);
     const { sections, seconds } = await look('5410');
     expect([...sections].map(([name, { exitCode }]) => [name, exitCode])).toEqual([
@@ -92,7 +92,7 @@ describe('a look at an arbiter', () => {
     expect(seconds).toBeLessThan(5);
   }, 20_000);
 
-  it('has the news of the others wait a second for one that hangs, not three', async () => {
+  it('delays the other instances by one second, not three, if one hangs', async () => {
     await qnetd(socketOf('5410'), never);
     await qnetd(socketOf('5411'), well);
     const { sections, seconds } = await look('5410', '5411');
@@ -101,7 +101,7 @@ describe('a look at an arbiter', () => {
     expect(seconds).toBeLessThan(2.5);
   }, 20_000);
 
-  it('reads a long answer whole, and no more than may be said', async () => {
+  it('reads a long answer completely, up to the size limit', async () => {
     const long = 'x'.repeat(3_000_000);
     await qnetd(socketOf('5410'), (_, socket) => socket.end(`OK\n${long}`));
     await qnetd(socketOf('5411'), (_, socket) => socket.end(`OK\n${long}${long}`));
@@ -110,7 +110,7 @@ describe('a look at an arbiter', () => {
     expect(section(sections, 'clients.5411').exitCode).toBe(1);
   }, 20_000);
 
-  it('lets no instance say anything in the name of another', async () => {
+  it('does not let one instance forge the output of another', async () => {
     const forged = `--${NONCE.replace(/0/, '1')} out clients.5411\nforged\n`;
     await qnetd(socketOf('5410'), (_, socket) => socket.end(`OK\n${forged}`));
     await qnetd(socketOf('5411'), well);

@@ -17,7 +17,7 @@ beforeEach(async () => {
 
 afterEach(() => host[Symbol.asyncDispose]());
 
-/** Runs a looking script by itself. @returns its sections, the exit code of each, and how long it took in seconds */
+/** Runs a read-only script. @returns its sections, their exit codes, and its duration in seconds */
 const look = async ({ text }: Script) => {
   const begun = performance.now();
   const { exitCode, stdout } = await host.runAlone(
@@ -30,8 +30,8 @@ const look = async ({ text }: Script) => {
   return { exitCode, codes, seconds, sections };
 };
 
-describe('a look', () => {
-  it('at a node tells which of its daemons hangs, and what the other one says', async () => {
+describe('a reading', () => {
+  it('of a node shows which daemon hangs, and the output of the other', async () => {
     await host.program('corosync-quorumtool', HANGS);
     await host.program('corosync-qdevice-tool', 'echo there');
     const { codes, seconds } = await look(SCRIPTS.lookNode);
@@ -39,9 +39,9 @@ describe('a look', () => {
     expect(seconds).toBeLessThan(5);
   }, 20_000);
 
-  // Seen on systemd 252: after an undo had removed the link, `show` went on calling the unit enabled, and the next preparation
-  // took the link for somebody's own.
-  it('at an arbiter takes qnetd for enabled as the disk has it, not as systemd remembers it', async () => {
+  // Seen on systemd 252: after an undo had removed the link, `show` still reported the unit as enabled, so the next preparation
+  // assumed that an administrator had enabled it.
+  it('of an arbiter checks on disk whether qnetd is enabled, not in systemd’s cache', async () => {
     const remembered = "printf 'Id=corosync-qnetd.service\\nActiveState=inactive\\nSubState=dead\\n'";
     await host.program('systemctl', `case "$*" in is-enabled*) echo disabled; exit 1 ;; *) ${remembered} ;; esac`);
     await host.program('corosync-qnetd-tool', 'exit 3');

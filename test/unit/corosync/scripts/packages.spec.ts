@@ -8,7 +8,7 @@ const script = (name: string) =>
 const INSTALL = await script('install-packages');
 const REMOVE = await script('remove-packages');
 
-/** What apt says of an installation that brings two packages and upgrades a third. */
+/** The output of apt for an installation that adds two packages and upgrades a third. */
 const WOULD_INSTALL = [
   'Inst libnss3 [2:3.87.1-1] (2:3.87.1-1+deb12u1 Debian:12 [amd64])',
   'Inst libnss3-tools (2:3.87.1-1+deb12u1 Debian:12 [amd64])',
@@ -44,19 +44,19 @@ const run = (text: string, ...args: readonly string[]) => {
   return host.run(own, ...['arbiter-1', '1', 'ours', record, ...args]);
 };
 const install = () => run(INSTALL, 'corosync-qnetd', 'libnss3-tools');
-/** The packages that were taken away, or null. */
+/** The removed packages, or null. */
 const purged = async (): Promise<string[] | null> => {
   const told = await readFile(join(host.directory, 'purged'), 'utf8').catch(() => null);
   return told?.trim().split(' purge ')[1]?.split(' ') ?? null;
 };
 
-describe('packages that an installation brought', () => {
-  it('are told, also by a second run, and what was only upgraded is not among them', async () => {
+describe('packages that an installation added', () => {
+  it('are reported, also on a second run, without those that were only upgraded', async () => {
     for (let times = 0; times < 2; times += 1)
       expect(await install()).toMatchObject({ exitCode: 0, stdout: 'corosync-qnetd\nlibnss3-tools\n' });
   });
 
-  it('go with its undo, and nothing that somebody else has installed meanwhile', async () => {
+  it('are removed by its undo, unlike packages that others have installed since', async () => {
     await install();
     await installed('htop');
     expect(await run(REMOVE)).toMatchObject({ exitCode: 0, stderr: '' });
@@ -64,24 +64,24 @@ describe('packages that an installation brought', () => {
   });
 
   it.each([
-    ['another qnetd of ours stands on the host', 'var/lib/umpire-qnetd/5411'],
+    ['the host has another of our qnetd instances', 'var/lib/umpire-qnetd/5411'],
     ['the qnetd that customers share has a database of ours', 'etc/corosync/qnetd/nssdb.umpire-2'],
     ['another job has found them there', 'var/lib/umpire/packages-2.brought'],
-  ])('stay where %s', async (_, place) => {
+  ])('are kept if %s', async (_, place) => {
     await install();
     await mkdir(join(host.directory, place), { recursive: true });
     expect(await run(REMOVE)).toMatchObject({ exitCode: 0, stderr: '' });
     expect(await purged()).toBeNull();
   });
 
-  it('stay where a package would go along that came later', async () => {
+  it('are kept if removing them would also remove a package installed later', async () => {
     await install();
     await writeFile(join(host.directory, 'along'), 'Purg firefox-esr [1]\n');
     await run(REMOVE);
     expect(await purged()).toBeNull();
   });
 
-  it('stay where a job of an earlier version kept what was there before, and not what came', async () => {
+  it('are kept if an older release recorded the existing packages instead of the added ones', async () => {
     await mkdir(join(record, '..'), { recursive: true });
     await writeFile(record, 'bash\nlibnss3\n');
     expect(await run(REMOVE)).toMatchObject({ exitCode: 0 });

@@ -8,7 +8,7 @@ import { ScriptHost } from './change-script.ts';
 const CHANGE = loadScript(new URL('../../../../src/corosync/scripts/change.sh', import.meta.url)).text;
 const VARIABLE = 'NSS_DISABLE_PKIX_VERIFY=1';
 const PACKAGED = '# Options of the daemon\nCOROSYNC_QNETD_OPTIONS=""\n';
-/** As releases before the variable have left it. */
+/** As written by releases that predate the variable. */
 const PREPARED = '# Options of the daemon\nCOROSYNC_QNETD_OPTIONS="-s req"\n';
 
 let host: ScriptHost;
@@ -21,7 +21,7 @@ beforeEach(async () => {
   host = await ScriptHost.make();
   await host.program('systemctl', `case "$*" in *is-active*) exit 3 ;; esac\necho "$*" >>${host.directory}/told`);
   await host.program('stat', 'echo 106');
-  // A database that takes every certificate and then lists it as distrusted.
+  // A database that accepts every certificate and then lists it as distrusted.
   await host.program('certutil', `case "$*" in *-n*) ;; *) echo 'revoked-1   p,,  ' ;; esac`);
   for (const place of ['default', 'systemd/system/multi-user.target.wants'])
     await mkdir(file(place), { recursive: true });
@@ -38,7 +38,7 @@ const distrust = (instance: string) =>
   run(SCRIPTS.distrustCertificate, join(host.directory, 'nssdb'), 'revoked-1', instance);
 
 describe('the environment that qnetd is started with', () => {
-  it('of the shared one is taken away again by an undo, to the byte', async () => {
+  it('is restored byte for byte by an undo on the shared instance', async () => {
     await writeFile(file('default/corosync-qnetd'), PACKAGED);
     expect(await run(SCRIPTS.startQnetd, '-s req')).toMatchObject({ exitCode: 0 });
     expect((await defaults()).split('\n')).toEqual(
@@ -49,7 +49,7 @@ describe('the environment that qnetd is started with', () => {
     expect(await readdir(file('default'))).toEqual(['corosync-qnetd']);
   });
 
-  it('is brought up to date where a certificate is distrusted, and no qnetd is restarted for it', async () => {
+  it('is updated when a certificate is distrusted, without restarting qnetd', async () => {
     await writeFile(file('default/corosync-qnetd'), PREPARED);
     await writeFile(file('systemd/system/umpire-qnetd@.service'), '[Service]\nExecStart=/usr/bin/corosync-qnetd\n');
     for (const instance of ['stock', '5410']) expect(await distrust(instance)).toMatchObject({ exitCode: 0 });
@@ -58,7 +58,7 @@ describe('the environment that qnetd is started with', () => {
     expect(await told()).toBe('daemon-reload\n');
   });
 
-  it('is left alone where this service has prepared nothing yet', async () => {
+  it('is left unchanged if the service has not prepared anything yet', async () => {
     await writeFile(file('default/corosync-qnetd'), PACKAGED);
     for (const instance of ['stock', '5410']) expect(await distrust(instance)).toMatchObject({ exitCode: 0 });
     expect(await defaults()).toBe(PACKAGED);

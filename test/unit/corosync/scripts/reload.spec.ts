@@ -37,31 +37,31 @@ const reload = (version: string, votes: string, nodes: string): Promise<Ended> =
   );
 const reloads = async () => (await readFile(join(host.directory, 'reloads'), 'utf8').catch(() => '')).length > 0;
 
-/** As GuardConfig.undo asks for it: no number of nodes is demanded. */
+/** As called by GuardConfig.undo, with no minimum number of nodes. */
 const undo = () => reload('9', '3', '0');
 const REFUSED = { exitCode: 70, stderr: expect.stringContaining('umpire: votes_missing: ') as string };
 
 describe('the reload of an undo', () => {
-  it('is refused by the command itself where quorum would need the device (invariants 2 and 4)', async () => {
+  it('is refused by the command itself if quorum would need the device (invariants 2 and 4)', async () => {
     await seenWithout(2);
     expect(await undo()).toMatchObject(REFUSED);
     expect(await reloads()).toBe(false);
   });
 
-  it('is not kept from its end by a node that is away, as long as the others’ votes make quorum', async () => {
+  it('completes despite an offline node, as long as the others have quorum', async () => {
     await seenWithout(1);
     expect(await undo()).toMatchObject({ exitCode: 0 });
     expect(await reloads()).toBe(true);
   });
 
-  it('does nothing where that version runs already (invariant 10)', async () => {
+  it('does nothing if that version is already running (invariant 10)', async () => {
     await seenWithout(2);
     expect(await reload('8', '3', '0')).toMatchObject({ exitCode: 0 });
     expect(await reloads()).toBe(false);
   });
 });
 
-it('the reload of a change is refused where a node is away (invariant 3)', async () => {
+it('the reload of a change is refused if a node is offline (invariant 3)', async () => {
   await seenWithout(1);
   expect(await reload('9', '3', '4')).toMatchObject(REFUSED);
   expect(await reloads()).toBe(false);

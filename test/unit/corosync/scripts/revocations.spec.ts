@@ -43,7 +43,7 @@ const run = (script: string, number: number, payload: Readonly<Record<string, st
 
 const SERIALS = Array.from({ length: 40 }, randomSerialNumber);
 
-/** Publishes the list with this number, on which the first of these serials stand, as many as the number says by default. */
+/** Publishes the list with this number. By default it contains that many of the serials. */
 const publish = async (number: number, serials = SERIALS.slice(0, number), leftOut: readonly string[] = []) => {
   const { now, issuer } = authority;
   const { der } = must(
@@ -58,14 +58,14 @@ const publish = async (number: number, serials = SERIALS.slice(0, number), leftO
   return run(PUBLISH, number, payload);
 };
 
-/** What the service learns of the list that is there, if it knows lists up to this number. */
+/** What the service reads about the installed list if it knows lists up to this number. */
 const read = async (known: number): Promise<StandingList> => {
   const { exitCode, stdout } = await run(READ, known);
   expect(exitCode).toBe(0);
   return must(readStandingList(stdout, 'arbiter'));
 };
 
-/** The number of the list that stands there, as NSS's own tool tells it. */
+/** The number of the installed list, according to NSS's own tool. */
 const standing = async (): Promise<number | null> => {
   const { stdout } = await host.runAlone(`crlutil -L -n '${Nickname.qnetCa}' -d sql:${database.path}`);
   const number = /CRL Number\n\s+Data: (\d+)/.exec(stdout)?.[1];
@@ -73,14 +73,14 @@ const standing = async (): Promise<number | null> => {
 };
 
 describe('a list of revoked certificates', () => {
-  it('is published, and run twice equals once (invariant 10)', async () => {
+  it('is published idempotently (invariant 10)', async () => {
     expect(await publish(1)).toMatchObject({ exitCode: 0 });
     expect(await standing()).toBe(1);
     expect(await publish(1)).toMatchObject({ exitCode: 0 });
     expect(await standing()).toBe(1);
   });
 
-  it('takes the place of one with a lower number, and never of one with a higher', async () => {
+  it('replaces a list with a lower number, but never one with a higher number', async () => {
     await publish(2);
     expect(await publish(300, SERIALS)).toMatchObject({ exitCode: 0 });
     expect(await standing()).toBe(300);
@@ -97,7 +97,7 @@ describe('a list of revoked certificates', () => {
     expect(await standing()).toBe(1);
   });
 
-  it('is withdrawn once and twice, unless a later one has come', async () => {
+  it('is withdrawn idempotently, unless a later one has replaced it', async () => {
     await publish(2);
     const all = { PAYLOAD_LEFT_OUT: SERIALS.slice(0, 2).join('\n') };
     expect(await run(WITHDRAW, 1, all)).toMatchObject({ exitCode: 0 });
@@ -114,7 +114,7 @@ describe('a list of revoked certificates', () => {
     const overtaken = { exitCode: 70, stderr: expect.stringContaining('crl_overtaken') as string };
     await publish(5, [first, second]);
     expect(await publish(6, [second, third])).toMatchObject(overtaken);
-    // A restored database counts from an old number: its list is neither taken nor passed over in silence.
+    // A restored database continues from an old number: its list is neither accepted nor silently skipped.
     expect(await publish(2, [third])).toMatchObject(overtaken);
     expect(await run(WITHDRAW, 5, { PAYLOAD_LEFT_OUT: first })).toMatchObject(overtaken);
     expect(await read(5)).toEqual({ number: 5, serials: [first, second], database: null });
@@ -135,7 +135,7 @@ describe('a list of revoked certificates', () => {
     expect(list && (await makeAuthority('p256')).issuer.hasSigned(list)).toBe(false);
   });
 
-  it('is not taken for absent if the database cannot be read', async () => {
+  it('is not reported as absent if the database cannot be read', async () => {
     await publish(1);
     await writeFile(database.file('cert9.db'), 'no database');
     for (const ended of [await run(READ, 0), await publish(2), await run(WITHDRAW, 1)])
@@ -153,7 +153,7 @@ describe('a connection', () => {
     return { ...ended, told: await readFile(join(host.directory, 'told'), 'utf8').catch(() => '') };
   };
 
-  it('is ended by a restart of qdevice where quorum stands without its vote', async () => {
+  it('is ended by restarting qdevice if quorum holds without its vote', async () => {
     await host.prints(view(2));
     expect(await end()).toMatchObject({
       exitCode: 0,
@@ -161,7 +161,7 @@ describe('a connection', () => {
     });
   });
 
-  it('is left alone where it does not (invariant 4)', async () => {
+  it('is kept if quorum needs its vote (invariant 4)', async () => {
     await host.prints(view(1));
     const { exitCode, stderr, told } = await end();
     expect([exitCode, stderr]).toEqual([70, expect.stringContaining('votes_missing')]);

@@ -35,7 +35,7 @@ beforeEach(async () => {
   await writeFile(`${live}.umpire-old/cert9.db`, 'the old certificates');
   await writeFile(`${stage}/cert9.db`, 'the new certificates');
   await symlink('nssdb.umpire-old', live);
-  // As request-key.sh leaves it: what the copy was made from.
+  // The origin of the copy, as recorded by request-key.sh.
   await host.runAlone(`${sum} >"$2.from"`, live, stage);
   await host.prints(
     'Nodes:            2\nQuorate:          Yes\nTotal votes:      3\nQuorum:           2  \n0          1            Qdevice\n',
@@ -56,7 +56,7 @@ const run = (text: string, ...args: readonly string[]) => {
 const beside = async (): Promise<string[]> => (await readdir(join(live, '..'))).toSorted();
 
 describe('old databases', () => {
-  it('are deleted with the links to them; what stood there before us, a directory, stays', async () => {
+  it('are deleted with their links, but a directory that predates the service is kept', async () => {
     await run(SWAP, stage, live);
     await mkdir(`${live}.umpire-old.before`);
     for (let times = 0; times < 2; times += 1) {
@@ -65,14 +65,14 @@ describe('old databases', () => {
     }
   });
 
-  it('are left alone where the live one is none of ours', async () => {
+  it('are kept if the service did not create the live one', async () => {
     await rm(live);
     expect(await run(DELETE_OLD, live)).toMatchObject({ exitCode: 70 });
     expect(await beside()).toContain('nssdb.umpire-old');
   });
 });
 
-describe('the proof by a restart', () => {
+describe('verification by restart', () => {
   beforeEach(() =>
     host.program(
       'systemctl',
@@ -90,7 +90,7 @@ describe('the proof by a restart', () => {
     expect((await restarts()).split('\n')).toHaveLength(3);
   });
 
-  it('never where quorum needs the device’s vote (invariant 4)', async () => {
+  it('never restarts if quorum needs the device’s vote (invariant 4)', async () => {
     await host.prints('Quorate: Yes\nTotal votes:      2\nQuorum:           2  \n0 1 Qdevice\n');
     const { exitCode, stderr } = await run(RESTART, '2', stage, '40');
     expect({ exitCode, restarts: await restarts() }).toEqual({ exitCode: 70, restarts: '' });
@@ -144,7 +144,7 @@ describe.each([
     return (await readlink(`/proc/${pid}/fd/3`)).split('/').at(-2);
   };
 
-  it('once, however often it is asked for; and the start remembered as one that was meant (invariant 10)', async () => {
+  it('only once, however often it is requested, and the start is recorded as planned (invariant 10)', async () => {
     for (let times = 0; times < 2; times += 1)
       expect(await run(REPLACE, stage, live, await digest(), instance)).toMatchObject({ exitCode: 0, stderr: '' });
     expect([await restarts(), await opened(), await readlink(live)]).toEqual([
@@ -155,7 +155,7 @@ describe.each([
     expect(await host.remembered(meant)).toBe(await readFile(`${host.directory}/pid`, 'utf8'));
   });
 
-  it('which is the first with the settings of today, where an older release has prepared it', async () => {
+  it('which applies the current settings if an older release prepared the instance', async () => {
     const file = join(host.directory, 'etc', FILES[instance] ?? '');
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, 'COROSYNC_QNETD_OPTIONS="-s req"\n');
@@ -166,7 +166,7 @@ describe.each([
     ]);
   });
 
-  it('also where a death left the swap without the restart', async () => {
+  it('even after a crash between the swap and the restart', async () => {
     await rm(live);
     await symlink('nssdb.umpire-new', live);
     await run(REPLACE, stage, live, await digest(), instance);
@@ -184,7 +184,7 @@ describe.each([
       () => writeFile(`${host.directory}/list`, LIST.replace('1, 2', '1')),
       'clients_changed',
     ],
-    ['qnetd does not tell who is connected', () => host.program('corosync-qnetd-tool', 'exit 3'), 'qnetd_in_use'],
+    ['qnetd does not list its clients', () => host.program('corosync-qnetd-tool', 'exit 3'), 'qnetd_in_use'],
     [
       'the live database has changed',
       () => writeFile(`${live}.umpire-old/cert9.db`, 'one revocation more'),
@@ -198,7 +198,7 @@ describe.each([
     expect([await restarts(), await readlink(live)]).toEqual([0, 'nssdb.umpire-old']);
   });
 
-  it('and back with one more restart, gated like the first; a third asks for nothing (invariants 5, 9, 10)', async () => {
+  it('and swapped back with another gated restart; repeating that does nothing (invariants 5, 9, 10)', async () => {
     await run(REPLACE, stage, live, await digest(), instance);
     expect(await run(RESTORE, stage, live, 'none', instance)).toMatchObject({ exitCode: 70 });
     expect([await restarts(), await readlink(live)]).toEqual([1, 'nssdb.umpire-new']);
@@ -216,14 +216,14 @@ describe.each([
     expect(await beside()).toEqual(['nssdb', 'nssdb.umpire-old']);
   });
 
-  it('and back without any restart where qnetd has not read the new one', async () => {
+  it('and swapped back without a restart if qnetd has not read the new one', async () => {
     expect(await run(RESTORE, stage, live, 'none', instance)).toMatchObject({ exitCode: 0 });
     await run(SWAP, stage, live);
     expect(await run(RESTORE, stage, live, 'none', instance)).toMatchObject({ exitCode: 0 });
     expect([await restarts(), await readlink(live)]).toEqual([0, 'nssdb.umpire-old']);
   });
 
-  it('and back with a start where qnetd did not come up with the new one: there is nobody to ask', async () => {
+  it('and swapped back with an ungated start if qnetd failed to start with the new one', async () => {
     await writeFile(`${host.directory}/broken`, '');
     expect(await run(REPLACE, stage, live, await digest(), instance)).toMatchObject({ exitCode: 70 });
     await host.runAlone('kill "$(cat "$1/pid")"; rm "$1/pid" "$1/broken"', host.directory);

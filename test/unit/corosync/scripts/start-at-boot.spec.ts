@@ -7,7 +7,7 @@ import { ScriptHost } from './change-script.ts';
 
 const CHANGE = loadScript(new URL('../../../../src/corosync/scripts/change.sh', import.meta.url)).text;
 const WANTS = 'etc/systemd/system/multi-user.target.wants';
-/** What qdevice says while it casts its vote. */
+/** The output of qdevice while it casts its vote. */
 const CASTING = 'Quorate:\t\tYes\nPoll timer running:\tYes (cast vote)';
 
 let host: ScriptHost;
@@ -25,7 +25,7 @@ beforeEach(async () => {
 afterEach(() => host[Symbol.asyncDispose]());
 
 const start = async ({ text: whole }: Script, args: readonly string[]) => {
-  // `run` puts it before whatever it is given.
+  // `run` prepends this to every script.
   const text = whole.replace(CHANGE, '');
   const own = text.replaceAll('/etc/', `${host.directory}/etc/`).replaceAll('/run/', `${host.directory}/`);
   return host.run(own, ...['cluster-1', '1', 'ours', ...args]);
@@ -47,7 +47,7 @@ describe.each([
     expect(await told()).toMatch(new RegExp(`^(re)?start ${unit}$`, 'm'));
   });
 
-  it('is not done where the next boot would not start it', async () => {
+  it('fails if the unit would not start at the next boot', async () => {
     const { exitCode, stderr } = await start(script, args);
     expect(exitCode).toBe(70);
     expect(stderr).toContain(`umpire: ${code}: `);

@@ -18,7 +18,7 @@ beforeEach(async () => {
 
 afterEach(() => host[Symbol.asyncDispose]());
 
-/** Starts qnetd on a host where its unit is in this state. @returns how it ended, and what systemd was told */
+/** Starts qnetd on a host where its unit is in this state. @returns the result, and the calls to systemd */
 const start = async (unit: 'active' | 'inactive') => {
   const isActive = unit === 'active' ? 0 : 3;
   await host.program(
@@ -41,7 +41,7 @@ const answers = (clients: number) =>
   host.program('corosync-qnetd-tool', `echo 'QNetd address: *:5403'; echo 'Connected clients:		${clients}'`);
 
 describe('qnetd is started with its options', () => {
-  it('and the start remembered as one that was meant', async () => {
+  it('and the start is recorded as planned', async () => {
     expect(await start('inactive')).toMatchObject({ exitCode: 0, restarted: true });
     expect(await host.remembered('qnetd')).toBe('4711\n');
     expect(await readFile(`${host.directory}/etc/default/corosync-qnetd`, 'utf8')).toBe(
@@ -54,7 +54,7 @@ describe('qnetd is started with its options', () => {
     expect((await start('inactive')).stderr).toContain('umpire: qnetd_privileged: ');
   });
 
-  it('by a restart where it runs and serves nobody', async () => {
+  it('by a restart if it is running without clients', async () => {
     await answers(0);
     expect(await start('active')).toMatchObject({ exitCode: 0, restarted: true });
   });

@@ -55,8 +55,8 @@ const anyMutation: fc.Arbitrary<Mutation> = fc
     ),
   );
 
-describe.each(SUBJECTS)('$name, spoiled', ({ tool, printed, print, forget }) => {
-  it('is unknown, or says exactly what now stands there: nothing is guessed and nothing thrown', () => {
+describe.each(SUBJECTS)('$name, corrupted', ({ tool, printed, print, forget }) => {
+  it('is unknown or matches the text exactly, and never guesses or throws', () => {
     fc.assert(
       fc.property(printed, fc.array(anyMutation, { minLength: 1, maxLength: 2 }), ({ text, exitCode }, mutations) => {
         const spoiled = mutations.reduce((current, mutate) => mutate(current), text);
@@ -76,7 +76,7 @@ const TOOLS: readonly (readonly [Tool<unknown>, Most])[] = [
 
 const repeat = (text: string, length: number): string => text.repeat(Math.ceil(length / text.length)).slice(0, length);
 
-/** At most as large as is read at all, and made for quadratic or backtracking readers. */
+/** Inputs within the size limit that target quadratic or backtracking readers. */
 const hostile = ({ characters, lines }: Most): readonly (readonly [string, string])[] => {
   const nearlyAll = characters - 100;
   return [
@@ -125,7 +125,7 @@ const asManyRowsAsLines = () => {
 describe.each(TOOLS.map(([tool, most]) => [tool.command.join(' '), tool, most] as const))(
   '%s, hostile',
   (_command, tool, most) => {
-    it.each(hostile(most))('is done with %s in a second, without an answer', (_what, stdout) => {
+    it.each(hostile(most))('rejects %s within a second', (_what, stdout) => {
       const start = cpuMs();
       expect(tool.parse({ exitCode: 0, stdout, stderr: '' }, 'duo-1').kind).toBe('unknown');
       expect(cpuMs() - start).toBeLessThan(1000);
@@ -135,12 +135,12 @@ describe.each(TOOLS.map(([tool, most]) => [tool.command.join(' '), tool, most] a
       ['too many characters', 'x'.repeat(most.characters + 1)],
       ['too many lines', '\n'.repeat(most.lines + 1)],
       ['far too much', '\n'.repeat(50 * MOST.characters)],
-    ])('does not begin to read %s', (_what, stdout) => {
+    ])('does not even parse %s', (_what, stdout) => {
       const reading = tool.parse({ exitCode: 0, stdout, stderr: '' }, 'duo-1');
       expect(reading).toMatchObject({ kind: 'unknown', finding: { params: { seen: `${stdout.length} characters` } } });
     });
 
-    it('is done with endless complaints in a second', () => {
+    it('handles endless error output within a second', () => {
       const stderr = repeat("x: Can't connect to QDevice socket (is QDevice running?)\n", 20 * MOST.characters);
       const start = cpuMs();
       const reading = tool.parse({ exitCode: 3, stdout: '', stderr }, 'duo-1');
@@ -170,7 +170,7 @@ describe('the largest output that is read', () => {
     expect(cpuMs() - start).toBeLessThan(1000);
   });
 
-  it('is that of a qnetd that has 4096 files open: 2048 clusters of two nodes, or as many nodes that are alone', () => {
+  it('fits a qnetd with 4096 open files: 2048 two-node clusters, or as many nodes on their own', () => {
     const { arbiter } = world({ nodeCount: 2 });
     if (arbiter?.reading.kind !== 'known') throw new Error('no arbiter here');
     const [one] = arbiter.reading.value.filter(({ name }) => name === CLUSTER);
@@ -191,7 +191,7 @@ describe('the largest output that is read', () => {
     }
   });
 
-  it('has as many lines as allowed, one fewer than too many', () => {
+  it('has exactly the maximum number of lines', () => {
     const { lines: most } = MOST_OF_LIST;
     const reading = (lines: number) =>
       qnetdListTool.parse({ exitCode: 0, stdout: '\n'.repeat(lines), stderr: '' }, 'arbiter');
@@ -207,11 +207,8 @@ describe('a tool that had to be killed, exit code 137', () => {
     [qdeviceTool, 'qdevice_hung'],
     [qnetdStatusTool, 'qnetd_hung'],
     [qnetdListTool, 'qnetd_hung'],
-  ] as const)(
-    'says that its daemon hangs, which is neither an answer nor that it is down (invariant 21)',
-    (tool, code) => {
-      const reading = tool.parse({ exitCode: 137, stdout: '', stderr: 'Killed\n' }, 'duo-1');
-      expect(reading).toMatchObject({ kind: 'unknown', finding: { code, severity: 'error', subject: 'duo-1' } });
-    },
-  );
+  ] as const)('reports its daemon as hung, not as answering or down (invariant 21)', (tool, code) => {
+    const reading = tool.parse({ exitCode: 137, stdout: '', stderr: 'Killed\n' }, 'duo-1');
+    expect(reading).toMatchObject({ kind: 'unknown', finding: { code, severity: 'error', subject: 'duo-1' } });
+  });
 });

@@ -17,8 +17,8 @@ const faultOf = (act: () => unknown): Pick<Unreadable, 'expected' | 'lineNumber'
   throw new Error('nothing was refused');
 };
 
-describe('a reader of lines', () => {
-  it('reads what it is told to, once and in order', () => {
+describe('LineReader', () => {
+  it('reads the requested lines once and in order', () => {
     const lines = new LineReader('head\nA: 1\nB: 2\nB: 3\nfree text\n');
     lines.literally('head');
     expect(lines.field('A: ', u32)).toBe(1);
@@ -30,7 +30,7 @@ describe('a reader of lines', () => {
     expect(() => lines.end()).not.toThrow();
   });
 
-  it('stays where it is when it refuses, and names the line', () => {
+  it('keeps its position when it refuses a line, and names the line', () => {
     const lines = new LineReader('A: 1\nB: x\n');
     lines.literally('A: 1');
     expect(faultOf(() => lines.field('B: ', u32))).toEqual({
@@ -46,14 +46,14 @@ describe('a reader of lines', () => {
     expect(lines.take('B')).toBe('B: x');
   });
 
-  it('says that there is nothing more', () => {
+  it('reports the end of the output', () => {
     const lines = new LineReader('');
     expect(faultOf(() => lines.take('a line'))).toEqual({ expected: 'a line', lineNumber: 1, seen: null });
     expect(faultOf(() => lines.field('A: ', u32))).toMatchObject({ lineNumber: 1, seen: null });
     expect(lines.optionalField('A: ', u32)).toBeNull();
   });
 
-  it('refuses a last line without an end', () => {
+  it('refuses an unterminated last line', () => {
     expect(faultOf(() => new LineReader('a\nb'))).toEqual({
       expected: 'the end of the line',
       lineNumber: 2,
@@ -61,11 +61,11 @@ describe('a reader of lines', () => {
     });
   });
 
-  it('can refuse for a reason that is in no line', () => {
+  it('can refuse without naming a line', () => {
     expect(faultOf(() => refuseWhole('both alike'))).toEqual({ expected: 'both alike', lineNumber: null, seen: null });
   });
 
-  it('gives back any lines whatever as they were', () => {
+  it('returns arbitrary lines unchanged', () => {
     fc.assert(
       fc.property(fc.array(fc.string().map((text) => text.replaceAll('\n', ''))), (texts) => {
         const lines = new LineReader(texts.map((text) => `${text}\n`).join(''));

@@ -181,7 +181,7 @@ const anyDaemon = fc.record({
   lastPoll: fc.option(fc.record({ at: anyTime, castVote: fc.boolean() })),
 });
 
-/** Any status that the daemon can print; the result of heuristics stands exactly when they run. */
+/** Any status that the daemon can print; the heuristics result is present exactly when heuristics run. */
 export const anyQdeviceStatus: fc.Arbitrary<QdeviceStatus> = fc
   .tuple(anyDaemon, anySettings, anyConnection, anyResult)
   .map(([daemon, settings, connection, result]) => {

@@ -89,7 +89,7 @@ const anyVote: fc.Arbitrary<NonNullable<QnetdClient['vote']>> = fc.oneof(
   }),
 );
 
-/** Whoever connects says what he likes of himself: also that he is node 0, or another. */
+/** A client can claim any node id, including 0 or that of another client. */
 const anyClaimedId = fc.oneof(
   { weight: 6, arbitrary: anyNodeId },
   { weight: 1, arbitrary: fc.constantFrom(0, 1) },

@@ -48,7 +48,7 @@ const printDevice = ({ votes, name, configuredVotes }: NonNullable<QuorumStatus[
   `${column(printId(0, format))}${column(`${votes}`)}           ${name}` +
   (configuredVotes === null ? '' : ` (votes ${configuredVotes})`);
 
-/** Writes a status as the tool would; `columns` says whether the table has the column Qdevice when no row tells. */
+/** Prints a status as the tool would; `columns` says whether the table has a Qdevice column if no row decides that. */
 export const printQuorumStatus = (status: QuorumStatus, format: QuorumtoolFormat, deviceColumn?: boolean): string => {
   const hasColumn = deviceColumn ?? status.members.some((member) => member.device !== null);
   return [
@@ -105,7 +105,7 @@ const anyDevice: fc.Arbitrary<DeviceColumn> = fc.oneof(
   fc.record({ alive: fc.boolean(), cast: fc.boolean(), masterWins: fc.boolean() }),
 );
 
-/** Fills the device's row and column in so that they fit each other, as the tool prints them from one source. */
+/** Makes the device's row and column consistent, because the tool prints both from one source. */
 const withDevice = (
   rows: readonly { nodeId: NodeId; votes: number; device: DeviceColumn; name: string }[],
   localIndex: number,

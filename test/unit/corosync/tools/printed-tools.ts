@@ -7,7 +7,7 @@ import { anyQdeviceStatus, printQdeviceStatus } from './print-qdevice-tool.ts';
 import { anyQnetdList, anyQnetdStatus, printQnetdList, printQnetdStatus } from './print-qnetd-tool.ts';
 import { anyQuorumStatus, anyQuorumtoolFormat, printQuorumStatus, quorumtoolExitCode } from './print-quorumtool.ts';
 
-/** A tool beside its opposite: what it may print, and all texts that mean a value. */
+/** A parser with its inverse: the values that the tool can print, and all texts for each value. */
 export interface PrintedTool {
   readonly name: string;
   readonly tool: Tool<unknown>;

@@ -81,7 +81,7 @@ describe('a ring id', () => {
 });
 
 describe('words and names', () => {
-  it('are one of a closed list, without what every object inherits', () => {
+  it('come from a fixed list that excludes inherited object properties', () => {
     const word = printed.oneOf({ Yes: 1 });
     expect(word('Yes')).toBe(1);
     for (const text of ['yes', 'Yes ', '', 'constructor', '__proto__', 'toString']) expect(word(text)).toBeUndefined();
@@ -94,7 +94,7 @@ describe('words and names', () => {
     },
   );
 
-  it('may be missing where corosync did not know them', () => {
+  it('may be empty if corosync did not know them', () => {
     expect([printed.printableOrNothing(''), printed.printableOrNothing('größe')]).toEqual(['', 'größe']);
     expect(printed.printableOrNothing('\n')).toBeUndefined();
   });
@@ -105,17 +105,17 @@ describe('words and names', () => {
     ['a (b', ['a (b', null]],
     ['a (b) c', ['a (b) c', null]],
     ['a (b) (c)', ['a', 'b) (c']],
-  ])('divide at the first bracket: %s', (text, expected) => {
+  ])('are split at the first bracket: %s', (text, expected) => {
     expect(printed.splitRemark(text)).toEqual(expected);
   });
 
-  it('divide from a port at the last colon', () => {
+  it('are split from a port at the last colon', () => {
     expect(printed.endpoint('::1:5403')).toEqual({ host: '::1', port: 5403 });
     for (const text of ['', ':', 'a', '5403', 'a:', ':1', 'a:x', 'a:1:', 'a\u0007:1'])
       expect(printed.endpoint(text)).toBeUndefined();
   });
 
-  it('are spoiled as a list by one member', () => {
+  it('make a list invalid if one of them is invalid', () => {
     const list = printed.commaSeparated(printed.u32);
     expect(list('1, 2, 3')).toEqual([1, 2, 3]);
     for (const text of ['', '1,2', '1, ', ', 1', '1, x, 3']) expect(list(text)).toBeUndefined();
@@ -123,7 +123,7 @@ describe('words and names', () => {
 });
 
 describe('every reader of a value', () => {
-  it('answers any text whatever with a value or undefined', () => {
+  it('returns a value or undefined for any text', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         for (const value of EVERY) expect(() => value(text)).not.toThrow();

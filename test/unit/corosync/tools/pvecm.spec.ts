@@ -45,7 +45,7 @@ const valueOf = <T>(reading: ToolReading<T>): T => {
 };
 
 describe('pvecm status', () => {
-  it('is asked as an argument vector without a shell', () => {
+  it('is run as an argument vector without a shell', () => {
     expect(pvecmStatus.command).toEqual(['pvecm', 'status']);
   });
 
@@ -94,7 +94,7 @@ Secure auth:      ${cluster.secureAuth}
 });
 
 describe('pvecm status when corosync is down', () => {
-  it('has printed its header already, and is down all the same', () => {
+  it('is down even though it has printed its header', () => {
     expect(read(HEADER, 1, 'Cannot initialize CMAP service\n')).toMatchObject({
       kind: 'down',
       finding: { code: 'pvecm_down', severity: 'error', subject: 'pve-1', params: { exitCode: 1 } },
@@ -111,7 +111,7 @@ describe('pvecm status when corosync is down', () => {
 
   it.each<[string, string, string, number]>([
     ['no name', 'Name:             pve', 'Name:             ', 3],
-    ['a version that is no number', '   4', '   four', 4],
+    ['a non-numeric version', '   4', '   four', 4],
     ['a negative version', '   4', '   -2', 4],
     ['a line that no version prints', 'Transport:', 'Mood:             good\nTransport:', 5],
     ['no empty line', 'on\n\n', 'on\n', 7],
@@ -123,11 +123,11 @@ describe('pvecm status when corosync is down', () => {
     });
   });
 
-  it('is unknown when the header stands alone', () => {
+  it('is unknown if only the header was printed', () => {
     expect(read(HEADER).kind).toBe('unknown');
   });
 
-  it('holds corosync-quorumtool to its exit code', () => {
+  it('checks the exit code of corosync-quorumtool', () => {
     expect(read(HEADER + QUORUM, 2).kind).toBe('unknown');
   });
 });

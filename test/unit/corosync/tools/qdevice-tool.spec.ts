@@ -61,7 +61,7 @@ const expectUnknown = (stdout: string, message: RegExp) => {
 };
 
 describe('corosync-qdevice-tool -sv', () => {
-  it('is asked as an argument vector without a shell', () => {
+  it('is run as an argument vector without a shell', () => {
     expect(qdeviceTool.command).toEqual(['corosync-qdevice-tool', '-sv']);
   });
 
@@ -108,7 +108,7 @@ describe('corosync-qdevice-tool -sv', () => {
     });
   });
 
-  it('tells the heartbeat of the device from that of its connection', () => {
+  it('distinguishes the heartbeat of the device from that of its connection', () => {
     const status = valueOf(read(CONNECTED.replace('HB interval:\t\t8000ms', 'HB interval:\t\t8001ms')));
     expect([status.heartbeatMs, status.net.heartbeatMs]).toEqual([10000, 8001]);
   });
@@ -122,7 +122,7 @@ describe('corosync-qdevice-tool -sv', () => {
     expect(netOf(text)).toMatchObject({ state, tlsActive: null, connectedSince: null, echoReplyReceived: null });
   });
 
-  it('reads a session that is about to be hung up: "Disconnected" with the lines of a session', () => {
+  it('reads a session that is about to close: "Disconnected" with the session lines', () => {
     const text = CONNECTED.replace('State:\t\t\tConnected', 'State:\t\t\tDisconnected');
     expect(netOf(text)).toMatchObject({ state: 'disconnected', tlsActive: { active: true, certificateSent: true } });
   });
@@ -132,7 +132,7 @@ describe('corosync-qdevice-tool -sv', () => {
     expect(netOf(text)).toMatchObject({ connectedSince: null, echoReplyReceived: null });
   });
 
-  it('reads 3.0.0, which has no line of the keep-active-partition tie-breaker', () => {
+  it('reads 3.0.0, which has no line for the keep-active-partition tie-breaker', () => {
     expect(netOf(CONNECTED.replace(/KAP.*\n/, '')).keepActivePartitionTieBreaker).toBeNull();
   });
 
@@ -150,14 +150,14 @@ describe('corosync-qdevice-tool -sv', () => {
     });
   });
 
-  it('reads a device that nobody has asked yet and that knows no membership', () => {
+  it('reads a device that has never polled and has no membership', () => {
     const text = CONNECTED.replace(/Last poll call:.*/, 'Last poll call:\t\tNever')
       .replace('Membership node list:\t1, 2', 'Membership node list:\t')
       .replace(/ {4}\d\tNode ID = \d, State.*\n/g, '');
     expect(valueOf(read(text))).toMatchObject({ lastPoll: null, membership: [], quorumNodes: [] });
   });
 
-  it('divides an IPv6 address from its port at the last colon', () => {
+  it('splits an IPv6 address from its port at the last colon', () => {
     expect(netOf(CONNECTED.replace('10.77.0.2:5403', 'fd00::2:5404'))).toMatchObject({ host: 'fd00::2', port: 5404 });
   });
 
@@ -170,7 +170,7 @@ describe('corosync-qdevice-tool -sv', () => {
   });
 });
 
-describe('corosync-qdevice-tool when corosync-qdevice is not there', () => {
+describe('corosync-qdevice-tool when corosync-qdevice is not running', () => {
   it.each([NOT_RUNNING, NOT_RUNNING.replace('No such file or directory', 'Connection refused')])(
     'down: %s',
     (stderr) => {
@@ -182,7 +182,7 @@ describe('corosync-qdevice-tool when corosync-qdevice is not there', () => {
   );
 
   it.each([
-    ['may not be asked by this user', 3, NOT_RUNNING.replace('No such file or directory', 'Permission denied')],
+    ['denies access to this user', 3, NOT_RUNNING.replace('No such file or directory', 'Permission denied')],
     [
       'is frozen behind a full backlog',
       3,
@@ -198,7 +198,7 @@ describe('corosync-qdevice-tool when corosync-qdevice is not there', () => {
     ['said so, but with another exit code', 1, NOT_RUNNING],
     ['is not installed', 127, 'bash: line 1: corosync-qdevice-tool: command not found\n'],
     ['hung up before it answered', 0, ''],
-  ])('is not concluded when it %s: unknown', (_what, exitCode, stderr) => {
+  ])('is unknown, not down, when it %s', (_what, exitCode, stderr) => {
     expect(read('', exitCode, stderr)).toMatchObject({
       kind: 'unknown',
       finding: { code: 'qdevice_unreadable', params: { exitCode } },
@@ -206,7 +206,7 @@ describe('corosync-qdevice-tool when corosync-qdevice is not there', () => {
   });
 });
 
-describe('corosync-qdevice-tool printing what it never prints: unknown, with the line', () => {
+describe('unexpected output of corosync-qdevice-tool is unknown and names the line', () => {
   it.each<[string, string, string, RegExp]>([
     ['another model', 'Net\n', 'Carrier pigeon\n', /line 3 but saw/],
     ['node id 0', 'Node ID:\t\t1\n', 'Node ID:\t\t0\n', /line 4/],
@@ -245,7 +245,7 @@ describe('corosync-qdevice-tool printing what it never prints: unknown, with the
     expectUnknown(CONNECTED.replace(from, to), message);
   });
 
-  it('cut short anywhere but behind the lines that may be missing', () => {
+  it('truncated anywhere except before optional lines', () => {
     const optional = ['Connected since:', 'Echo reply received:'].map((label) => CONNECTED.indexOf(label));
     for (let length = 0; length < CONNECTED.length; length += 1)
       expect(read(CONNECTED.slice(0, length)).kind, `cut after ${length} characters`).toBe(

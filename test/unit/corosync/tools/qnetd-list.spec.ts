@@ -37,7 +37,7 @@ const valueOf = <T>(reading: ToolReading<T>): T => {
 const voteOf = (printed: string) => valueOf(read(DUO.replace('No change (ACK)', printed)))[0]?.clients[0]?.vote;
 
 describe('corosync-qnetd-tool -l -v', () => {
-  it('is asked as an argument vector without a shell', () => {
+  it('is run as an argument vector without a shell', () => {
     expect(qnetdListTool.command).toEqual(['corosync-qnetd-tool', '-l', '-v']);
   });
 
@@ -88,12 +88,12 @@ describe('corosync-qnetd-tool -l -v', () => {
     ['No change', { sent: 'noChange', stands: null }],
     ['Ask later', { sent: 'askLater', stands: null }],
     ['Wait for reply (ACK)', { sent: 'waitForReply', stands: 'ack' }],
-  ])('takes the vote that stands from "%s"', (printed, vote) => {
+  ])('reads the effective vote from "%s"', (printed, vote) => {
     expect(voteOf(printed)).toEqual(vote);
   });
 
   it.each(['ACK (NACK)', 'NACK (ACK)', 'No change (Ask later)', 'No change ()', 'Maybe', ''])(
-    'does not take "%s" for a vote: unknown',
+    'is unknown for the invalid vote "%s"',
     (printed) => {
       expect(read(DUO.replace('No change (ACK)', printed))).toMatchObject({
         kind: 'unknown',
@@ -102,7 +102,7 @@ describe('corosync-qnetd-tool -l -v', () => {
     },
   );
 
-  it('reads nothing as no cluster', () => {
+  it('reads empty output as no clusters', () => {
     expect(valueOf(read(''))).toEqual([]);
   });
 
@@ -116,12 +116,12 @@ describe('corosync-qnetd-tool -l -v', () => {
 
   it.each<[string, string, string]>([
     ['a cluster without clients', /    Node ID 1[^]*/.exec(DUO)?.[0] ?? '', ''],
-    ['a node id that is no number', 'Node ID 2', 'Node ID x'],
+    ['a non-numeric node id', 'Node ID 2', 'Node ID x'],
     ['an unknown algorithm', 'Fifty-Fifty split', 'Dice'],
     ['another remark after the algorithm', 'KAP Tie-breaker', 'Trust me'],
     ['an empty member of a list', '1, 2\n        Heur', '1, , 2\n        Heur'],
-    ['a data center that is no number', '1 (7)', '1 (x)'],
-    ['heuristics without what they are made of', ' (membership: Undefined, regular: Undefined)', ''],
+    ['a non-numeric data center', '1 (7)', '1 (x)'],
+    ['heuristics without their details', ' (membership: Undefined, regular: Undefined)', ''],
     ['a verified certificate without TLS', 'TLS active:\t\tNo', 'TLS active:\t\tNo (client certificate verified)'],
     [
       'lines in another order',
@@ -136,15 +136,15 @@ describe('corosync-qnetd-tool -l -v', () => {
   });
 });
 
-describe('what the clients of one cluster say', () => {
+describe('the data from one cluster’s clients', () => {
   it.each([
     ['two with one node id', 'Node ID 2', 'Node ID 1', [1, 1]],
-    ['one with the node id of nobody', 'Node ID 2', 'Node ID 0', [1, 0]],
-  ])('is read as it stands: %s', (_what, from, to, nodeIds) => {
+    ['one with an invalid node id', 'Node ID 2', 'Node ID 0', [1, 0]],
+  ])('is read as printed: %s', (_what, from, to, nodeIds) => {
     expect(valueOf(read(DUO.replace(from, to)))[0]?.clients.map(({ nodeId }) => nodeId)).toEqual(nodeIds);
   });
 
-  it('changes nothing of what is read of any other (invariant 21)', () => {
+  it('does not affect how other clusters are read (invariant 21)', () => {
     const clients = fc.array(anyQnetdClient, { minLength: 1, maxLength: 6 });
     const place = fc.nat({ max: 3 });
     fc.assert(
@@ -178,7 +178,7 @@ describe('a name that a hostile client chose', () => {
     ['a":\nb', 'a":\\u000ab'],
     ['x'.repeat(64), 'x'.repeat(64)],
     ['x'.repeat(400), `${'x'.repeat(255)}…`],
-  ])('is reported escaped, beside the others: %j', (name, reported) => {
+  ])('is reported in escaped form alongside the others: %j', (name, reported) => {
     expect(namesIn(printQnetdList([named(name), named('trio')]))).toEqual([reported, 'trio']);
     expect(clusterName(reported).ok).toBe(false);
   });
@@ -211,7 +211,7 @@ describe('a name that a hostile client chose', () => {
     return `x":\n${printQnetdList([duo]).split('\n').slice(1).join('\n')}${first}\n${rest.join('\n')}\nCluster "y`;
   };
 
-  it('cannot speak for a cluster that is connected: its name then stands there twice, and all is unknown (invariant 21)', () => {
+  it('cannot impersonate a connected cluster: the name then appears twice, and the list is unknown (invariant 21)', () => {
     fc.assert(
       fc.property(anyQnetdCluster, anyQnetdCluster, fc.boolean(), (victim, lie, victimFirst) => {
         const liar = named(feigned({ ...lie, name: victim.name }));
@@ -221,7 +221,7 @@ describe('a name that a hostile client chose', () => {
     );
   });
 
-  it('can feign one that is not connected, and then there are more clusters than qnetd counts', () => {
+  it('can imitate a disconnected cluster, but the list then has more clusters than qnetd counts', () => {
     const clusters = valueOf(read(printQnetdList([named(feigned(named('bank')))])));
     expect(clusters.map((cluster) => cluster.name)).toEqual(['x', 'bank', 'y']);
     const counted = { connectedClients: 2, connectedClusters: 1 } as QnetdStatus;
@@ -237,12 +237,12 @@ describe('a list against the status of the same qnetd', () => {
 
   it.each([
     ['the same counts', 1, 2],
-    ['a client more, which has not said who it is', 1, 3],
+    ['an extra client that has not identified itself', 1, 3],
   ])('agrees with %s', (_what, clusters, clients) => {
     expect(listContradictsStatus([duo], counted(clusters, clients), 'arbiter')).toBeNull();
   });
 
-  it('agrees when there is nothing', () => {
+  it('agrees if both are empty', () => {
     expect(listContradictsStatus([], counted(0, 0), 'arbiter')).toBeNull();
   });
 

@@ -23,7 +23,7 @@ const valueOf = <T>(reading: ToolReading<T>): T => {
 };
 
 describe('corosync-qnetd-tool -s -v', () => {
-  it('is asked as an argument vector without a shell', () => {
+  it('is run as an argument vector without a shell', () => {
     expect(qnetdStatusTool.command).toEqual(['corosync-qnetd-tool', '-s', '-v']);
   });
 
@@ -41,7 +41,7 @@ describe('corosync-qnetd-tool -s -v', () => {
     });
   });
 
-  it('reads a qnetd with a limit of clients, on one IPv6 address', () => {
+  it('reads a qnetd with a client limit, on one IPv6 address', () => {
     const text = STATUS.replace('*:5403', 'fd00::2:5404').replace(
       'Maximum send',
       'Maximum allowed clients:\t40\nMaximum send',
@@ -85,7 +85,7 @@ describe('corosync-qnetd-tool -s -v', () => {
     });
   });
 
-  it('is unknown when it was cut short anywhere, also to nothing', () => {
+  it('is unknown if it is truncated anywhere, or empty', () => {
     for (let length = 0; length < STATUS.length; length += 1)
       expect(read(STATUS.slice(0, length)).kind, `cut after ${length} characters`).toBe('unknown');
   });
@@ -94,7 +94,7 @@ describe('corosync-qnetd-tool -s -v', () => {
 describe.each([
   ['-s -v', qnetdStatusTool],
   ['-l -v', qnetdListTool],
-])('corosync-qnetd-tool %s when qnetd is not there', (_what, tool) => {
+])('corosync-qnetd-tool %s when qnetd is not running', (_what, tool) => {
   const fail = (exitCode: number, stderr: string) => tool.parse({ exitCode, stdout: '', stderr }, 'arbiter');
 
   it.each(['No such file or directory', 'Connection refused'])('is down on "%s"', (reason) => {

@@ -76,11 +76,11 @@ const expectUnknown = (stdout: string, exitCode: number, message: RegExp) => {
 };
 
 describe('corosync-quorumtool -s', () => {
-  it('is asked as an argument vector without a shell', () => {
+  it('is run as an argument vector without a shell', () => {
     expect(quorumtool.command).toEqual(['corosync-quorumtool', '-s']);
   });
 
-  it('reads the side of a partition that has lost: blocked, its own device not voting', () => {
+  it('reads the losing side of a split: blocked, with its device not voting', () => {
     expect(valueOf(read(SPLIT, 2))).toEqual({
       provider: 'corosync_votequorum',
       nodeCount: 1,
@@ -126,7 +126,7 @@ describe('corosync-quorumtool -s', () => {
     expect(valueOf(read(fixed, 2))).toMatchObject({ device: null, flags: [], members: [{ device: null }] });
   });
 
-  it('reads a node whose own device is not registered beside one whose is', () => {
+  it('reads a node whose device is not registered while its neighbour’s is', () => {
     const text = HEALTHY.replace('   A,V,NMW 10.77.1.1', '        NR 10.77.1.1').replace(
       '0x00000000          1            Qdevice',
       '0x00000000          0            Qdevice (votes 1)',
@@ -147,7 +147,7 @@ describe('corosync-quorumtool -s', () => {
     });
   });
 
-  it('leaves out what an administrator put behind a name with -X', () => {
+  it('omits the extra text that -X prints after a name', () => {
     const text = HEALTHY.replace('10.77.1.1 (local)', '10.77.1.1 [rack 7 (local)] (local)').replace(
       '10.77.1.2',
       '10.77.1.2 [12 bytes: 0A FF ]',
@@ -155,7 +155,7 @@ describe('corosync-quorumtool -s', () => {
     expect(valueOf(read(text, 0)).members.map((member) => member.name)).toEqual(['10.77.1.1', '10.77.1.2']);
   });
 
-  it('keeps a name empty that corosync did not know', () => {
+  it('leaves a name empty if corosync did not know it', () => {
     expect(valueOf(read(HEALTHY.replace('10.77.1.2', ''), 0)).members[1]?.name).toBe('');
   });
 
@@ -178,7 +178,7 @@ describe('corosync-quorumtool -s', () => {
 });
 
 describe('corosync-quorumtool while a membership forms', () => {
-  it('reports "Quorate: No" beside the flag Quorate as it was printed', () => {
+  it('reports "Quorate: No" with the flag Quorate as printed', () => {
     const text = HEALTHY.replace('Quorate:          Yes', 'Quorate:          No');
     expect(valueOf(read(text, 2))).toMatchObject({ quorate: false, flags: ['Quorate', 'Qdevice'] });
   });
@@ -229,7 +229,7 @@ describe('the exit code of corosync-quorumtool', () => {
     expectUnknown(text, exitCode, /exit code/);
   });
 
-  it.each([3, 124, 126, 127, 255, -1])('%i is none of the tool: unknown, whatever was printed', (exitCode) => {
+  it.each([3, 124, 126, 127, 255, -1])('%i is unexpected and yields unknown, whatever was printed', (exitCode) => {
     expectUnknown(HEALTHY, exitCode, new RegExp(`expected exit code 0 or 1 or 2 but saw "exit code ${exitCode}"`));
   });
 });
@@ -253,7 +253,7 @@ describe('corosync-quorumtool when corosync is down', () => {
     });
   });
 
-  it('hears it among what sudo says', () => {
+  it('finds the message among the output of sudo', () => {
     const stderr = 'sudo: unable to resolve host duo-1\nCannot initialize CMAP service\n';
     expect(read('', 1, stderr).kind).toBe('down');
   });
@@ -265,14 +265,14 @@ describe('corosync-quorumtool when corosync is down', () => {
     ['the words inside other words', '', 1, 'x Cannot initialize CMAP service\n'],
     ['no words', '', 1, ''],
     ['no such command', '', 127, 'bash: line 1: corosync-quorumtool: command not found\n'],
-  ])('is not concluded from %s: unknown', (_what, stdout, exitCode, stderr) => {
+  ])('is unknown, not down, for %s', (_what, stdout, exitCode, stderr) => {
     const reading = read(stdout, exitCode, stderr);
     expect(reading.kind).toBe('unknown');
     if (reading.kind === 'unknown' && stderr !== '') expect(reading.finding.params['stderr']).toBe(stderr.trim());
   });
 });
 
-describe('corosync-quorumtool printing what it never prints: unknown, with the line', () => {
+describe('unexpected output of corosync-quorumtool is unknown and names the line', () => {
   it.each<[string, string, string, RegExp]>([
     [
       'a word instead of a number',
@@ -312,7 +312,7 @@ describe('corosync-quorumtool printing what it never prints: unknown, with the l
       /fits the flags/,
     ],
     ['cast votes and brackets at once', '1            Qdevice\n', '1            Qdevice (votes 1)\n', /line 23/],
-    ['a row from memory never filled', '\n\nMembership', '\nUnable to get node 2 info\n\nMembership', /line 17/],
+    ['a row from uninitialised memory', '\n\nMembership', '\nUnable to get node 2 info\n\nMembership', /line 17/],
     ['another line at the end', 'Qdevice\n', 'Qdevice\n\n', /line 24/],
     ['a carriage return', 'Quorate:          Yes', 'Quorate:          Yes\r', /line 8 but saw ".*\\u000d"/],
     ['a ring id of three parts', '1.9', '1.9.9', /line 7/],
@@ -336,14 +336,14 @@ describe('corosync-quorumtool printing what it never prints: unknown, with the l
     expectUnknown(text, 0, message);
   });
 
-  it('cut short anywhere, unless nothing is missing', () => {
+  it('truncated anywhere', () => {
     for (let length = 0; length < HEALTHY.length; length += 1)
       expect(read(HEALTHY.slice(0, length), 0).kind, `cut after ${length} characters`).toBe('unknown');
   });
 });
 
 describe('the forms of one status', () => {
-  it('differ as text and agree as value', () => {
+  it('differ in text but parse to the same value', () => {
     const formats: QuorumtoolFormat[] = [true, false].flatMap((hexadecimalIds) =>
       [true, false].map((decimalRingId) => ({ hexadecimalIds, decimalRingId, quorateIsExitCode1: false })),
     );

@@ -43,7 +43,7 @@ const PRINTED: Record<ToolName, (value: unknown) => { texts: readonly string[]; 
 };
 
 describe('the states recorded from real daemons', () => {
-  it('are at least 25, each with a sentence for a person and something that must be read', () => {
+  it('number at least 25, each with a description and expected values', () => {
     expect(STATES.length).toBeGreaterThanOrEqual(25);
     for (const [, { sentence, hosts }] of STATES) {
       expect(sentence.length).toBeGreaterThan(40);
@@ -51,7 +51,7 @@ describe('the states recorded from real daemons', () => {
     }
   });
 
-  it('hold each kind of reading of each tool that a real state can bring about', () => {
+  it('cover every kind of reading that each tool can really produce', () => {
     const kinds = STATES.flatMap(([, recording]) =>
       outputsOf(recording).map(({ host, tool, output }) => `${tool} ${readOutput(tool, output, host).kind}`),
     );
@@ -80,13 +80,13 @@ describe.each(STATES)('%s', (_state, { sentence, hosts }) => {
     }
   });
 
-  it('is unknown only where the tool gave no answer, or a forged one', () => {
+  it('is unknown only if the tool gave no answer or a forged one', () => {
     for (const { host, tool, output } of outputsOf({ sentence, hosts }))
       if (readOutput(tool, output, host).kind === 'unknown')
         expect([output.exitCode !== 0 && output.stdout === '', output.stdout === '', isForged(output)]).toContain(true);
   });
 
-  it('is read alike from decimal and hexadecimal node ids', () => {
+  it('reads the same with decimal and hexadecimal node ids', () => {
     for (const [host, recorded] of Object.entries(hosts)) expect(formsAgree(recorded), host).toBe(true);
   });
 });
@@ -104,13 +104,13 @@ describe('the list of clusters against the status, in the states recorded', () =
     return listContradictsStatus(list.value, status.value, 'arbiter') !== null;
   });
 
-  it('agrees in all but the one where a name feigns a cluster', () => {
+  it('agrees except where a name imitates a cluster', () => {
     expect(contradictions.map(([state]) => state)).toEqual(['name-that-feigns-an-absent-cluster']);
   });
 });
 
-describe('one look at a node', () => {
-  it('may say "Quorate: Yes" on both sides of a cut (invariant 21): only its total votes tell that a membership forms', () => {
+describe('a single reading of a node', () => {
+  it('may say "Quorate: Yes" on both sides of a split (invariant 21): only the total votes show that a membership is forming', () => {
     const { hosts } = recordingOf('lowest-node-cut-both-quorate');
     const looks = ['duo-1', 'duo-2'].map((host) => {
       const reading = quorumtool.parse(hosts[host]?.outputs.quorumtool as RecordedOutput, host);

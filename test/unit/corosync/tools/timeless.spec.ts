@@ -18,8 +18,8 @@ const quorum = printQuorumStatus(view.quorum.value, {
 });
 const device = printQdeviceStatus(view.device.value);
 
-describe('an output without its moments', () => {
-  it('is the same at any moment', () => {
+describe('an output without its timestamps', () => {
+  it('is the same at any time', () => {
     const later = quorum.replace(/^Date:.*$/m, 'Date:             Mon Jan  5 07:08:09 2026');
     expect(later).not.toBe(quorum);
     expect(quorumtool.parse({ exitCode: 0, stdout: later, stderr: '' }, 'n').kind).toBe('known');
@@ -39,7 +39,7 @@ describe('an output without its moments', () => {
     expect(timeless(silent)).not.toBe(timeless(device));
   });
 
-  it('never hides what the parser would not read: alike without moments, known both or neither', () => {
+  it('never hides a parse error: outputs that differ only in timestamps are both known or both not', () => {
     const line = quorum.indexOf('Date:');
     const lineEnd = quorum.indexOf('\n', line);
     const damages = fc.record({

@@ -5,7 +5,7 @@ import type { Instant } from '../../../../src/kernel/time.ts';
 export interface History {
   /** Oldest first. */
   readonly changes: readonly PresenceChange[];
-  /** Until when what the last change says is backed by views. */
+  /** When the views behind the last change expire. */
   readonly evidenceUntil: Instant | null;
 }
 
@@ -17,7 +17,7 @@ export const stretchesOf = (changes: readonly PresenceChange[], evidenceUntil: I
   return told;
 };
 
-/** The account of a whole history at once. */
+/** The availability of a whole history. */
 export const availability = ({
   changes,
   evidenceUntil,

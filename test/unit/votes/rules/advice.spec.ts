@@ -17,14 +17,14 @@ const one = (findings: readonly Finding[], code: string): Finding => {
 };
 
 describe('adviceFor', () => {
-  it.each([true, false])('2 nodes are strongly recommended a device (risk accepted: %s)', (acceptOddNodeRisk) => {
+  it.each([true, false])('strongly recommends a device for 2 nodes (risk accepted: %s)', (acceptOddNodeRisk) => {
     const advice = adviceFor({ nodeCount: 2, acceptOddNodeRisk });
     expect(codes(advice)).toEqual(['info qdevice_strongly_recommended']);
     expect(advice[0]?.params).toEqual({ nodeCount: 2, lossesWithArbiter: 1, lossesWithoutArbiter: 0 });
     expect(advice[0]?.message).toContain('2 of 3 votes');
   });
 
-  it.each([4, 6, 8, 10, 12, 14, 16])('%i nodes are recommended one', (nodeCount) => {
+  it.each([4, 6, 8, 10, 12, 14, 16])('recommends a device for %i nodes', (nodeCount) => {
     const advice = adviceFor({ nodeCount, acceptOddNodeRisk: false });
     expect(codes(advice)).toEqual(['info qdevice_recommended']);
     expect(advice[0]?.params).toEqual({
@@ -34,14 +34,11 @@ describe('adviceFor', () => {
     });
   });
 
-  it.each([3, 5, 7, 9, 11, 13, 15])(
-    '%i nodes are refused, with the three risks that acceptance would mean',
-    (nodeCount) => {
-      const advice = adviceFor({ nodeCount, acceptOddNodeRisk: false });
-      expect(codes(advice)).toEqual(['error odd_node_risk_not_accepted', ...RISKS]);
-      expect(advice[0]?.subject).toBe('acceptOddNodeRisk');
-    },
-  );
+  it.each([3, 5, 7, 9, 11, 13, 15])('refuses %i nodes and lists the three risks', (nodeCount) => {
+    const advice = adviceFor({ nodeCount, acceptOddNodeRisk: false });
+    expect(codes(advice)).toEqual(['error odd_node_risk_not_accepted', ...RISKS]);
+    expect(advice[0]?.subject).toBe('acceptOddNodeRisk');
+  });
 
   it.each([3, 5, 7, 9, 11, 13, 15])('%i nodes with the risk accepted still carry the three warnings', (nodeCount) => {
     expect(codes(adviceFor({ nodeCount, acceptOddNodeRisk: true }))).toEqual(RISKS);
@@ -51,7 +48,7 @@ describe('adviceFor', () => {
     expect(codes(adviceFor({ nodeCount, acceptOddNodeRisk: true }))).toEqual(['error too_few_nodes']);
   });
 
-  it('names the figures of 3 nodes: 2 of 5 votes on the device, nothing survived without it', () => {
+  it('gives the figures for 3 nodes: the device has 2 of 5 votes, and no loss is survived without it', () => {
     const advice = adviceFor({ nodeCount: 3, acceptOddNodeRisk: true });
     const point = one(advice, 'qdevice_single_point_of_failure');
     expect(point.params).toEqual({
@@ -67,7 +64,7 @@ describe('adviceFor', () => {
     expect(point.message).toContain('survives the loss of 1 node.');
   });
 
-  it('lets N−1 of N nodes fall, so the last one is left with everything', () => {
+  it('warns that N−1 of N nodes may fail, leaving all load on the last', () => {
     const overload = one(adviceFor({ nodeCount: 5, acceptOddNodeRisk: true }), 'last_node_overload');
     expect(overload.params).toEqual({ nodeCount: 5, lossesWithArbiter: 4 });
     expect(overload.message).toContain('4 nodes of 5');
@@ -83,7 +80,7 @@ describe('adviceFor', () => {
     expect(ceph.message).toContain(words);
   });
 
-  it('explains itself in whole sentences', () => {
+  it('uses complete sentences', () => {
     for (const nodeCount of [1, 2, 3, 4, 5, 8]) {
       for (const { message } of adviceFor({ nodeCount, acceptOddNodeRisk: false })) {
         expect(message).toMatch(/^[A-Z].{40,}\.$/);

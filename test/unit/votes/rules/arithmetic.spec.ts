@@ -45,13 +45,13 @@ describe('deviceFor', () => {
     expect(deviceFor(nodeCount)).toEqual(nodeCount % 2 === 0 ? { algorithm: 'ffsplit', votes: 1 } : odd);
   });
 
-  it.each([0, -2, 2.5, Number.NaN, Number.POSITIVE_INFINITY])('%d is no number of nodes', (nodeCount) => {
+  it.each([0, -2, 2.5, Number.NaN, Number.POSITIVE_INFINITY])('refuses %d as a number of nodes', (nodeCount) => {
     expect(() => deviceFor(nodeCount)).toThrow(RangeError);
     expect(() => figures({ nodeCount, device: null, twoNode: false, arbiter: 'up' })).toThrow(RangeError);
   });
 });
 
-describe('node losses survived while the arbiter is away', () => {
+describe('node losses survived while the arbiter is down', () => {
   it.each([
     [2, 0],
     [4, 1],
@@ -141,7 +141,7 @@ describe('forecast', () => {
   });
 });
 
-describe('losses, counted against each single loss', () => {
+describe('survivable losses, checked one loss at a time', () => {
   const shapes = fc.record({
     nodeCount: fc.integer({ min: 1, max: 16 }),
     device: fc.option(
@@ -169,7 +169,7 @@ describe('losses, counted against each single loss', () => {
     );
   });
 
-  it('each node lost is one loss fewer still to be survived', () => {
+  it('each lost node reduces the figure by one', () => {
     for (const nodeCount of oneToSixteen.slice(1)) {
       const device = deviceFor(nodeCount);
       const { quorum, nodeLossesSurvived } = figures({ nodeCount, device, twoNode: false, arbiter: 'up' });
@@ -187,7 +187,7 @@ describe('losses, counted against each single loss', () => {
 });
 
 describe('unrivalledDeviceVotes', () => {
-  it('ffsplit votes from half of the nodes on', () => {
+  it('ffsplit votes for at least half of the nodes', () => {
     const device: Device = { algorithm: 'ffsplit', votes: 1 };
     expect([0, 1, 2, 3, 4].map((size) => unrivalledDeviceVotes(device, size, 4))).toEqual([0, 0, 1, 1, 1]);
     expect([1, 2, 3].map((size) => unrivalledDeviceVotes(device, size, 3))).toEqual([0, 1, 1]);

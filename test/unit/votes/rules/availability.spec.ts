@@ -35,8 +35,8 @@ const asked = (question: Partial<Question> & Pick<Question, 'changes'>) =>
 
 const total = (times: PresenceTimes): number => Object.values(times).reduce((sum, ms) => sum + ms, 0);
 
-describe('the time that a vote was there', () => {
-  it('is unknown before the first look, and never present then', () => {
+describe('the availability of a vote', () => {
+  it('is unknown, never present, before the first reading', () => {
     expect(asked({ changes: [change(400, 'present')] }).times).toEqual({
       present: 600,
       degraded: 0,
@@ -46,17 +46,17 @@ describe('the time that a vote was there', () => {
     expect(asked({ changes: [] }).times).toMatchObject({ present: 0, unknown: 1000 });
   });
 
-  it('goes on from a change before the period', () => {
+  it('continues from a change before the period', () => {
     expect(asked({ changes: [change(-500, 'present')] }).times).toMatchObject({ present: 1000 });
   });
 
-  it('ends with the evidence: what nobody saw is unknown, also while the service was away', () => {
+  it('becomes unknown when the evidence expires, including while the service was down', () => {
     const changes = [change(0, 'present')];
     expect(asked({ changes, evidenceUntil: instant(300) }).times).toMatchObject({ present: 300, unknown: 700 });
     expect(asked({ changes, evidenceUntil: null }).times).toMatchObject({ present: 0, unknown: 1000 });
   });
 
-  it('is what each change says until the next one', () => {
+  it('follows each change until the next', () => {
     const changes = [change(0, 'present'), change(100, 'degraded'), change(300, 'absent'), change(600, 'present')];
     expect(asked({ changes }).times).toEqual({ present: 500, degraded: 200, absent: 300, unknown: 0 });
   });
@@ -65,7 +65,7 @@ describe('the time that a vote was there', () => {
 describe('an incident', () => {
   const outage = [change(0, 'present'), change(100, 'degraded'), change(300, 'absent'), change(600, 'present')];
 
-  it('is one from the first trouble to the end of the last, and tells the worst of it with its reasons', () => {
+  it('spans consecutive faults, and reports the worst with its reasons', () => {
     expect(asked({ changes: outage }).incidents).toEqual([
       {
         from: 100,
@@ -80,22 +80,22 @@ describe('an incident', () => {
     ]);
   });
 
-  it('keeps its beginning before the period, and has no end while it goes on', () => {
+  it('keeps a start before the period, and has no end while it is ongoing', () => {
     const [incident] = asked({ changes: outage, period: between(400, 500) }).incidents;
     expect(incident).toMatchObject({ from: 100, to: null, lengthMs: 100 });
   });
 
-  it('tells only what lies in the period', () => {
+  it('reports only what lies within the period', () => {
     const [incident] = asked({ changes: outage, period: between(100, 200) }).incidents;
     expect(incident).toMatchObject({ presence: 'degraded', state: 'at-risk', changeId: 'change at 100' });
   });
 
-  it('is there while the evidence has run out, without a change that would give reasons', () => {
+  it('begins when the evidence expires, with no change to give reasons', () => {
     const { incidents } = asked({ changes: [change(0, 'present')], evidenceUntil: instant(300) });
     expect(incidents).toMatchObject([{ from: 300, to: null, presence: 'unknown', changeId: null }]);
   });
 
-  it('is one of the last so many that are told, and all are counted', () => {
+  it('is always counted, but only the latest ones are listed', () => {
     const changes = Array.from({ length: 10 }, (_, index) =>
       change(index * 10, index % 2 === 0 ? 'absent' : 'present'),
     );
@@ -103,7 +103,7 @@ describe('an incident', () => {
     expect([incidents.map(({ from }) => from), incidentCount]).toEqual([[60, 80], 5]);
   });
 
-  it('is not made of the time before the first look', () => {
+  it('does not include the time before the first reading', () => {
     expect(asked({ changes: [change(400, 'present')] }).incidents).toEqual([]);
     expect(asked({ changes: [change(400, 'absent')] }).incidents).toMatchObject([{ from: 400, lengthMs: 600 }]);
   });
@@ -112,13 +112,13 @@ describe('an incident', () => {
 describe('maintenance', () => {
   const outage = [change(0, 'present'), change(100, 'absent'), change(600, 'present')];
 
-  it('counts when it was made before the outage began', () => {
+  it('counts if it was created before the outage began', () => {
     const { inMaintenance, incidents } = asked({ changes: outage, windows: [window(50, 700, 100)] });
     expect(inMaintenance).toEqual({ present: 0, degraded: 0, absent: 500, unknown: 0 });
     expect(incidents).toMatchObject([{ maintenanceMs: 500, inMaintenance: true }]);
   });
 
-  it('does not count when it was made afterwards, however far back it reaches', () => {
+  it('does not count if it was created afterwards, however far it is backdated', () => {
     const { inMaintenance, incidents } = asked({ changes: outage, windows: [window(50, 700, 101)] });
     expect(total(inMaintenance)).toBe(0);
     expect(incidents).toMatchObject([{ inMaintenance: false }]);
@@ -138,7 +138,7 @@ describe('maintenance', () => {
     });
   });
 
-  it('planned during an outage does not count because the outage was unknown or degraded in between', () => {
+  it('planned during an outage does not count, even if the vote was unknown or degraded in between', () => {
     const changes = [
       ...[change(0, 'present'), change(100, 'absent'), change(200, 'unknown'), change(300, 'absent')],
       ...[change(400, 'degraded'), change(500, 'present')],
@@ -188,7 +188,7 @@ describe('any history', () => {
     );
   });
 
-  it('is present only where a change said so and views backed it (invariant 21)', () => {
+  it('is present only if a change recorded that and fresh views backed it (invariant 21)', () => {
     fc.assert(
       fc.property(histories, periods, (history, period) => {
         const { changes, evidenceUntil } = history;
@@ -204,7 +204,7 @@ describe('any history', () => {
     );
   });
 
-  it('is in maintenance no longer than it was away, and never while it was present', () => {
+  it('counts maintenance only for time in which the vote was not present', () => {
     fc.assert(
       fc.property(histories, periods, (history, period) => {
         const { times, inMaintenance, incidents } = availability({ ...history, period });
@@ -216,7 +216,7 @@ describe('any history', () => {
     );
   });
 
-  it('has incidents that are apart, in order, and together last as long as the vote was not present after the first look', () => {
+  it('has disjoint, ordered incidents that add up to the time without presence since the first reading', () => {
     fc.assert(
       fc.property(histories, periods, (history, period) => {
         const { times, incidents } = availability({ ...history, period });

@@ -25,33 +25,33 @@ const sightOf = (...list: readonly Fault[]) => {
 };
 const status = withStatus({});
 
-describe('what an arbiter says something else of', () => {
-  it('is nothing, when it says the same', () => {
+describe('the changed clusters of an arbiter', () => {
+  it('are none if the reading is the same', () => {
     expect(changedClusters(sightOf(status), sightOf(status))).toEqual(new Set());
   });
 
-  it('is everything at first', () => {
+  it('are all for the first reading', () => {
     expect(changedClusters(null, sightOf(status))).toBe('all');
   });
 
-  it('is the one cluster of which a client changed', () => {
+  it('include only the cluster whose client changed', () => {
     expect(
       changedClusters(sightOf(status), sightOf(withClient(1, { vote: { sent: 'nack', stands: 'nack' } }), status)),
     ).toEqual(new Set(['c1']));
   });
 
-  it('is a cluster that comes or goes, and nobody else for that', () => {
+  it('include only the cluster that appeared or disappeared', () => {
     const gone = withClusters((clusters) => clusters.filter(({ name }) => name !== 'other'));
     expect(changedClusters(sightOf(status), sightOf(gone, status))).toEqual(new Set(['other']));
     expect(changedClusters(sightOf(gone, status), sightOf(status))).toEqual(new Set(['other']));
   });
 
-  it('concerns the twin of a name that differs in case', () => {
+  it('include a name that differs only in case', () => {
     const twin = withClusters((clusters) => [...clusters, ...clusters.slice(0, 1).map(named('OTHER'))]);
     expect(changedClusters(sightOf(status), sightOf(twin, status))).toEqual(new Set(['other']));
   });
 
-  it('is everything, when qnetd goes down, takes plaintext, or contradicts itself', () => {
+  it('are all if qnetd goes down, accepts plaintext or contradicts itself', () => {
     const finding = error('qnetd_down', 'arbiter', 'Down.');
     const down = { ...sightOf(status), status: { kind: 'down', finding } as const };
     expect(changedClusters(sightOf(status), down)).toBe('all');
@@ -60,20 +60,20 @@ describe('what an arbiter says something else of', () => {
   });
 });
 
-describe('how long views count', () => {
+describe('how long views stay fresh', () => {
   it.each([
     [5_000, 30_000],
     [10_000, 40_000],
     [300_000, 750_000],
-  ])('an arbiter that is asked each %i ms: %i ms', (arbiterEveryMs, limit) => {
+  ])('an arbiter that is read every %i ms: %i ms', (arbiterEveryMs, limit) => {
     expect(limitsOf({ arbiterEveryMs, nodesEveryMs: 60_000 }).arbiterFreshMs).toBe(limit);
   });
 
-  it('nodes that are asked each minute: two and a half', () => {
+  it('nodes that are read every minute: two and a half minutes', () => {
     expect(limitsOf({ arbiterEveryMs: 5_000, nodesEveryMs: 60_000 }).nodeFreshMs).toBe(150_000);
   });
 
-  it('ends with the first of those that count, and is over when none does', () => {
+  it('until the first fresh view expires; null if none is fresh', () => {
     const healthy = world({ nodeCount: 2 });
     const end = freshUntil(healthy);
     expect(end).toBe(NOW + healthy.limits.arbiterFreshMs + 1);

@@ -35,12 +35,12 @@ describe('several views of one node', () => {
   } as const;
   const older = instant(NOW - 5000);
 
-  it('a failed attempt voids our own earlier look', () => {
+  it('a failed attempt voids the service’s earlier reading', () => {
     const state = voteState({ ...healthy, nodes: [first, { ...second, at: older }, failedAttempt] });
     expect(codes(state)).toContain('node_unreachable');
   });
 
-  it('a node that pushes while we cannot reach it is listed as a source, and stays unreached', () => {
+  it('an unreachable node that pushes is listed as a source, but stays unreachable', () => {
     const state = voteState({ ...healthy, nodes: [first, failedAttempt, { ...second, at: older, source: 'push' }] });
     expect(codes(state)).toContain('node_unreachable');
     expect(state.sources.map(({ source, ageMs }) => [source, ageMs])).toEqual([
@@ -50,7 +50,7 @@ describe('several views of one node', () => {
     ]);
   });
 
-  it('a push that is newer than our look lowers the state; one that is older has been looked over', () => {
+  it('a push lowers the state if it is newer than our reading, and is superseded if it is older', () => {
     const bad = withOwnRow(2, (row) => ({ ...row, device: 'not-registered' }))(healthy).nodes[1] ?? second;
     const newerIsBad = { ...healthy, nodes: [first, { ...second, at: older }, { ...bad, source: 'push' as const }] };
     const newerIsGood = { ...healthy, nodes: [first, second, { ...bad, at: older, source: 'push' as const }] };
@@ -59,7 +59,7 @@ describe('several views of one node', () => {
     expect(voteState(newerIsGood).state).toBe('ok');
   });
 
-  it('of a push and a look of the same moment the look counts', () => {
+  it('our reading wins over a push from the same moment', () => {
     const bad = withOwnRow(2, (row) => ({ ...row, device: 'not-registered' }))(healthy).nodes[1] ?? second;
     const pushed = { ...bad, source: 'push' as const };
     expect(voteState({ ...healthy, nodes: [first, second, pushed] }).state).toBe('ok');
@@ -71,7 +71,7 @@ describe('several views of one node', () => {
     expect(state.state).toBe('ok');
   });
 
-  it('stale sources are listed as what they are', () => {
+  it('stale sources are listed as stale', () => {
     const state = voteState(staleNode(2)(healthy));
     expect(state.sources.map((source) => source.fresh)).toEqual([true, true, false]);
     expect(state.sources[2]?.ageMs).toBe(LIMITS.nodeFreshMs + 1);
@@ -96,7 +96,7 @@ describe('two nodes behind one address, reached by different ports', () => {
   });
   const translated = withClients((clients) => clients.map((one, port) => ({ ...one, address: OUTSIDE, port })));
 
-  it('are told apart: all is well when it is', () => {
+  it('are distinguished, so a healthy cluster is ok', () => {
     expect(voteState(behindOne(translated(world({ nodeCount: 2 }))))).toMatchObject({ state: 'ok', findings: [] });
   });
 
@@ -115,18 +115,18 @@ describe('the list of the arbiter and its status', () => {
   const nobody = withClusters(() => [])(world({ nodeCount: 2 }));
   const codesOf = (evidence: VoteEvidence): string[] => codes(voteState(evidence));
 
-  it('an empty list is believed when the status counts no cluster either', () => {
+  it('an empty list is trusted if the status also counts no clusters', () => {
     expect(codesOf(withStatus({})(nobody))).toContain('cluster_absent_at_arbiter');
   });
 
-  it('an empty list is not believed without a status, nor against one that counts a cluster', () => {
+  it('an empty list is not trusted without a status, or if the status counts a cluster', () => {
     for (const evidence of [nobody, withStatus({ connectedClusters: 1, connectedClients: 2 })(nobody)]) {
       expect(codesOf(evidence)).toContain('arbiter_unreadable');
       expect(codesOf(evidence)).not.toContain('cluster_absent_at_arbiter');
     }
   });
 
-  it('a status that finds qnetd down, or cannot be read, outweighs the list beside it', () => {
+  it('a status that is down or unreadable overrides the list', () => {
     const beside = (kind: 'down' | 'unknown'): VoteEvidence => {
       const evidence = world({ nodeCount: 2 });
       const finding = { code: 'qnetd', severity: 'error', subject: 'arbiter', message: 'No.', params: {} } as const;

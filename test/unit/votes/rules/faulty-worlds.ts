@@ -27,7 +27,7 @@ import {
   type Fault,
 } from './worlds.ts';
 
-/** A fault in an otherwise healthy four-node cluster, and what must be said of it. */
+/** A fault in an otherwise healthy four-node cluster, with the expected result. */
 export interface SingleFault {
   readonly world: string;
   readonly fault: Fault;
@@ -42,7 +42,7 @@ const elsewhere = 9 as NodeId;
 /** One fault at a time: each alone must forbid `ok`. */
 export const singleFaults: readonly SingleFault[] = [
   {
-    world: 'the client of node 2 comes from an address that is no node’s',
+    world: 'the client of node 2 comes from an unknown address',
     fault: withClient(2, { address: '10.66.6.6' }),
     state: 'at-risk',
     says: 'client_from_elsewhere',
@@ -95,7 +95,7 @@ export const singleFaults: readonly SingleFault[] = [
     says: 'arbiter_device_differs',
   },
   {
-    world: 'a stranger speaks under the name of the cluster',
+    world: 'an unregistered client connects as the cluster',
     fault: withClients((clients) => [
       ...clients,
       ...clients.slice(0, 1).map((one) => ({ ...one, nodeId: elsewhere, address: '::ffff:10.77.9.9' })),
@@ -110,7 +110,7 @@ export const singleFaults: readonly SingleFault[] = [
     says: 'client_absent',
   },
   {
-    world: 'two clients speak for one node',
+    world: 'two clients connect as one node',
     fault: withClients((clients) => [...clients, ...clients.slice(0, 1).map((one) => ({ ...one, port: 1 }))]),
     state: 'at-risk',
     says: 'client_duplicated',
@@ -158,7 +158,7 @@ export const singleFaults: readonly SingleFault[] = [
     says: 'client_undecided',
   },
   {
-    world: 'the arbiter says "No change" and nothing stands',
+    world: 'the arbiter says "No change" without an effective vote',
     fault: withClient(2, { vote: { sent: 'noChange', stands: null } }),
     state: 'at-risk',
     says: 'client_undecided',
@@ -182,7 +182,7 @@ export const singleFaults: readonly SingleFault[] = [
     says: 'ring_ids_differ',
   },
   {
-    world: 'one node is of another ring',
+    world: 'one node has a different ring id',
     fault: withQuorum(4, (status) => ({ ...status, ringId: oddRing })),
     state: 'at-risk',
     says: 'ring_ids_differ',
@@ -334,7 +334,7 @@ export const singleFaults: readonly SingleFault[] = [
     says: 'qdevice_unreadable',
   },
   {
-    world: 'one device daemon is for ever Connecting',
+    world: 'one device daemon is stuck in Connecting',
     fault: withNet(2, { state: 'connecting', tlsActive: null }),
     state: 'at-risk',
     says: 'device_not_connected',
@@ -371,7 +371,7 @@ export const singleFaults: readonly SingleFault[] = [
     says: 'unexpected_member',
   },
   {
-    world: 'the registration has a node more than the cluster',
+    world: 'the registration has one more node than the cluster',
     fault: withInventory((inventory) => ({
       ...inventory,
       nodes: [...inventory.nodes, { id: '10.77.1.5', nodeId: 5 as NodeId, address: '10.77.1.5' }],

@@ -5,14 +5,14 @@ import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { addressOf, faults, withClients, withNet, withOwnRow, withQuorum, world, type Fault } from './worlds.ts';
 import { repeats } from '../../../runner/selection.ts';
 
-/** What may really be wrong with a cluster, as all its sources would tell it if none of them lied. */
+/** Real faults of a cluster, as honest sources would report them. */
 interface Trouble {
   readonly says: string;
   readonly nodeCount: number;
   readonly truth: VoteEvidence;
 }
 
-/** The device daemon of a node does not run, or is not let in: its node, the others and the arbiter all see it. */
+/** A node's device daemon is stopped or refused; that node, the others and the arbiter all see it. */
 const deviceAway =
   (id: number, others: readonly number[]): Fault =>
   (evidence) =>
@@ -51,7 +51,7 @@ const troubles: fc.Arbitrary<Trouble> = fc
     return { nodeCount, ...(made[kind] ?? expect.fail('no such trouble')) };
   });
 
-/** One source says what it would say if all were well: the most that a liar, or a replay of better days, can do. */
+/** One source reports good health: the best that a forgery or a replay can do. */
 const lies = (nodeCount: number): { readonly liar: string; readonly forge: Fault }[] => {
   const better = world({ nodeCount });
   const ofNode = (id: number): Fault => {
@@ -74,7 +74,7 @@ const forged = troubles.chain((trouble) =>
 );
 
 describe('one source that lies', () => {
-  it('never makes ok of a cluster that is not (invariant 21)', () => {
+  it('never makes an unhealthy cluster ok (invariant 21)', () => {
     fc.assert(
       fc.property(forged, ({ says, liar, seen }) => {
         expect(voteState(seen).state, `${says}, and ${liar} says that all is well`).not.toBe('ok');
@@ -83,12 +83,12 @@ describe('one source that lies', () => {
     );
   });
 
-  it('is what the property above is about: without the trouble the same worlds are ok', () => {
+  it('is really tested above: without the fault, the same worlds are ok', () => {
     for (const nodeCount of [2, 4, 6])
       for (const { forge } of lies(nodeCount)) expect(voteState(forge(world({ nodeCount }))).state).toBe('ok');
   });
 
-  it('never makes ok of a cluster whose other views have grown old', () => {
+  it('never makes a cluster ok if its other views have expired', () => {
     fc.assert(
       fc.property(fc.constantFrom(2, 4, 6), fc.nat(), (nodeCount, which) => {
         const healthy = world({ nodeCount });

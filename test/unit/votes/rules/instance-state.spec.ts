@@ -24,7 +24,7 @@ const registered: readonly RegisteredCluster[] = [
   { name: 'neighbour', nodes: [{ nodeId: 1, addresses: ['10.77.9.1'] }] },
 ];
 
-/** qnetd as it is after these faults, and what a cluster on it is then. */
+/** The state of qnetd and of its cluster after these faults. */
 const after = (...list: readonly Fault[]) => faults(...list, withStatus({}))(world({ nodeCount: 2 }));
 const sightOf = (evidence: ReturnType<typeof after>): InstanceSight => {
   if (!evidence.arbiter) throw new Error('no arbiter here');
@@ -61,19 +61,19 @@ describe('an instance', () => {
     expect(instanceState(sightOf(after()), registered)).toEqual({ state: 'ok', findings: [], clients: 2 });
   });
 
-  it('is unreachable when it could not be asked', () => {
+  it('is unreachable if it could not be read', () => {
     const finding = error('ssh_timeout', 'arbiter', 'No answer.');
     const sight: InstanceSight = { reading: { kind: 'unknown', finding }, unreachable: finding };
     expect(instanceState(sight, registered)).toEqual({ state: 'unreachable', findings: [finding], clients: null });
   });
 
-  it('is degraded when qnetd is down, without a word on its clients', () => {
+  it('is degraded if qnetd is down, and its clients are unknown', () => {
     const finding = error('qnetd_down', 'arbiter', 'Down.');
     const sight: InstanceSight = { reading: { kind: 'down', finding }, status: { kind: 'down', finding } };
     expect(instanceState(sight, registered)).toEqual({ state: 'degraded', findings: [finding], clients: null });
   });
 
-  it('is degraded when it lists nobody, with exit code 0, while its status counts clients', () => {
+  it('is degraded if its list is empty with exit code 0 while its status counts clients', () => {
     const evidence = faults(
       withStatus({}),
       withClusters(() => []),
@@ -86,7 +86,7 @@ describe('an instance', () => {
     });
   });
 
-  it('is degraded when it does not demand TLS', () => {
+  it('is degraded if it does not require TLS', () => {
     const evidence = faults(withStatus({ tls: 'supported' }))(world({ nodeCount: 2 }));
     expect(instanceState(sightOf(evidence), registered).findings.map(({ code }) => code)).toEqual([
       'arbiter_accepts_plaintext',
@@ -94,7 +94,7 @@ describe('an instance', () => {
   });
 });
 
-describe('a client that should not be there is found at that very look', () => {
+describe('an unauthorised client is found in a single reading', () => {
   it.each<[string, Fault, string, string]>([
     [
       'without a certificate',
@@ -124,21 +124,21 @@ describe('a client that should not be there is found at that very look', () => {
     expect(cluster.codes).toContain(onCluster);
   });
 
-  it('one that is both unregistered and without a certificate: both are said', () => {
+  it('one that is unregistered and has no certificate: both are reported', () => {
     const tls = { active: false, certificateVerified: false };
     const fault = withClients((clients) => [...clients, another({ nodeId: 7 as NodeId, address: '10.66.6.6', tls })]);
     expect(codesAfter(fault).codes).toEqual(['client_not_verified', 'unexpected_client']);
     expect(ofCluster(fault).codes).toEqual(expect.arrayContaining(['client_not_verified', 'unexpected_client']));
   });
 
-  it('one under a name that nobody registered, its case included', () => {
+  it('one with an unregistered name, compared case-sensitively', () => {
     for (const name of ['stranger', CLUSTER.toUpperCase()]) {
       const fault = withClusters((clusters) => [...clusters, foreign(name, [another({ address: '10.66.6.6' })])]);
       expect(codesAfter(fault)).toEqual({ state: 'degraded', codes: ['client_of_unknown_cluster'] });
     }
   });
 
-  it('one that says to be a node that another client is: on the arbiter and on the cluster, and on no other', () => {
+  it('one that claims the node id of another client: on the arbiter and on that cluster only', () => {
     const second = another({ address: '10.66.6.6', port: 4711 });
     const fault = withClients((clients) => [...clients, second]);
     const { state, codes } = codesAfter(fault);
@@ -161,22 +161,22 @@ describe('a client that should not be there is found at that very look', () => {
   });
 });
 
-describe('addresses that are translated on the way', () => {
+describe('translated addresses', () => {
   const translated = withClients((clients) => clients.map((one, port) => ({ ...one, address: '192.0.2.1', port })));
 
-  it('are only told of, where all clients have shown the certificate and come from one address', () => {
+  it('are only information if all clients are verified and share one address', () => {
     expect(codesAfter(translated)).toEqual({ state: 'ok', codes: ['client_from_elsewhere', 'client_from_elsewhere'] });
     expect(ofCluster(translated)).toEqual({ state: 'ok', codes: ['client_from_elsewhere', 'client_from_elsewhere'] });
   });
 
-  it('are no stranger’s when one node of two is lost: the other one says itself that it is connected', () => {
+  it('are not suspect if one of two nodes is lost and the other reports that it is connected', () => {
     const evidence = faults(translated, withStatus({}))(world({ nodeCount: 2, down: [2] }));
     expect(unauthorisedClientsIn(voteState(evidence).findings)).toEqual([]);
     expect(unauthorisedClientsIn(instanceState(sightOf(evidence), registered).findings)).toEqual([]);
     expect(voteState(evidence).findings.map(({ code }) => code)).toContain('client_from_elsewhere');
   });
 
-  it('may be a stranger’s when the one node that is left is not connected; and nobody is told to revoke first', () => {
+  it('are suspect if the remaining node is not connected, and the advice is not to revoke first', () => {
     const away = withNet(1, { state: 'connecting', tlsActive: null });
     const { findings } = voteState(faults(translated, away, withStatus({}))(world({ nodeCount: 2, down: [2] })));
     expect(unauthorisedClientsIn(findings)).toMatchObject([
@@ -184,13 +184,13 @@ describe('addresses that are translated on the way', () => {
     ]);
   });
 
-  it('excuse nobody who has shown none', () => {
+  it('do not excuse a client without a certificate', () => {
     const fault = faults(translated, withClient(2, { tls: { active: true, certificateVerified: false } }));
     expect(codesAfter(fault).state).toBe('degraded');
     expect(ofCluster(fault).state).toBe('at-risk');
   });
 
-  it('of a node with several addresses are its own, when it says so itself; what it pushes does not say so', () => {
+  it('belong to a node if the service read them there, but not if its agent pushed them', () => {
     const elsewhere = withClient(1, { address: '10.88.0.1' });
     const told =
       (source: 'node' | 'push'): Fault =>
@@ -206,7 +206,7 @@ describe('addresses that are translated on the way', () => {
 });
 
 describe('hundreds of clusters behind one address', () => {
-  it('cost one comparison a client', () => {
+  it('cost one comparison per client', () => {
     const names = Array.from({ length: 300 }, (_, index) => `c${index}`);
     let compared = 0;
     const behindOne = names.map((name) => ({
@@ -230,17 +230,17 @@ describe('hundreds of clusters behind one address', () => {
   });
 });
 
-describe('membership that is not the inventory’s', () => {
+describe('a membership that differs from the inventory', () => {
   const configured = (...ids: readonly number[]): Fault =>
     withClients((clients) => clients.map((one) => ({ ...one, configuredNodes: ids as NodeId[] })));
 
-  it('by a node more is a finding, and that the device does not fit is another', () => {
+  it('by one extra node is reported, and so is the device that no longer fits', () => {
     const { state, codes } = ofCluster(configured(1, 2, 3));
     expect(state).toBe('at-risk');
     expect(codes).toEqual(expect.arrayContaining(['configured_nodes_differ', 'parity_flipped']));
   });
 
-  it('by two nodes more leaves the parity', () => {
+  it('by two extra nodes keeps the parity', () => {
     const { codes } = ofCluster(configured(1, 2, 3, 4));
     expect(codes).toContain('configured_nodes_differ');
     expect(codes).not.toContain('parity_flipped');

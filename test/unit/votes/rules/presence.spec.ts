@@ -10,12 +10,12 @@ describe('presence of the vote', () => {
     expect(presence('ok', 'ack', 1)).toBe('present');
   });
 
-  it('is degraded while the vote stands and something else is missing', () => {
+  it('is degraded if the vote counts but something else is wrong', () => {
     expect(presence('at-risk', 'ack', 1)).toBe('degraded');
     expect(presence('at-risk', 'unknown', 1)).toBe('degraded');
   });
 
-  it('is absent where one side denies the vote', () => {
+  it('is absent if one side denies the vote', () => {
     for (const vote of ['nack', 'ask-later', 'wait-for-reply', 'none'] as const) {
       expect(presence('at-risk', vote, 1)).toBe('absent');
     }
@@ -24,7 +24,7 @@ describe('presence of the vote', () => {
     expect(presence('lost', 'ack', 1)).toBe('absent');
   });
 
-  it('never takes unknown for anything else (invariant 21)', () => {
+  it('is unknown whenever the state is unknown (invariant 21)', () => {
     expect(presence('unknown', 'ack', 1)).toBe('unknown');
     expect(presence('unknown', 'none', 0)).toBe('unknown');
   });

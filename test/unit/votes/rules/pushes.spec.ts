@@ -21,11 +21,11 @@ import {
 } from './worlds.ts';
 import { repeats } from '../../../runner/selection.ts';
 
-/** From best to worst; nothing is worse than the last two, each of which forbids to act in its own way. */
+/** From best to worst; the last two are equally bad, because each forbids action. */
 const BADNESS: Record<State | 'unseen', number> = { ok: 0, unseen: 1, 'at-risk': 2, unknown: 3, lost: 4 };
 const ABSENCE: Record<Presence, number> = { present: 0, degraded: 1, unknown: 2, absent: 2 };
 
-/** Unknown for want of views only is better than a fault that was seen: with what was seen nothing is wrong. */
+/** Unknown only because of missing views is better than an observed fault, since nothing observed is wrong. */
 const badnessOf = ({ state, findings }: VoteState): number =>
   BADNESS[state === 'unknown' && !isUnproven(findings.map(({ code }) => code)) ? 'unseen' : state];
 
@@ -35,7 +35,7 @@ const isBetter = (a: VoteState, b: VoteState): boolean =>
 const NODES = 4;
 const ids = [1, 2, 3, 4];
 
-/** What we may have seen ourselves: any fault, and any node stale, unreachable or never read. */
+/** The service's own views: any fault, and any node stale, unreachable or never read. */
 const looked: fc.Arbitrary<VoteEvidence> = fc
   .record({
     down: fc.subarray(ids, { maxLength: 3 }),
@@ -57,7 +57,7 @@ const looked: fc.Arbitrary<VoteEvidence> = fc
 
 const [healthyView] = world({ nodeCount: NODES }).nodes as [NodeView, ...NodeView[]];
 
-/** Whatever a node with its token may send, of any age, in any number: views of any world, also one that never was. */
+/** Anything that a node's token allows it to send: any number of views of any age, real or invented. */
 const pushes: fc.Arbitrary<NodeView[]> = fc.array(
   fc
     .record({
@@ -74,7 +74,7 @@ const pushes: fc.Arbitrary<NodeView[]> = fc.array(
 );
 
 describe('a push can lower the state and never raise it (invariant 21)', () => {
-  it('whatever is pushed beside whatever was seen, neither the state nor the presence of the vote is better than without', () => {
+  it('no combination of pushes and readings improves the state or the presence of the vote', () => {
     fc.assert(
       fc.property(looked, pushes, (evidence, pushed) => {
         const without = voteState(evidence);
@@ -85,13 +85,13 @@ describe('a push can lower the state and never raise it (invariant 21)', () => {
     );
   }, 60_000);
 
-  it('the true views of a healthy cluster, all pushed, make nothing of no look at all', () => {
+  it('true pushes from a healthy cluster prove nothing without a reading', () => {
     const healthy = world({ nodeCount: NODES });
     const onlyPushed = healthy.nodes.map((view) => ({ ...view, source: 'push' as const }));
     expect(voteState({ ...healthy, nodes: onlyPushed }).state).toBe('unknown');
   });
 
-  it('news of a lost quorum from every node counts although no look has seen it yet', () => {
+  it('a lost quorum reported by every node counts before a reading confirms it', () => {
     const healthy = world({ nodeCount: 2 });
     const lost = world({ nodeCount: 2, partitions: [[1], [2]], arbiter: 'down' });
     const pushed = lost.nodes.map((view) => ({ ...view, source: 'push' as const }));
@@ -99,7 +99,7 @@ describe('a push can lower the state and never raise it (invariant 21)', () => {
     expect(voteState({ ...healthy, nodes: [...nodes, ...pushed] }).state).toBe('lost');
   });
 
-  it('of a fault counts at once where nothing else was wrong but that a view is missing', () => {
+  it('a reported fault counts immediately if the only other problem is a missing view', () => {
     const seen = staleArbiter(world({ nodeCount: 2 }));
     const pushed = world({ nodeCount: 2, arbiter: 'down' }).nodes.map((view) => ({ ...view, source: 'push' as const }));
     const looked = seen.nodes.map((view) => ({ ...view, at: instant(NOW - 1_000) }));
@@ -114,7 +114,7 @@ describe('a push can lower the state and never raise it (invariant 21)', () => {
     );
   });
 
-  it('that all is well does not hide a fault that a look has shown, also where a view is missing', () => {
+  it('a healthy report does not hide a fault found by a reading, even if a view is missing', () => {
     const seen = faults(staleArbiter, readingOfNode(1, 'device', 'down'))(world({ nodeCount: 2 }));
     const looked = seen.nodes.map((view) => ({ ...view, at: instant(NOW - 1_000) }));
     const pushed = { ...(world({ nodeCount: 2 }).nodes[0] as NodeView), source: 'push' as const };
@@ -123,7 +123,7 @@ describe('a push can lower the state and never raise it (invariant 21)', () => {
     expect(told.findings.map(({ code }) => code)).toContain('qdevice_down');
   });
 
-  it('adds what it has to say where the state is as bad already', () => {
+  it('a push adds its findings if the state is already equally bad', () => {
     const cut = unreachable(1)(world({ nodeCount: NODES }));
     const pushed = readingOfNode(2, 'device', 'down')(world({ nodeCount: NODES })).nodes[1] as NodeView;
     const evidence = {
@@ -143,7 +143,7 @@ describe('the clock of a node that pushes', () => {
   };
 
   it.each([-400 * 86_400_000, -31_000, 31_000, 9e12])(
-    'being %i ms off is told, and changes nothing',
+    'is reported if it is %i ms off, without changing the state',
     (clockOffsetMs) => {
       const state = pushedAt({ clockOffsetMs });
       expect(state.state).toBe('ok');
@@ -151,11 +151,11 @@ describe('the clock of a node that pushes', () => {
     },
   );
 
-  it.each([-30_000, 0, 30_000])('being %i ms off is not worth a word', (clockOffsetMs) => {
+  it.each([-30_000, 0, 30_000])('is not reported if it is %i ms off', (clockOffsetMs) => {
     expect(pushedAt({ clockOffsetMs }).findings).toEqual([]);
   });
 
-  it('an agent that has fallen silent is told, and changes nothing', () => {
+  it('a silent agent is reported without changing the state', () => {
     const state = pushedAt({ at: instant(NOW - LIMITS.nodeFreshMs - 1) });
     expect(state).toMatchObject({ state: 'ok', findings: [{ code: 'agent_silent', severity: 'info' }] });
   });

@@ -3,8 +3,8 @@ import type { NodeId } from '../../../../src/kernel/names.ts';
 import type { Ballot, Partition } from '../../../../src/votes/rules/device-vote.ts';
 
 /**
- * qnetd's own way to its decision, client by client, as its source describes it: the oracle for the declarative rules.
- * Clients are walked in the order of their node ids, as qnetd lists them since corosync-qdevice 3.0.2.
+ * qnetd's decision procedure, client by client as in its source: the oracle for the declarative rules. Clients are visited
+ * in node id order, as qnetd lists them since corosync-qdevice 3.0.2.
  */
 interface Client {
   readonly nodeId: NodeId;

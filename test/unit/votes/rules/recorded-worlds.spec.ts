@@ -23,7 +23,7 @@ const load = (name: string): Recording =>
 const outputOf = (recording: Recording, host: string, tool: ToolName): RecordedOutput =>
   recording.hosts[host]?.outputs[tool] ?? expect.fail(`no ${tool} was recorded on ${host}`);
 
-/** The recordings do not have corosync's answer to whether a device is configured; it is asked only where none runs. */
+/** The recordings do not say whether a device is configured; that is only queried if none is running. */
 const nodeView = (recording: Recording, address: string, deviceIsConfigured?: boolean): NodeView =>
   recording.hosts[address]
     ? {
@@ -134,7 +134,7 @@ describe('recorded faults', () => {
 });
 
 describe('two nodes whose device was removed from corosync.conf', () => {
-  it('are told just that: not to remove two_node, which they need, nor to start a device that cannot start', () => {
+  it('get just that finding, and no advice to remove two_node or to start a device that cannot start', () => {
     const { findings, state } = judge('two-nodes-without-device', 'duo', true, undefined, false);
     const ofNodes = findings.filter(({ subject }) => subject.startsWith('duo-'));
     expect(ofNodes.map(({ code, subject }) => `${code} ${subject}`)).toEqual([
@@ -152,7 +152,7 @@ describe('a recorded list in which two clients of twin have one node id', () => 
     return text.slice(0, at) + text.slice(at, end).replace('Node ID 2:', 'Node ID 1:') + text.slice(end);
   };
 
-  it('costs twin its good state, and duo nothing (invariant 21)', () => {
+  it('lowers the state of twin, but does not affect duo (invariant 21)', () => {
     const twin = judge('two-clusters', 'twin', true, doubled);
     expect(twin.state).toBe('at-risk');
     expect(complaints(twin)).toEqual(expect.arrayContaining(['client_duplicated twin-1', 'client_absent twin-2']));
@@ -164,13 +164,13 @@ describe('recorded clusters without a device', () => {
   it.each([
     ['two-nodes-without-device', 'duo', { withArbiter: 1, withoutArbiter: 1 }],
     ['pve-without-device', 'pve', { withArbiter: 0, withoutArbiter: 0 }],
-  ])('%s: at risk for want of a device only', (name, cluster, lossesSurvived) => {
+  ])('%s: at risk only because there is no device', (name, cluster, lossesSurvived) => {
     const state = judge(name, cluster, false);
     expect(complaints(state)).toEqual([`no_device ${cluster}`]);
     expect(state.lossesSurvived).toEqual(lossesSurvived);
   });
 
-  it('two-nodes-wait-for-all: node 1 waits and node 2 was not heard, which may be quorate alone', () => {
+  it('two-nodes-wait-for-all: node 1 waits, and the silent node 2 may be quorate alone', () => {
     expect(judge('two-nodes-wait-for-all', 'duo', false).state).toBe('unknown');
   });
 });

@@ -9,14 +9,14 @@ const urlOf = (text: string): string | null => {
 };
 const codesOf = (text: string): string[] => reportTarget(text).findings.map(({ code }) => code);
 
-describe('where agents report to', () => {
+describe('the URL for agent reports', () => {
   it.each([
     ['https://umpire.example.net', 'https://umpire.example.net'],
     ['https://Umpire.Example.NET/', 'https://umpire.example.net'],
     ['https://umpire.example.net:8443/msp/umpire/', 'https://umpire.example.net:8443/msp/umpire'],
     ['https://203.0.113.7', 'https://203.0.113.7'],
     ['https://[2001:db8::7]:8443', 'https://[2001:db8::7]:8443'],
-  ])('%s is %s, encrypted, and nothing to say of it', (text, url) => {
+  ])('%s is %s, encrypted, with no findings', (text, url) => {
     expect(reportTarget(text)).toEqual({ ok: true, value: { url, isEncrypted: true }, findings: [] });
   });
 
@@ -27,7 +27,7 @@ describe('where agents report to', () => {
     'http://192.168.1.1/umpire',
     'http://[fd00::1]',
     'http://[::1]:8750',
-  ])('%s is allowed, and warned of', (text) => {
+  ])('%s is allowed with a warning', (text) => {
     expect(urlOf(text)).toBe(text);
     expect(codesOf(text)).toEqual(['report_target_in_clear']);
   });
@@ -39,7 +39,7 @@ describe('where agents report to', () => {
     'http://[2001:db8::7]',
     'http://10.example.net',
     'http://127.0.0.1.example.net',
-  ])('%s would show the token to strangers', (text) => {
+  ])('%s would expose the token', (text) => {
     expect(codesOf(text)).toEqual(['report_target_in_the_open']);
   });
 
@@ -59,11 +59,11 @@ describe('where agents report to', () => {
     'https://0x7f.1',
     'https://[::1',
     'HTTPS://umpire.example.net',
-  ])('%j is no such URL', (text) => {
+  ])('%j is invalid', (text) => {
     expect(codesOf(text)).toEqual(['invalid_report_target']);
   });
 
-  it('lets nothing pass that a configuration file of curl would read otherwise', () => {
+  it('accepts nothing that a curl configuration file would misinterpret', () => {
     const pieces = fc.constantFrom(
       ...['https://', 'http://', 'a.b', '/', '"', '\\', '\n', ' ', '@', ':', '%22', '[', ']', '10.0.0.1'],
     );

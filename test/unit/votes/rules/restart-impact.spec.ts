@@ -31,13 +31,13 @@ describe('a cluster whose qnetd stops', () => {
     ['three nodes with lms, all up', { nodeCount: 3 }, 'stays-quorate'],
     ['three nodes with lms, one down', { nodeCount: 3, down: [1] }, 'would-lose'],
     ['two nodes, both down', { nodeCount: 2, down: [1, 2] }, 'not-known'],
-    ['two nodes cut from each other', { nodeCount: 2, partitions: [[1], [2]] }, 'not-known'],
+    ['two nodes after a network split', { nodeCount: 2, partitions: [[1], [2]] }, 'not-known'],
   ] as const)('%s', (_world, condition, impact) => {
     expect(impactIn(condition).impact).toBe(impact);
   });
 
   it.each([
-    ['the arbiter is not seen: a node tells the votes', { nodeCount: 2 }, staleArbiter, 'stays-quorate'],
+    ['the arbiter is not seen: a node reports the votes', { nodeCount: 2 }, staleArbiter, 'stays-quorate'],
     ['one node is not seen: the other counts it as a member', { nodeCount: 2 }, staleNode(2), 'stays-quorate'],
     ['no node is seen', { nodeCount: 2, down: [2] }, unreachable(1), 'not-known'],
   ] as const)('and %s', (_world, condition, blind, impact) => {
@@ -53,12 +53,12 @@ describe('a cluster whose qnetd stops', () => {
     });
   });
 
-  it('has nothing to lose when it is lost', () => {
+  it('is not affected if it has already lost quorum', () => {
     const lost = { nodeCount: 2, partitions: [[1], [2]], arbiter: 'down' } as const;
     expect(impactIn(lost)).toMatchObject({ impact: 'lost', reason: { code: 'quorum_lost_already' } });
   });
 
-  it('stays quorate only where arithmetic says so of the same nodes (invariant 5)', () => {
+  it('stays quorate only if the vote arithmetic agrees (invariant 5)', () => {
     const conditions = fc.integer({ min: 2, max: 7 }).chain((nodeCount) =>
       fc.record({
         nodeCount: fc.constant(nodeCount),
@@ -86,14 +86,14 @@ describe('a cluster whose qnetd stops', () => {
   });
 });
 
-/** What node 1 of two reports of itself, just after it was looked at. */
+/** A report from node 1 of two, just after the service read it. */
 const reporting = (looked: Condition, reported: Condition, forge: Fault = (same) => same) => {
   const seen = world(looked);
   const push = { ...(forge(world(reported)).nodes[0] as NodeView), source: 'push' as const };
   return { ...seen, nodes: [...seen.nodes.map((view) => ({ ...view, at: instant(NOW - 1_000) })), push] };
 };
 
-describe('what a node reports by itself', () => {
+describe('a report from an agent', () => {
   const whole = { nodeCount: 2 } as const;
   const half = { nodeCount: 2, down: [2] } as const;
 
@@ -110,17 +110,17 @@ describe('what a node reports by itself', () => {
     ],
     ['that its total is higher', half, withQuorum(1, (status) => ({ ...status, totalVotes: 3 }))],
     ['that it has lost its quorum already', { ...half, arbiter: 'down' }],
-  ])('makes no restart safe: %s', (_, reported, forge) => {
+  ])('never makes a restart safe: %s', (_, reported, forge) => {
     expect(restartImpactFrom(reporting(half, reported, forge)).impact).toBe('would-lose');
   });
 
-  it('counts at once where it is worse than what a look has shown', () => {
+  it('counts immediately if it is worse than the service’s reading', () => {
     expect(restartImpactFrom(reporting(whole, half)).impact).not.toBe('stays-quorate');
   });
 });
 
 describe('the verdict', () => {
-  it('takes a cluster of which nothing is known for one that would lose quorum (invariant 21)', () => {
+  it('assumes that a cluster with unknown impact would lose quorum (invariant 21)', () => {
     const [stays, loses, unknown, lost] = [
       ...(['stays-quorate', 'would-lose', 'not-known', 'lost'] as const).map((impact) => ({ impact })),
     ];

@@ -7,19 +7,19 @@ import { faults, withClient, withClients, withDevice, withQuorum, world, type Fa
 
 const ids = (count: number): NodeId[] => Array.from({ length: count }, (_, index) => (index + 1) as NodeId);
 
-describe('what a finding names', () => {
-  it('is the first twenty of a long list, and how many there were; a short one is as it was', () => {
+describe('lists in findings', () => {
+  it('are cut to twenty items with a total, and short ones are unchanged', () => {
     const params = { nodeIds: ids(5_000), addresses: ['a', 'b'], seen: 'lms' };
     expect(shortened(params)).toEqual({ ...params, nodeIds: ids(MOST_NAMED), nodeIdsCount: 5_000 });
     expect(shortened({ nodeIds: ids(MOST_NAMED) })).toEqual({ nodeIds: ids(MOST_NAMED) });
   });
 
-  it('is in order, also in words', () => {
+  it('are sorted, in messages too', () => {
     expect(inOrder([3, 1, 2])).toBe('1, 2, 3');
     expect(inOrder(ids(22).toReversed())).toBe(`${ids(20).join(', ')} and 2 more`);
   });
 
-  it('are the first of a code, of which the last tells of the others, and no code hides another', () => {
+  it('keep the first findings of each code, and the last of them counts the rest', () => {
     const alike = ids(25).map((id) => error('unexpected_client', 'duo', `Client ${id}.`, { id }));
     const other = error('client_not_verified', 'duo', 'One more.');
     const named = firstOfEachCode([...alike, other]);
@@ -33,10 +33,10 @@ describe('what a finding names', () => {
   });
 });
 
-describe('a node that names thousands of others', () => {
+describe('a node that lists thousands of others', () => {
   const size = (value: unknown): number => JSON.stringify(value).length;
 
-  it('makes no finding that is large', () => {
+  it('causes no large finding', () => {
     const { state, findings } = voteState(
       faults(
         withDevice(2, (status) => ({
@@ -57,7 +57,7 @@ describe('a node that names thousands of others', () => {
     for (const finding of findings) expect(size(finding), finding.code).toBeLessThan(8_000);
   });
 
-  it('is told from one that names the same but for the last', () => {
+  it('is distinguished from one whose list differs only at the end', () => {
     const sees = (id: number, members: readonly NodeId[]): Fault =>
       faults(
         withQuorum(id, (status) => ({

@@ -22,7 +22,7 @@ const found = (state: VoteState, code: string): VoteFinding =>
   state.findings.find((finding) => finding.code === code) ?? expect.fail(`${code} is not among ${codes(state).join()}`);
 
 describe('proof that quorum is lost', () => {
-  it('two of four isolated nodes are heard and the others silent: they may be quorate together', () => {
+  it('two of four isolated nodes answer and the others are silent: those may be quorate together', () => {
     const state = voteState(
       faults(unreachable(3), unreachable(4))(world({ nodeCount: 4, partitions: [[1], [2], [3, 4]] })),
     );
@@ -74,7 +74,7 @@ describe('proof that quorum is lost', () => {
     expect(voteState(faults(withoutArbiter, unreachable(2))(alone)).state).toBe('lost');
   });
 
-  it('somebody lowered the quorum on one node: the silent ones may have it lower too', () => {
+  it('the quorum was lowered on one node: it may be lower on the silent nodes too', () => {
     const silent = faults(
       unreachable(3),
       unreachable(4),
@@ -83,7 +83,7 @@ describe('proof that quorum is lost', () => {
     expect(voteState(withQuorum(1, (status) => ({ ...status, quorum: 2 }))(silent)).state).toBe('unknown');
   });
 
-  it('neither daemon runs on any node, and nobody sees them: lost', () => {
+  it('neither daemon runs on any node, and no source lists the nodes: lost', () => {
     const stopped = faults(
       ...[1, 2].flatMap((id) => [readingOfNode(id, 'quorum', 'down'), readingOfNode(id, 'device', 'down')]),
     )(world({ nodeCount: 2 }));
@@ -97,7 +97,7 @@ describe('proof that quorum is lost', () => {
     ]);
   });
 
-  it('quorumtool reaches no corosync while the device daemon may run: the user may lack the right, so unknown', () => {
+  it('quorumtool cannot reach corosync while the device daemon may be running: the user may lack permission, so unknown', () => {
     for (const kind of ['unreadable', 'seen'] as const) {
       const asked = faults(
         ...[1, 2].flatMap((id) => [
@@ -113,14 +113,14 @@ describe('proof that quorum is lost', () => {
     }
   });
 
-  it('a node that never had a device: that it has none now is no proof that corosync is down', () => {
+  it('on a node that never had a device, a missing device daemon does not prove that corosync is down', () => {
     const plain = faults(...[1, 2].map((id) => readingOfNode(id, 'quorum', 'down')))(
       world({ nodeCount: 2, device: null }),
     );
     expect(voteState(plain).state).toBe('unknown');
   });
 
-  it('corosync is said to be down on node 2, but inquorate node 1 lists it: they contradict, unknown', () => {
+  it('corosync seems down on node 2, but inquorate node 1 lists it: contradictory, so unknown', () => {
     const lacking = faults(
       withoutArbiter,
       readingOfNode(2, 'quorum', 'down'),
@@ -130,7 +130,7 @@ describe('proof that quorum is lost', () => {
     expect(voteState(lacking).state).toBe('unknown');
   });
 
-  it('a node that nobody registered may be quorate: three vote, two are registered and inquorate', () => {
+  it('an unregistered node may be quorate: three nodes vote, and the two registered ones are inquorate', () => {
     const blind = withInventory((inventory) => ({ ...inventory, nodes: inventory.nodes.slice(0, 2) }))(
       world({ nodeCount: 5, device: null, partitions: [[1], [2], [3, 4, 5]] }),
     );
@@ -138,7 +138,7 @@ describe('proof that quorum is lost', () => {
   });
 });
 
-describe('one view is not a proof', () => {
+describe('one view is not proof', () => {
   it('a dead cluster that its arbiter remembers as ACK is unknown, not ok', () => {
     const state = voteState(faults(unreachable(1), unreachable(2))(world({ nodeCount: 2 })));
     expect(state.state).toBe('unknown');
@@ -148,7 +148,7 @@ describe('one view is not a proof', () => {
     expect(state.lossesSurvived).toEqual({ withArbiter: null, withoutArbiter: null });
   });
 
-  it('a node that says it is fine while the arbiter says otherwise: who says what stands in the finding', () => {
+  it('a node reports good health and the arbiter disagrees: the finding quotes both', () => {
     const lying = withCluster((cluster) => ({
       ...cluster,
       clients: cluster.clients.map((client) => ({ ...client, vote: { sent: 'nack', stands: 'nack' } })),
@@ -163,7 +163,7 @@ describe('one view is not a proof', () => {
     );
   });
 
-  it('the arbiter says ACK and the node does not cast: the other way round is found too', () => {
+  it('the reverse is found too: the arbiter says ACK, but the node does not cast the vote', () => {
     const state = voteState(
       withOwnRow(2, (row) => ({ ...row, device: { alive: true, cast: false, masterWins: false } }))(
         world({ nodeCount: 2 }),

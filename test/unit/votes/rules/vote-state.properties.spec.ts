@@ -24,11 +24,11 @@ import {
 } from './worlds.ts';
 import { repeats } from '../../../runner/selection.ts';
 
-/** Unknown, but for want of views only: a node proves the cluster quorate, and nobody says that anything is wrong. */
+/** Unknown only because of missing views: a node proves that the cluster is quorate, and no source reports a fault. */
 const isUnseen = ({ state, findings }: VoteState): boolean =>
   state === 'unknown' && !isUnproven(findings.map(({ code }) => code));
 
-/** `lost` and `unknown` are both the bottom, `at-risk` and unseen both above it: of two on one step neither is better news than the other. */
+/** `lost` and `unknown` share the lowest rank, and `at-risk` and unseen share the next. */
 const RANK: Record<State, number> = { ok: 2, 'at-risk': 1, lost: 0, unknown: 0 };
 const rank = (evidence: VoteEvidence): number => {
   const vote = voteState(evidence);
@@ -52,7 +52,7 @@ const blindnesses = (nodeCount: number): Fault[] => [
 const conditions: fc.Arbitrary<Condition> = fc.integer({ min: 2, max: 7 }).chain((nodeCount) =>
   fc
     .record({
-      /** 0: down; else the number of its partition. Mostly together, or every world would be in pieces. */
+      /** 0 means down; otherwise the number of its partition. Biased towards one partition, or nearly every world would be split. */
       places: fc.array(fc.constantFrom(0, 1, 1, 1, 1, 2, 3), { minLength: nodeCount, maxLength: nodeCount }),
       arbiter: fc.constantFrom<('up' | 'down')[]>('up', 'up', 'down'),
       plain: fc.boolean(),
@@ -78,7 +78,7 @@ const blindWorlds = conditions.chain((condition) =>
   })),
 );
 
-/** Who is quorate in truth, which the service can only infer. */
+/** The nodes that are really quorate, which the service can only infer. */
 const quorateInTruth = ({ nodeCount, device, down = [], partitions, arbiter = 'up', twoNode = false }: Condition) => {
   const nodes = Array.from({ length: nodeCount }, (_, index) => (index + 1) as NodeId);
   const answer = whatIf({
@@ -93,8 +93,8 @@ const quorateInTruth = ({ nodeCount, device, down = [], partitions, arbiter = 'u
   return answer.ok ? answer.value.quorate : expect.fail('no such world');
 };
 
-describe('the state never says more than the truth (invariant 21)', () => {
-  it('lost: nobody is quorate. at-risk and ok: somebody is', () => {
+describe('the state never claims more than is true (invariant 21)', () => {
+  it('lost means that no node is quorate; at-risk and ok mean that one is', () => {
     fc.assert(
       fc.property(blindWorlds, ({ condition, seen }) => {
         const { state } = voteState(seen);
@@ -121,7 +121,7 @@ describe('the state never says more than the truth (invariant 21)', () => {
     );
   });
 
-  it('unknown beside a quorum that is proven: nothing is wrong with what was seen, and something was not seen', () => {
+  it('unknown despite a proven quorum means that a view is missing and the others show no fault', () => {
     fc.assert(
       fc.property(blindWorlds, ({ condition, seen }) => {
         const vote = voteState(seen);
@@ -136,7 +136,7 @@ describe('the state never says more than the truth (invariant 21)', () => {
     );
   });
 
-  it('with every view fresh, truth and state are the same: quorate or lost, never unknown', () => {
+  it('with every view fresh, the state matches reality: quorate or lost, never unknown', () => {
     fc.assert(
       fc.property(
         conditions.filter(({ down = [] }) => down.length === 0),
@@ -152,7 +152,7 @@ describe('the state never says more than the truth (invariant 21)', () => {
 });
 
 describe('adding a failure never raises the state', () => {
-  it('one more thing not seen, in any world', () => {
+  it('one more missing view, in any world', () => {
     fc.assert(
       fc.property(
         blindWorlds.chain((made) =>
@@ -183,14 +183,14 @@ describe('adding a failure never raises the state', () => {
     );
   });
 
-  it.each(singleFaults)('a second fault beside: $world', ({ fault }) => {
+  it.each(singleFaults)('a second fault in addition to: $world', ({ fault }) => {
     const once = fault(world({ nodeCount: 4 }));
     for (const second of singleFaults) expect(rank(second.fault(once))).toBeLessThanOrEqual(rank(once));
   });
 });
 
-describe('a healthy cluster of which something is not seen', () => {
-  it('is unknown, whatever and however much that is, and so is the presence of its vote (invariant 21)', () => {
+describe('a healthy cluster with missing views', () => {
+  it('is unknown whichever views are missing, and so is the presence of its vote (invariant 21)', () => {
     const blind = fc
       .integer({ min: 2, max: 6 })
       .chain((nodeCount) =>
@@ -235,7 +235,7 @@ describe('the order of the inputs changes nothing', () => {
   const shuffled = <T>(list: readonly T[]): fc.Arbitrary<T[]> =>
     fc.shuffledSubarray([...list], { minLength: list.length });
 
-  /** Everything that is a list, in another order. */
+  /** Reorders every list. */
   const reordered = (evidence: VoteEvidence): fc.Arbitrary<VoteEvidence> => {
     const clusters = evidence.arbiter?.reading.kind === 'known' ? evidence.arbiter.reading.value : [];
     return fc
@@ -314,7 +314,7 @@ describe('the figures of the state are those of the plan', () => {
     });
   });
 
-  it('"one failure from loss" is said exactly where one more failure, tried out, loses a quorum', () => {
+  it('"one failure from loss" is reported exactly if one more simulated failure loses quorum', () => {
     const undivided = fc.record({
       nodeCount: fc.integer({ min: 2, max: 7 }),
       lost: fc.integer({ min: 0, max: 6 }),

@@ -31,13 +31,13 @@ const found = (state: VoteState, code: string): VoteFinding =>
   state.findings.find((finding) => finding.code === code) ?? expect.fail(`${code} is not among ${codes(state).join()}`);
 
 describe('a healthy cluster', () => {
-  it.each(Array.from({ length: 15 }, (_, index) => index + 2))('of %i nodes is ok, with nothing found', (nodeCount) => {
+  it.each(Array.from({ length: 15 }, (_, index) => index + 2))('of %i nodes is ok, with no findings', (nodeCount) => {
     const state = voteState(world({ nodeCount }));
     expect(state.state).toBe('ok');
     expect(state.findings).toEqual([]);
   });
 
-  it('of two nodes is described as the REST contract has it', () => {
+  it('of two nodes is described as in the REST contract', () => {
     expect(voteState(world({ nodeCount: 2 }))).toEqual({
       state: 'ok',
       presence: 'present',
@@ -57,7 +57,7 @@ describe('a healthy cluster', () => {
     });
   });
 
-  it('whose nodes carry names shows them', () => {
+  it('shows the names of its nodes', () => {
     const named = withInventory((inventory) => ({
       ...inventory,
       nodes: inventory.nodes.map((node) => ({ ...node, name: `pve${node.nodeId}` })),
@@ -65,7 +65,7 @@ describe('a healthy cluster', () => {
     expect(voteState(named).nodes.map((node) => node.name)).toEqual(['pve1', 'pve2']);
   });
 
-  it('whose node ids were not known before is ok: the nodes say them', () => {
+  it('with previously unknown node ids is ok, because the nodes report them', () => {
     const unidentified = withInventory((inventory) => ({
       ...inventory,
       nodes: inventory.nodes.map((node) => ({ ...node, nodeId: null })),
@@ -95,7 +95,7 @@ describe('a healthy cluster', () => {
 });
 
 describe('different configuration versions', () => {
-  it('are told and leave the cluster ok: a restarted daemon reports a newer version than its neighbours', () => {
+  it('are reported but leave the cluster ok: a restarted daemon has a newer version than its neighbours', () => {
     const restarted = faults(
       withDevice(2, (status) => ({ ...status, configVersion: '4' })),
       withClient(2, { configVersion: '4' }),
@@ -132,7 +132,7 @@ describe('worlds measured on Debian 12', () => {
     expect(codes(state)).toContain('node_unreachable');
   });
 
-  it('two nodes cut from each other: the lower one keeps the quorum, the other is named', () => {
+  it('two nodes are split: the lower one keeps quorum, and the other is reported', () => {
     const state = voteState(world({ nodeCount: 2, partitions: [[1], [2]] }));
     expect(state.state).toBe('at-risk');
     expect(found(state, 'node_inquorate').subject).toBe(addressOf(2));
@@ -152,14 +152,14 @@ describe('worlds measured on Debian 12', () => {
     expect(codes(state)).toEqual(expect.arrayContaining(['qnetd_down', 'vote_not_cast', 'device_not_connected']));
   });
 
-  it('qnetd is stopped under four nodes: at risk, though one more loss would still be survived', () => {
+  it('qnetd is stopped with four nodes: at risk, although one more loss is survivable', () => {
     const state = voteState(world({ nodeCount: 4, arbiter: 'down' }));
     expect(state.state).toBe('at-risk');
     expect(codes(state)).not.toContain('one_failure_from_loss');
     expect(state.lossesSurvived).toEqual({ withArbiter: 2, withoutArbiter: 1 });
   });
 
-  it('qnetd is stopped under three nodes with lms: each node is one failure from loss', () => {
+  it('qnetd is stopped with three lms nodes: each node is one failure from loss', () => {
     const state = voteState(world({ nodeCount: 3, arbiter: 'down' }));
     expect(found(state, 'one_failure_from_loss').params['failures']).toEqual([1, 2, 3].map(addressOf));
     expect(state.lossesSurvived).toEqual({ withArbiter: 2, withoutArbiter: 0 });
@@ -201,7 +201,7 @@ describe('worlds measured on Debian 12', () => {
     expect(found(state, 'one_failure_from_loss').params['failures']).toEqual([addressOf(1)]);
   });
 
-  it('both halves say quorate for some seconds after a cut: two quorate partitions', () => {
+  it('both halves report quorum for a few seconds after a split: two quorate partitions', () => {
     const cut = world({ nodeCount: 2, partitions: [[1], [2]] });
     const both = withQuorum(2, (status) => ({
       ...status,
@@ -214,7 +214,7 @@ describe('worlds measured on Debian 12', () => {
     expect(found(state, 'two_quorate_partitions').severity).toBe('error');
   });
 
-  it('expected votes sunk to 2 after a reload on a degraded cluster: judged by the quorum, which is the same', () => {
+  it('expected votes dropped to 2 after a reload on a degraded cluster: judged by the unchanged quorum', () => {
     const sunk = withQuorum(1, (status) => ({ ...status, expectedVotes: 2, highestExpected: 2 }))(
       world({ nodeCount: 2, down: [2] }),
     );
@@ -222,7 +222,7 @@ describe('worlds measured on Debian 12', () => {
   });
 });
 
-describe('what is read out of the views', () => {
+describe('values derived from the views', () => {
   const unregistered = withInventory((inventory) => ({
     ...inventory,
     nodes: inventory.nodes.map((node) => (node.nodeId === 2 ? { ...node, nodeId: null } : node)),
@@ -233,13 +233,13 @@ describe('what is read out of the views', () => {
     expect(voteState(outlasting).nodes.map((node) => node.qdevice)).toEqual(['cast', 'not-cast']);
   });
 
-  it("a node that was not read is judged by what its neighbour's table shows of it", () => {
+  it('a node that was not read is judged by its row in a neighbour’s table', () => {
     const state = voteState(withoutView(2)(world({ nodeCount: 2 })));
     expect(state.nodes.map((node) => node.qdevice)).toEqual(['cast', 'cast']);
     expect(codes(state)).toEqual(['node_not_read']);
   });
 
-  it('a node whose id is not known stands last, is not called a stranger, and its vote is still seen', () => {
+  it('a node with an unknown id is listed last, is not reported as unexpected, and its vote is still seen', () => {
     const state = voteState(faults(withoutView(2), unregistered)(world({ nodeCount: 4 })));
     expect(state.nodes.map((node) => [node.nodeId, node.online])).toEqual([
       [1, true],
@@ -251,7 +251,7 @@ describe('what is read out of the views', () => {
     expect(codes(voteState(faults(withoutView(2), unregistered)(world({ nodeCount: 2 }))))).toEqual(['node_not_read']);
   });
 
-  it('nodes whose ids are not known stand in the order of their addresses', () => {
+  it('nodes with unknown ids are sorted by address', () => {
     const unread = faults(
       withInventory((inventory) => ({
         ...inventory,
@@ -262,14 +262,14 @@ describe('what is read out of the views', () => {
     expect(voteState(unread).nodes.map((node) => node.name)).toEqual([1, 2, 3].map(addressOf));
   });
 
-  it('one device without the vote is no catastrophe while two others have it', () => {
+  it('one device without the vote is not critical while two others have it', () => {
     const one = withOwnRow(3, (row) => ({ ...row, device: { alive: true, cast: false, masterWins: false } }));
     const state = voteState(one(world({ nodeCount: 4, down: [4] })));
     expect(codes(state)).toContain('vote_not_cast');
     expect(codes(state)).not.toContain('one_failure_from_loss');
   });
 
-  it('a deviating nodelist is named with who has it', () => {
+  it('a differing nodelist is reported with its source', () => {
     const deviating = withClient(1, { configuredNodes: [3, 1] as NodeId[] })(world({ nodeCount: 2 }));
     expect(found(voteState(deviating), 'configured_nodes_differ').params).toEqual({
       nodelists: ['arbiter for node 1: 1, 3'],
@@ -294,7 +294,7 @@ describe('what is read out of the views', () => {
   });
 });
 
-describe("the arbiter's word", () => {
+describe('the arbiter’s vote', () => {
   const says = (sent: 'ack' | 'nack' | 'askLater' | 'waitForReply' | 'noChange', stands: 'ack' | 'nack' | null) =>
     voteState(
       withCluster((cluster) => ({
@@ -338,7 +338,7 @@ describe('the findings', () => {
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 
-  it('of every code but the infos shown above and of the agents (pushes.spec.ts) are reachable', () => {
+  it('cover every code except the infos above and those about agents (pushes.spec.ts)', () => {
     const reached = new Set<string>(all.map((finding) => finding.code));
     expect(VOTE_FINDING_CODES.filter((code) => !reached.has(code))).toEqual([
       'arbiter_accepts_plaintext',
@@ -349,7 +349,7 @@ describe('the findings', () => {
     expect(new Set(VOTE_FINDING_CODES).size).toBe(VOTE_FINDING_CODES.length);
   });
 
-  it('are whole sentences without holes', () => {
+  it('are complete sentences with no missing values', () => {
     for (const { message, subject } of all) {
       expect(message).toMatch(/^([A-Z0-9]|corosync-).{25,}\.$/);
       expect(message).not.toMatch(/undefined|NaN|\[object/);
@@ -357,14 +357,14 @@ describe('the findings', () => {
     }
   });
 
-  it('hold an error wherever quorum is lost or one failure away', () => {
+  it('include an error whenever quorum is lost or one failure away', () => {
     expect(hasError(voteState(world({ nodeCount: 2, down: [2], arbiter: 'down' })).findings)).toBe(true);
     expect(hasError(voteState(world({ nodeCount: 2, down: [2] })).findings)).toBe(true);
   });
 });
 
 describe('a total that does not add up', () => {
-  it.each([-1, 1, 7])('by %i is no vote that is cast, and so never ok (invariant 21)', (more) => {
+  it.each([-1, 1, 7])('by %i means that the vote is not cast, and is never ok (invariant 21)', (more) => {
     const state = voteState(
       faults(withQuorum(2, (status) => ({ ...status, totalVotes: status.totalVotes + more })))(world({ nodeCount: 2 })),
     );

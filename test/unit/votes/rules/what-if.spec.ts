@@ -37,7 +37,7 @@ const partitionsOf = (nodes: readonly NodeId[]): Partition[][] => {
 const subsetsOf = (nodes: readonly NodeId[]): NodeId[][] =>
   nodes.reduce<NodeId[][]>((sets, id) => [...sets, ...sets.map((set) => [...set, id])], [[]]);
 
-describe('what if two nodes and ffsplit', () => {
+describe('what-if for two nodes with ffsplit', () => {
   const nodes = ids(1, 2);
 
   it.each([
@@ -51,7 +51,7 @@ describe('what if two nodes and ffsplit', () => {
     expect(asked({ nodes, down: ids(...down), arbiter }).quorate).toEqual(quorate);
   });
 
-  it('a cut between them leaves the lowest id quorate, as measured on Debian 12', () => {
+  it('a split leaves the lowest id quorate, as measured on Debian 12', () => {
     const answer = asked({ nodes, partitions: [ids(1), ids(2)] });
     expect(answer.quorate).toEqual([1]);
     expect(words(answer)).toContain('tie-breaker (the lowest node id) gives the vote to node 1');
@@ -61,44 +61,44 @@ describe('what if two nodes and ffsplit', () => {
     ['highest', 2],
     [2 as NodeId, 2],
     [1 as NodeId, 1],
-  ] as const)('a cut with tie-breaker %s leaves node %i', (tieBreaker, winner) => {
+  ] as const)('a split with tie-breaker %s leaves node %i quorate', (tieBreaker, winner) => {
     expect(asked({ nodes, tieBreaker, partitions: [ids(1), ids(2)] }).quorate).toEqual([winner]);
   });
 
-  it('the half that had the vote keeps it against the tie-breaker', () => {
+  it('the half that had the vote keeps it despite the tie-breaker', () => {
     const answer = asked({ nodes, partitions: [ids(1), ids(2)], activePartition: ids(2) });
     expect(answer.quorate).toEqual([2]);
     expect(words(answer)).toContain('keepActivePartitionTieBreaker');
   });
 
-  it('a partition that had both nodes decides nothing: the tie-breaker does', () => {
+  it('the tie-breaker decides if both nodes had the vote', () => {
     expect(asked({ nodes, partitions: [ids(1), ids(2)], activePartition: ids(1, 2) }).quorate).toEqual([1]);
   });
 
-  it('a cut while the arbiter is away stops both halves: never two', () => {
+  it('a split while the arbiter is down stops both halves', () => {
     expect(asked({ nodes, partitions: [ids(1), ids(2)], arbiter: 'down' }).quorate).toEqual([]);
   });
 });
 
-describe('what if two nodes without a device', () => {
+describe('what-if for two nodes without a device', () => {
   const nodes = ids(1, 2);
 
   it('one loss stops both without two_node', () => {
     expect(asked({ nodes, device: null, down: ids(2) }).quorate).toEqual([]);
   });
 
-  it('two_node lets the survivor go on', () => {
+  it('two_node lets the survivor continue', () => {
     expect(asked({ nodes, device: null, twoNode: true, down: ids(2) }).quorate).toEqual([1]);
   });
 
-  it('two_node leaves both halves of a cut quorate, and says that this is a split brain', () => {
+  it('two_node leaves both halves of a split quorate, which is reported as a split brain', () => {
     const answer = asked({ nodes, device: null, twoNode: true, partitions: [ids(1), ids(2)] });
     expect(answer.quorate).toEqual([1, 2]);
     expect(words(answer)).toContain('split brain');
   });
 });
 
-describe('what if three nodes and lms', () => {
+describe('what-if for three nodes with lms', () => {
   const nodes = ids(1, 2, 3);
 
   it('the last of three stays quorate while the arbiter votes (3 of 5, measured on Debian 12)', () => {
@@ -113,16 +113,16 @@ describe('what if three nodes and lms', () => {
     expect(asked({ nodes, down: ids(3), device: null }).quorate).toEqual([1, 2]);
   });
 
-  it('of two and one, the two get the votes', () => {
+  it('in a 2:1 split, the pair gets the votes', () => {
     expect(asked({ nodes, partitions: [ids(1), ids(2, 3)] }).quorate).toEqual([2, 3]);
   });
 
-  it('of three alone, the tie-breaker gets them', () => {
+  it('if all three are isolated, the tie-breaker gets the votes', () => {
     expect(asked({ nodes, partitions: [ids(1), ids(2), ids(3)], tieBreaker: 'highest' }).quorate).toEqual([3]);
   });
 });
 
-describe('what if lms must break a tie', () => {
+describe('what-if for a tie with lms', () => {
   const halves = [ids(1, 2), ids(3, 4)];
   const device: Device = { algorithm: 'lms', votes: 3 };
 
@@ -132,14 +132,14 @@ describe('what if lms must break a tie', () => {
     expect(answer.quorate).toEqual([3, 4]);
   });
 
-  it('gives ACK to nobody but the tie-breaker itself when that is a node id: its neighbour stays inquorate', () => {
+  it('gives ACK only to the tie-breaker if that is a node id, so its neighbour stays inquorate', () => {
     const answer = asked({ nodes: upTo(4), device, partitions: halves, tieBreaker: 3 as NodeId });
     expect(answer.quorate).toEqual([3]);
     expect(answer.outcomes.find((outcome) => outcome.nodeId === 4)).toMatchObject({ votes: 2, quorate: false });
   });
 });
 
-describe('the rules against a walk through qnetd, exhaustively', () => {
+describe('the rules compared exhaustively with a model of qnetd', () => {
   const tieBreakersFor = (nodes: readonly NodeId[]): TieBreaker[] => ['lowest', 'highest', ...nodes];
 
   it.each([2, 3, 4, 5])('%i nodes: every subset down, every partition, every tie-breaker', (count) => {
@@ -184,7 +184,7 @@ describe('in every world', () => {
     .chain((count) =>
       fc.record({
         count: fc.constant(count),
-        /** 0: down; else the number of its partition. */
+        /** 0 means down; otherwise the number of its partition. */
         places: fc.array(fc.integer({ min: 0, max: 4 }), { minLength: count, maxLength: count }),
         tieBreaker: fc.oneof(
           fc.constantFrom<TieBreaker[]>('lowest', 'highest'),
@@ -210,7 +210,7 @@ describe('in every world', () => {
     );
   });
 
-  it('who is quorate counts the votes that the quorum of the expected votes needs', () => {
+  it('a quorate node has a majority of the expected votes', () => {
     fc.assert(
       fc.property(worlds, (world) => {
         const answer = asked(world);
@@ -288,7 +288,7 @@ describe('the reasoning', () => {
     expect(bar(asked({ nodes: ids(1), device: null }))).toBe('1 votes are expected, so 1 are needed for quorum.');
   });
 
-  it('says why nobody gets the vote', () => {
+  it('explains why no node gets the vote', () => {
     expect(words(asked({ nodes: upTo(4), down: ids(1, 2, 3) }))).toContain('no partition has half');
     expect(words(asked({ nodes: upTo(3), arbiter: 'down' }))).toContain('The arbiter is unavailable');
     expect(words(asked({ nodes: upTo(3), down: upTo(3) }))).toContain('no node is connected');
@@ -330,7 +330,7 @@ describe('a question about another cluster is refused', () => {
     expect(result.findings.every((finding) => finding.severity === 'error')).toBe(true);
   });
 
-  it('a node named down twice is down once', () => {
+  it('a node listed as down twice counts once', () => {
     const result = whatIf({ ...question, down: ids(2, 2) });
     expect(result.ok && result.value.quorate).toEqual([1]);
   });

@@ -14,7 +14,7 @@ describe('a cluster that is not onboarded', () => {
     ['two nodes without it', { nodeCount: 2 }, { withArbiter: 0, withoutArbiter: 0 }, 2],
     ['three nodes', { nodeCount: 3 }, { withArbiter: 1, withoutArbiter: 1 }, 2],
     ['four nodes', { nodeCount: 4 }, { withArbiter: 1, withoutArbiter: 1 }, 3],
-  ])('%s, healthy: at risk for want of a device, and for nothing else', (_world, condition, lossesSurvived, quorum) => {
+  ])('%s, healthy: at risk only because there is no device', (_world, condition, lossesSurvived, quorum) => {
     const state = voteState(world({ ...condition, device: null }));
     expect(state.state).toBe('at-risk');
     expect(codes(state)).toEqual(['no_device']);
@@ -28,7 +28,7 @@ describe('a cluster that is not onboarded', () => {
     expect(new Set(state.nodes.map((node) => node.qdevice))).toEqual(new Set(['not-registered']));
   });
 
-  it('says what two_node means for a cut', () => {
+  it('explains what two_node means for a network split', () => {
     const state = voteState(world({ nodeCount: 2, twoNode: true, device: null }));
     expect(found(state, 'no_device').message).toContain('only fencing decides');
     expect(found(state, 'no_device').params).toEqual({ nodeCount: 2, lossesSurvived: 1, twoNode: true });
@@ -44,24 +44,24 @@ describe('a cluster that is not onboarded', () => {
     expect(voteState(world({ nodeCount: 5, device: null, down: [3, 4, 5] })).state).toBe('unknown');
   });
 
-  it('two_node split in two: both quorate, which is told', () => {
+  it('two_node after a split: both nodes are quorate, which is reported', () => {
     const state = voteState(world({ nodeCount: 2, twoNode: true, device: null, partitions: [[1], [2]] }));
     expect(state.state).toBe('at-risk');
     expect(codes(state)).toContain('two_quorate_partitions');
   });
 
-  it('two_node with one node dead: the survivor goes on, and its quorum of 1 is the right one', () => {
+  it('two_node with one node dead: the survivor continues, and its quorum of 1 is correct', () => {
     const state = voteState(world({ nodeCount: 2, twoNode: true, device: null, down: [2] }));
     expect(codes(state)).toEqual(['one_failure_from_loss', 'no_device', 'node_unreachable', 'node_offline']);
     expect(state.votes).toEqual({ expected: 2, total: 1, quorum: 1, qdevice: 0 });
   });
 
-  it('one failure from loss when a node of three is away', () => {
+  it('is one failure from loss if one of three nodes is down', () => {
     const state = voteState(world({ nodeCount: 3, device: null, down: [3] }));
     expect(found(state, 'one_failure_from_loss').params['failures']).toEqual([addressOf(1), addressOf(2)]);
   });
 
-  it('with a device that somebody else set up: told, not trusted', () => {
+  it('with a device that was set up elsewhere: reported, but not trusted', () => {
     const foreign = withInventory((inventory) => ({ ...inventory, device: null }))(world({ nodeCount: 2 }));
     const state = voteState(foreign);
     expect(state.state).toBe('at-risk');

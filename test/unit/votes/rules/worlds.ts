@@ -18,12 +18,12 @@ import type { NodeView, VoteEvidence } from '../../../../src/votes/rules/views.t
 import { whatIf } from '../../../../src/votes/rules/what-if.ts';
 
 /**
- * Worlds as the real tools would show them: a cluster's physical condition in, every view of it out. Faults that no
- * physical condition explains are put in afterwards, one at a time, with the functions at the end.
+ * Builds the views that the real tools would show for a cluster's physical condition. Faults that no physical condition
+ * explains are added afterwards, one at a time, with the functions at the end of this file.
  */
 export interface Condition {
   readonly nodeCount: number;
-  /** The device in corosync.conf; the one that fits when left out. */
+  /** The device in corosync.conf; by default the one that fits the number of nodes. */
   readonly device?: Device | null;
   readonly twoNode?: boolean;
   readonly down?: readonly number[];
@@ -160,7 +160,7 @@ const qnetdCluster = (scene: Scene): QnetdCluster => ({
   clients: scene.up.map((id) => client(scene, id)),
 });
 
-/** A cluster of somebody else on the same arbiter. */
+/** Another customer's cluster on the same arbiter. */
 const NEIGHBOUR: QnetdCluster = {
   name: 'neighbour',
   algorithm: 'ffsplit',
@@ -222,7 +222,7 @@ export const world = (condition: Condition): VoteEvidence => {
   };
 };
 
-/** One fault: a world in, the same world with something wrong out. */
+/** Adds one fault to a world. */
 export type Fault = (evidence: VoteEvidence) => VoteEvidence;
 
 export const faults =
@@ -281,7 +281,7 @@ export const readingOfNode = (id: number, part: 'quorum' | 'device', kind: 'down
       : view,
   );
 
-/** Somebody removed the device from corosync.conf and reloaded. */
+/** The device was removed from corosync.conf, and corosync was reloaded. */
 export const withoutDeviceSection = (id: number): Fault =>
   faults(
     withOwnRow(id, (row) => ({ ...row, device: null })),
@@ -312,7 +312,7 @@ export const arbiterReading =
     arbiter: { at: NOW, reading: { kind: kind === 'down' ? 'down' : 'unknown', finding: told(`qnetd_${kind}`) } },
   });
 
-/** A status of qnetd that fits the list of the evidence but for `change`. */
+/** A qnetd status that matches the list in the evidence, except for `change`. */
 export const withStatus =
   (change: Partial<QnetdStatus>): Fault =>
   (evidence) => {
