@@ -21,7 +21,7 @@ export const buildService = (): Build =>
 /** As `nest build` does, in a directory of its own. */
 const compile = (): Build => {
   const folder = mkdtempSync(join(tmpdir(), 'umpire-build-'));
-  const tsc = join(PROJECT, 'node_modules/.bin/tsc');
+  const tsc = join(PROJECT, 'node_modules/@typescript/native/bin/tsc');
   const buildInfo = join(folder, '.tsbuildinfo');
   const options = ['-p', join(PROJECT, 'tsconfig.build.json'), '--outDir', folder, '--tsBuildInfoFile', buildInfo];
   const compiled = spawnSync(process.execPath, [tsc, ...options], { cwd: PROJECT, encoding: 'utf8' });

@@ -33,9 +33,9 @@ const shellFiles = (): string[] => [
 
 /** All parts, each kind in the order in which it runs: those aside, and those that need the machine for themselves. */
 export const allParts = (): Part[] => [
-  { name: 'typecheck', argv: tool('typescript/bin/tsc', '--noEmit'), needs: [], limitMinutes: 10, aside: true },
-  { name: 'lint', argv: tool('eslint/bin/eslint.js', '.'), needs: [], limitMinutes: 10, aside: true },
-  { name: 'format', argv: tool('prettier/bin/prettier.cjs', '--check', '.'), needs: [], limitMinutes: 10, aside: true },
+  { name: 'typecheck', argv: tool('@typescript/native/bin/tsc', '--noEmit'), needs: [], limitMinutes: 10, aside: true },
+  { name: 'lint', argv: tool('oxlint/bin/oxlint'), needs: [], limitMinutes: 10, aside: true },
+  { name: 'format', argv: tool('oxfmt/bin/oxfmt', '--check'), needs: [], limitMinutes: 10, aside: true },
   { name: 'shell', argv: ['shellcheck', ...shellFiles()], needs: ['shellcheck'], limitMinutes: 10, aside: true },
   { name: 'unit', argv: suite('unit', '--maxWorkers=3'), needs: ['servers'], limitMinutes: 20, aside: true },
   // These tests mostly wait for leases and deadlines, so more of them than there are processors run at once.
