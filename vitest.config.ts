@@ -2,7 +2,7 @@ import { defineConfig } from 'vitest/config';
 
 const decorators = { decorator: { legacy: true, emitDecoratorMetadata: true } };
 
-/** Three suites: `unit` needs nothing, `features` needs Redis and PostgreSQL from Debian, `lab` needs root and the lab's hosts. */
+/** `unit` and `features` need Redis and PostgreSQL from Debian; `lab` and `e2e` need root and the lab's hosts. */
 export default defineConfig({
   oxc: decorators,
   test: {
@@ -13,9 +13,10 @@ export default defineConfig({
         test: {
           name: 'unit',
           setupFiles: 'test/runner/same-trials.ts',
-          // To import everything anew for each file took a third of all time.
+          globalSetup: 'test/runner/scratch.ts',
+          // Importing everything again for each file would take a third of the time.
           isolate: false,
-          // Only ends what hangs, on a busy machine too; what is too slow shows in test/bench.
+          // Only meant to end tests that hang. Speed is measured in test/bench.
           testTimeout: 60_000,
           hookTimeout: 60_000,
           include: ['test/unit/**/*.spec.ts', 'test/*.spec.ts', 'test/{runner,demo,machine,faults,fuzz}/**/*.spec.ts'],
@@ -28,7 +29,7 @@ export default defineConfig({
           setupFiles: 'test/runner/same-trials.ts',
           isolate: false,
           include: ['test/{features,released}/**/*.spec.ts'],
-          globalSetup: 'test/features/prepared-databases.ts',
+          globalSetup: ['test/runner/scratch.ts', 'test/features/prepared-databases.ts'],
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },
@@ -48,7 +49,7 @@ export default defineConfig({
         test: {
           name: 'e2e',
           include: ['test/e2e/**/*.spec.ts'],
-          // Only what hangs is to end by it: three suites share the machine.
+          // Generous, because several suites share the machine.
           testTimeout: 600_000,
           hookTimeout: 300_000,
           fileParallelism: false,

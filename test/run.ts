@@ -27,7 +27,7 @@ if ('unknown' in choice) {
   process.exit(EXIT_USAGE);
 }
 
-/** Told at the very end. */
+/** Shown at the very end. */
 const failures: string[] = [];
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
@@ -55,7 +55,7 @@ const outcomes = await runAll(parts, {
     if (outcome.result === 'failed') failures.push(`── what failed in ${part.name}`, ...whatFailed(log), '');
     return outcome;
   },
-  told: (outcome) => show(`── ${outcomeLine(outcome)}\n`),
+  onOutcome: (outcome) => show(`── ${outcomeLine(outcome)}\n`),
 });
 if (parts.some(({ needs }) => needs.includes('lab')) && !(await obstacles).has('lab')) await takeOrphansDown(show);
 const slowest = suites.toSorted((one, other) => other.seconds - one.seconds);

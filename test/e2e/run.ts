@@ -11,12 +11,12 @@ import { nodesOf, PATIENT, QUICK, WORLDS } from './worlds.ts';
 
 /*
  * Runs the end-to-end suites, each in a lab of its own and from inside its controller's network:
- * `node test/e2e/run.ts [SUITE…]`. Suites that are named run whole. Exits with 1 when any has failed.
+ * `node test/e2e/run.ts [SUITE…]`. Named suites include their `thorough` tests. Exits with 1 if any suite fails.
  */
 const obstacle = labObstacle();
 if (obstacle !== null) {
   process.stdout.write(`end-to-end suites skipped: ${obstacle}\n`);
-  // Where nothing may be skipped, a skipped suite is a failed one.
+  // In CI a skipped suite counts as failed.
   process.exit(process.env['CI'] ? 1 : 0);
 }
 
@@ -66,15 +66,15 @@ const runSuite = async (suite: string, number: number, isAlone: boolean): Promis
 };
 
 /**
- * As many suites and nodes as two processors can give their turn in time. One suite of ten clusters keeps both busy: three at a time took each
- * of them 2.4 times as long, and made it late.
+ * As many suites and nodes as two cores can serve in time. One suite of ten clusters keeps both busy: with three at a time, each took
+ * 2.4 times as long and missed its deadlines.
  */
 const ROOM: Room = { works: 2, size: 30 };
-/** One that only waits goes beside them. */
+/** A suite that mostly waits runs alongside them. */
 const BESIDE: Room = { works: 1, size: 4 };
 
 let labs = 0;
-/** A lab that cannot be put up is a suite that has failed. */
+/** A suite fails if its lab does not start. */
 const resultOf = (suite: string, isAlone: boolean): Promise<Result> =>
   runSuite(suite, ++labs, isAlone).catch((thrown: unknown) => {
     process.stdout.write(`end to end, ${suite}: FAILED: ${String(thrown)}\n`);
@@ -94,7 +94,7 @@ await Promise.all([runAll(working, ROOM), runAll(patient, BESIDE)]);
 const having = (result: Result): string[] => suites.filter((suite) => results.get(suite) === result);
 const late = isAlone ? [] : having('late');
 let failed = having('failed').length > 0 || (isAlone && having('late').length > 0);
-// What came too late beside another suite has to come in time where the machine does nothing else.
+// A suite that only missed deadlines while sharing the machine must meet them alone.
 for (const suite of late) {
   process.stdout.write(`end to end, ${suite}: was late beside others; once more, alone\n`);
   if ((await resultOf(suite, true)) !== 'passed') failed = true;

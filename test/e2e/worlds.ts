@@ -8,7 +8,7 @@ export interface WorldPlan {
 
 const tenClusters = (letter: string): string[] => Array.from({ length: 10 }, (_, index) => `${letter}${index + 1}:2`);
 
-/** In the order in which they begin: what takes longest comes first, so that all end at about the same time. */
+/** In starting order: the longest come first, so that all end at about the same time. */
 export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   tour: { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh' },
   restore: { clusters: [...tenClusters('r').slice(0, 8), 'pve:2:pve', 'quad:4'], arbiter: 'fresh' },
@@ -35,7 +35,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare' },
 };
 
-/** Suites that wait for minutes until hosts give up on each other, and take next to nothing of a processor meanwhile. */
+/** Suites that wait for timeouts for minutes, and use almost no processor time. */
 export const PATIENT: readonly string[] = ['stranded', 'black-holes', 'revocation'];
 
 /**

@@ -12,19 +12,19 @@ import { RESULTS } from './results.ts';
 
 /*
  * `npm run faults -- …`: brings a lab up, runs itself again inside the lab's network (there UMPIRE_FAULTS_INSIDE is set), and takes
- * the lab down. Ctrl-C ends it at the border of the cells that are running; `--continue` goes on from there.
+ * the lab down. After Ctrl-C the running cells finish first; `--continue` resumes from there.
  */
 const INSIDE = 'UMPIRE_FAULTS_INSIDE';
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => stop.abort());
 
-/** @returns the exit code of this very command, run in a lab of its own */
+/** @returns the exit code of the same command, run inside a new lab */
 const inLab = async (clusters: readonly string[]): Promise<number> => {
   const obstacle = labObstacle();
   if (obstacle !== null) {
     say(`fault matrix skipped: ${obstacle}`);
-    // Where nothing may be skipped, a skipped suite is a failed one.
+    // In CI a skipped suite counts as failed.
     return process.env['CI'] ? 1 : 0;
   }
   const name = process.env['UMPIRE_LAB'] ?? `faults${process.pid}`;
@@ -96,19 +96,19 @@ const operations = async (flags: { count: string; minutes: string; seed?: string
   return (await runOperations({ ...bounds, lanes, stop: stop.signal, say })) ? 0 : 1;
 };
 
-const program = new Command('faults').description('Proves what the world can do to a job, on real hosts in the lab.');
+const program = new Command('faults').description('Injects faults into jobs, on real hosts in the lab.');
 
 program
   .command('matrix', { isDefault: true })
   .description('faults at every moment of every step; by default those that find most, see docs/safety.md')
   .option('--sample <count>', 'an even random sample of so many cells')
-  .option('--seed <number>', 'of the sample; drawn and printed where none is given')
+  .option('--seed <number>', 'of the sample; random by default')
   .option('--all', 'every cell')
   .option(
     '--only <text>',
-    'the cells whose id holds this text; of several, by commas, all; with --sample, a sample of these',
+    'the cells whose id contains all of these comma-separated texts; with --sample, a sample of these',
   )
-  .option('--continue <file>', 'leaves out what stands in these results, and adds to them')
+  .option('--continue <file>', 'skips the cells in this results file, and appends to it')
   .option(
     '--lanes <shapes>',
     'a cluster for each, cells run on them side by side: duo, trio, quad, pve, bare',
@@ -136,8 +136,8 @@ program
   .command('operations')
   .description('onboards and off-boards clusters at random, with a fault in a tenth of the operations')
   .option('--count <number>', 'of operations', '1000')
-  .option('--minutes <number>', 'ends at a border of operations after so long', '60')
-  .option('--seed <number>', 'of what is done; drawn and printed where none is given')
+  .option('--minutes <number>', 'starts no more operations after this time', '60')
+  .option('--seed <number>', 'of what is done; random by default')
   .option('--lanes <shapes>', 'a cluster for each', 'duo,duo,trio,pve')
   .action(async (flags: { count: string; minutes: string; seed?: string; lanes: string }) => {
     process.exitCode = await operations(flags);
@@ -147,7 +147,7 @@ program
   .command('durability')
   .description('kills the service with -9 under load and looks for every write that it had acknowledged; needs no lab')
   .option('--kills <number>', 'how often', '200')
-  .option('--seed <number>', 'of the moments; drawn and printed where none is given')
+  .option('--seed <number>', 'of the moments; random by default')
   .action(async (flags: { kills: string; seed?: string }) => {
     process.exitCode = await durability(flags);
   });

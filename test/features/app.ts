@@ -25,7 +25,7 @@ export class TestClock implements Clock {
   }
 }
 
-/** The service as it runs, on a data directory of its own, with time and hosts in the test's hand. */
+/** The running service with its own data directory. The test controls the time and the hosts. */
 export interface TestApp {
   readonly umpire: Umpire;
   readonly url: string;
@@ -35,18 +35,18 @@ export interface TestApp {
   readonly database: Database;
   /** May do everything. */
   readonly admin: Agent;
-  /** Shows no token. */
+  /** Sends no token. */
   readonly nobody: Agent;
   as(token: string): Agent;
-  /** A new token over the API, and an agent that shows it. */
+  /** Creates a token over the API, and an agent that sends it. */
   tokenFor(asked: { scopes: string[]; customerId?: string; expiresAt?: string }): Promise<IssuedToken>;
   /** A new customer's id. */
   customer(name: string): Promise<string>;
   /** Everything that was logged so far. */
   logged(): string;
-  /** Every byte that stands in the data directory, but for the key that is meant to be there. */
+  /** The contents of the data directory, except the key file. */
   stored(): Buffer;
-  /** Ends the service, and leaves its data for a next one. */
+  /** Stops the service, and keeps its data. */
   stop(): Promise<void>;
   /** Ends the service and removes its data. */
   close(): Promise<void>;
@@ -61,7 +61,7 @@ export interface IssuedToken {
 
 export const ADMIN_TOKEN = 'an-admin-token-of-a-test-that-is-long-enough';
 
-/** Who may come, and how often: nobody is kept out. */
+/** Limits so high that no test reaches them. */
 export const GENEROUS: AccessConfig = {
   requestsPerMinute: 1_000_000,
   lockAfter: 1_000_000,
@@ -71,15 +71,15 @@ export const GENEROUS: AccessConfig = {
 };
 
 export interface TestOptions {
-  /** Where to go on from an app that was stopped. */
+  /** The data of a stopped app, to continue with. */
   readonly dataDirectory?: string;
   readonly config?: Partial<Config>;
   readonly clock?: TestClock;
-  /** How logins go from the very start on: what was left unfinished is taken up at once. */
+  /** Answers SSH logins from the start, because unfinished jobs resume at once. */
   readonly login?: FakeSsh['answer'];
 }
 
-/** nestjs-pino has one log in a process: the first app's, which those after it write to as well. */
+/** nestjs-pino has one log per process, so later apps write to that of the first. */
 const lines: string[] = [];
 
 export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {

@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isStale, PROJECT } from '../machine/build.ts';
+import { COMPILE_CACHE, isStale, PROJECT } from '../machine/build.ts';
 
 /** A start takes seconds of processor time, of which a busy machine may give it a tenth. */
 const START_MS = 100_000;
@@ -14,7 +14,7 @@ export interface Build extends Disposable {
   readonly main: string;
 }
 
-/** The last build of the project where it is not older than its sources, as in `npm test`; else the service is compiled. */
+/** The last build if it is up to date, as in `npm test`. Otherwise the service is compiled. */
 export const buildService = (): Build =>
   isStale(PROJECT) ? compile() : { main: join(PROJECT, 'dist/src/main.js'), [Symbol.dispose]: () => undefined };
 
@@ -42,7 +42,7 @@ export class Run {
 
   constructor(build: Build, env: Readonly<Record<string, string>>) {
     this.process = spawn(process.execPath, [build.main], {
-      env: { PATH: process.env['PATH'], UMPIRE_LISTEN: '127.0.0.1:0', ...env },
+      env: { PATH: process.env['PATH'], NODE_COMPILE_CACHE: COMPILE_CACHE, UMPIRE_LISTEN: '127.0.0.1:0', ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     this.process.stdout?.setEncoding('utf8').on('data', (text: string) => (this.#stdout += text));
@@ -76,7 +76,7 @@ export class Run {
     throw new Error(`the service does not listen:\n${this.#stdout}${this.#stderr}`);
   }
 
-  /** Ends it and tells how it ended. */
+  /** Sends the signal and waits for the process to exit. */
   async end(signal: NodeJS.Signals): Promise<number | string> {
     this.process.kill(signal);
     return this.#ended;

@@ -1,4 +1,4 @@
-import { describe, inject } from 'vitest';
+import { afterAll, describe, inject } from 'vitest';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
 import { startApp, type TestApp, type TestOptions } from './app.ts';
 import { MIGRATED } from './prepared-databases.ts';
@@ -15,6 +15,7 @@ export const onEachDatabase = (what: string, guarantees: (start: Start) => void)
   describe(`${what}, on PostgreSQL`, () => {
     onPostgres(() => {
       const server = PostgresServer.running(inject('postgresFolder') ?? '');
+      afterAll(() => server.dropCreatedDatabases());
       guarantees((options) => {
         const config = { databaseUrl: server.createDatabase(MIGRATED), ...options?.config };
         return startApp({ ...options, config });

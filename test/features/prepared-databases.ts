@@ -9,14 +9,14 @@ import { bullOnPostgres } from '../../src/platform/queue/bull-on-postgres.ts';
 import { findPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
 
 /**
- * Databases with the newest schema, migrated once for all files of tests, which take copies: to do it for each service anew took a
- * third of a start. The migrations themselves are proved in `schema.spec.ts`, and at each start of a built service.
+ * Databases that are migrated once and copied by each test, because migrating takes a third of a start.
+ * The migrations themselves are tested in `schema.spec.ts`, and at each start of a built service.
  */
 declare module 'vitest' {
   export interface ProvidedContext {
     /** An SQLite file. */
     readonly migratedFile: string;
-    /** Where a PostgreSQL has its socket, or null where none is installed. Its database of that name is migrated. */
+    /** The directory of PostgreSQL's socket, or null if it is not installed. The database `MIGRATED` is the template. */
     readonly postgresFolder: string | null;
   }
 }

@@ -5,14 +5,17 @@ import { runInPlace } from '../lab/passthrough.ts';
 /** The project's own directory. */
 export const PROJECT = join(import.meta.dirname, '../..');
 
-/** What the service is built from; `npm start` looks at the same. */
+/** For `NODE_COMPILE_CACHE`. Tests start the service dozens of times, and the cache saves a quarter of each start. */
+export const COMPILE_CACHE = join(PROJECT, 'node_modules/.cache/compiled');
+
+/** The inputs of the build; `npm start` checks the same. */
 const SOURCES = ['src', 'migrations', 'package.json', 'tsconfig.json', 'tsconfig.build.json', 'nest-cli.json'];
 /** Touched after each build that succeeded. */
 const BUILT = 'dist/.built';
 
 /**
- * Builds the service where its last build is not newer than everything that it is built from.
- * @returns the exit code of the build, 0 where none was needed
+ * Builds the service if its sources have changed.
+ * @returns the exit code of the build, 0 if none was needed
  */
 export const buildWhenStale = (): Promise<number> | number => {
   if (!isStale(PROJECT)) return 0;

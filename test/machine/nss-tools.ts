@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 
 const isThere = ['certutil', 'crlutil'].every((tool) => spawnSync('sh', ['-c', `command -v ${tool}`]).status === 0);
 
-/** Whether tests with NSS's own tools are left out. Where nothing may be skipped, their absence is a failure. */
+/** Whether to skip tests that need the NSS tools. In CI they fail instead. */
 export const isNssSkipped = !isThere && !process.env['CI'];
 /** For the title of such a test. */
 export const whyNssSkipped = isNssSkipped

@@ -5,12 +5,12 @@ import { labObstacle, machineObstacle } from '../lab/machine.ts';
 import { runInPlace } from '../lab/passthrough.ts';
 import { LABS_DIRECTORY, PACKAGE_CACHE } from '../lab/paths.ts';
 
-/** What the suites start as servers of their own or run as a tool; the lab's packages are the lab's own business. */
+/** The servers and tools that the suites run. The lab installs its own packages. */
 export const SUITE_PACKAGES = [
   ...['libnss3-tools', 'openssh-server', 'postgresql', 'redis-server', 'shellcheck'],
-  // A PKCS#11 token in software, and the tool that asks one.
+  // A PKCS#11 token in software, and its client.
   ...['opensc', 'softhsm2'],
-  // What looks at the pages of a report, and a spreadsheet program that opens one.
+  // For opening reports: a spreadsheet program and PDF tools.
   ...['gnumeric', 'poppler-utils'],
   // Its promtool checks the alert rules.
   'prometheus',
@@ -19,14 +19,14 @@ export const SUITE_PACKAGES = [
 const INSTALL = join(import.meta.dirname, 'install.sh');
 const LAB = join(import.meta.dirname, '../lab/cli.ts');
 
-/** Why no package can be installed here, in one sentence; null where it can. */
+/** Why packages cannot be installed here, in one sentence; null if they can. */
 export const packagesObstacle = (): string | null => {
   if (process.getuid?.() !== 0) return 'Packages are installed by root only.';
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
   return /^ID=debian$/m.test(release) ? null : 'Packages are installed on Debian only.';
 };
 
-/** Those of these packages that dpkg does not have installed completely; all of them where there is no dpkg. */
+/** The packages that are not fully installed; all of them if there is no dpkg. */
 export const missingPackages = (packages: readonly string[]): string[] =>
   packages.filter((name) => {
     const { stdout } = spawnSync('dpkg-query', ['--show', '--showformat=${db:Status-Abbrev}', name], {
@@ -36,8 +36,8 @@ export const missingPackages = (packages: readonly string[]): string[] =>
   });
 
 /**
- * Installs those of these packages that are missing; silent where none is.
- * @returns why some are still missing, in one sentence; null where none is
+ * Installs the missing packages. Prints nothing if there are none.
+ * @returns why some are still missing, in one sentence, or null
  */
 export const installMissing = async (packages: readonly string[] = SUITE_PACKAGES): Promise<string | null> => {
   const missing = missingPackages(packages);
@@ -48,14 +48,14 @@ export const installMissing = async (packages: readonly string[] = SUITE_PACKAGE
 };
 
 /**
- * Installs what the lab needs, visibly; quick where everything is there.
- * @returns why this machine still cannot run a lab, in one sentence; null where it can
+ * Installs what the lab needs.
+ * @returns why this machine still cannot run a lab, in one sentence, or null
  */
 export const installLab = async (): Promise<string | null> => {
   const obstacle = machineObstacle();
   if (obstacle !== null) return obstacle;
   const complete = labObstacle() === null && existsSync(join(PACKAGE_CACHE, 'complete'));
-  // Nothing may be installed beneath the hosts of a lab that is up; while one is, everything was there before.
+  // Running hosts share the machine's files, so nothing may be installed under them.
   if (complete && labsThatAreUp().length > 0) return null;
   if ((await runInPlace([process.execPath, LAB, 'install'])) === 0) return labObstacle();
   return labObstacle() ?? "The lab's packages could not be installed.";

@@ -4,7 +4,7 @@ const isThere = ['pdftoppm', 'pdftotext', 'pdffonts', 'ssconvert'].every(
   (tool) => spawnSync('sh', ['-c', `command -v ${tool}`]).status === 0,
 );
 
-/** Whether tests with a viewer of PDF files and a spreadsheet program are left out. Where nothing may be skipped, their absence is a failure. */
+/** Whether to skip tests that need a PDF viewer and a spreadsheet program. In CI they fail instead. */
 export const areReportToolsSkipped = !isThere && !process.env['CI'];
 /** For the title of such a test. */
 export const whyReportToolsSkipped = areReportToolsSkipped

@@ -5,7 +5,7 @@ export interface Duration {
 }
 
 const COLOURS = /\x1b\[[\d;]*m/gu;
-/** A file in the report of Vitest, but for those that `test/e2e/run.ts` reports itself: ` ✓ |unit| test/unit/a.spec.ts (3 tests) 1234ms`. */
+/** A line of Vitest's report, except for end-to-end suites: ` ✓ |unit| test/unit/a.spec.ts (3 tests) 1234ms`. */
 const OF_VITEST = /^ [✓❯×] +(?:\|?\w+\|? +)?(?!test\/e2e)(?<suite>\S+\.spec\.ts) \(.*\) (?<ms>\d+)ms$/u;
 /** A suite of `test/e2e/run.ts`: `end to end, tour: passed in 123 s`. */
 const OF_E2E = /^(?<suite>end to end, [\w-]+): \w+ in (?<seconds>\d+) s$/u;

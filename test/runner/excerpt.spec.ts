@@ -20,7 +20,7 @@ describe('An excerpt', () => {
     expect(shown).toEqual(['line 1', 'line 2']);
   });
 
-  it('shows beginning and end of what is long, and says how much is between them and where it is', () => {
+  it('shows the beginning and end of long output, how much is left out, and where to find it', () => {
     expect(excerptOf(numbered(10), { beginning: 2, end: 3 })).toEqual([
       'line 1',
       'line 2',
@@ -31,7 +31,7 @@ describe('An excerpt', () => {
     ]);
   });
 
-  it('leaves nothing out of what is short, and adds nothing', () => {
+  it('shows short output unchanged', () => {
     const lines = fc.array(fc.string(), { maxLength: 30 });
     const limits = fc.record({ beginning: fc.nat(30), end: fc.integer({ min: 1, max: 30 }) });
     fc.assert(
@@ -42,7 +42,7 @@ describe('An excerpt', () => {
     );
   });
 
-  it('never shows more than it may, and one line to say so', () => {
+  it('never exceeds its limit, except for one line that says so', () => {
     fc.assert(
       fc.property(fc.nat(500), fc.nat(30), fc.integer({ min: 1, max: 30 }), (count, beginning, end) => {
         const shown = excerptOf(numbered(count), { beginning, end });

@@ -1,6 +1,6 @@
 /**
- * Shows as much of a program's output as a person reads: the beginning at once, line by line, and of the rest the end, where
- * a program tells what went wrong.
+ * Shortens a program's output: shows the beginning as it comes, and later the end, where programs
+ * report what went wrong.
  */
 export class Excerpt {
   readonly #show: (line: string) => void;

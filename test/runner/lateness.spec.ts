@@ -32,7 +32,7 @@ const inquorate = () => {
 };
 
 describe('A suite', () => {
-  it('failed only for lateness when waits were in vain, tests took too long, or nobody looked', async () => {
+  it('was only late if waits or tests timed out, or samples are missing', async () => {
     const waited = await stackOf(() => until('never', () => false, { withinMs: 1, everyMs: 1 }));
     const blind = await stackOf(() => unseen().assertNeverInquorate());
     const hung =

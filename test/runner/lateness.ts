@@ -10,7 +10,7 @@ const Report = z.object({
   ),
 });
 
-/** A wait that came to no end (`waiting.ts`), a test that did not, and a node that nobody looked at for a time (`record.ts`). */
+/** A wait that timed out (`waiting.ts`), a test that timed out, or a gap in a node's samples (`record.ts`). */
 const LATE =
   /^(?:\w*Error: )?(?:waited [\d.]+ s in vain: |(?:Test|Hook) timed out in |If this is a long-running (?:test|hook), |\S+ was not looked at for |\S+ was looked at \d+ times, )/;
 
@@ -23,8 +23,8 @@ const isLate = (message: string): boolean => {
 };
 
 /**
- * Whether a suite failed only for something that came too late or was not seen. Beside another suite that says little; a node without
- * quorum, a wrong state or a trace that was left are faults wherever they are seen.
+ * Whether a suite failed only because of timeouts or missing samples, which says little on a shared machine. A node without
+ * quorum, a wrong state or a leftover file is always a failure.
  * @param report what vitest's JSON reporter wrote; one that cannot be read excuses nothing
  */
 export const failedOnlyForLateness = (report: string): boolean => {

@@ -10,7 +10,7 @@ describe('The lab of a killed suite', () => {
     expect(orphansAmong([lab], lives)).toEqual([lab]);
   });
 
-  it('is told from the labs of suites that run', () => {
+  it('is distinguished from the labs of running suites', () => {
     expect(orphansAmong([`spec${LIVING}`, 'spec12', `e2e${LIVING}`], lives)).toEqual(['spec12']);
   });
 

@@ -5,14 +5,14 @@ import { labsThatAreUp } from '../machine/packages.ts';
 /** Suites name their labs after themselves and their process (lab/own-lab.ts, e2e/run.ts, faults/run.ts, run-part.ts). */
 const OWNED = /^(?:spec|e2e|once|faults)(?<pid>\d+)(?:l[\da-z])?$/;
 
-/** Those labs of suites whose process is gone: a suite that was killed could not take its lab down. */
+/** The labs whose suite was killed before it could remove them. */
 export const orphansAmong = (labs: readonly string[], isAlive: (pid: number) => boolean): string[] =>
   labs.filter((lab) => {
     const pid = OWNED.exec(lab)?.groups?.pid;
     return pid !== undefined && !isAlive(Number(pid));
   });
 
-/** Whether there is such a process, and not only its exit code that nobody has fetched yet. */
+/** Whether the process exists and is not a zombie. */
 export const isAlive = (pid: number): boolean => {
   try {
     return runs(readFileSync(`/proc/${pid}/stat`, 'utf8'));
@@ -22,12 +22,12 @@ export const isAlive = (pid: number): boolean => {
 };
 
 /**
- * Whether a process of this state runs; Z and X are those of the dead.
- * @param stat `/proc/PID/stat` as proc(5) has it: the state stands after the name, which may hold brackets itself
+ * Whether a process in this state is alive; Z and X mean dead.
+ * @param stat `/proc/PID/stat`, see proc(5): the state follows the name, which may contain brackets
  */
 export const runs = (stat: string): boolean => !'ZX'.includes(stat.charAt(stat.lastIndexOf(')') + 2));
 
-/** Takes the labs away that killed suites have left; every other lab stays as it is. */
+/** Removes the labs of killed suites, and no others. */
 export const takeOrphansDown = async (show: (line: string) => void): Promise<void> => {
   for (const lab of orphansAmong(labsThatAreUp(), isAlive)) {
     show(`taking down ${lab}, the lab of a suite that was killed`);

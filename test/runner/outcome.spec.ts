@@ -31,11 +31,11 @@ describe('The summary', () => {
 });
 
 describe('The line of a part', () => {
-  it('tells how long it took', () => {
+  it('says how long it took', () => {
     expect(outcomeLine(passed)).toBe('unit: passed in 34 s');
   });
 
-  it('tells why it failed or was skipped', () => {
+  it('says why it failed or was skipped', () => {
     expect(outcomeLine(failed)).toBe('typecheck: FAILED in 7 s: exit code 2');
     expect(outcomeLine(skipped)).toBe('e2e: skipped: The lab needs root.');
   });

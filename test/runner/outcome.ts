@@ -7,7 +7,7 @@ export interface Outcome {
   readonly why?: string;
 }
 
-/** `unit: passed in 34 s`, and the reason where there is one to tell. */
+/** `unit: passed in 34 s`, and the reason if there is one. */
 export const outcomeLine = ({ part, result, seconds, why }: Outcome): string =>
   `${part}: ${result === 'failed' ? 'FAILED' : result}${result === 'skipped' ? '' : ` in ${seconds} s`}${why === undefined ? '' : `: ${why}`}`;
 

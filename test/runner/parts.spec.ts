@@ -12,16 +12,16 @@ const chosen = (...names: string[]): string[] => {
 };
 
 describe('The parts', () => {
-  it.each(allParts())('$name is a program that there is', ({ argv: [program, file] }) => {
+  it.each(allParts())('$name is an existing program', ({ argv: [program, file] }) => {
     expect(program === process.execPath ? existsSync(file ?? '') : program).toBeTruthy();
   });
 
-  it('aside need no lab: two of them would take the machine from each other', () => {
+  it('that run aside need no lab, because two labs would compete for the machine', () => {
     const aside = allParts().filter((part) => part.aside);
     expect(aside.flatMap(({ needs }) => needs)).not.toContain('lab');
   });
 
-  it('look at every shell file, and at what CI runs', () => {
+  it('check every shell file, including the CI script', () => {
     const files =
       allParts()
         .find(({ name }) => name === 'shell')
@@ -32,20 +32,20 @@ describe('The parts', () => {
   });
 });
 
-describe('Of the parts are chosen', () => {
-  it('all, where none is named', () => {
+describe('Choosing parts', () => {
+  it('selects all if none is named', () => {
     expect(chosen()).toEqual(namesOf(allParts()));
   });
 
-  it('those that are named, in the order in which they run', () => {
+  it('selects the named ones, in the order in which they run', () => {
     expect(chosen('unit', 'lint')).toEqual(['lint', 'unit']);
   });
 
-  it('the build as well, where a part needs it', () => {
+  it('adds the build if a part needs it', () => {
     expect(chosen('demo')).toEqual(['build', 'demo']);
   });
 
-  it('none where a name is unknown, so that a typing error never passes for a success', () => {
+  it('selects none if a name is unknown, so that a typo cannot pass', () => {
     expect(choose(allParts(), ['unit', 'untit', 'features', 'al'])).toEqual({ unknown: ['untit', 'al'] });
   });
 });

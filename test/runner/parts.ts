@@ -6,7 +6,7 @@ import { SELECTION } from './selection.ts';
 /** What a part needs of the machine beyond the project's own packages. */
 export type Need = 'servers' | 'shellcheck' | 'lab' | 'other-release' | 'build';
 
-/** One part of `npm test`: a program that exits with 0 where all is well. */
+/** One part of `npm test`: a program that exits with 0 on success. */
 export interface Part {
   readonly name: string;
   readonly argv: readonly string[];
@@ -53,11 +53,11 @@ export const allParts = (): Part[] => [
   { name: 'faults', argv: script('faults/run.ts', 'ci'), needs: ['lab', 'servers', 'build'], limitMinutes: 120 },
 ];
 
-/** The parts that were asked for, or the names among what was asked for that are none. */
+/** The requested parts, or the unknown names. */
 export type Choice = { readonly parts: readonly Part[] } | { readonly unknown: readonly string[] };
 
 /**
- * Chooses parts by name, in their own order; all of them where none is named. What needs the service built brings `build` along.
+ * Chooses parts by name, or all if none is named. Adds `build` if one of them needs it.
  */
 export const choose = (all: readonly Part[], names: readonly string[]): Choice => {
   const unknown = names.filter((name) => !all.some((part) => part.name === name));

@@ -12,7 +12,7 @@ export const prepareFor = async (parts: readonly Part[], show: (line: string) =>
   const obstacles = new Map<Need, string>();
   if (needs.has('servers') || needs.has('shellcheck')) {
     const obstacle = await installMissing();
-    // The suites run all the same: what lacks its server skips itself with the reason, and fails where nothing may be skipped.
+    // The suites still run: tests without their server are skipped with the reason, or fail in CI.
     if (obstacle !== null) show(obstacle);
     if (missingPackages(['shellcheck']).length > 0)
       obstacles.set('shellcheck', "Debian's shellcheck is not installed.");

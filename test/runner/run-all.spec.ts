@@ -17,7 +17,7 @@ interface World {
 const runIn = async ({ failing = [], obstacles = [], ci = false, stopAfter }: World, ...parts: Part[]) => {
   const stop = new AbortController();
   const ran: string[] = [];
-  const told: Outcome[] = [];
+  const onOutcome: Outcome[] = [];
   const outcomes = await runAll(parts, {
     obstacles: Promise.resolve(new Map(obstacles)),
     nothingMayBeSkipped: ci,
@@ -27,7 +27,7 @@ const runIn = async ({ failing = [], obstacles = [], ci = false, stopAfter }: Wo
       if (name === stopAfter) stop.abort();
       return Promise.resolve({ part: name, result: failing.includes(name) ? 'failed' : 'passed', seconds: 1 });
     },
-    told: (outcome) => told.push(outcome),
+    onOutcome: (outcome) => told.push(outcome),
   });
   expect(new Set(told)).toEqual(new Set(outcomes));
   return { ran, results: Object.fromEntries(outcomes.map(({ part: name, result }) => [name, result])), outcomes };
@@ -38,13 +38,13 @@ const aside = (name: string): Part => ({ ...part(name), aside: true });
 const NO_ROOT = 'The lab needs root.';
 
 describe('All parts', () => {
-  it('run, whatever becomes of those before them', async () => {
+  it('run even if earlier ones fail', async () => {
     const { ran, results } = await runIn({ failing: ['lint'] }, part('lint'), part('unit'), part('lab', 'lab'));
     expect(ran).toEqual(['lint', 'unit', 'lab']);
     expect(results).toEqual({ lint: 'failed', unit: 'passed', lab: 'passed' });
   });
 
-  it('are told in their own order, whichever ended first, also of those aside', async () => {
+  it('are reported in their own order, whichever ended first', async () => {
     const { ran, outcomes } = await runIn({ failing: ['lint'] }, aside('types'), aside('lint'), part('unit'));
     expect(ran.toSorted()).toEqual(['lint', 'types', 'unit']);
     expect(outcomes.map(({ part: name, result }) => `${name} ${result}`)).toEqual([
@@ -54,7 +54,7 @@ describe('All parts', () => {
     ]);
   });
 
-  it('are skipped with the reason where the machine cannot run them', async () => {
+  it('are skipped with the reason if the machine cannot run them', async () => {
     const { ran, outcomes } = await runIn(
       { obstacles: [['lab', NO_ROOT]] },
       part('unit', 'servers'),
@@ -64,7 +64,7 @@ describe('All parts', () => {
     expect(outcomes[1]).toEqual({ part: 'lab', result: 'skipped', seconds: 0, why: NO_ROOT });
   });
 
-  it('fail instead where nothing may be skipped', async () => {
+  it('fail instead if nothing may be skipped', async () => {
     const { outcomes } = await runIn({ obstacles: [['lab', NO_ROOT]], ci: true }, part('lab', 'lab'));
     expect(outcomes).toEqual([{ part: 'lab', result: 'failed', seconds: 0, why: NO_ROOT }]);
   });
@@ -92,7 +92,7 @@ describe('All parts', () => {
         await new Promise<void>((resolve) => ends.set(name, resolve));
         return { part: name, result: 'passed', seconds: 1 };
       },
-      told: () => undefined,
+      onOutcome: () => undefined,
     });
     await vi.waitFor(() => expect(begun).toEqual(['types', 'unit']));
     ends.get('types')?.();
@@ -112,7 +112,7 @@ describe('All parts', () => {
         begun.push(name);
         return Promise.resolve({ part: name, result: 'passed', seconds: 1 });
       },
-      told: () => undefined,
+      onOutcome: () => undefined,
     });
     await vi.waitFor(() => expect(begun).toEqual(['build']));
     installed.resolve(new Map());

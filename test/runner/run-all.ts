@@ -3,14 +3,14 @@ import type { Part } from './parts.ts';
 import type { Obstacles } from './prepare.ts';
 
 export interface RunAll {
-  /** What a part needs is not there before this resolves; parts without needs run meanwhile. */
+  /** Resolves when the packages are installed. Parts that need none run meanwhile. */
   readonly obstacles: Promise<Obstacles>;
   /** What cannot run counts as failed. */
   readonly nothingMayBeSkipped: boolean;
   readonly stop: AbortSignal;
   readonly run: (part: Part) => Promise<Outcome>;
   /** Called after each part. */
-  readonly told: (outcome: Outcome) => void;
+  readonly onOutcome: (outcome: Outcome) => void;
 }
 
 /**
@@ -29,7 +29,7 @@ export const runAll = async (parts: readonly Part[], options: RunAll): Promise<O
       const outcome = unrun ?? (await options.run(part));
       if (part.name === 'build') built.resolve(outcome.result === 'passed');
       outcomes.push(outcome);
-      options.told(outcome);
+      options.onOutcome(outcome);
     }
     // After an interruption the build may never have run, and parts aside still wait for it.
     if (some === inFront) built.resolve(false);
@@ -39,13 +39,13 @@ export const runAll = async (parts: readonly Part[], options: RunAll): Promise<O
   return parts.flatMap(({ name }) => outcomes.filter(({ part }) => part === name));
 };
 
-/** The outcome of a part that cannot run; null where it can. Waits until that is known. */
+/** The outcome of a part that cannot run, or null if it can. Waits until that is known. */
 const withoutRunning = async (
   { name, needs }: Part,
   isBuilt: Promise<boolean>,
   { obstacles, nothingMayBeSkipped }: RunAll,
 ): Promise<Outcome | null> => {
-  // A build of other sources than these proves nothing about them.
+  // An old build proves nothing about these sources.
   if (needs.includes('build') && !(await isBuilt))
     return { part: name, result: 'failed', seconds: 0, why: 'The service does not build.' };
   if (needs.every((need) => need === 'build')) return null;

@@ -25,7 +25,7 @@ const run = async (part: Part, stop = new AbortController().signal) => {
 };
 
 describe('A part', () => {
-  it('has passed where its program exits with 0', async () => {
+  it('passes if its program exits with 0', async () => {
     const { outcome, shown } = await run(program('console.log("one"); console.error("two")'));
     expect(outcome).toMatchObject({ part: 'trial', result: 'passed' });
     expect(shown.sort()).toEqual(['one', 'two']);
@@ -38,7 +38,7 @@ describe('A part', () => {
     expect((await run(program(code))).outcome).toMatchObject({ result: 'failed', why });
   });
 
-  it('has a lower priority where it runs aside, and ends as it would in front', async () => {
+  it('has a lower priority if it runs aside, and keeps its exit code', async () => {
     const { outcome, shown } = await run({
       ...program('console.log(require("node:os").getPriority()); process.exit(3)'),
       aside: true,
@@ -47,7 +47,7 @@ describe('A part', () => {
     expect(outcome).toMatchObject({ result: 'failed', why: 'exit code 3' });
   });
 
-  it('has failed where its program is not there', async () => {
+  it('fails if its program does not exist', async () => {
     const { outcome } = await run({ ...program(''), argv: ['/nowhere/at-all'] });
     expect(outcome.result).toBe('failed');
     expect(outcome.why).toContain('ENOENT');
@@ -70,7 +70,7 @@ describe('A part', () => {
     await expect.poll(() => isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
   });
 
-  it('keeps its whole output in a file, and shows what a person reads', async () => {
+  it('keeps its whole output in a file, and shows an excerpt', async () => {
     const { shown, log } = await run(program('for (let i = 1; i <= 5000; i++) console.log("line " + i)'));
     expect(log.split('\n')).toHaveLength(5_001);
     expect(shown.length).toBeLessThan(250);

@@ -40,7 +40,7 @@ interface Output {
   readonly stop: AbortSignal;
 }
 
-/** @returns why it failed, null where it did not */
+/** @returns why it failed, or null */
 const run = async (part: Part, { show, logFile, stop }: Output): Promise<string | null> => {
   const excerpt = new Excerpt(show, SHOWN);
   mkdirSync(dirname(logFile), { recursive: true });
@@ -64,13 +64,13 @@ const run = async (part: Part, { show, logFile, stop }: Output): Promise<string 
   return deadline.aborted ? `not done in ${part.limitMinutes} minutes` : ended;
 };
 
-/** A process group of its own, so that its end reaches what it has started as well. */
+/** In its own process group, so that signals also reach its children. */
 const launch = ({ argv, aside }: Part): ChildProcess => {
   const [program = '', ...args] = aside ? [...ASIDE, ...argv] : argv;
   return spawn(program, args, { cwd: PROJECT, detached: true, stdio: ['ignore', 'pipe', 'pipe'], env: environment() });
 };
 
-/** Node 24 first in the path, colours only where somebody sees them, and a lab of the demo's own beside a demo that runs. */
+/** Node 24 first in the path, colours only on a terminal, and a lab name that does not clash with a running demo. */
 const environment = (): NodeJS.ProcessEnv => {
   const seen = process.stdout.isTTY;
   const colours = { FORCE_COLOR: seen ? '1' : undefined, NO_COLOR: seen ? undefined : '1' };

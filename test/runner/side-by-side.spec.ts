@@ -12,7 +12,7 @@ const anyWorks = fc.array(fc.record({ size: fc.integer({ min: 1, max: 9 }), turn
 });
 const anyRoom = fc.record({ works: fc.integer({ min: 1, max: 4 }), size: fc.integer({ min: 1, max: 12 }) });
 
-describe('works side by side', () => {
+describe('Tasks that run side by side', () => {
   it('are each done once, never more at once than there is room for', () =>
     fc.assert(
       fc.asyncProperty(anyWorks, anyRoom, async (works, room) => {
@@ -37,7 +37,7 @@ describe('works side by side', () => {
       }),
     ));
 
-  it('go in their order where there is room, and a small one before a large one where there is none', async () => {
+  it('start in order, but a small one overtakes a large one that does not fit', async () => {
     const begun: string[] = [];
     const sizes: Readonly<Record<string, number>> = { large: 3, huge: 4, small: 1, last: 1 };
     await sideBySide(

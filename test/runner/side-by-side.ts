@@ -5,11 +5,11 @@ export interface Room {
 }
 
 /**
- * Has works done side by side, in their order as far as room is: one that is too large for what is left lets smaller ones go first, and
- * one that is larger than all room is done alone.
- * @param sizeOf how much of the room a work takes
+ * Runs tasks side by side, in order as far as they fit. Smaller ones may overtake one that does not fit yet, and
+ * one that would never fit runs alone.
+ * @param sizeOf how much of the room a task takes
  * @param doIt must not throw
- * @returns once all are done, what came of each, in their order
+ * @returns the results, in the order of the tasks
  */
 export const sideBySide = <Work, Result>(
   works: readonly Work[],

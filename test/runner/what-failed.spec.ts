@@ -3,8 +3,8 @@ import { whatFailed } from './what-failed.ts';
 
 const quiet = (count: number): string[] => Array.from({ length: count }, (_, index) => `step ${index + 1} is done`);
 
-describe('What a failed part is said to have failed for', () => {
-  it('is each failure with the reason below it, wherever in the output it stands', () => {
+describe('The report on a failed part', () => {
+  it('has each failure with its reason, from anywhere in the output', () => {
     const reason = ['AssertionError: expected 45 to be greater than 50', ' ❯ test/e2e/rollover.spec.ts:61:5'];
     const failure = [' FAIL  |e2e| test/e2e/rollover.spec.ts > every node connects again', ...reason];
     const told = whatFailed([...quiet(300), ...failure, '', ...quiet(300)]);
@@ -12,7 +12,7 @@ describe('What a failed part is said to have failed for', () => {
     expect(told.length).toBeLessThan(20);
   });
 
-  it('is the end of the output where the program marks nothing', () => {
+  it('is the end of the output if the program marks no failure', () => {
     expect(whatFailed([...quiet(100), 'error TS2322: Type string is not a number'])).toHaveLength(20);
     expect(whatFailed([...quiet(100), 'error TS2322']).at(-1)).toBe('error TS2322');
     expect(whatFailed([])).toEqual([]);

@@ -1,4 +1,4 @@
-/** A program marks a failure so, and tells on the lines below what it was: Vitest by `FAIL`, the fault matrix and the suites by `FAILED`. */
+/** Vitest marks a failure with `FAIL`, the fault matrix and the suites with `FAILED`. The details follow below it. */
 const MARK = /\bFAIL(?:ED)?\b/u;
 const TOLD_BELOW = 14;
 /** Together with the summary a screen or two: a CI service may keep no more than the end of what it is shown. */
@@ -6,7 +6,7 @@ const MOST = 60;
 const LAST = 20;
 
 /**
- * What a failed part said of its failures, for the end of all output, where a person looks first.
+ * The failures of a part, to be repeated at the end of the output, where people look first.
  * @param log all lines that the part printed
  * @returns each marked line with those below it, at most 60 lines; the last 20 lines of a program that marks nothing
  */

@@ -1,11 +1,11 @@
 #!/bin/sh
-# Brings the lab's Debian packages onto this machine, and Debian's own .debs of the packages that bare hosts install
-# themselves into a small repository. Does nothing, quickly, when everything is there.
+# Installs the lab's Debian packages, and builds a small repository of those that bare hosts install themselves.
+# Returns quickly if everything is there.
 # Usage: install.sh <cache directory>
 set -eu
 
 cache=$1
-# What hosts need, and what makes and reaches them.
+# What the hosts need, and the tools that create and reach them.
 needed="$(cat "$(dirname "$0")/packages") apt-utils debootstrap openssh-client util-linux"
 offered='corosync corosync-qdevice corosync-qnetd libnss3-tools'
 # What the layer `node-sbd` installs, with everything that it depends on; never installed on the machine itself.

@@ -1,14 +1,14 @@
 #!/bin/sh
 # Makes the root file system of a Debian release other than the machine's own, for lab hosts that are to run it.
-# Does nothing where it exists. Usage: root.sh <suite> <directory>
+# Does nothing if it exists. Usage: root.sh <suite> <directory>
 set -eu
 
 suite=$1
 root=$2
 parent=$(dirname "$root")
 
-# One at a time: whoever comes second waits, and finds it made. The mount namespace takes debootstrap's own mounts away
-# however this ends, and the process namespace whatever still runs.
+# A second caller waits for the first. However this ends, the mount namespace removes debootstrap's mounts,
+# and the process namespace its processes.
 if [ "${ROOT_LOCKED:-}" != yes ]; then
   [ ! -e "$root" ] || exit 0
   mkdir -p "$parent"
