@@ -47,16 +47,8 @@ const LAST_ANSWERS_MS = 3_000;
  * @throws DirectoryInUse, KekFileUnusable, or what the database throws when it cannot be opened
  */
 export const createApp = async (config: Config, overrides: Overrides = {}): Promise<Umpire> => {
-  const opened = new AsyncDisposableStack();
-  try {
-    return await assemble(config, overrides, opened);
-  } catch (thrown) {
-    await opened.disposeAsync();
-    throw thrown;
-  }
-};
-
-const assemble = async (config: Config, overrides: Overrides, opened: AsyncDisposableStack): Promise<Umpire> => {
+  // Closes everything again if the start fails.
+  await using opened = new AsyncDisposableStack();
   const { clock = new SystemClock(), ssh = new Ssh2Connector(clock), log = openLog() } = overrides;
   if (config.databaseUrl === null) opened.adopt(lockDirectory(config.dataDirectory), (lock) => lock.release());
   const { dataDirectory, databaseUrl: url } = config;
@@ -77,7 +69,8 @@ const assemble = async (config: Config, overrides: Overrides, opened: AsyncDispo
   });
   await app.init();
   const madeToken = config.role === 'worker' ? null : await app.get(BootToken).ensure(config.adminToken);
-  return { app, madeToken, listen: () => listen(app, config), close: () => opened.disposeAsync() };
+  const running = opened.move();
+  return { app, madeToken, listen: () => listen(app, config), close: () => running.disposeAsync() };
 };
 
 const listen = async (app: NestExpressApplication, { listen: { host, port } }: Config): Promise<string> => {

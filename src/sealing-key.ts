@@ -23,9 +23,9 @@ export const sealingKey = async (kekFile: string, database: Database): Promise<S
   }
   const file = found ?? makeKekFile(kekFile);
   const keyring = new FileKeyring(kekFile, file);
-  const strangers = sealedBy.filter((id) => keyring.find(id) === null);
-  if (strangers.length === 0) return { keyring, warning: file.warning };
+  const missing = sealedBy.filter((id) => keyring.find(id) === null);
+  if (missing.length === 0) return { keyring, warning: file.warning };
   throw new KekFileUnusable(
-    `${kekFile} lacks the key that the secrets in the database were sealed with. Add key ${strangers.join(', ')} to it`,
+    `${kekFile} lacks the key that the secrets in the database were sealed with. Add key ${missing.join(', ')} to it`,
   );
 };

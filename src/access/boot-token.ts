@@ -5,7 +5,7 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Secret } from '../platform/crypto/secret.ts';
 import { hashToken } from '../platform/crypto/token-hash.ts';
-import { isUniqueViolation } from '../platform/database/constraint.ts';
+import { retryIfDuplicate } from '../platform/database/constraint.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { mintToken, type MintedToken } from './token-text.ts';
@@ -28,12 +28,8 @@ export class BootToken {
    * @returns the new token, to be shown once; null if none was created
    */
   async ensure(configured: string | null): Promise<Secret | null> {
-    const attempt = () => this.attempt(configured);
-    return attempt().catch((thrown: unknown) => {
-      // Another process started at the same time and stored the same token.
-      if (!isUniqueViolation(thrown)) throw thrown;
-      return attempt();
-    });
+    // Another process may start at the same time and store the same token.
+    return retryIfDuplicate(() => this.attempt(configured));
   }
 
   private attempt(configured: string | null): Promise<Secret | null> {

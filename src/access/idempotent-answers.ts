@@ -4,10 +4,10 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { Keyring } from '../platform/crypto/kek.ts';
 import { seal, unseal } from '../platform/crypto/sealing.ts';
 import { Secret } from '../platform/crypto/secret.ts';
-import { isUniqueViolation } from '../platform/database/constraint.ts';
+import { retryIfDuplicate } from '../platform/database/constraint.ts';
 import { Database } from '../platform/database/database.ts';
 import { conflict, unprocessable } from '../kernel/refusal.ts';
-import { IdempotencyStore, type Claim, type ClaimOutcome, type KeyedRequest } from './idempotency.store.ts';
+import { IdempotencyStore, type Claim, type KeyedRequest } from './idempotency.store.ts';
 
 export interface GivenAnswer {
   readonly status: number;
@@ -31,7 +31,8 @@ export class IdempotentAnswers {
    * @throws a problem: `idempotency_key_reused`, `request_in_progress`
    */
   async begin(request: KeyedRequest): Promise<Claim | GivenAnswer> {
-    const outcome = await this.claim(request);
+    const now = this.clock.now();
+    const outcome = await retryIfDuplicate(() => this.database.write((tx) => this.store.claim(tx, request, now)));
     switch (outcome.kind) {
       case 'granted':
         return outcome.claim;
@@ -57,16 +58,6 @@ export class IdempotentAnswers {
 
   async release(claim: Claim): Promise<void> {
     await this.database.write((tx) => this.store.release(tx, claim));
-  }
-
-  /** On PostgreSQL, where writers run in parallel, another request can take the key between the check and the insert. */
-  private async claim(request: KeyedRequest): Promise<ClaimOutcome> {
-    const now = this.clock.now();
-    const attempt = () => this.database.write((tx) => this.store.claim(tx, request, now));
-    return attempt().catch((thrown: unknown) => {
-      if (!isUniqueViolation(thrown)) throw thrown;
-      return attempt();
-    });
   }
 
   private open(request: KeyedRequest, sealedAnswer: string): GivenAnswer {

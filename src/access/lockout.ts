@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { setMostRecent } from './most-recent.ts';
 import { counted, isLocked, type Guesses } from './rules/guesses.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -37,23 +38,14 @@ export class Lockout {
   }
 
   noteWrong(network: string, shown: string): void {
-    const before = this.guesses.get(network);
-    this.guesses.delete(network);
-    this.guesses.set(network, counted(before, hashToken(shown), this.allowed, this.clock.now()));
-    forgetFirst(this.guesses, ADDRESSES);
+    const guesses = counted(this.guesses.get(network), hashToken(shown), this.allowed, this.clock.now());
+    setMostRecent(this.guesses, network, guesses, ADDRESSES);
     this.known.delete(placeOf(network, shown));
   }
 
   noteRight(network: string, shown: string): void {
-    const place = placeOf(network, shown);
-    this.known.delete(place);
-    this.known.set(place, true);
-    forgetFirst(this.known, KNOWN);
+    setMostRecent(this.known, placeOf(network, shown), true, KNOWN);
   }
 }
 
 const placeOf = (network: string, shown: string): string => `${network} ${hashToken(shown)}`;
-
-const forgetFirst = (map: Map<string, unknown>, most: number): void => {
-  if (map.size > most) map.delete(map.keys().next().value ?? '');
-};

@@ -6,6 +6,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { tooOften } from '../kernel/refusal.ts';
 import { setRateLimitHeaders } from '../platform/http/rate-limit-headers.ts';
+import { setMostRecent } from './most-recent.ts';
 
 /** More tokens than one installation supports. Beyond that, the least recently used one is forgotten. */
 const REMEMBERED = 50_000;
@@ -37,10 +38,7 @@ export class RateLimits {
 
   private take(id: string, perMinute: number, response: Response): void {
     const taken = take(this.buckets.get(id) ?? null, perMinute, this.clock.now());
-    // Inserting it again moves it to the end, so the first entry is the least recently used.
-    this.buckets.delete(id);
-    this.buckets.set(id, taken.bucket);
-    if (this.buckets.size > REMEMBERED) this.buckets.delete(this.buckets.keys().next().value ?? '');
+    setMostRecent(this.buckets, id, taken.bucket, REMEMBERED);
     setRateLimitHeaders(response, perMinute, taken);
     if (taken.isAllowed) return;
     const detail = `This token is limited to ${perMinute} requests per minute.`;

@@ -4,7 +4,7 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import { isUniqueViolation } from '../platform/database/constraint.ts';
+import { retryIfDuplicate } from '../platform/database/constraint.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
@@ -31,12 +31,7 @@ export class RefuseSubjects {
    * @throws a problem: 409 `oidc_not_configured`
    */
   async refuse(caller: Caller, asked: NewRefusal): Promise<RefusedSubject> {
-    const attempt = () => this.attempt(caller, asked);
-    return attempt().catch((thrown: unknown) => {
-      // On PostgreSQL, where writers run in parallel, another request may have blocked the user at the same moment.
-      if (!isUniqueViolation(thrown)) throw thrown;
-      return attempt();
-    });
+    return retryIfDuplicate(() => this.attempt(caller, asked));
   }
 
   /** @throws a problem: 404, 412 and 428 as for every DELETE */

@@ -4,11 +4,8 @@ import type { GivenAnswer } from './idempotent-answers.ts';
 
 /** Thrown instead of running a request that was already answered. */
 export class ReplayedAnswer extends Error {
-  readonly answer: GivenAnswer;
-
-  constructor(answer: GivenAnswer) {
+  constructor(readonly answer: GivenAnswer) {
     super('this request was answered before');
-    this.answer = answer;
   }
 }
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { instant, iso } from '../kernel/time.ts';
+import { type Instant, iso } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { label, time, uuid } from '../platform/http/schemas.ts';
@@ -55,7 +55,7 @@ export const issuedTokenSchema = tokenSchema.extend({
 });
 export const tokenPageSchema = pageOf(tokenSchema);
 
-const isoOrNull = (at: number | null) => (at === null ? null : iso(instant(at)));
+const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
 
 /** Leaves out the hashes. */
 export const presentToken = ({ secretHash: _, oldSecretHash: __, lineage: ___, ...token }: Token) => ({
@@ -63,5 +63,5 @@ export const presentToken = ({ secretHash: _, oldSecretHash: __, lineage: ___, .
   oldSecretUntil: isoOrNull(token.oldSecretUntil),
   expiresAt: isoOrNull(token.expiresAt),
   lastUsedAt: isoOrNull(token.lastUsedAt),
-  createdAt: iso(instant(token.createdAt)),
+  createdAt: iso(token.createdAt),
 });

@@ -11,7 +11,7 @@ import { damaged } from './damaged.ts';
 
 /** Each tier above the leaves covers eight levels of the tree: 256 hashes of one tier make one of the next. */
 const LEVELS = 8;
-const OF_ONE = 2 ** LEVELS;
+const TILE_WIDTH = 2 ** LEVELS;
 
 const GROW = "UPDATE audit_tree SET size = size + ? WHERE key = 'this' RETURNING size";
 const SIZE = "SELECT size FROM audit_tree WHERE key = 'this'";
@@ -71,11 +71,11 @@ export class AuditTreeStore {
 
   /** Stores the hashes above new leaves: one for each 256 that are now complete, and so on upwards. */
   async complete(tx: Transaction, before: number, after: number, tier = 0): Promise<void> {
-    const [first, end] = [Math.floor(before / OF_ONE), Math.floor(after / OF_ONE)];
+    const [first, end] = [Math.floor(before / TILE_WIDTH), Math.floor(after / TILE_WIDTH)];
     if (first === end) return;
     const rows: (string | number)[][] = [];
     for (let position = first; position < end; position += 1)
-      rows.push([tier + 1, position, base64(headOver(await this.tile(tx, tier, position * OF_ONE)))]);
+      rows.push([tier + 1, position, base64(headOver(await this.tile(tx, tier, position * TILE_WIDTH)))]);
     await insertMany(tx, INSERT_NODES, rows);
     await this.complete(tx, first, end, tier + 1);
   }
@@ -96,12 +96,12 @@ export class AuditTreeStore {
 
   /** Checks the stored hashes that were completed by the last leaf before `end`. @throws a problem: `audit_log_damaged` */
   async hold(session: Session, end: number, tier = 0): Promise<void> {
-    if (end === 0 || end % OF_ONE !== 0) return;
-    const index = end / OF_ONE - 1;
-    const made = headOver(await this.tile(session, tier, index * OF_ONE));
+    if (end === 0 || end % TILE_WIDTH !== 0) return;
+    const index = end / TILE_WIDTH - 1;
+    const made = headOver(await this.tile(session, tier, index * TILE_WIDTH));
     const kept = await this.heads(session)({ level: (tier + 1) * LEVELS, index });
     if (base64(made) !== base64(kept)) throw damaged(`hash ${index} of tier ${tier + 1} does not match its events`);
-    await this.hold(session, end / OF_ONE, tier + 1);
+    await this.hold(session, end / TILE_WIDTH, tier + 1);
   }
 
   /** The root hash of a range of leaves. @throws a problem: `audit_log_damaged` */
@@ -118,7 +118,7 @@ export class AuditTreeStore {
     return async ({ level, index }) => {
       const tier = Math.floor(level / LEVELS);
       const width = leavesOf(level % LEVELS);
-      const at = (index * width) % OF_ONE;
+      const at = (index * width) % TILE_WIDTH;
       const from = index * width - at;
       const known = last[tier];
       const tile = known?.from === from ? known : await inTurn(() => this.tile(session, tier, from));
@@ -130,15 +130,15 @@ export class AuditTreeStore {
   private async tile(session: Session, tier: number, from: number): Promise<Tile> {
     const rows =
       tier === 0
-        ? await plainRows<HashRow>(session, LEAVES, [from, from + OF_ONE])
-        : await plainRows<HashRow>(session, NODES, [tier, from, from + OF_ONE]);
+        ? await plainRows<HashRow>(session, LEAVES, [from, from + TILE_WIDTH])
+        : await plainRows<HashRow>(session, NODES, [tier, from, from + TILE_WIDTH]);
     const hashes: string[] = [];
     for (const { position, hash } of rows) hashes[Number(position) - from] = hash;
     return { tier, from, hashes };
   }
 }
 
-const headOver = ({ tier, from, hashes }: Tile, at = 0, width = OF_ONE): Uint8Array => {
+const headOver = ({ tier, from, hashes }: Tile, at = 0, width = TILE_WIDTH): Uint8Array => {
   const tree = new GrowingTree(sha256Bytes);
   // forEach skips the gaps.
   hashes.slice(at, at + width).forEach((text) => {

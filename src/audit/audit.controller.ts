@@ -1,6 +1,5 @@
 import { Controller, Get, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import { parseInstant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers } from '../platform/http/answers.ts';
@@ -8,7 +7,7 @@ import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { Requires } from '../platform/http/requires.ts';
-import { auditPageSchema, auditQuery, presentAuditEvent } from './audit.schema.ts';
+import { timeBound, auditPageSchema, auditQuery, presentAuditEvent } from './audit.schema.ts';
 import { AuditStore } from './audit.store.ts';
 import type { z } from 'zod';
 
@@ -24,12 +23,7 @@ export class AuditController {
   @Requires('read')
   @Answers(200, 'The events, newest first.', auditPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: auditQuery }) query: z.output<typeof auditQuery>) {
-    const filter = {
-      kind: query.kind,
-      customerId: query.customerId,
-      from: query.from === undefined ? undefined : (parseInstant(query.from) ?? undefined),
-      to: query.to === undefined ? undefined : (parseInstant(query.to) ?? undefined),
-    };
+    const filter = { ...query, from: timeBound(query.from), to: timeBound(query.to) };
     const page = await this.audit.page(this.database.read, caller.scope, filter, pageRequest(query));
     return presentPage(mapPage(page, presentAuditEvent));
   }

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { AUDIT_KINDS, type AuditKind } from './rules/event.ts';
-import { iso, instant } from '../kernel/time.ts';
+import { AUDIT_KINDS } from './rules/event.ts';
+import { parseInstant, type Instant, iso } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { AuditEventRow } from './audit-event.entity.ts';
 
-const kinds = z.enum(AUDIT_KINDS as [AuditKind, ...AuditKind[]]);
+const kinds = z.enum(AUDIT_KINDS);
 
 export const auditQuery = pageQuery.extend({
   kind: kinds.optional(),
@@ -39,4 +39,7 @@ export const auditEventSchema = z.object({
 
 export const auditPageSchema = pageOf(auditEventSchema);
 
-export const presentAuditEvent = (row: AuditEventRow) => ({ ...row, at: iso(instant(row.at)) });
+export const presentAuditEvent = (row: AuditEventRow) => ({ ...row, at: iso(row.at) });
+
+/** A bound of a time filter, which may be missing. */
+export const timeBound = (text: string | undefined): Instant | undefined => parseInstant(text ?? '') ?? undefined;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { vkeyText, type VerifierKey } from './rules/signed-note.ts';
-import { instant, iso } from '../kernel/time.ts';
+import { iso } from '../kernel/time.ts';
 import { ed25519Pem } from '../platform/crypto/ed25519.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
@@ -59,10 +59,4 @@ export const presentLogKey = (key: VerifierKey) => ({
   vkey: vkeyText(key),
   publicKey: ed25519Pem(key.publicKey),
 });
-export const presentKept = ({ id, size: of, rootHash, text, createdAt }: AuditCheckpointRow) => ({
-  id,
-  size: of,
-  rootHash,
-  text,
-  createdAt: iso(instant(createdAt)),
-});
+export const presentKept = ({ filedAt: _, ...row }: AuditCheckpointRow) => ({ ...row, createdAt: iso(row.createdAt) });

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull } from 'typeorm';
+import { Between, IsNull } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
@@ -23,12 +23,8 @@ export class CheckpointsStore {
   }
 
   /** @param from the smallest size @param to the largest size */
-  async between(session: Session, from: number, to: number): Promise<AuditCheckpointRow[]> {
-    return session.manager
-      .createQueryBuilder(AuditCheckpointRow, 'row')
-      .where('row.size >= :from AND row.size <= :to', { from, to })
-      .orderBy('row.size', 'ASC')
-      .getMany();
+  between(session: Session, from: number, to: number): Promise<AuditCheckpointRow[]> {
+    return session.manager.find(AuditCheckpointRow, { where: { size: Between(from, to) }, order: { size: 'ASC' } });
   }
 
   page(session: Session, request: PageRequest): Promise<Page<AuditCheckpointRow>> {

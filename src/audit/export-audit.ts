@@ -3,13 +3,12 @@ import { Injectable } from '@nestjs/common';
 import { base64 } from './rules/base64.ts';
 import { printLine } from './rules/export-line.ts';
 import { leavesOf, subtreesOf, type LeafRange } from './rules/merkle.ts';
-import type { Instant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { narrowed, type Scope } from '../kernel/scope.ts';
 import { notFound } from '../kernel/refusal.ts';
 import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
 import { AuditTreeStore, type HeadOf, type InTurn } from './audit-tree.store.ts';
-import { AuditStore, type StoredEvent } from './audit.store.ts';
+import { type AuditFilter, AuditStore, type StoredEvent } from './audit.store.ts';
 import { AuditCheckpoints, type SignedHead } from './checkpoints.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
 import { cefEvent, csvEvent, CSV_HEAD, leafOf } from './export-rows.ts';
@@ -17,11 +16,8 @@ import { cefEvent, csvEvent, CSV_HEAD, leafOf } from './export-rows.ts';
 export const EXPORT_FORMATS = ['ndjson', 'csv', 'cef'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
-export interface ExportAsked {
+export interface ExportAsked extends Omit<AuditFilter, 'kind'> {
   readonly format: ExportFormat;
-  readonly customerId?: string | undefined;
-  readonly from?: Instant | undefined;
-  readonly to?: Instant | undefined;
 }
 
 export interface Export {

@@ -1,4 +1,4 @@
-import type { Person } from '../kernel/actor.ts';
+import type { TokenActor } from '../kernel/actor.ts';
 import { instant, iso } from '../kernel/time.ts';
 import { cefLine } from './rules/export/cef.ts';
 import { csvRecord } from './rules/export/csv.ts';
@@ -20,13 +20,7 @@ export const isAsWritten = (event: StoredEvent): boolean => {
   }
 };
 
-interface ActorFields extends Partial<Person> {
-  readonly kind?: string;
-  readonly tokenId?: string;
-  readonly jobId?: string;
-  readonly requestId?: string;
-  readonly remoteAddress?: string;
-}
+type ActorFields = Partial<Record<keyof TokenActor | 'jobId', string>>;
 const actorOf = ({ actor }: StoredEvent): ActorFields => JSON.parse(actor) as ActorFields;
 
 export const CSV_HEAD = csvRecord([

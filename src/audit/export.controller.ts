@@ -4,12 +4,12 @@ import { Controller, Get, Logger, Query, Res } from '@nestjs/common';
 import { ApiProduces, ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import { z } from 'zod';
-import { parseInstant } from '../kernel/time.ts';
 import { Answers } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
+import { timeBound } from './audit.schema.ts';
 import { EXPORT_FORMATS, ExportAudit, type ExportFormat } from './export-audit.ts';
 import { ExportsAtOnce } from './exports-at-once.ts';
 
@@ -48,9 +48,7 @@ export class ExportController {
     @Query({ schema: exportQuery }) { format, customerId, ...times }: z.output<typeof exportQuery>,
     @Res() response: Response,
   ) {
-    const [from, to] = [times.from, times.to].map((text) =>
-      text === undefined ? undefined : (parseInstant(text) ?? undefined),
-    );
+    const [from, to] = [times.from, times.to].map(timeBound);
     return this.atOnce.run(caller.scope, async () => {
       const { size, chunks } = await this.exportAudit.begin(caller.scope, { format, customerId, from, to });
       response.set({
@@ -58,7 +56,7 @@ export class ExportController {
         'Content-Disposition': `attachment; filename="umpire-audit-${size}.${format}"`,
         'Cache-Control': 'no-store',
       });
-      await this.send(whileStanding(caller, chunks, response), response);
+      await this.send(whileAuthorized(caller, chunks, response), response);
     });
   }
 
@@ -68,14 +66,14 @@ export class ExportController {
       await pipeline(Readable.from(chunks, { objectMode: true, highWaterMark: 1 }), response);
     } catch (thrown) {
       // The answer has begun, so the connection is closed. The missing last line shows that the export is incomplete.
-      const isGone = (thrown as NodeJS.ErrnoException).code === 'ERR_STREAM_PREMATURE_CLOSE';
-      if (!isGone) this.log.error(thrown, 'exporting the audit log');
+      const hasDisconnected = (thrown as NodeJS.ErrnoException).code === 'ERR_STREAM_PREMATURE_CLOSE';
+      if (!hasDisconnected) this.log.error(thrown, 'exporting the audit log');
     }
   }
 }
 
 /** Passes on the chunks while the caller's token is valid; then closes the connection. */
-const whileStanding = async function* (caller: Caller, chunks: AsyncGenerator<string>, response: Response) {
+const whileAuthorized = async function* (caller: Caller, chunks: AsyncGenerator<string>, response: Response) {
   for await (const chunk of chunks) {
     if (!(await caller.stands())) return void response.destroy();
     if (chunk !== '') yield chunk;

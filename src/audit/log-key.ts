@@ -8,7 +8,7 @@ import { generateEd25519, signEd25519 } from '../platform/crypto/ed25519.ts';
 import { Keyring } from '../platform/crypto/kek.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { seal, unseal } from '../platform/crypto/sealing.ts';
-import { isUniqueViolation } from '../platform/database/constraint.ts';
+import { retryIfDuplicate } from '../platform/database/constraint.ts';
 import { Database } from '../platform/database/database.ts';
 import { conflict } from '../kernel/refusal.ts';
 import type { AuditLogKeyRow } from './audit-checkpoint.entity.ts';
@@ -49,9 +49,11 @@ export class LogKey implements OnModuleInit {
   }
 
   /** Not cached, because the key may have been sealed again in the meantime. */
-  private async row(): Promise<AuditLogKeyRow> {
-    const found = await this.store.findKey(this.database.read);
-    if (found) return found;
+  private row(): Promise<AuditLogKeyRow> {
+    return retryIfDuplicate(async () => (await this.store.findKey(this.database.read)) ?? this.create());
+  }
+
+  private async create(): Promise<AuditLogKeyRow> {
     const { privateKeyPem, publicKey } = generateEd25519();
     const row: AuditLogKeyRow = {
       key: 'this',
@@ -60,15 +62,8 @@ export class LogKey implements OnModuleInit {
       sealedPrivateKey: seal(privateKeyPem, PLACE, this.keyring),
       createdAt: this.clock.now(),
     };
-    try {
-      await this.database.write((tx) => this.store.insertKey(tx, row));
-      return row;
-    } catch (thrown) {
-      // Another process was faster.
-      const first = isUniqueViolation(thrown) ? await this.store.findKey(this.database.read) : null;
-      if (!first) throw thrown;
-      return first;
-    }
+    await this.database.write((tx) => this.store.insertKey(tx, row));
+    return row;
   }
 }
 

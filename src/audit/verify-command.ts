@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseArgs, TextDecoder } from 'node:util';
 import { ExportCheck, type ExportVerdict } from './rules/check-export.ts';
 import type { Bad, LogCheckOptions } from './rules/check-log.ts';
-import { isSignedBy, readCheckpoint, readVkey, type Checkpoint, type VerifierKey } from './rules/signed-note.ts';
+import { isSignedBy, readCheckpoint, readVkey, type Checkpoint } from './rules/signed-note.ts';
 import { sha256Base64, sha256Bytes } from '../platform/crypto/digest.ts';
 import { verifyEd25519 } from '../platform/crypto/ed25519.ts';
 import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
@@ -70,7 +70,7 @@ export const runVerify = async (
         );
       known.push(checkpoint);
     }
-    const options = optionsOf(key, known);
+    const options: LogCheckOptions = { sha256: sha256Bytes, sha256Base64, verify: verifyEd25519, key, known };
     const [file] = positionals;
     if (file !== undefined) return await exportVerdict(file, options);
     if (values.database !== undefined)
@@ -80,14 +80,6 @@ export const runVerify = async (
     return unchecked(thrown instanceof Error ? thrown.message : 'the log could not be read');
   }
 };
-
-const optionsOf = (key: VerifierKey, known: readonly Checkpoint[]): LogCheckOptions => ({
-  sha256: sha256Bytes,
-  sha256Base64,
-  verify: verifyEd25519,
-  key,
-  known,
-});
 
 const nameOf = ({ from, to }: Bad): string => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
 

@@ -1,8 +1,8 @@
+import { sha256Bytes } from '../platform/crypto/digest.ts';
 import { base64, fromBase64 } from './rules/base64.ts';
 import { LogCheck, type Bad, type LogCheckOptions } from './rules/check-log.ts';
 import { GrowingTree } from './rules/growing-tree.ts';
 import { canonicalJson } from './rules/leaf.ts';
-import type { Sha256 } from './rules/merkle.ts';
 import type { PlainRow } from '../platform/database/plain-rows.ts';
 import type { Snapshot } from '../platform/database/snapshot.ts';
 import type { StoredEvent } from './audit.store.ts';
@@ -15,27 +15,20 @@ export type DatabaseVerdict =
 type NodeRow = Readonly<{ tier: number; position: number; hash: string }>;
 type CheckpointRow = Readonly<{ size: number; root_hash: string; text: string }>;
 
-const OF_ONE = 256;
+const TILE_WIDTH = 256;
 
-/** The hashes for each 256, 65,536, … entries, computed again. */
+/** Computes the hashes for each 256, 65,536, … entries again. */
 class Tiers {
-  readonly made = new Map<string, string>();
   private readonly open: GrowingTree[] = [];
-  private readonly sha256: Sha256;
 
-  constructor(sha256: Sha256) {
-    this.sha256 = sha256;
-  }
-
-  /** Adds a leaf. @returns the tiers and positions that it completes */
-  add(hash: Uint8Array, at: number, tier = 0): { readonly tier: number; readonly position: number }[] {
-    const tree = (this.open[tier] ??= new GrowingTree(this.sha256));
+  /** Adds a leaf. @returns the nodes that it completes */
+  add(hash: Uint8Array, at: number, tier = 0): NodeRow[] {
+    const tree = (this.open[tier] ??= new GrowingTree(sha256Bytes));
     tree.add(hash);
-    if (tree.size < OF_ONE) return [];
-    const position = Math.floor(at / OF_ONE);
-    this.open[tier] = new GrowingTree(this.sha256);
-    this.made.set(`${tier + 1} ${position}`, base64(tree.root));
-    return [{ tier: tier + 1, position }, ...this.add(tree.root, position, tier + 1)];
+    if (tree.size < TILE_WIDTH) return [];
+    const position = Math.floor(at / TILE_WIDTH);
+    this.open[tier] = new GrowingTree(sha256Bytes);
+    return [{ tier: tier + 1, position, hash: base64(tree.root) }, ...this.add(tree.root, position, tier + 1)];
   }
 }
 
@@ -52,7 +45,7 @@ const isCanonical = (json: string): boolean => {
 export const verifyDatabase = async (database: Snapshot, options: LogCheckOptions): Promise<DatabaseVerdict> => {
   const log = new LogCheck(options);
   const tables = await readTables(database);
-  const tiers = new Tiers(options.sha256);
+  const tiers = new Tiers();
   for await (const row of database.rows<StoredEvent>('SELECT * FROM audit_events ORDER BY seq')) {
     const bad = eventIsBad(log, row) ?? tablesAreBad(log, tables, tiers, fromBase64(row.leaf_hash) ?? new Uint8Array());
     if (bad) return { ok: false, bad };
@@ -95,11 +88,11 @@ const eventIsBad = (log: LogCheck, row: StoredEvent): Bad | null => {
 
 /** Checks the other tables against the entries read so far. */
 const tablesAreBad = (log: LogCheck, tables: Tables, tiers: Tiers, leaf: Uint8Array): Bad | null => {
-  for (const { tier, position } of tiers.add(leaf, log.size - 1)) {
+  for (const { tier, position, hash } of tiers.add(leaf, log.size - 1)) {
     const key = `${tier} ${position}`;
-    const width = OF_ONE ** tier;
+    const width = TILE_WIDTH ** tier;
     const range = { from: position * width, to: (position + 1) * width - 1 };
-    if (tables.nodes.get(key) !== tiers.made.get(key)) return { ...range, why: 'they do not match their common hash' };
+    if (tables.nodes.get(key) !== hash) return { ...range, why: 'they do not match their common hash' };
     tables.nodes.delete(key);
   }
   const checkpoint = tables.checkpoints.get(log.size);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { instant, iso } from '../kernel/time.ts';
+import { iso } from '../kernel/time.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { label, time, uuid } from '../platform/http/schemas.ts';
 import type { CustomerWithRefs } from './customers.store.ts';
@@ -51,6 +51,6 @@ export type CustomerChange = z.output<typeof customerChange>;
 
 export const presentCustomer = (customer: CustomerWithRefs) => ({
   ...customer,
-  createdAt: iso(instant(customer.createdAt)),
-  updatedAt: iso(instant(customer.updatedAt)),
+  createdAt: iso(customer.createdAt),
+  updatedAt: iso(customer.updatedAt),
 });

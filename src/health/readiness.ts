@@ -1,32 +1,28 @@
 import { Injectable } from '@nestjs/common';
 import { error, type Finding } from '../kernel/finding.ts';
+import { withinMs } from '../platform/clock/within.ts';
 import { Database } from '../platform/database/database.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
 
 /** Checks one thing that the service depends on; rejects if it is unavailable. */
-export interface Probe {
+interface Probe {
   readonly name: string;
   check(): Promise<void>;
 }
 
 /** For all probes together. */
-const PATIENCE_MS = 3_000;
+const TIMEOUT_MS = 3_000;
 
 /** Whether the service is ready to work. */
 @Injectable()
 export class Readiness {
-  private readonly probes: Probe[];
+  private readonly probes: readonly Probe[];
 
   constructor(database: Database, queue: WorkQueue) {
     this.probes = [
       { name: 'database', check: () => database.ping() },
       { name: 'queue', check: () => answers(queue) },
     ];
-  }
-
-  /** Adds something that a module depends on. */
-  add(probe: Probe): void {
-    this.probes.push(probe);
   }
 
   get names(): readonly string[] {
@@ -46,14 +42,10 @@ const answers = async (queue: WorkQueue): Promise<void> => {
 };
 
 const failureOf = async (probe: Probe): Promise<Finding | null> => {
-  const late = Promise.withResolvers<never>();
-  const timer = setTimeout(() => late.reject(new Error('late')), PATIENCE_MS);
   try {
-    await Promise.race([probe.check(), late.promise]);
+    await withinMs(TIMEOUT_MS, probe.check());
     return null;
   } catch {
     return error('unusable', probe.name, `The ${probe.name} is unavailable.`);
-  } finally {
-    clearTimeout(timer);
   }
 };

@@ -3,7 +3,7 @@ export const FIRST_ADMIN_TOKEN = 'boot';
 
 /** The owner of a token, as needed to decide whether two requests come from two people. */
 export interface Bearer {
-  /** The id of the token, or of the subject of an OIDC token; or `THE_FIRST`. */
+  /** The id of the token, or of the subject of an OIDC token; or `FIRST_ADMIN_TOKEN`. */
   readonly id: string;
   /** Everyone who has seen its secret: the bearers that created or rotated it, those that did so with theirs, and so on. */
   readonly lineage: readonly string[];

@@ -22,19 +22,15 @@ export interface Caller {
 }
 
 /** The owner of the token in a request. */
-export interface Identity {
+export interface Identity extends Pick<Caller, 'bearer' | 'scopes' | 'scope' | 'stands'> {
   readonly id: string;
-  readonly bearer: Bearer;
-  readonly scopes: readonly TokenScope[];
-  readonly scope: Scope;
   /** The user of an OIDC token. */
   readonly person: Person | null;
-  stands(): Promise<boolean>;
 }
 
 /**
  * The caller for requests that the service itself makes.
- * @param madeId see `Caller`
+ * @param newResourceId see `Caller`
  * @param onBehalfOf who started the operation to which this request belongs
  */
 export const theServiceAsCaller = (newResourceId: string, onBehalfOf: Actor | null = null): Caller => ({

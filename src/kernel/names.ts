@@ -1,4 +1,5 @@
-import { error, fail, succeed, type Result } from './finding.ts';
+import { type Finding, error, fail, succeed, type Result } from './finding.ts';
+import { ipAddress } from './ip-address.ts';
 
 /**
  * Validated names. Every name in a command line, a certificate or a configuration file has one of these types, and only these functions
@@ -17,23 +18,25 @@ export type HostKeyFingerprint = Branded<'HostKeyFingerprint'>;
 /** Corosync's `nodelist.node.nodeid`, 1 to 4294967295. */
 export type NodeId = number & { readonly __brand: 'NodeId' };
 
-const CLUSTER_NAME = /^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/;
+/** Creates the function that validates one kind of name. */
+const matching =
+  <Name extends string>(pattern: RegExp, invalid: Finding) =>
+  (text: string): Result<Name> =>
+    pattern.test(text) ? succeed(text as Name) : fail(invalid);
 
 /**
  * A cluster's name. NSS compares it to the certificate's CN as a host name: without regard to case, with wildcards
  * (`CERT_VerifyCertName`), while qnetd keys clusters by exact bytes. So `.` and `*` are not allowed, and names are
  * unique without regard to case: compare with `sameClusterName`.
  */
-export const clusterName = (text: string): Result<ClusterName> =>
-  CLUSTER_NAME.test(text)
-    ? succeed(text as ClusterName)
-    : fail(
-        error(
-          'invalid_cluster_name',
-          'name',
-          'A cluster name is 1 to 63 letters, digits, "-" or "_" and begins with a letter or digit. Enter the value of totem.cluster_name in corosync.conf.',
-        ),
-      );
+export const clusterName = matching<ClusterName>(
+  /^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/,
+  error(
+    'invalid_cluster_name',
+    'name',
+    'A cluster name is 1 to 63 letters, digits, "-" or "_" and begins with a letter or digit. Enter the value of totem.cluster_name in corosync.conf.',
+  ),
+);
 
 /** The form in which names are compared and must be unique. */
 export const foldClusterName = (name: ClusterName): string => name.toLowerCase();
@@ -42,16 +45,11 @@ export const sameClusterName = (a: ClusterName, b: ClusterName): boolean => fold
 const DNS_NAME = /^(?=.{1,253}$)(?!-)[A-Za-z0-9-]{1,63}(?<!-)(\.(?!-)[A-Za-z0-9-]{1,63}(?<!-))*$/;
 /** Four decimal numbers without leading zeros, which some resolvers would read as octal. */
 const IPV4 = /^(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)){3}$/;
-const IPV6_GROUP = /^[0-9A-Fa-f]{1,4}$/;
 
-/** RFC 4291, 2.2: eight groups, `::` at most once for one or more groups, and the last two may be written as IPv4. */
+/** RFC 4291, 2.2. If the last two groups are written as IPv4, the rule above applies to them too. */
 const isIpv6 = (text: string): boolean => {
-  const [head = '', tail, ...more] = text.split('::');
-  const parts = [head, tail ?? ''].flatMap((part) => (part === '' ? [] : part.split(':')));
-  const last = parts.at(-1) ?? '';
-  const groups = text.endsWith(last) && IPV4.test(last) ? [...parts.slice(0, -1), '0', '0'] : parts;
-  const fits = tail === undefined ? groups.length === 8 : groups.length <= 7;
-  return more.length === 0 && fits && groups.every((group) => IPV6_GROUP.test(group));
+  const last = text.slice(text.lastIndexOf(':') + 1);
+  return text.includes(':') && ipAddress(text) !== null && (!last.includes('.') || IPV4.test(last));
 };
 
 /** Resolvers read such a name as an IPv4 address in an unusual notation (WHATWG URL, 3.5, "ends in a number"). */
@@ -71,33 +69,21 @@ export const hostAddress = (text: string): Result<HostAddress> => {
       );
 };
 
-const USER_NAME = /^[a-z_][a-z0-9_-]{0,31}$/;
-
 /** A login name as `useradd` allows it. */
-export const userName = (text: string): Result<UserName> =>
-  USER_NAME.test(text)
-    ? succeed(text as UserName)
-    : fail(
-        error(
-          'invalid_user',
-          'user',
-          'A user name is 1 to 32 lower-case letters, digits, "-" or "_", as useradd allows.',
-        ),
-      );
-
-const FINGERPRINT = /^SHA256:[A-Za-z0-9+/]{43}$/;
+export const userName = matching<UserName>(
+  /^[a-z_][a-z0-9_-]{0,31}$/,
+  error('invalid_user', 'user', 'A user name is 1 to 32 lower-case letters, digits, "-" or "_", as useradd allows.'),
+);
 
 /** A host key's fingerprint as `ssh-keygen -lf` prints it. */
-export const hostKeyFingerprint = (text: string): Result<HostKeyFingerprint> =>
-  FINGERPRINT.test(text)
-    ? succeed(text as HostKeyFingerprint)
-    : fail(
-        error(
-          'invalid_fingerprint',
-          'hostKeyFingerprint',
-          'A host key fingerprint is "SHA256:" and 43 characters of base64 without padding, as `ssh-keygen -lf` prints it.',
-        ),
-      );
+export const hostKeyFingerprint = matching<HostKeyFingerprint>(
+  /^SHA256:[A-Za-z0-9+/]{43}$/,
+  error(
+    'invalid_fingerprint',
+    'hostKeyFingerprint',
+    'A host key fingerprint is "SHA256:" and 43 characters of base64 without padding, as `ssh-keygen -lf` prints it.',
+  ),
+);
 
 /** @returns null if the number is not a valid node id */
 export const nodeId = (value: number): NodeId | null =>

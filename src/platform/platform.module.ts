@@ -3,8 +3,7 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from './clock/clock.ts';
 import { CONFIG, type Config } from './config/config.ts';
 import { Keyring } from './crypto/kek.ts';
-import type { Database } from './database/database.ts';
-import { DatabaseModule } from './database/database.module.ts';
+import { Database } from './database/database.ts';
 import { Mailer } from './mail/mailer.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { MeasuredSsh } from './ssh/measured-ssh.ts';
@@ -28,8 +27,8 @@ export class PlatformModule {
   static for({ config, clock, database, keyring, ssh }: Surroundings): DynamicModule {
     return {
       module: PlatformModule,
-      imports: [DatabaseModule.for(database)],
       providers: [
+        { provide: Database, useValue: database },
         { provide: CONFIG, useValue: config },
         { provide: CLOCK, useValue: clock },
         { provide: Keyring, useValue: keyring },
@@ -39,7 +38,7 @@ export class PlatformModule {
         { provide: SSH, useFactory: (metrics: Metrics) => new MeasuredSsh(ssh, metrics), inject: [Metrics] },
         Metrics,
       ],
-      exports: [CONFIG, CLOCK, Keyring, SSH, WebhookTargets, WebhookSender, Mailer, Metrics],
+      exports: [Database, CONFIG, CLOCK, Keyring, SSH, WebhookTargets, WebhookSender, Mailer, Metrics],
     };
   }
 }

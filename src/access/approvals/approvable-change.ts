@@ -7,7 +7,7 @@ export interface ApprovableChange {
   readonly kinds: readonly ApprovedKind[];
   /**
    * Begins the change, if its plan is still the approved one.
-   * @param caller the person who requested it; `madeId` is the id for the new job or campaign
+   * @param caller the person who requested it; `newResourceId` is the id for the new job or campaign
    * @throws a problem: 409 `plan_changed`, or any other reason why it cannot begin
    */
   begin(caller: Caller, request: Readonly<Record<string, unknown>>, digest: string): Promise<void>;
@@ -17,15 +17,15 @@ export interface ApprovableChange {
 
 @Injectable()
 export class ApprovableChanges {
-  private readonly works = new Map<ApprovedKind, ApprovableChange>();
+  private readonly changes = new Map<ApprovedKind, ApprovableChange>();
 
-  add(work: ApprovableChange): void {
-    for (const kind of work.kinds) this.works.set(kind, work);
+  add(change: ApprovableChange): void {
+    for (const kind of change.kinds) this.changes.set(kind, change);
   }
 
   named(kind: ApprovedKind): ApprovableChange {
-    const work = this.works.get(kind);
-    if (!work) throw new Error(`no room implements ${kind}`);
-    return work;
+    const change = this.changes.get(kind);
+    if (!change) throw new Error(`no room implements ${kind}`);
+    return change;
   }
 }

@@ -23,7 +23,7 @@ export class DecideApproval {
   constructor(
     private readonly database: Database,
     private readonly approvals: ApprovalsStore,
-    private readonly works: ApprovableChanges,
+    private readonly changes: ApprovableChanges,
     private readonly tokens: TokensStore,
     private readonly refusedSubjects: RefusedSubjectsStore,
     private readonly audit: AuditStore,
@@ -60,7 +60,7 @@ export class DecideApproval {
   private async begin(caller: Caller, approval: Approval): Promise<Approval> {
     const { kind, request, digest } = approval;
     try {
-      await this.works.named(kind).begin(requesterOf(approval), request, digest);
+      await this.changes.named(kind).begin(requesterOf(approval), request, digest);
     } catch (thrown) {
       // Another approval at the same moment has begun the change, and this attempt collided with it.
       if (await this.isBegun(approval)) return this.noteBegun(approval);
@@ -73,7 +73,7 @@ export class DecideApproval {
   }
 
   private isBegun(approval: Approval): Promise<boolean> {
-    return this.works.named(approval.kind).isBegun(requesterOf(approval), approval.request);
+    return this.changes.named(approval.kind).isBegun(requesterOf(approval), approval.request);
   }
 
   private noteBegun(approval: Approval): Promise<Approval> {
@@ -94,18 +94,17 @@ export class DecideApproval {
 
   /** A request is void once its requester's token has ended or the requester is blocked. */
   private async demandRequester({ actor: { tokenId, subject } }: Party): Promise<void> {
-    const isGone = subject === undefined ? !(await this.isValid(tokenId)) : await this.isRefused(tokenId);
-    if (isGone)
+    const hasAccess =
+      subject === undefined
+        ? await this.isValid(tokenId)
+        : !(await this.refusedSubjects.has(this.database.read, tokenId));
+    if (!hasAccess)
       throw conflict('asker_gone', 'The person who requested this no longer has access. Request the change again.');
   }
 
   private async isValid(tokenId: string): Promise<boolean> {
     const token = await this.tokens.find(this.database.read, EVERYTHING, tokenId);
     return token !== null && (token.expiresAt === null || token.expiresAt > this.clock.now());
-  }
-
-  private isRefused(personId: string): Promise<boolean> {
-    return this.refusedSubjects.has(this.database.read, personId);
   }
 
   private decide(caller: Caller, asked: Approval, state: ApprovalState, outcome: Outcome): Promise<Approval> {

@@ -16,9 +16,7 @@ import { ApprovalsStore } from './approvals.store.ts';
 /** Long enough to wait overnight. After that, the plan is probably out of date. */
 const EXPIRES_MS = DAY_MS;
 
-export interface Proposal extends Pick<Approval, 'kind' | 'customerId' | 'subject' | 'request' | 'plan' | 'digest'> {
-  readonly id: string;
-}
+export type Proposal = Pick<Approval, 'id' | 'kind' | 'customerId' | 'subject' | 'request' | 'plan' | 'digest'>;
 
 /** Decides which changes need approval, and creates the approvals. */
 @Injectable()

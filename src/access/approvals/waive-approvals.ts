@@ -27,13 +27,13 @@ export class WaiveApprovals implements ApprovableChange, OnModuleInit {
     private readonly database: Database,
     private readonly customers: CustomersStore,
     private readonly approvals: RequestApproval,
-    private readonly works: ApprovableChanges,
+    private readonly changes: ApprovableChanges,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {
-    this.works.add(this);
+    this.changes.add(this);
   }
 
   /** @throws a problem: 404; 403 for a customer's own token; 409 `approvals_not_required` where there is nothing to waive */

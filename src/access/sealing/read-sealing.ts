@@ -3,25 +3,7 @@ import { error, warning, type Finding } from '../../kernel/finding.ts';
 import { Keyring } from '../../platform/crypto/kek.ts';
 import { Database } from '../../platform/database/database.ts';
 import { SealedStore } from './sealed.store.ts';
-
-/**
- * `seals`: the first key in the file. `opens`: another key in the file. `forgotten`: no longer in the file, only this process still
- * has it. `missing`: this process does not have it.
- */
-export type KeyRole = 'seals' | 'opens' | 'forgotten' | 'missing';
-
-export interface SealingKeyState {
-  readonly id: string;
-  readonly role: KeyRole;
-  /** How many stored secrets need it. */
-  readonly sealed: number;
-}
-
-export interface Sealing {
-  readonly keyId: string;
-  readonly keys: readonly SealingKeyState[];
-  readonly findings: readonly Finding[];
-}
+import type { Sealing, SealingKeyState } from './sealing.schema.ts';
 
 /** Lists the key-encryption keys, and how many stored secrets need each. */
 @Injectable()
@@ -40,7 +22,7 @@ export class ReadSealing {
     return { keyId: this.keyring.current.id, keys, findings: [...findings, ...keys.flatMap(findingsOf)] };
   }
 
-  private roleOf(id: string): KeyRole {
+  private roleOf(id: string): SealingKeyState['role'] {
     if (id === this.keyring.current.id) return 'seals';
     if (this.keyring.find(id) === null) return 'missing';
     return this.keyring.isForgotten(id) ? 'forgotten' : 'opens';

@@ -8,15 +8,9 @@ import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { conflict, forbidden } from '../../kernel/refusal.ts';
 import { SealedStore, type SealedColumn, type SealedText } from './sealed.store.ts';
+import type { Rekeyed, Sealing } from './sealing.schema.ts';
 import { SharedKeys } from './shared-keys.ts';
-import { ReadSealing, type Sealing } from './read-sealing.ts';
-
-export interface Rekeyed extends Sealing {
-  /** How many secrets were sealed again, by `table.column`. */
-  readonly resealed: Readonly<Record<string, number>>;
-  /** How many secrets no available key can open; they are left unchanged. */
-  readonly unreadable: number;
-}
+import { ReadSealing } from './read-sealing.ts';
 
 /** Few enough that no other writer waits long: sealing them takes less than a millisecond, their commit one fsync. */
 const TEXTS_AT_ONCE = 50;
@@ -103,12 +97,10 @@ export class Rekey {
         progress.findings.push(...again.findings.slice(0, MAX_FINDINGS - progress.findings.length));
       }
     }
-    const replaced = await this.database.write(async (tx) => {
-      let count = 0;
-      for (const [text, again] of renewed) if (await this.store.replace(tx, column, text, again)) count += 1;
-      return count;
+    await this.database.write(async (tx) => {
+      for (const [text, again] of renewed)
+        if (await this.store.replace(tx, column, text, again)) progress.resealed += 1;
     });
-    progress.resealed += replaced;
   }
 
   private async record({ actor }: Caller, event: AuditEvent): Promise<void> {

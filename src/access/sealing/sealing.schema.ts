@@ -9,7 +9,7 @@ export const sealingSchema = z.object({
       role: z
         .enum(['seals', 'opens', 'forgotten', 'missing'])
         .describe(
-          'forgotten: no longer in the key file, but this process has it until it ends. missing: not available.',
+          'seals: the first key in the key file. opens: another key in it. forgotten: no longer in the key file, but this process has it until it ends. missing: not available.',
         ),
       sealed: z.int().describe('How many stored secrets need it. At 0 you can remove it.'),
     }),
@@ -21,3 +21,7 @@ export const rekeyedSchema = sealingSchema.extend({
   resealed: z.record(z.string(), z.int()).describe('How many secrets were sealed again, by table and column.'),
   unreadable: z.int().describe('How many secrets no available key can open. They were left unchanged.'),
 });
+
+export type Sealing = z.output<typeof sealingSchema>;
+export type SealingKeyState = Sealing['keys'][number];
+export type Rekeyed = z.output<typeof rekeyedSchema>;

@@ -1,33 +1,26 @@
-import type { Event } from './event-of.ts';
+import { events } from './event-of.ts';
+
+type Instance = { instanceId: string; arbiterId: string };
+type Ca = { caId: string; instanceId: string; generation: number; sha256: string };
 
 /** Events about arbiters, their qnetd instances and CAs. */
-export type ArbiterEvent =
-  | Event<'arbiter.registered', { arbiterId: string; name: string; address: string; credentialId: string }>
-  | Event<'instance.prepared', { instanceId: string; arbiterId: string; port: number; serverCertificateId: string }>
-  | Event<
-      'instance.created' | 'instance.deleted' | 'instance.firewalled' | 'instance.opened',
-      { instanceId: string; arbiterId: string; port: number }
-    >
-  | Event<'instance.unprepared', { instanceId: string; arbiterId: string }>
-  | Event<
-      'ca.created',
-      {
-        caId: string;
-        instanceId: string;
-        generation: number;
-        subject: string;
-        sha256: string;
-        notAfter: string;
-        /** The key's place in a token; null if the key is sealed in the database. */
-        keyUri: string | null;
-      }
-    >
-  | Event<
-      'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded',
-      { caId: string; instanceId: string; generation: number; sha256: string }
-    >
+export const ARBITER_EVENTS = [
+  events('arbiter.registered').with<{ arbiterId: string; name: string; address: string; credentialId: string }>(),
+  events('instance.prepared').with<Instance & { port: number; serverCertificateId: string }>(),
+  events('instance.created', 'instance.deleted').with<Instance & { port: number }>(),
+  events('instance.unprepared').with<Instance>(),
+  events('instance.firewalled', 'instance.opened').with<Instance & { port: number }>(),
+  events('ca.created').with<{
+    caId: string;
+    instanceId: string;
+    generation: number;
+    subject: string;
+    sha256: string;
+    notAfter: string;
+    /** The key's place in a token; null if the key is sealed in the database. */
+    keyUri: string | null;
+  }>(),
+  events('ca.issuing', 'ca.issuing-withdrawn', 'ca.distrusted', 'ca.key-shredded').with<Ca>(),
   /** The CA is no longer trusted. Somebody has to delete its key from the token, because the service cannot. */
-  | Event<
-      'ca.key-left-in-token',
-      { caId: string; instanceId: string; generation: number; sha256: string; keyUri: string }
-    >;
+  events('ca.key-left-in-token').with<Ca & { keyUri: string }>(),
+];

@@ -1,3 +1,5 @@
+import { parseJson } from '../../kernel/json.ts';
+
 /*
  * The lines of an NDJSON export. Each is canonical JSON, so there is only one way to write it, and verification accepts no other.
  * The line of an event contains its exact leaf. Other customers' events appear as hashes, so every export contains the whole tree.
@@ -28,14 +30,6 @@ const EVENT = new RegExp(`^\\{"event":(\\{.*,"seq":${NUMBER}\\}),"leafHash":"${H
 const HIDDEN = new RegExp(`^\\{"hash":"${HASH}","leaves":${NUMBER},"seq":${NUMBER}\\}$`);
 const CHECKPOINT = new RegExp(`^\\{"checkpoint":("(?:[^"\\\\]|\\\\.)*")(?:,"kept":${NUMBER},"last":true)?\\}$`);
 
-const parsed = (json: string): unknown => {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
-};
-
 /** @returns the line, or null if `printLine` would not write it like this */
 export const readLine = (text: string): ExportLine | null => {
   const line = readEvent(text) ?? readHidden(text) ?? readCheckpointLine(text);
@@ -44,7 +38,9 @@ export const readLine = (text: string): ExportLine | null => {
 
 const readEvent = (text: string): ExportLine | null => {
   const [, leaf = '', seq, leafHash = ''] = EVENT.exec(text) ?? [];
-  return seq === undefined || parsed(leaf) === undefined ? null : { kind: 'event', seq: Number(seq), leaf, leafHash };
+  return seq === undefined || parseJson(leaf) === undefined
+    ? null
+    : { kind: 'event', seq: Number(seq), leaf, leafHash };
 };
 
 const readHidden = (text: string): ExportLine | null => {
@@ -55,7 +51,7 @@ const readHidden = (text: string): ExportLine | null => {
 
 const readCheckpointLine = (text: string): ExportLine | null => {
   const [, note, kept] = CHECKPOINT.exec(text) ?? [];
-  const read = note === undefined ? undefined : parsed(note);
+  const read = note === undefined ? undefined : parseJson(note);
   return typeof read === 'string'
     ? { kind: 'checkpoint', text: read, kept: kept === undefined ? null : Number(kept) }
     : null;

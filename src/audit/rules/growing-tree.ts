@@ -23,11 +23,6 @@ export class GrowingTree {
     );
   }
 
-  /** The perfect subtrees that it consists of, from left to right. */
-  get parts(): readonly { readonly level: number; readonly hash: Uint8Array }[] {
-    return this.subtrees;
-  }
-
   /**
    * Adds a leaf, or a perfect subtree of 2^level leaves.
    * @returns false, and adds nothing, if a subtree of this size cannot begin here

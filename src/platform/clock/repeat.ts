@@ -14,45 +14,42 @@ export interface RepeatedWork {
  * Runs that fall due while one is under way are left out.
  */
 export class Repeat {
-  readonly #work: RepeatedWork;
-  readonly #stopping = new AbortController();
-  #timer: NodeJS.Timeout | null = null;
-  #current: Promise<void> | null = null;
+  private readonly stopping = new AbortController();
+  private timer: NodeJS.Timeout | null = null;
+  private current: Promise<void> | null = null;
 
-  constructor(work: RepeatedWork) {
-    this.#work = work;
-  }
+  constructor(private readonly work: RepeatedWork) {}
 
   start(): void {
-    this.#timer ??= setInterval(() => void this.now(), this.#work.everyMs);
+    this.timer ??= setInterval(() => void this.now(), this.work.everyMs);
   }
 
   /** Runs it now, or waits for the run that is under way. Never rejects. */
   now(): Promise<void> {
-    if (this.#stopping.signal.aborted) return Promise.resolve();
-    this.#current ??= this.#work
-      .run(this.#stopping.signal)
+    if (this.stopping.signal.aborted) return Promise.resolve();
+    this.current ??= this.work
+      .run(this.stopping.signal)
       .catch((thrown: unknown) => this.complain(thrown))
-      .finally(() => (this.#current = null));
-    return this.#current;
+      .finally(() => (this.current = null));
+    return this.current;
   }
 
   /** Logs a failure that does not end the run. Once the service is stopping, failures are to be expected. */
   complain(thrown: unknown): void {
-    if (this.#stopping.signal.aborted) return;
-    this.#work.log.error(thrown instanceof Error ? thrown : new Error(`${this.#work.what} failed`));
+    if (this.stopping.signal.aborted) return;
+    this.work.log.error(thrown instanceof Error ? thrown : new Error(`${this.work.what} failed`));
   }
 
   /** Starts no further run, and waits for the one that is under way. */
   async stop(): Promise<void> {
-    if (this.#timer !== null) clearInterval(this.#timer);
-    this.#stopping.abort();
-    await this.#current;
+    if (this.timer !== null) clearInterval(this.timer);
+    this.stopping.abort();
+    await this.current;
   }
 
   /** Does something for each item, so many side by side, until the service stops. One that fails does not hold up the others. */
   async each<T>(items: readonly T[], sideBySide: number, run: (item: T) => Promise<void>): Promise<void> {
-    for (let from = 0; from < items.length && !this.#stopping.signal.aborted; from += sideBySide) {
+    for (let from = 0; from < items.length && !this.stopping.signal.aborted; from += sideBySide) {
       const outcomes = await Promise.allSettled(items.slice(from, from + sideBySide).map(run));
       for (const outcome of outcomes) if (outcome.status === 'rejected') this.complain(outcome.reason);
     }

@@ -1,9 +1,10 @@
 import { join } from 'node:path';
 import { z } from 'zod';
-import { accessOf, approvalTopics, whole, type AccessConfig } from './access-config.ts';
+import { approvalTopics, type AccessConfig } from './access-config.ts';
 import { isCidr } from '../webhook/addresses.ts';
 import { readOidc, type OidcConfig } from './oidc-config.ts';
 import { readPkcs11, type Pkcs11Config } from './pkcs11-config.ts';
+import type { SettingsResult } from './settings.ts';
 import { readSmtp, type SmtpConfig } from './smtp-config.ts';
 import type { Cadence } from '../../kernel/cadence.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
@@ -77,15 +78,10 @@ const url = (schemes: readonly string[]) =>
       `must be a URL that begins with ${schemes.join('// or ')}//`,
     );
 
-const cidrs = z.string().transform((text, context) => {
-  const ranges = text.split(',').map((range) => range.trim());
-  if (ranges.every(isCidr)) return ranges;
-  context.addIssue({
-    code: 'custom',
-    message: 'must be ranges with commas between them, such as 10.20.0.0/16,fd00::/8',
-  });
-  return z.NEVER;
-});
+const cidrs = z
+  .string()
+  .transform((text) => text.split(',').map((range) => range.trim()))
+  .refine((ranges) => ranges.every(isCidr), 'must be comma-separated ranges, such as 10.20.0.0/16,fd00::/8');
 /** corosync's own totem has 5404 and 5405 by default, over UDP; qnetd that customers share has 5403. */
 const LEAST_PORT = 1024;
 const MOST_PORT = 65_535;
@@ -104,20 +100,16 @@ const seconds = (least: number, most: number) =>
     context.addIssue({ code: 'custom', message: `must be a whole number of seconds from ${least} to ${most}` });
     return z.NEVER;
   });
-/** A whole number of things. */
-const howMany = (most: number) =>
+/** @param unit for the messages, such as "days" */
+const whole = (least: number, most: number, unit?: string) =>
   z
     .string()
-    .regex(/^\d{1,7}$/, 'must be a whole number')
+    .regex(/^\d{1,7}$/, unit ? `must be a whole number of ${unit}` : 'must be a whole number')
     .transform(Number)
-    .refine((count) => count >= 1 && count <= most, `must be between 1 and ${most}`);
-/** A whole number of days. */
-const days = (most: number) =>
-  z
-    .string()
-    .regex(/^\d{1,5}$/, 'must be a whole number of days')
-    .transform(Number)
-    .refine((count) => count >= 1 && count <= most, `must be between 1 and ${most} days`);
+    .refine(
+      (count) => count >= least && count <= most,
+      `must be between ${least} and ${most}${unit ? ` ${unit}` : ''}`,
+    );
 
 const environment = z.object({
   UMPIRE_DATA: z.string().min(1).default('./data'),
@@ -150,18 +142,26 @@ const environment = z.object({
   UMPIRE_OIDC_MAPPING_FILE: z.string().optional(),
   UMPIRE_ARBITER_EVERY_SECONDS: z.string().default('5').pipe(seconds(1, 300)),
   UMPIRE_NODES_EVERY_SECONDS: z.string().default('60').pipe(seconds(5, 3600)),
-  UMPIRE_ROTATIONS_PER_ARBITER: z.string().default('4').pipe(howMany(100)),
-  UMPIRE_ROTATIONS_PER_CUSTOMER: z.string().default('2').pipe(howMany(100)),
-  UMPIRE_READINGS_DAYS: z.string().default('7').pipe(days(3_660)),
-  UMPIRE_TRANSITIONS_DAYS: z.string().default('1826').pipe(days(36_600)),
-  UMPIRE_AUDIT_CHECKPOINT_EVERY: z.string().default('1000').pipe(howMany(1_000_000)),
+  UMPIRE_ROTATIONS_PER_ARBITER: z.string().default('4').pipe(whole(1, 100)),
+  UMPIRE_ROTATIONS_PER_CUSTOMER: z.string().default('2').pipe(whole(1, 100)),
+  UMPIRE_READINGS_DAYS: z
+    .string()
+    .default('7')
+    .pipe(whole(1, 3_660, 'days')),
+  UMPIRE_TRANSITIONS_DAYS: z
+    .string()
+    .default('1826')
+    .pipe(whole(1, 36_600, 'days')),
+  UMPIRE_AUDIT_CHECKPOINT_EVERY: z.string().default('1000').pipe(whole(1, 1_000_000)),
   UMPIRE_AUDIT_CHECKPOINT_DIR: z.string().min(1).optional(),
-  UMPIRE_REPORTS_DAYS: z.string().default('400').pipe(days(36_600)),
+  UMPIRE_REPORTS_DAYS: z
+    .string()
+    .default('400')
+    .pipe(whole(1, 36_600, 'days')),
   UMPIRE_REPORTS_ISSUER: z.string().max(100, 'must have at most 100 characters').optional(),
 });
 
-export type ConfigResult =
-  { readonly ok: true; readonly config: Config } | { readonly ok: false; readonly problems: readonly string[] };
+export type ConfigResult = SettingsResult<{ config: Config }>;
 
 /**
  * Reads the configuration.
@@ -172,13 +172,8 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
   const given = Object.fromEntries(Object.entries(env).filter(([, value]) => value !== undefined && value !== ''));
   const parsed = environment.safeParse(given);
   if (!parsed.success) {
-    return {
-      ok: false,
-      problems: [
-        ...parsed.error.issues.map((issue) => `${issue.path.join('.')} ${issue.message}`),
-        ...roleProblems(given),
-      ],
-    };
+    const problems = parsed.error.issues.map((issue) => `${issue.path.join('.')} ${issue.message}`);
+    return { ok: false, problems: [...problems, ...roleProblems(given)] };
   }
   const values = parsed.data;
   const mail = readSmtp(values);
@@ -200,7 +195,13 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
       webhookAllow: values.UMPIRE_WEBHOOK_ALLOW ?? [],
       smtp: mail.smtp,
       qnetdPorts: values.UMPIRE_QNETD_PORTS,
-      access: accessOf(values),
+      access: {
+        requestsPerMinute: values.UMPIRE_RATE_LIMIT_PER_MINUTE,
+        lockAfter: values.UMPIRE_LOCKOUT_AFTER,
+        trustProxy: values.UMPIRE_TRUST_PROXY ?? [],
+        metricsAllow: values.UMPIRE_METRICS_ALLOW,
+        requireApproval: values.UMPIRE_REQUIRE_APPROVAL ?? [],
+      },
       oidc: oidc.oidc,
       cadence: {
         arbiterEveryMs: values.UMPIRE_ARBITER_EVERY_SECONDS,

@@ -25,27 +25,27 @@ export class FileKeyring extends Keyring {
   }
 
   override get current(): Kek {
-    this.#look();
+    this.#reloadIfChanged();
     return this.#file.kek;
   }
 
   override get all(): readonly Kek[] {
-    this.#look();
+    this.#reloadIfChanged();
     return [...this.#known.values()];
   }
 
   override isForgotten(id: string): boolean {
-    this.#look();
+    this.#reloadIfChanged();
     return !keysOf(this.#file).some((kek) => kek.id === id);
   }
 
   /** @returns `kek_file_unusable` if the file cannot be read; the previous keys stay in use */
   override refresh(): Result<null> {
-    this.#look();
+    this.#reloadIfChanged();
     return this.#problem === null ? succeed(null) : fail(this.#problem);
   }
 
-  #look(): void {
+  #reloadIfChanged(): void {
     const mark = markOf(this.#path);
     if (mark !== null && mark === this.#mark) return;
     try {

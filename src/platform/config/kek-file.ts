@@ -6,8 +6,8 @@ import {
   mkdirSync,
   openSync,
   readFileSync,
-  unlinkSync,
-  writeSync,
+  rmSync,
+  writeFileSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { loadKek, loadKeks, type Kek } from '../crypto/kek.ts';
@@ -57,26 +57,23 @@ export const makeKekFile = (path: string): KekFile => {
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   const key = randomKek();
   const loaded = loadKek(key);
-  if (!loaded.ok) throw new Error('a fresh key broke its own rule');
-  if (!appears(path, `${key.reveal()}\n`)) return readKekFile(path) ?? makeKekFile(path);
+  if (!loaded.ok) throw new Error('a newly generated key is invalid');
+  if (!createAtomically(path, `${key.reveal()}\n`)) return readKekFile(path) ?? makeKekFile(path);
   const warning = `created the key-encryption key ${path}. Keep a copy of it, but not with the database backups: without it no stored secret can be opened`;
   return { kek: loaded.value, older: [], warning };
 };
 
 /** @returns false if the file already exists, because link(2) does not replace it */
-const appears = (path: string, content: string): boolean => {
+const createAtomically = (path: string, content: string): boolean => {
   const draft = `${path}.${randomUUIDv7()}`;
-  const file = openSync(draft, 'wx', 0o600);
   try {
-    writeSync(file, content);
-    fsyncSync(file);
+    writeFileSync(draft, content, { flag: 'wx', mode: 0o600, flush: true });
     linkSync(draft, path);
   } catch (thrown) {
     if ((thrown as NodeJS.ErrnoException).code === 'EEXIST') return false;
     throw thrown;
   } finally {
-    closeSync(file);
-    unlinkSync(draft);
+    rmSync(draft, { force: true });
   }
   syncDirectory(dirname(path));
   return true;

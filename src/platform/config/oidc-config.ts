@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import type { GroupMapping } from '../../kernel/group-mapping.ts';
+import { parseJson } from '../../kernel/json.ts';
 import { TOKEN_SCOPES } from '../../kernel/token-scopes.ts';
+import type { SettingsResult, Variables } from './settings.ts';
 
 /** The identity provider whose tokens are accepted. */
 export interface OidcConfig {
@@ -12,17 +14,13 @@ export interface OidcConfig {
   readonly mapping: readonly GroupMapping[];
 }
 
-export interface OidcVariables {
-  readonly UMPIRE_ADMIN_TOKEN?: string | undefined;
-  readonly UMPIRE_OIDC_ISSUER?: string | undefined;
-  readonly UMPIRE_OIDC_AUDIENCE?: string | undefined;
-  readonly UMPIRE_OIDC_GROUPS_CLAIM?: string | undefined;
-  readonly UMPIRE_OIDC_MAPPING_FILE?: string | undefined;
-}
-
-export type OidcResult =
-  | { readonly ok: true; readonly oidc: OidcConfig | null }
-  | { readonly ok: false; readonly problems: readonly string[] };
+type OidcVariables = Variables<
+  | 'UMPIRE_ADMIN_TOKEN'
+  | 'UMPIRE_OIDC_ISSUER'
+  | 'UMPIRE_OIDC_AUDIENCE'
+  | 'UMPIRE_OIDC_GROUPS_CLAIM'
+  | 'UMPIRE_OIDC_MAPPING_FILE'
+>;
 
 const mappingFile = z
   .array(
@@ -47,14 +45,14 @@ export const isTrustworthyUrl = (text: string): boolean => {
 export const looksLikeJwt = (text: string): boolean => /^[\w-]+\.[\w-]+\.[\w-]*$/.test(text);
 
 const ADMIN_TOKEN_LIKE_JWT =
-  'UMPIRE_ADMIN_TOKEN would be taken for a token of the identity provider, as it has three parts with points between: choose one without a point';
+  'UMPIRE_ADMIN_TOKEN would be taken for a token of the identity provider, because it has three parts separated by dots. Choose one without dots';
 
 /**
  * Reads the settings of the identity provider and the file with the group mapping. Does not contact it: the service and its own tokens
  * work without it.
  * @returns null if nothing is set; otherwise the settings or every problem
  */
-export const readOidc = (given: OidcVariables): OidcResult => {
+export const readOidc = (given: OidcVariables): SettingsResult<{ oidc: OidcConfig | null }> => {
   const { UMPIRE_OIDC_ISSUER: issuer, UMPIRE_OIDC_AUDIENCE: audience, UMPIRE_OIDC_MAPPING_FILE: file } = given;
   if (issuer === undefined && audience === undefined && file === undefined) return { ok: true, oidc: null };
   if (issuer === undefined || audience === undefined || file === undefined) {
@@ -80,17 +78,9 @@ const readMapping = (file: string): readonly GroupMapping[] | string => {
   } catch {
     return `UMPIRE_OIDC_MAPPING_FILE cannot be read: ${file}`;
   }
-  const parsed = mappingFile.safeParse(jsonIn(text));
+  const parsed = mappingFile.safeParse(parseJson(text) ?? null);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   const where = issue?.path.join('.') ?? '';
   return `UMPIRE_OIDC_MAPPING_FILE must be [{"group": "…", "scopes": ["read"], "customerId": "…"}, …]: ${where} ${issue?.message ?? ''}`;
-};
-
-const jsonIn = (text: string): unknown => {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 };

@@ -1,4 +1,5 @@
 import { accessSync, constants } from 'node:fs';
+import type { SettingsResult, Variables } from './settings.ts';
 
 /** The token that creates and keeps the keys of new CAs. */
 export interface Pkcs11Config {
@@ -10,15 +11,7 @@ export interface Pkcs11Config {
   readonly pinFile: string;
 }
 
-export interface Pkcs11Variables {
-  readonly UMPIRE_PKCS11_MODULE?: string | undefined;
-  readonly UMPIRE_PKCS11_TOKEN?: string | undefined;
-  readonly UMPIRE_PKCS11_PIN_FILE?: string | undefined;
-}
-
-export type Pkcs11Result =
-  | { readonly ok: true; readonly pkcs11: Pkcs11Config | null }
-  | { readonly ok: false; readonly problems: readonly string[] };
+type Pkcs11Variables = Variables<'UMPIRE_PKCS11_MODULE' | 'UMPIRE_PKCS11_TOKEN' | 'UMPIRE_PKCS11_PIN_FILE'>;
 
 /** CK_TOKEN_INFO has 32 bytes for it, padded with blanks (PKCS#11 2.40, 3.2). */
 const LABEL = /^(?! )[\x20-\x7e]{1,32}(?<! )$/;
@@ -27,7 +20,7 @@ const LABEL = /^(?! )[\x20-\x7e]{1,32}(?<! )$/;
  * Reads the settings of the token. Does not use the token yet: the service can watch votes without it.
  * @returns null if nothing is set; otherwise the settings or every problem
  */
-export const readPkcs11 = (given: Pkcs11Variables): Pkcs11Result => {
+export const readPkcs11 = (given: Pkcs11Variables): SettingsResult<{ pkcs11: Pkcs11Config | null }> => {
   const { UMPIRE_PKCS11_MODULE: module, UMPIRE_PKCS11_TOKEN: token, UMPIRE_PKCS11_PIN_FILE: pinFile } = given;
   if (module === undefined && token === undefined && pinFile === undefined) return { ok: true, pkcs11: null };
   if (module === undefined || token === undefined || pinFile === undefined) {

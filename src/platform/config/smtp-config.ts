@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { mailAddress } from '../../kernel/mail-text.ts';
 import { Secret } from '../crypto/secret.ts';
+import type { SettingsResult, Variables } from './settings.ts';
 
 /** The mail server, and the sender. */
 export interface SmtpConfig {
@@ -13,21 +14,13 @@ export interface SmtpConfig {
   readonly from: string;
 }
 
-export interface SmtpVariables {
-  readonly UMPIRE_SMTP_URL?: string | undefined;
-  readonly UMPIRE_SMTP_PASSWORD_FILE?: string | undefined;
-  readonly UMPIRE_MAIL_FROM?: string | undefined;
-}
-
-export type SmtpResult =
-  | { readonly ok: true; readonly smtp: SmtpConfig | null }
-  | { readonly ok: false; readonly problems: readonly string[] };
+type SmtpVariables = Variables<'UMPIRE_SMTP_URL' | 'UMPIRE_SMTP_PASSWORD_FILE' | 'UMPIRE_MAIL_FROM'>;
 
 /**
  * Reads the settings for e-mail and the file with the password.
  * @returns null if nothing is set; otherwise the settings or every problem, without quoting secrets
  */
-export const readSmtp = (given: SmtpVariables): SmtpResult => {
+export const readSmtp = (given: SmtpVariables): SettingsResult<{ smtp: SmtpConfig | null }> => {
   const { UMPIRE_SMTP_URL: text, UMPIRE_MAIL_FROM: from, UMPIRE_SMTP_PASSWORD_FILE: file } = given;
   if (text === undefined && from === undefined && file === undefined) return { ok: true, smtp: null };
   if (text === undefined) return { ok: false, problems: ['UMPIRE_SMTP_URL must be set for e-mail to be sent'] };

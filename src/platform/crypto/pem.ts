@@ -22,7 +22,9 @@ export const decodePem = (text: string, labels: readonly string[], subject: stri
   const base64 = block?.replace(/\s+/g, '') ?? '';
   if (blocks.length !== 1 || base64 === '' || !BASE64.test(base64)) {
     return fail(
-      error('pem_unreadable', subject, `Give one PEM block "${labels[0] ?? ''}".`, { blocks: blocks.length }),
+      error('pem_unreadable', subject, `Provide exactly one PEM block "${labels[0] ?? ''}".`, {
+        blocks: blocks.length,
+      }),
     );
   }
   return succeed(Buffer.from(base64, 'base64'));

@@ -31,10 +31,12 @@ export const randomUUIDv7 = (): string => {
 
 /** Random bytes for values that are not secret, such as serial numbers. One call for a hundred of them costs little more than for one. */
 export class RandomPool {
+  readonly #size: number;
   readonly #pool: Buffer;
   #next: number;
 
-  constructor(private readonly size: number) {
+  constructor(size: number) {
+    this.#size = size;
     this.#pool = Buffer.alloc(100 * size);
     this.#next = this.#pool.length;
   }
@@ -44,8 +46,8 @@ export class RandomPool {
       randomFillSync(this.#pool);
       this.#next = 0;
     }
-    this.#next += this.size;
-    return this.#pool.subarray(this.#next - this.size, this.#next);
+    this.#next += this.#size;
+    return this.#pool.subarray(this.#next - this.#size, this.#next);
   }
 }
 

@@ -19,7 +19,8 @@ const MAX_KEY_CHARACTERS = 16_384;
 
 const generate = promisify(generateKeyPair);
 
-const fingerprintOf = (blob: Uint8Array): string => `SHA256:${hash('sha256', blob, 'base64').replace(/=+$/, '')}`;
+export const fingerprintOf = (blob: Uint8Array): string =>
+  `SHA256:${hash('sha256', blob, 'base64').replace(/=+$/, '')}`;
 
 /** The fingerprint of a public key as it stands in an `authorized_keys` file. @param base64 of its second word */
 export const fingerprintOfKey = (base64: string): string => fingerprintOf(Buffer.from(base64, 'base64'));
@@ -49,19 +50,19 @@ export const generateSshKey = async (comment: string): Promise<SshKeyPair> => {
  */
 export const readSshKey = (privateKey: Secret, subject: string): Result<SshKeyPair> => {
   const text = privateKey.reveal().replaceAll('\r\n', '\n').trim();
-  const parsed = parse(text);
+  const parsed = parseSshKey(text);
   if (parsed instanceof Error) return fail(unreadable(parsed, subject));
   const refusal = judge(parsed, subject);
   if (refusal !== null) return fail(refusal);
   const blob = parsed.getPublicSSH();
   return succeed({
     privateKey: new Secret(`${text}\n`),
-    publicKey: [typeOf(blob), blob.toString('base64'), printable(parsed.comment)].filter(Boolean).join(' '),
+    publicKey: [keyTypeOf(blob), blob.toString('base64'), printable(parsed.comment)].filter(Boolean).join(' '),
     fingerprint: fingerprintOf(blob),
   });
 };
 
-const parse = (text: string): ParsedKey | Error => {
+export const parseSshKey = (text: string): ParsedKey | Error => {
   if (text.length > MAX_KEY_CHARACTERS) return new Error('too long');
   try {
     // Of a file with several keys, ssh2 gives a list, which its type definitions do not tell.
@@ -69,7 +70,7 @@ const parse = (text: string): ParsedKey | Error => {
     const [key, ...more] = [parsed].flat();
     return key === undefined || more.length > 0 ? new Error('not one key') : key;
   } catch {
-    return new Error('rubbish');
+    return new Error('not a key');
   }
 };
 
@@ -112,6 +113,6 @@ const isConsistent = (key: ParsedKey): boolean => {
 };
 
 /** The blob names its own type (RFC 4253, 6.6); ssh2's `type` is that of the signature for RSA. */
-const typeOf = (blob: Buffer): string => blob.subarray(4, 4 + blob.readUInt32BE(0)).toString('latin1');
+export const keyTypeOf = (blob: Buffer): string => blob.subarray(4, 4 + blob.readUInt32BE(0)).toString('latin1');
 
 const printable = (comment: string | undefined): string => (comment ?? '').replace(/[^\x20-\x7e]/g, '').trim();

@@ -19,3 +19,10 @@ export const isForeignKeyViolation = (thrown: unknown): boolean => FOREIGN_KEY.i
 /** True if another row already has this unique value. */
 export const isUniqueViolation = (thrown: unknown): boolean =>
   ['SQLITE_CONSTRAINT_UNIQUE', 'SQLITE_CONSTRAINT_PRIMARYKEY', '23505'].includes(codeOf(thrown));
+
+/** For work that checks and then inserts. If a parallel writer inserts the same row in between, the second attempt finds it. */
+export const retryIfDuplicate = <T>(attempt: () => Promise<T>): Promise<T> =>
+  attempt().catch((thrown: unknown) => {
+    if (!isUniqueViolation(thrown)) throw thrown;
+    return attempt();
+  });

@@ -64,14 +64,9 @@ export class Database {
     }
   }
 
-  private pass<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
-    const { writer, oneWriter } = this.sources;
-    return oneWriter ? this.shared.pass(work) : writer.transaction(work);
-  }
-
   private async transact<T>(work: (tx: Transaction) => Promise<T>): Promise<T> {
     const afterCommit: (() => void)[] = [];
-    const result = await this.pass((manager) =>
+    const run = (manager: EntityManager): Promise<T> =>
       this.inside.run(true, async () => {
         const beforeCommit: (() => Promise<void>)[] = [];
         const value = await work({
@@ -81,8 +76,8 @@ export class Database {
         });
         for (const action of beforeCommit) await action();
         return value;
-      }),
-    );
+      });
+    const result = await (this.sources.oneWriter ? this.shared.pass(run) : this.sources.writer.transaction(run));
     for (const action of afterCommit) action();
     return result;
   }
@@ -103,8 +98,8 @@ export class Database {
   /** A reader can block this, but never for long. */
   private async emptyLog(): Promise<void> {
     for (let tries = 0; tries < LOG_TRIES; tries += 1) {
-      const [told] = await this.shared.ask<{ busy: number }[]>('PRAGMA wal_checkpoint(TRUNCATE)');
-      if (told?.busy === 0) return;
+      const [result] = await this.shared.ask<{ busy: number }[]>('PRAGMA wal_checkpoint(TRUNCATE)');
+      if (result?.busy === 0) return;
       await wait(LOG_PAUSE_MS);
     }
   }

@@ -1,5 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type Sqlite from 'better-sqlite3';
 import { DataSource, type DataSourceOptions, type EntityTarget, type MixedList, type ObjectLiteral } from 'typeorm';
 import { BACKSTOP_PAGES, Checkpoints } from './checkpoints.ts';
 import { Database, type DataSources } from './database.ts';
@@ -30,10 +31,6 @@ const schema = (
   migrationsTransactionMode: 'each',
 });
 
-interface Pragmas {
-  pragma(statement: string): unknown;
-}
-
 const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
   mkdirSync(options.dataDirectory, { recursive: true, mode: 0o700 });
   const database = join(options.dataDirectory, 'umpire.sqlite');
@@ -41,7 +38,7 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
     ...schema(options),
     type: 'better-sqlite3',
     database,
-    prepareDatabase: (connection: Pragmas) => {
+    prepareDatabase: (connection: Sqlite.Database) => {
       connection.pragma('journal_mode = WAL');
       // WAL's default, NORMAL, can lose acknowledged commits in a power cut.
       connection.pragma('synchronous = FULL');

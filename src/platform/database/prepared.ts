@@ -1,15 +1,10 @@
+import type { Database as Connection, Statement } from 'better-sqlite3';
 import type { EntityManager } from 'typeorm';
 
 /** A value that both databases accept. JSON columns are passed as text. */
 export type Bound = string | number | null;
 
-export interface Prepared {
-  run(...values: readonly Bound[]): { readonly changes: number };
-  all(...values: readonly Bound[]): unknown[];
-}
-interface Connection {
-  prepare(sql: string): Prepared;
-}
+type Prepared = Statement<Bound[]>;
 
 /** The prepared statements of each connection, by their text. */
 const prepared = new WeakMap<Connection, Map<string, Prepared>>();
@@ -17,7 +12,7 @@ const prepared = new WeakMap<Connection, Map<string, Prepared>>();
 const preparedOn = (connection: Connection, sql: string): Prepared => {
   const known = prepared.get(connection) ?? new Map<string, Prepared>();
   prepared.set(connection, known);
-  const statement = known.get(sql) ?? connection.prepare(sql);
+  const statement = known.get(sql) ?? connection.prepare<Bound[]>(sql);
   known.set(sql, statement);
   return statement;
 };

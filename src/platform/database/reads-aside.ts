@@ -10,11 +10,6 @@ const LONG_MS = 3;
 
 const WORKER = new URL(`./reading-thread.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
 
-interface Waiting {
-  readonly resolve: (rows: unknown[]) => void;
-  readonly reject: (reason: Error) => void;
-}
-
 /**
  * Runs long reads on SQLite in a separate thread. The driver is synchronous: reading the rows of 10,000 clusters would block the thread that
  * answers requests for 10 ms and more. Statements that have always been quick run in place, so small installations rarely start the thread.
@@ -22,7 +17,7 @@ interface Waiting {
 export class ReadsAside implements LongReads {
   private readonly file: string;
   private readonly long = new Set<string>();
-  private readonly waiting = new Map<number, Waiting>();
+  private readonly waiting = new Map<number, PromiseWithResolvers<unknown[]>>();
   private worker: Worker | null = null;
   private isStopped = false;
   private asked = 0;
@@ -43,14 +38,14 @@ export class ReadsAside implements LongReads {
 
   /** @throws SQLite's error, or if the thread failed; the next read then runs without it */
   read(sql: string, values: readonly Bound[]): Promise<unknown[]> {
-    const { promise, resolve, reject } = Promise.withResolvers<unknown[]>();
+    const answer = Promise.withResolvers<unknown[]>();
     const number = ++this.asked;
-    this.waiting.set(number, { resolve, reject });
+    this.waiting.set(number, answer);
     const thread = this.thread();
     // A pending read keeps the process alive, like any other read.
     thread.ref();
     thread.postMessage({ number, sql, values } satisfies Question);
-    return promise;
+    return answer.promise;
   }
 
   /** Finishes pending reads, and resolves once the thread has closed the file. */

@@ -31,7 +31,7 @@ export class SharedCommit {
   /** @returns the work's result once it is durable; rejects, with its rows rolled back, if the work or the commit fails */
   pass<T>(work: Work<T>): Promise<T> {
     const { promise, resolve, reject } = Promise.withResolvers<T>();
-    this.waiting.push({ work, resolve: resolve, reject });
+    this.waiting.push({ work, resolve, reject });
     if (!this.isRunning) void this.work();
     return promise;
   }
@@ -80,7 +80,7 @@ export class SharedCommit {
       if (!isBegun) this.waiting.shift()?.reject(reason);
     }
     await this.leaveTransaction();
-    tellFailure(failed);
+    rejectFailed(failed);
   }
 
   /**
@@ -105,7 +105,7 @@ const beginToWrite = async (manager: EntityManager): Promise<void> => {
   await manager.query('BEGIN IMMEDIATE');
 };
 
-const tellFailure = (failed: { readonly one: Waiting; readonly reason: unknown } | null): void =>
+const rejectFailed = (failed: { readonly one: Waiting; readonly reason: unknown } | null): void =>
   failed?.one.reject(failed.reason);
 
 const attempt = async (

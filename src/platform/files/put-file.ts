@@ -1,4 +1,4 @@
-import { link, mkdir, open, readFile, rm } from 'node:fs/promises';
+import { link, mkdir, open, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { randomNonceText } from '../crypto/random.ts';
 
@@ -11,7 +11,7 @@ export const putFile = async (directory: string, name: string, text: string): Pr
   await mkdir(directory, { recursive: true });
   const unfinished = join(directory, `.${name}.${randomNonceText()}`);
   try {
-    await writeDurably(unfinished, text);
+    await writeFile(unfinished, text, { flag: 'wx', mode: 0o644, flush: true });
     // Unlike rename(2), link(2) does not replace an existing file.
     await link(unfinished, join(directory, name)).catch(unlessThere);
   } finally {
@@ -25,22 +25,8 @@ const unlessThere = (thrown: NodeJS.ErrnoException): void => {
   if (thrown.code !== 'EEXIST') throw thrown;
 };
 
-const writeDurably = async (path: string, text: string): Promise<void> => {
-  const file = await open(path, 'wx', 0o644);
-  try {
-    await file.writeFile(text);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-};
-
 /** Makes the name durable (fsync(2): "an explicit fsync() on a file descriptor for the directory is also needed"). */
 const syncDirectory = async (directory: string): Promise<void> => {
-  const opened = await open(directory, 'r');
-  try {
-    await opened.sync();
-  } finally {
-    await opened.close();
-  }
+  await using opened = await open(directory, 'r');
+  await opened.sync();
 };

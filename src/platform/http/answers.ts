@@ -11,7 +11,7 @@ const documented = (status: number, description: string, schema: ZodType | undef
   ApiResponse({ status, description, ...(schema ? { standardSchema: schema } : {}) });
 
 /** Adds to the schemas of other `Answers` and `MayAlsoAnswer` on the same route. */
-const heldAgainst =
+const checkedAgainst =
   (status: number, schema: ZodType | undefined): MethodDecorator =>
   (target, name, descriptor) => {
     const known = Reflect.getMetadata(ANSWER_SCHEMAS, descriptor.value as object) as AnswerSchemas | undefined;
@@ -23,8 +23,8 @@ const heldAgainst =
  * the document always matches the behaviour.
  */
 export const Answers = (status: number, description: string, schema?: ZodType): MethodDecorator =>
-  applyDecorators(HttpCode(status), documented(status, description, schema), heldAgainst(status, schema));
+  applyDecorators(HttpCode(status), documented(status, description, schema), checkedAgainst(status, schema));
 
 /** Declares another status that the route may set with `response.status(…)`. */
 export const MayAlsoAnswer = (status: number, description: string, schema?: ZodType): MethodDecorator =>
-  applyDecorators(documented(status, description, schema), heldAgainst(status, schema));
+  applyDecorators(documented(status, description, schema), checkedAgainst(status, schema));

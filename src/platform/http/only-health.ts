@@ -1,7 +1,7 @@
 import type { NextFunction, Request, Response } from 'express';
 import { Problem } from './problem.ts';
 
-const HEALTH_PATHS = ['/healthz', '/readyz', '/metrics'];
+export const HEALTH_PATHS = ['/healthz', '/readyz', '/metrics'];
 
 /** A worker process serves only its health and metrics. */
 export const onlyHealth = (request: Request, _: Response, next: NextFunction): void => {

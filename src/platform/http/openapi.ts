@@ -1,6 +1,7 @@
 import type { INestApplication } from '@nestjs/common';
 import { DocumentBuilder, SwaggerModule, type OpenAPIObject } from '@nestjs/swagger';
 import { z } from 'zod';
+import { PROBLEM_CONTENT } from './requires.ts';
 import { problemSchema } from './schemas.ts';
 
 type Operation = NonNullable<OpenAPIObject['paths'][string]['get']>;
@@ -26,7 +27,7 @@ const describe = (app: INestApplication): OpenAPIObject => {
   const document = SwaggerModule.createDocument(app, head);
   document.components ??= {};
   document.components.schemas = { ...document.components.schemas, Problem: schemaOf(problemSchema) };
-  for (const [method, operation] of operationsOf(document)) addWhatAllShare(method, operation);
+  for (const [method, operation] of operationsOf(document)) addSharedAnswers(method, operation);
   return document;
 };
 
@@ -47,7 +48,7 @@ const operationsOf = (document: OpenAPIObject): [string, Operation][] =>
   );
 
 /** Answers of guards, pipes and interceptors, which are the same on many routes. */
-const addWhatAllShare = (method: string, operation: Operation): void => {
+const addSharedAnswers = (method: string, operation: Operation): void => {
   const takesInput = operation.requestBody !== undefined || (operation.parameters ?? []).length > 0;
   if (takesInput) addProblem(operation, 400, 'The request does not match the schema. The findings say where.');
   if (operation.requestBody !== undefined) {
@@ -86,8 +87,5 @@ const addPrecondition = (operation: Operation): void => {
 
 /** Does not replace what the route itself declares. */
 const addProblem = ({ responses }: Operation, status: number | 'default', description: string): void => {
-  responses[String(status)] ??= {
-    description,
-    content: { 'application/problem+json': { schema: { $ref: '#/components/schemas/Problem' } } },
-  };
+  responses[String(status)] ??= { description, content: PROBLEM_CONTENT };
 };

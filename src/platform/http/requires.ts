@@ -7,13 +7,11 @@ export const OPEN_TO_ALL = 'umpire:open-to-all';
 export const ALSO_WITHOUT_TOKEN = 'umpire:also-without-token';
 export const FOR_AGENTS = 'umpire:for-agents';
 
+export const PROBLEM_CONTENT = { 'application/problem+json': { schema: { $ref: '#/components/schemas/Problem' } } };
+
 /** Documents that a route may answer with a problem of this status. */
 export const problemAnswer = (status: number, description: string): MethodDecorator & ClassDecorator =>
-  ApiResponse({
-    status,
-    description,
-    content: { 'application/problem+json': { schema: { $ref: '#/components/schemas/Problem' } } },
-  });
+  ApiResponse({ status, description, content: PROBLEM_CONTENT });
 
 /** The scope that a token needs for this route. Routes without it are refused unless they are open to all. */
 export const Requires = (scope: TokenScope): MethodDecorator & ClassDecorator =>

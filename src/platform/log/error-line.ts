@@ -3,9 +3,9 @@ const MAX_CAUSES = 5;
 export interface ErrorLine {
   readonly type: string;
   readonly message: string;
-  readonly stack: string | undefined;
-  readonly code: string | undefined;
-  readonly cause: ErrorLine | undefined;
+  readonly stack?: string;
+  readonly code?: string;
+  readonly cause?: ErrorLine;
 }
 
 /**
@@ -13,9 +13,7 @@ export interface ErrorLine {
  * errors, and other libraries add whole requests.
  */
 export const describeError = (thrown: unknown, depth = 0): ErrorLine => {
-  if (!(thrown instanceof Error)) {
-    return { type: typeof thrown, message: 'not an Error', stack: undefined, code: undefined, cause: undefined };
-  }
+  if (!(thrown instanceof Error)) return { type: typeof thrown, message: 'not an Error' };
   const hasCause = thrown.cause !== undefined && depth < MAX_CAUSES;
   return {
     type: thrown.name === 'Error' ? thrown.constructor.name : thrown.name,

@@ -2,14 +2,13 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { DynamicModule } from '@nestjs/common';
 import { LoggerModule } from 'nestjs-pino';
 import pino, { type DestinationStream } from 'pino';
+import { HEALTH_PATHS } from '../http/only-health.ts';
 import { isReport } from '../http/reports-in-turn.ts';
 import { requestIdOf } from '../http/request-id.ts';
 import { describeError } from './error-line.ts';
 
 /** JSON lines on stderr. stdout has only the line that says the service is ready. */
 export const openLog = (): DestinationStream & { flushSync(): void } => pino.destination({ dest: 2, sync: false });
-
-const QUIET_PATHS = new Set(['/healthz', '/readyz', '/metrics']);
 
 /** Only the path: a query may contain secrets by mistake. */
 const pathOf = ({ url = '' }: { url?: string | undefined }): string => url.split('?', 1)[0] ?? '';
@@ -37,7 +36,7 @@ export const logModule = (stream: DestinationStream): DynamicModule =>
         quietReqLogger: true,
         quietResLogger: true,
         customAttributeKeys: { reqId: 'requestId' },
-        autoLogging: { ignore: (request) => QUIET_PATHS.has(pathOf(request)) },
+        autoLogging: { ignore: (request) => HEALTH_PATHS.includes(pathOf(request)) },
         customLogLevel: levelOf,
         customSuccessMessage: summary,
         customErrorMessage: summary,

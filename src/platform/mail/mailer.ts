@@ -13,7 +13,6 @@ export interface MailMessage {
   readonly text: string;
   /** The same in every attempt, so that a mailbox can recognise repetitions. */
   readonly id: string;
-  /** Attachments. */
   readonly attachments?: readonly {
     readonly fileName: string;
     readonly mediaType: string;
@@ -21,7 +20,6 @@ export interface MailMessage {
   }[];
 }
 
-/** The outcome. */
 export type MailAnswer =
   | { readonly kind: 'taken'; readonly reply: string }
   /** `forGood`: the server refused this message permanently (RFC 5321, 4.2.1: 5yz). */

@@ -1,4 +1,5 @@
 import { createRemoteJWKSet, customFetch, type JWTVerifyGetKey } from 'jose';
+import { parseJson } from '../../kernel/json.ts';
 import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { isTrustworthyUrl } from '../config/oidc-config.ts';
 
@@ -16,77 +17,60 @@ export class IssuerUnavailable extends Error {}
 
 /** The public keys of an issuer, found by its discovery document (OpenID Connect Discovery 1.0, section 4). */
 export class IssuerKeys {
-  readonly #issuer: string;
-  #keys: Promise<JWTVerifyGetKey> | null = null;
-  #restsUntil = 0;
+  private keys: Promise<JWTVerifyGetKey> | null = null;
+  private restsUntil = 0;
 
-  constructor(issuer: string) {
-    this.#issuer = issuer;
-  }
+  constructor(private readonly issuer: string) {}
 
   /** @throws IssuerUnavailable */
   readonly find: JWTVerifyGetKey = async (header, token) => {
-    this.#keys ??= this.#discover();
-    try {
-      return await (
-        await this.#keys
-      )(header, token);
-    } catch (thrown) {
-      // A failed discovery is repeated; once found, the key set refreshes itself.
-      if (thrown instanceof IssuerUnavailable) await this.#forgetUnlessFound();
+    // A failed discovery is repeated; once found, the key set refreshes itself.
+    this.keys ??= this.discover().catch((thrown: unknown) => {
+      this.keys = null;
       throw thrown;
-    }
+    });
+    const findKey = await this.keys;
+    return findKey(header, token);
   };
 
-  async #forgetUnlessFound(): Promise<void> {
-    await this.#keys?.catch(() => (this.#keys = null));
-  }
-
-  async #discover(): Promise<JWTVerifyGetKey> {
-    const url = `${this.#issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
-    const document = (await this.#read(url)) as { issuer?: unknown; jwks_uri?: unknown } | null;
-    if (document?.issuer !== this.#issuer) throw new IssuerUnavailable('its discovery document names another issuer');
+  private async discover(): Promise<JWTVerifyGetKey> {
+    const url = `${this.issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
+    const document = (await this.read(url)) as { issuer?: unknown; jwks_uri?: unknown } | null;
+    if (document?.issuer !== this.issuer) throw new IssuerUnavailable('its discovery document names another issuer');
     const { jwks_uri: uri } = document;
     if (typeof uri !== 'string' || !isTrustworthyUrl(uri))
-      throw new IssuerUnavailable('its discovery document names no https:// address of keys');
+      throw new IssuerUnavailable('its discovery document has no https:// URL for its keys');
     return createRemoteJWKSet(new URL(uri), {
       timeoutDuration: PATIENCE_MS,
       cooldownDuration: COOL_DOWN_MS,
       cacheMaxAge: KEPT_MS,
-      [customFetch]: async (url) => Response.json(await this.#read(url)),
+      [customFetch]: async (url) => Response.json(await this.read(url)),
     });
   }
 
   /** Follows no redirects, and limits time and size. */
-  async #read(url: string): Promise<unknown> {
-    if (performance.now() < this.#restsUntil) throw new IssuerUnavailable('it did not answer a moment ago');
+  private async read(url: string): Promise<unknown> {
+    if (performance.now() < this.restsUntil) throw new IssuerUnavailable('it did not answer a moment ago');
     try {
       const signal = AbortSignal.timeout(PATIENCE_MS);
       const response = await fetch(url, { redirect: 'error', signal, headers: { accept: 'application/json' } });
       if (response.status !== 200) throw new Error(`it answered ${response.status}`);
-      return jsonIn(await bounded(response));
+      const document = parseJson(await bounded(response));
+      if (document === undefined) throw new Error('its answer is not JSON');
+      return document;
     } catch (thrown) {
-      this.#restsUntil = performance.now() + REST_MS;
+      this.restsUntil = performance.now() + REST_MS;
       throw new IssuerUnavailable(thrown instanceof Error ? thrown.message : 'it did not answer');
     }
   }
 }
-
-/** Drops the parser's message, because it quotes the text. */
-const jsonIn = (text: string): unknown => {
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw new Error('it answered no JSON');
-  }
-};
 
 const bounded = async (response: Response): Promise<string> => {
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of (response.body ?? []) as AsyncIterable<Uint8Array>) {
     bytes += chunk.length;
-    if (bytes > MOST_BYTES) throw new Error('it answered too much');
+    if (bytes > MOST_BYTES) throw new Error('its answer is too large');
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');

@@ -18,42 +18,41 @@ export type VerifiedToken =
 
 /** Accepts tokens of one issuer for one audience only. */
 export class OidcVerifier {
-  readonly #config: OidcConfig;
-  readonly #clock: Clock;
-  readonly #keys: IssuerKeys;
+  private readonly keys: IssuerKeys;
 
-  constructor(config: OidcConfig, clock: Clock) {
-    this.#config = config;
-    this.#clock = clock;
-    this.#keys = new IssuerKeys(config.issuer);
+  constructor(
+    private readonly config: OidcConfig,
+    private readonly clock: Clock,
+  ) {
+    this.keys = new IssuerKeys(config.issuer);
   }
 
   async verify(text: string): Promise<VerifiedToken> {
-    const { issuer, audience } = this.#config;
+    const { issuer, audience } = this.config;
     try {
-      const { payload, protectedHeader } = await jwtVerify(text, this.#keys.find, {
+      const { payload, protectedHeader } = await jwtVerify(text, this.keys.find, {
         issuer,
         audience,
         algorithms: ALGORITHMS,
         clockTolerance: TOLERANCE_SECONDS,
         requiredClaims: ['exp', 'iat', 'sub'],
-        currentDate: asDate(this.#clock.now()),
+        currentDate: asDate(this.clock.now()),
       });
       if (!TYPES.includes(protectedHeader.typ?.toLowerCase() ?? ''))
         return bad('its type is not that of an access token');
-      return this.#read(payload);
+      return this.read(payload);
     } catch (thrown) {
       return faultOf(thrown);
     }
   }
 
-  #read(payload: JWTPayload): VerifiedToken {
+  private read(payload: JWTPayload): VerifiedToken {
     const { sub = '', exp = 0, iat = 0 } = payload;
     if (sub === '' || sub.length > MOST_CHARACTERS) return bad('its subject is empty or too long');
-    if (iat * SECOND_MS > this.#clock.now() + TOLERANCE_SECONDS * SECOND_MS) return bad('it was issued in the future');
+    if (iat * SECOND_MS > this.clock.now() + TOLERANCE_SECONDS * SECOND_MS) return bad('it was issued in the future');
     if ((exp - iat) * SECOND_MS > LONGEST_MS) return bad('it is valid for more than a day');
     const expiresAt = instant(Math.floor(exp * SECOND_MS));
-    return { kind: 'good', subject: sub, groups: payload[this.#config.groupsClaim], expiresAt };
+    return { kind: 'good', subject: sub, groups: payload[this.config.groupsClaim], expiresAt };
   }
 }
 
@@ -63,7 +62,7 @@ const bad = (why: string): VerifiedToken => ({ kind: 'bad', why });
 const faultOf = (thrown: unknown): VerifiedToken => {
   if (thrown instanceof IssuerUnavailable) return { kind: 'unavailable', why: thrown.message };
   if (thrown instanceof errors.JWTExpired) return { kind: 'expired', why: 'it has expired' };
-  if (thrown instanceof errors.JWKSTimeout) return { kind: 'unavailable', why: 'its keys were not answered in time' };
+  if (thrown instanceof errors.JWKSTimeout) return { kind: 'unavailable', why: 'fetching its keys timed out' };
   if (thrown instanceof errors.JWKSInvalid) return { kind: 'unavailable', why: 'its keys cannot be read' };
   return bad(
     thrown instanceof errors.JWTClaimValidationFailed

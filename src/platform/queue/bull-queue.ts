@@ -1,12 +1,13 @@
 import { succeed, type Result } from '../../kernel/finding.ts';
 import type { Clock } from '../../kernel/time.ts';
+import { withinMs } from '../clock/within.ts';
 import type { Bull, BullQueue, Payload } from './bull.ts';
 import { BullWorkers, type WorkerTimings } from './bull-workers.ts';
 import { Complaints } from './complaints.ts';
 import { ManagedQueue } from './managed-queue.ts';
 import type { QueueReport, WorkCounts } from './queue.ts';
 import { Schedules } from './schedules.ts';
-import { ask, within } from './unavailable.ts';
+import { ask } from './unavailable.ts';
 import { WorkRunner } from './work-runner.ts';
 
 export interface BullQueueParts {
@@ -57,8 +58,8 @@ export class BullWorkQueue extends ManagedQueue {
   async close(): Promise<void> {
     this.#bull.giveUp();
     await this.#workers.close(!this.#runner.isIdle);
-    await Promise.allSettled([...this.#queues.values()].map((queue) => within(CLOSE_MS, queue.close())));
-    await within(CLOSE_MS, this.#bull.close()).catch(() => undefined);
+    await Promise.allSettled([...this.#queues.values()].map((queue) => withinMs(CLOSE_MS, queue.close())));
+    await withinMs(CLOSE_MS, this.#bull.close()).catch(() => undefined);
   }
 
   wake(name: string, id: string, options: { readonly delayMs?: number } = {}): Promise<Result<void>> {
@@ -143,11 +144,7 @@ const add = async (
 };
 
 const countsOf = async (queue: BullQueue): Promise<WorkCounts> => {
-  const {
-    waiting = 0,
-    prioritized = 0,
-    delayed = 0,
-    active = 0,
-  } = await queue.getJobCounts('waiting', 'prioritized', 'delayed', 'active');
+  const counts = await queue.getJobCounts('waiting', 'prioritized', 'delayed', 'active');
+  const { waiting = 0, prioritized = 0, delayed = 0, active = 0 } = counts;
   return { name: queue.name, waiting: waiting + prioritized, delayed, active };
 };

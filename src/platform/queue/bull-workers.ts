@@ -1,8 +1,8 @@
 import { WaitingError, type Job } from 'bullmq';
+import { withinMs } from '../clock/within.ts';
 import type { Bull, BullWorker, Payload } from './bull.ts';
 import type { Complaints } from './complaints.ts';
 import type { WorkProcessor } from './queue.ts';
-import { within } from './unavailable.ts';
 import type { WorkRunner } from './work-runner.ts';
 
 /** How long a worker may be silent before its work is given to another one; BullMQ renews the lock after half of it. */
@@ -69,7 +69,7 @@ export class BullWorkers {
   /** @param force whether to leave work that still runs; another worker takes it over when its lock expires */
   async close(force: boolean): Promise<void> {
     await Promise.all(
-      this.#workers.map((worker) => within(CLOSE_MS, worker.close(force)).catch(() => worker.abandon())),
+      this.#workers.map((worker) => withinMs(CLOSE_MS, worker.close(force)).catch(() => worker.abandon())),
     );
   }
 

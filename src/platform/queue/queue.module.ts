@@ -26,13 +26,10 @@ const OPTIONS = Symbol('QueueOptions');
 @Global()
 @Module({})
 export class QueueModule implements OnApplicationBootstrap, BeforeApplicationShutdown, OnApplicationShutdown {
-  readonly #queue: ManagedQueue;
-  readonly #options: QueueOptions;
-
-  constructor(@Inject(WorkQueue) queue: ManagedQueue, @Inject(OPTIONS) options: QueueOptions) {
-    this.#queue = queue;
-    this.#options = options;
-  }
+  constructor(
+    @Inject(WorkQueue) private readonly queue: ManagedQueue,
+    @Inject(OPTIONS) private readonly options: QueueOptions,
+  ) {}
 
   static forRoot(options: QueueOptions): DynamicModule {
     const logger = new Logger('Queue');
@@ -47,16 +44,16 @@ export class QueueModule implements OnApplicationBootstrap, BeforeApplicationShu
   }
 
   onApplicationBootstrap(): void {
-    if (this.#options.works) this.#queue.start();
+    if (this.options.works) this.queue.start();
   }
 
   /** Running work ends here, while the database is still open: the next phase closes it. */
   async beforeApplicationShutdown(): Promise<void> {
-    await this.#queue.stop(this.#options.shutdownMs);
+    await this.queue.stop(this.options.shutdownMs);
   }
 
   async onApplicationShutdown(): Promise<void> {
-    await this.#queue.close();
+    await this.queue.close();
   }
 }
 

@@ -1,6 +1,7 @@
 import { error, info, warning, type Finding, type Result } from '../../kernel/finding.ts';
+import { withinMs } from '../clock/within.ts';
 import type { QueueReport, WorkOutcome, WorkProcessor } from './queue.ts';
-import { messageOf, within } from './unavailable.ts';
+import { messageOf } from './unavailable.ts';
 
 export interface RunnerParts {
   readonly report: QueueReport;
@@ -71,7 +72,7 @@ export class WorkRunner {
   async settle(boundMs: number): Promise<void> {
     if (this.isIdle) return;
     const idle = new Promise<void>((resolve) => (this.#idle = resolve));
-    await within(boundMs, idle).catch(() => {
+    await withinMs(boundMs, idle).catch(() => {
       const ids = [...this.#running.keys()];
       this.#parts.report(
         warning('work_abandoned', 'queue', 'Work was still running when the service stopped.', { ids }),

@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import type { Client, ClientChannel } from 'ssh2';
+import type { Client } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { CapturedOutput } from './captured-output.ts';
 import { excerpt } from './quoting.ts';
@@ -21,7 +21,7 @@ export interface Request {
  */
 export const exchange = (client: Client, request: Request, output: CapturedOutput): Promise<number> =>
   new Promise((resolve, reject) => {
-    const { host, line } = request;
+    const { host, line, stdin, endsInput } = request;
     const tooLarge = (): void => reject(new SshFailure('ssh_output_too_large', host));
     client.exec(line, (refusal, channel) => {
       if (refusal) {
@@ -37,14 +37,10 @@ export const exchange = (client: Client, request: Request, output: CapturedOutpu
         // RFC 4254, 6.10: telling the exit status is only recommended. Without it nothing is known.
         exitCode === undefined ? reject(new SshFailure('ssh_connection_lost', host)) : resolve(exitCode),
       );
-      send(channel, request);
+      if (endsInput) channel.end(stdin);
+      else channel.write(stdin);
     });
   });
-
-const send = (channel: ClientChannel, { stdin, endsInput }: Request): void => {
-  if (endsInput) channel.end(stdin);
-  else channel.write(stdin);
-};
 
 const NUMBERS: Readonly<Record<string, number>> = constants.signals;
 const UNKNOWN_NUMBER = 127;

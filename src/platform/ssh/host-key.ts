@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import type { HostKeyFingerprint } from '../../kernel/names.ts';
+import { fingerprintOf, keyTypeOf } from '../crypto/ssh-keys.ts';
 
 /** The key that a host offers, as `ssh-keygen -lf` would name it. */
 export interface OfferedHostKey {
@@ -10,6 +10,6 @@ export interface OfferedHostKey {
 
 /** Reads a host's public key blob (RFC 4253, 6.6: a string with the type's name comes first). */
 export const offeredHostKey = (blob: Buffer): OfferedHostKey => ({
-  fingerprint: `SHA256:${createHash('sha256').update(blob).digest('base64').replace(/=+$/, '')}` as HostKeyFingerprint,
-  keyType: blob.subarray(4, 4 + blob.readUInt32BE(0)).toString('latin1'),
+  fingerprint: fingerprintOf(blob) as HostKeyFingerprint,
+  keyType: keyTypeOf(blob),
 });

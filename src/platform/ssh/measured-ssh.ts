@@ -31,12 +31,13 @@ interface Figures {
 
 /** Counts and times all work over SSH. No label names a host: there are thousands. */
 export class MeasuredSsh implements Ssh {
-  readonly #ssh: Ssh;
-  readonly #figures: Figures;
+  private readonly figures: Figures;
 
-  constructor(ssh: Ssh, metrics: Metrics) {
-    this.#ssh = ssh;
-    this.#figures = {
+  constructor(
+    private readonly ssh: Ssh,
+    metrics: Metrics,
+  ) {
+    this.figures = {
       open: metrics.gauge({ name: 'umpire_ssh_connections', help: 'SSH connections that are open.' }),
       logins: metrics.histogram({
         name: 'umpire_ssh_login_duration_seconds',
@@ -59,31 +60,31 @@ export class MeasuredSsh implements Ssh {
   }
 
   async connect(target: SshTarget, options: ConnectOptions): Promise<SshConnection> {
-    const { logins } = this.#figures;
-    const connection = await this.#timed(
+    const { logins } = this.figures;
+    const connection = await this.timed(
       (outcome, seconds) => logins.observe({ outcome }, seconds),
-      () => this.#ssh.connect(target, options),
+      () => this.ssh.connect(target, options),
     );
-    return new MeasuredConnection(connection, this.#figures.open, (script, work) =>
-      this.#timed((outcome, seconds) => this.#figures.scripts.observe({ script, outcome }, seconds), work),
+    return new MeasuredConnection(connection, this.figures.open, (script, work) =>
+      this.timed((outcome, seconds) => this.figures.scripts.observe({ script, outcome }, seconds), work),
     );
   }
 
   readHostKey(address: HostAddress, port: number, options: DialOptions): Promise<OfferedHostKey> {
-    return this.#ssh.readHostKey(address, port, options);
+    return this.ssh.readHostKey(address, port, options);
   }
 
-  async #timed<T>(observe: (outcome: string, seconds: number) => void, work: () => Promise<T>): Promise<T> {
+  private async timed<T>(observe: (outcome: string, seconds: number) => void, work: () => Promise<T>): Promise<T> {
     const begun = performance.now();
-    const tell = (outcome: string): void => observe(outcome, (performance.now() - begun) / 1_000);
+    const record = (outcome: string): void => observe(outcome, (performance.now() - begun) / 1_000);
     try {
       const result = await work();
-      tell('ok');
+      record('ok');
       return result;
     } catch (thrown) {
       const outcome = outcomeOf(thrown);
-      tell(outcome);
-      this.#figures.failures.inc({ code: outcome });
+      record(outcome);
+      this.figures.failures.inc({ code: outcome });
       throw thrown;
     }
   }
@@ -94,36 +95,34 @@ type Timed = <T>(script: string, work: () => Promise<T>) => Promise<T>;
 /** A connection that is counted until it is closed, or until somebody notices that it was lost. */
 class MeasuredConnection implements SshConnection {
   readonly host: HostAddress;
-  readonly #connection: SshConnection;
-  readonly #open: Gauge;
-  readonly #timed: Timed;
-  #isCounted = true;
+  private isCounted = true;
 
-  constructor(connection: SshConnection, open: Gauge, timed: Timed) {
+  constructor(
+    private readonly connection: SshConnection,
+    private readonly open: Gauge,
+    private readonly timed: Timed,
+  ) {
     this.host = connection.host;
-    this.#connection = connection;
-    this.#open = open;
-    this.#timed = timed;
     open.inc();
   }
 
   get isOpen(): boolean {
-    const { isOpen } = this.#connection;
-    if (!isOpen) this.#discount();
+    const { isOpen } = this.connection;
+    if (!isOpen) this.stopCounting();
     return isOpen;
   }
 
   async run(command: Command, options: RunOptions): Promise<FinishedCommand> {
-    return this.#noting(this.#timed('command', () => this.#connection.run(command, options)));
+    return this.measure('command', () => this.connection.run(command, options));
   }
 
   async script(script: Script, args: readonly string[], options: ScriptOptions): Promise<FinishedCommand> {
-    return this.#noting(this.#timed(script.name, () => this.#connection.script(script, args, options)));
+    return this.measure(script.name, () => this.connection.script(script, args, options));
   }
 
   async close(): Promise<void> {
-    await this.#connection.close();
-    this.#discount();
+    await this.connection.close();
+    this.stopCounting();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -131,16 +130,16 @@ class MeasuredConnection implements SshConnection {
   }
 
   /** A failure may have ended the connection. */
-  async #noting<T>(work: Promise<T>): Promise<T> {
+  private async measure<T>(script: string, work: () => Promise<T>): Promise<T> {
     try {
-      return await work;
+      return await this.timed(script, work);
     } finally {
-      if (!this.#connection.isOpen) this.#discount();
+      if (!this.connection.isOpen) this.stopCounting();
     }
   }
 
-  #discount(): void {
-    if (this.#isCounted) this.#open.dec();
-    this.#isCounted = false;
+  private stopCounting(): void {
+    if (this.isCounted) this.open.dec();
+    this.isCounted = false;
   }
 }

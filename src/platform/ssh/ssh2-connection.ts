@@ -1,6 +1,7 @@
 import type { Client } from 'ssh2';
 import type { HostAddress, UserName } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
+import { withinMs } from '../clock/within.ts';
 import type { Secret } from '../crypto/secret.ts';
 import { CapturedOutput } from './captured-output.ts';
 import { commandLine, shown, type Command } from './command.ts';
@@ -94,10 +95,7 @@ export class Ssh2Connection implements SshConnection {
   async close(): Promise<void> {
     if (!this.#isOpen) return;
     this.#client.end();
-    const patience = Promise.withResolvers<void>();
-    const timer = setTimeout(patience.resolve, GOODBYE_MS);
-    await Promise.race([this.#closed, patience.promise]);
-    clearTimeout(timer);
+    await withinMs(GOODBYE_MS, this.#closed).catch(() => undefined);
     this.#hangUp();
   }
 

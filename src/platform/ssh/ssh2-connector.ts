@@ -12,17 +12,13 @@ import { parsedPrivateKey } from './user-key.ts';
 
 /** SSH by the ssh2 library, which accepts any host key unless it is told otherwise: here it always is. */
 export class Ssh2Connector implements Ssh {
-  readonly #clock: Clock;
-
-  constructor(clock: Clock) {
-    this.#clock = clock;
-  }
+  constructor(private readonly clock: Clock) {}
 
   async connect(target: SshTarget, options: ConnectOptions): Promise<SshConnection> {
     const client = await logIn(target, options);
     const { onCommand, secrets = [] } = options;
     return new Ssh2Connection(client, target, {
-      clock: this.#clock,
+      clock: this.clock,
       onCommand,
       secrets: [target.privateKey, ...secrets],
     });
@@ -88,17 +84,17 @@ const attempt = async (
   hostKeys: readonly ServerHostKeyAlgorithm[],
   limits: Limits,
 ): Promise<Ssh2Client | OfferedHostKey> => {
-  let stranger: OfferedHostKey | undefined;
+  let unpinned: OfferedHostKey | undefined;
   const accepts = (offered: OfferedHostKey): boolean => {
     if (offered.fingerprint === target.hostKey) return true;
-    stranger = offered;
+    unpinned = offered;
     return false;
   };
   const dial = { address: target.address, port: target.port, hostKeys, authentication: byPublicKey(target), accepts };
   try {
     return await handshake(dial, limits);
   } catch (cause) {
-    if (stranger !== undefined) return stranger;
+    if (unpinned !== undefined) return unpinned;
     throw cause;
   }
 };

@@ -31,7 +31,6 @@ export type WebhookAnswer =
   /** Node's or OpenSSL's code, such as `ECONNREFUSED`. */
   | { readonly kind: 'unreached'; readonly code: string };
 
-/** Sends webhooks. */
 export class WebhookSender {
   readonly #timeoutMs: number;
   readonly #trusted: string | undefined;

@@ -1,8 +1,8 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import { setTimeout as wait } from 'node:timers/promises';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { WebhookUrl } from '../../kernel/webhook-url.ts';
+import { withinMs } from '../clock/within.ts';
 import { AllowedRanges, isPublicAddress } from './addresses.ts';
 
 export interface HostAddress {
@@ -70,10 +70,6 @@ export class WebhookTargets {
   async #addressesOf(host: string): Promise<readonly HostAddress[]> {
     const family = isIP(host);
     if (family !== 0) return [{ address: host, family }];
-    const answered = new AbortController();
-    const tooLate = wait(this.#resolveMs, [], { signal: answered.signal }).catch(() => []);
-    const addresses = await Promise.race([this.#resolve(host).catch(() => []), tooLate]);
-    answered.abort();
-    return addresses;
+    return withinMs(this.#resolveMs, this.#resolve(host)).catch(() => []);
   }
 }

@@ -1,5 +1,5 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Readiness } from '../../../src/health/readiness.ts';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { WorkQueue } from '../../../src/platform/queue/queue.ts';
 import { startApp, type TestApp } from '../app.ts';
 
 describe('health', () => {
@@ -34,19 +34,16 @@ describe('health', () => {
   });
 
   it('it is not ready when one thing cannot be used: 503 with a finding that names it', async () => {
-    let works = false;
-    const probe = { name: 'moon', check: () => (works ? Promise.resolve() : Promise.reject(new Error('dark side'))) };
-    app.umpire.app.get(Readiness).add(probe);
+    vi.spyOn(app.umpire.app.get(WorkQueue), 'ping').mockRejectedValueOnce(new Error('dark side'));
     const answer = await app.nobody.get('/readyz').expect(503);
     expect(answer.headers['content-type']).toMatch(/^application\/problem\+json/);
-    expect(answer.body).toMatchObject({ code: 'not_ready', findings: [{ subject: 'moon', code: 'unusable' }] });
+    expect(answer.body).toMatchObject({ code: 'not_ready', findings: [{ subject: 'queue', code: 'unusable' }] });
     expect(answer.text).not.toContain('dark side');
-    works = true;
     await app.nobody.get('/readyz').expect(200);
   });
 
   it('it is alive even when it is not ready', async () => {
-    app.umpire.app.get(Readiness).add({ name: 'mars', check: () => Promise.reject(new Error('far')) });
+    vi.spyOn(app.database, 'ping').mockRejectedValueOnce(new Error('down'));
     await app.nobody.get('/readyz').expect(503);
     await app.nobody.get('/healthz').expect(200);
   });
@@ -55,10 +52,10 @@ describe('health', () => {
 describe('readiness', () => {
   it('waits three seconds for a probe that never answers, not for ever', async () => {
     const app = await startApp();
-    app.umpire.app.get(Readiness).add({ name: 'black hole', check: () => new Promise(() => undefined) });
+    vi.spyOn(app.umpire.app.get(WorkQueue), 'ping').mockReturnValueOnce(new Promise(() => undefined));
     const began = performance.now();
     const answer = await app.nobody.get('/readyz').expect(503);
-    expect(answer.body).toMatchObject({ findings: [{ subject: 'black hole' }] });
+    expect(answer.body).toMatchObject({ findings: [{ subject: 'queue' }] });
     expect(performance.now() - began).toBeLessThan(6_000);
     await app.close();
   });

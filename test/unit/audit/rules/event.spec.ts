@@ -8,10 +8,8 @@ const textOf = (file: string): string =>
 const source = textOf('event.ts');
 /** Every union of events, of which the one is made. */
 const union = [
-  source.slice(source.indexOf('export type AuditEvent'), source.indexOf('export type AuditKind')),
-  ...['arbiter-event.ts', 'certificate-event.ts', 'conformance-event.ts', 'report-event.ts', 'rotation-event.ts'].map(
-    textOf,
-  ),
+  source.slice(source.indexOf('const EVENTS'), source.indexOf('export type AuditKind')),
+  ...['arbiter-event.ts', 'certificate-event.ts', 'report-event.ts', 'rotation-event.ts'].map(textOf),
 ].join('');
 
 describe('the kinds of audit events', () => {

@@ -6,14 +6,12 @@ import {
   consistencyRanges,
   foldSubtrees,
   inclusionRanges,
-  leafHash,
   leavesOf,
   nodeHash,
-  provesConsistency,
-  provesInclusion,
   subtreesOf,
   type LeafRange,
 } from '../../../../src/audit/rules/merkle.ts';
+import { leafHash, provesConsistency, provesInclusion } from './verify-proofs.ts';
 
 const sha256 = (bytes: Uint8Array): Uint8Array => hash('sha256', bytes, 'buffer');
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');

@@ -1,0 +1,8 @@
+/** @returns undefined if the text is not JSON. The parser's message is dropped, because it quotes the text. */
+export const parseJson = (text: string): unknown => {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+};
