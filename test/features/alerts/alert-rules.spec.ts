@@ -15,7 +15,7 @@ interface ShownRule {
 const SOONER = { enabled: true, severity: 'critical', afterSeconds: 10, resolveAfterSeconds: 10 };
 const OFF = { ...SOONER, enabled: false };
 
-onEachDatabase('the rules of alerts', (start) => {
+onEachDatabase('alert rules', (start) => {
   let app: AlertsApp;
   let owner: Agent;
   let another: Agent;

@@ -58,23 +58,23 @@ export const UNKNOWN: Partial<VoteStateRow> = {
   findings: found('no_fresh_node_view'),
 };
 
-/** The service with one customer, one arbiter and one onboarded cluster, whose states are in the test's hand. */
+/** The service with one customer, one arbiter and one onboarded cluster, whose states the test controls. */
 export interface AlertsApp extends TestApp {
   readonly customerId: string;
   readonly arbiterId: string;
   readonly instanceId: string;
   readonly clusterId: string;
-  /** What was told so far, by whichever process. */
+  /** The notices that any process has sent so far. */
   readonly notices: readonly Notice[];
-  /** A judgement of the cluster's vote, as the watch of the votes would leave it. */
+  /** Stores a vote state for the cluster, as vote monitoring would. */
   vote(state: Partial<VoteStateRow>, clusterId?: string): Promise<void>;
   instance(state: Partial<InstanceStateRow>): Promise<void>;
-  /** Some seconds pass, and then what is due is looked at. */
+  /** Advances the clock by some seconds, then evaluates what is due. */
   pass(seconds?: number): Promise<void>;
   alerts(query?: string): Promise<ShownAlert[]>;
   /** One more onboarded cluster of the same customer. */
   cluster(name: string): Promise<string>;
-  /** Exactly these windows are over the cluster. */
+  /** Replaces the maintenance windows that cover the cluster. */
   announce(...windows: MaintenanceWindow[]): Promise<void>;
 }
 
@@ -82,7 +82,7 @@ export const startAlertsApp = async (
   start: Start = startApp,
   options: Parameters<Start>[0] = {},
 ): Promise<AlertsApp> => {
-  // Nobody looks at hosts that are not there: states are what the test says, also after a restart.
+  // The hosts do not exist, so they are not polled. Only the test sets states, even after a restart.
   vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
   const app = await start(options);
   const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'c', user: 'root', generate: true });
@@ -113,7 +113,7 @@ export const startAlertsApp = async (
   };
 };
 
-/** The same hands on another process that shares the database, or on the next one. */
+/** The same controls for another process that shares the database, or for a restarted one. */
 export const handsOn = (
   app: TestApp,
   ids: Pick<AlertsApp, 'customerId' | 'arbiterId' | 'instanceId' | 'clusterId'>,
@@ -153,7 +153,7 @@ export const handsOn = (
       }),
     pass: async (seconds = LOOK_MS / SECOND_MS) => {
       app.clock.advance(seconds * SECOND_MS);
-      // The service looks by itself as well: the look that is under way may have begun before the test's last word.
+      // The service also evaluates on a timer, so a running evaluation may have begun before the test's last change.
       await watch.look();
       await watch.look();
     },
@@ -179,7 +179,7 @@ const prepared = async (app: TestApp, arbiterId: string): Promise<string> => {
   return instance.id;
 };
 
-/** As an onboarding would leave it on record. */
+/** Stores what an onboarding would store. */
 const onboarded = async (app: TestApp, clusterId: string): Promise<string> => {
   const clusters = app.umpire.app.get(ClustersStore, { strict: false });
   await app.database.write(async (tx) => {

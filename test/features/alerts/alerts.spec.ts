@@ -9,7 +9,7 @@ import { VotesStore } from '../../../src/votes/votes.store.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { ABSENT, AT_RISK, found, HEALTHY, LOST, startAlertsApp, UNKNOWN, type AlertsApp } from './alerts-app.ts';
 
-onEachDatabase('the alerts', (start) => {
+onEachDatabase('alerts', (start) => {
   let app: AlertsApp;
   beforeEach(async () => {
     app = await startAlertsApp(start);

@@ -4,15 +4,15 @@ import type { Session } from '../../../src/platform/database/database.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { startApp, type TestApp } from '../app.ts';
 
-/** Resolved alerts are kept for five years, and open ones are asked for every two seconds. */
-describe('the history of alerts, on SQLite', () => {
+/** Resolved alerts are kept for five years, and open ones are queried every two seconds. */
+describe('the alert history on SQLite', () => {
   let app: TestApp;
   beforeAll(async () => {
     app = await startApp();
   });
   afterAll(() => app.close());
 
-  /** How SQLite goes about what is asked of it. */
+  /** SQLite's plans for the queries. */
   const plansOf = async (ask: (alerts: AlertsStore, session: Session) => Promise<unknown>): Promise<string[]> => {
     const { read } = app.database;
     const { logger } = read.manager.connection;
@@ -27,13 +27,16 @@ describe('the history of alerts, on SQLite', () => {
   };
 
   it.each<[string, Parameters<typeof plansOf>[0]]>([
-    ['whose trouble is open', (alerts, session) => alerts.troubled(session, ['job_frozen', 'not_conformant'])],
+    [
+      'which subjects have open alerts',
+      (alerts, session) => alerts.troubled(session, ['job_frozen', 'not_conformant']),
+    ],
     ['how many are open', (alerts, session) => alerts.countOpen(session, EVERYTHING)],
     [
       'which are open',
       (alerts, session) => alerts.page(session, EVERYTHING, { state: 'open' }, { limit: 50, after: null }),
     ],
-  ])('is not walked through to tell %s', async (_, ask) => {
+  ])('is not scanned to find out %s', async (_, ask) => {
     const plans = await plansOf(ask);
     expect(plans).toContainEqual(expect.stringMatching(/^SEARCH .* USING INDEX .* \(state=\?/));
     expect(plans).not.toContainEqual(expect.stringMatching(/^SCAN/));

@@ -17,13 +17,13 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
     app = await startJobsApp({ start });
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
     vi.spyOn(get(WatchRenewals), 'pass').mockResolvedValue();
-    // Time passes faster here than anybody looks.
+    // The test clock runs faster than the hosts are polled.
     vi.spyOn(get(JudgeVotes), 'counts').mockReturnValue(true);
   });
   afterEach(() => app.close());
 
   const get = <T>(type: abstract new (...args: never[]) => T): T => app.umpire.app.get<T>(type, { strict: false });
-  /** What the alert names, once it does. */
+  /** Waits for the alert and returns its findings. */
   const told = async (isGood: (alerts: readonly ShownAlert[]) => boolean): Promise<string[]> => {
     const open = async () => {
       app.clock.advance(MINUTE_MS);

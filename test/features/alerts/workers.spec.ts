@@ -81,7 +81,7 @@ const twoWorkers = (): void => {
     vi.restoreAllMocks();
   });
 
-  /** Both at the same moment, as often as it takes for both to have had their turn. */
+  /** Runs both workers at the same time, often enough for each to get a turn. */
   const both = async (seconds: number) => {
     await Promise.all([one.pass(seconds), two.pass(0)]);
     await Promise.all([one.pass(2), two.pass(2)]);

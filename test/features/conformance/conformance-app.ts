@@ -32,24 +32,24 @@ export interface ShownConformance {
   readonly checks: readonly ShownCheck[];
 }
 
-/** Nobody but the nodes and the service reaches the port. */
+/** Only the nodes and the service can reach the port. */
 const GUARDED = rulesetOf([
   [port(5403), source('!=', { set: [addressOf(1), addressOf(2), '10.77.0.1'] }), DROP],
   [{ match: { op: '==', left: { meta: { key: 'nfproto' } }, right: 'ipv6' } }, port(5403), DROP],
 ]);
 const OLD = 'corosync-qnetd installed 3.0.0-1\n';
 
-/** The service with an onboarded cluster, on hosts of which a test says what they print. */
+/** The service with an onboarded cluster, on hosts whose output the test controls. */
 export interface ConformanceApp extends JobsApp {
   shown(kind: 'arbiters' | 'clusters', agent?: Agent): Promise<ShownConformance>;
   lookNow(kind: 'arbiters' | 'clusters'): Promise<ShownConformance>;
-  /** One turn of the watch. */
+  /** Runs the checks that are due. */
   turn(): Promise<void>;
-  /** Has the arbiter run an old qnetd, or a new one again. */
+  /** Switches the arbiter to an old qnetd version, or back. */
   oldQnetd(isOld: boolean): void;
 }
 
-/** What failed or is unknown. */
+/** The checks that failed or are unknown. */
 export const unmetIn = ({ checks }: ShownConformance): string[] =>
   checks.filter(({ result }) => result !== 'met').map(({ code, result }) => `${result} ${code}`);
 
@@ -71,11 +71,11 @@ export const startConformanceApp = async (start?: Start): Promise<ConformanceApp
     const packages = told('corosync-qdevice installed 3.0.3-1\n');
     hosts.printed.set(address, { packages, cmap: told(cmap), modes: told('660 /db/key4.db\n') });
   }
-  // Any certificate of its CA will do for the arbiter, which nobody has prepared here.
+  // The arbiter was never prepared here, so any certificate from its CA will do.
   hosts.cluster.databases.set(ARBITER_ADDRESS, line('QNetd Cert', 'u,u,u', issued[0]?.pem ?? ''));
-  // Its clock, its machine id and its addresses are the host's own.
+  // The clock, machine id and addresses come from the fake host.
   const ofArbiter = without(ARBITER_SECTIONS, 'clock', 'machine', 'addresses');
-  // Its packages are the host's.
+  // The packages come from the fake host.
   const ofInstance = without(INSTANCE_SECTIONS, 'clock', 'machine', 'addresses', 'packages');
   const oldQnetd = (isOld: boolean): void => {
     const packages = isOld ? told(OLD) : (ARBITER_SECTIONS['packages'] ?? told(''));
@@ -98,6 +98,6 @@ export const startConformanceApp = async (start?: Start): Promise<ConformanceApp
   };
 };
 
-/** What a host prints but for these sections, which it then prints as it would. */
+/** Leaves out these sections, so that the host prints its defaults for them. */
 export const without = <T>(sections: Readonly<Record<string, T>>, ...names: readonly string[]): Record<string, T> =>
   Object.fromEntries(Object.entries(sections).filter(([name]) => !names.includes(name)));

@@ -23,20 +23,20 @@ const alerts = async (): Promise<Record<string, unknown>[]> => {
   const { items } = (await app.admin.get('/v1/alerts?state=open&rule=not_conformant').expect(200)).body;
   return items as Record<string, unknown>[];
 };
-/** One node's clock as it is told. */
+/** Sets the time that one node reports. */
 const clockOf = (address: string, aheadMs: number): void => {
   const printed = app.hosts.printed.get(address) ?? {};
   app.hosts.printed.set(address, { ...printed, clock: told(String(app.clock.now() + aheadMs)) });
 };
 
 onEachDatabase('conformance', (start) => {
-  it('is unknown before the first look, and met where all is as it has to be', async () => {
+  it('is unknown before the first check, and met on correctly configured hosts', async () => {
     await begin(start);
     expect(await app.shown('clusters')).toMatchObject({ checkedAt: null, state: 'unknown', checks: [] });
     const nodes = await app.lookNow('clusters');
     expect(unmetIn(nodes)).toEqual([]);
     expect(nodes.checks).toHaveLength(23);
-    // Nobody has looked at its qnetd, which may be anything.
+    // Its qnetd has not been checked yet, so its state is unknown.
     expect(nodes).toMatchObject({ state: 'unknown', qnetd: { name: 'north:5403', checkedAt: null } });
     const arbiter = await app.lookNow('arbiters');
     expect(unmetIn(arbiter)).toEqual([]);
@@ -46,7 +46,7 @@ onEachDatabase('conformance', (start) => {
     expect(cluster).toMatchObject({ state: 'conformant', subject: { kind: 'cluster', id: app.clusterId } });
   });
 
-  it('tells what was seen, how it is mended and since when, and writes each change down once', async () => {
+  it('reports the evidence, the fix and the start of a failure, and records each change once', async () => {
     await begin(start);
     await app.lookNow('clusters');
     app.clock.advance(HOUR_MS);
@@ -76,7 +76,7 @@ onEachDatabase('conformance', (start) => {
     ]);
   });
 
-  it('that is broken is an alert of the customer until it is mended; what is not seen keeps it (invariant 21)', async () => {
+  it('failures open an alert for the customer until they are fixed, and unknown results keep it open (invariant 21)', async () => {
     await begin(start);
     await app.lookNow('clusters');
     expect(await alerts()).toEqual([]);
@@ -102,7 +102,7 @@ onEachDatabase('conformance', (start) => {
     expect(await alerts()).toEqual([]);
   });
 
-  it('of an arbiter is an alert of nobody’s in particular, and stands in the metrics', async () => {
+  it('failures of an arbiter open an alert without a customer, and appear in the metrics', async () => {
     await begin(start);
     app.oldQnetd(true);
     expect(unmetIn(await app.lookNow('arbiters'))).toEqual(['failed qnetd_version']);
@@ -114,7 +114,7 @@ onEachDatabase('conformance', (start) => {
     expect(text).toMatch(/^umpire_conformance_checks\{[^}]*cluster="c1"[^}]*result="failed"\} 0$/m);
   });
 
-  it('is looked at within a minute after a job, then every six hours, and of hosts that told nothing after one', async () => {
+  it('is checked within a minute of a job, then every six hours, or after one hour if a host did not answer', async () => {
     await begin(start);
     await app.turn();
     expect((await app.shown('clusters')).state).toBe('conformant');
@@ -143,14 +143,14 @@ onEachDatabase('conformance', (start) => {
   });
 });
 
-/** A program is asked for keys on the arbiter: whose they are, no look can tell. */
+/** sshd on the arbiter gets keys from a program, so no check can tell whose they are. */
 const askForKeys = (): void => {
   const printed = app.hosts.printed.get(ARBITER_ADDRESS) ?? {};
   app.hosts.printed.set(ARBITER_ADDRESS, { ...printed, keys: told('setting authorizedkeyscommand /bin/keys\nend') });
 };
 
 describe('conformance', () => {
-  it('that was met and cannot be judged is an alert after the second look, which is soon', async () => {
+  it('that was met but can no longer be judged is checked again soon, and then opens an alert', async () => {
     await begin();
     await app.turn();
     askForKeys();
@@ -168,7 +168,7 @@ describe('conformance', () => {
     ]);
   });
 
-  it('is no alert of a host that is not reached, however often', async () => {
+  it('never opens an alert for an unreachable host', async () => {
     await begin();
     await app.turn();
     app.hosts.before('look-conformance-node.sh', () => {
@@ -178,7 +178,7 @@ describe('conformance', () => {
     expect(await alerts()).toEqual([]);
   });
 
-  it('finds the key of a customer’s node on the arbiter, by which the node is known on record', async () => {
+  it('finds the recorded key of a customer’s node on the arbiter', async () => {
     await begin();
     const blob = `AAAAC3NzaC1lZDI1NTE5${'A'.repeat(48)}`;
     const keys = told(`file root /root/.ssh/authorized_keys\nkey ssh-ed25519 ${blob} jane@laptop\nend`);
@@ -190,7 +190,7 @@ describe('conformance', () => {
     expect(unmetIn(await app.lookNow('arbiters'))).toEqual(['failed no_customer_key']);
   });
 
-  it('is shown to whoever may: an arbiter’s to the MSP alone, a cluster’s to its own customer', async () => {
+  it('of an arbiter is visible only to the MSP, and that of a cluster also to its customer', async () => {
     await begin();
     await app.lookNow('clusters');
     await app.lookNow('arbiters');
@@ -211,20 +211,20 @@ describe('conformance', () => {
     }
   });
 
-  it('of a cluster without a device is not looked at: 409', async () => {
+  it('of a cluster without a device cannot be checked: 409', async () => {
     await begin();
     expect(await app.ended(await app.offboard())).toMatchObject({ state: 'done' });
     const refused = await app.admin.post(`/v1/clusters/${app.clusterId}/conformance`).send({}).expect(409);
     expect(refused.body).toMatchObject({ code: 'not_onboarded' });
   });
 
-  it('is forgotten of a cluster that was off-boarded, and its alert is over', async () => {
+  it('results of an off-boarded cluster are deleted, and its alert is resolved', async () => {
     await begin();
     clockOf(addressOf(1), 20_000);
     await app.lookNow('clusters');
     expect(await alerts()).toHaveLength(1);
     app.hosts.printed.set(addressOf(1), without(app.hosts.printed.get(addressOf(1)) ?? {}, 'clock'));
-    // What the arbiter of this test shows is a node's, which is revoked with it.
+    // The arbiter in this test uses a node's certificate, which the off-boarding revokes.
     app.hosts.cluster.databases.delete(ARBITER_ADDRESS);
     expect(await app.ended(await app.offboard())).toMatchObject({ state: 'done' });
     await app.turn();
@@ -232,7 +232,7 @@ describe('conformance', () => {
     expect(await alerts()).toEqual([]);
   });
 
-  it('is weighed for its alert after each look, and not between two', async () => {
+  it('alerts are evaluated after each check, but not in between', async () => {
     await begin();
     clockOf(addressOf(1), 20_000);
     await app.lookNow('clusters');

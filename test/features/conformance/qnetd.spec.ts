@@ -25,18 +25,18 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
     return readJson(customer, { kind: 'conformance', from: iso(plus(now, -MINUTE_MS)), to: iso(now) });
   };
 
-  it('is shown with what its process is like where others share it', async () => {
+  it('is shown with only the checks of its process if it is shared', async () => {
     const shown = await app.shown('clusters', customer);
     expect(shown).toMatchObject({ state: 'conformant', qnetd: { name: 'north:5403', shared: true } });
     expect(ofQnetd(shown).map(({ code }) => code)).not.toContain('port_open_to_nodes_only');
     expect(ofQnetd(shown)).toContainEqual(expect.objectContaining({ code: 'tls_demanded', result: 'met' }));
   });
 
-  it('is shown with every check where it is the customer’s own, whose mends are for the MSP', async () => {
+  it('is shown with every check if it is the customer’s own, but only the MSP sees the fixes', async () => {
     const own = await takeOwnForPrepared(app, app.arbiterId, app.customerId);
     const moved = { id: app.clusterId, instanceId: own.id, updatedAt: app.clock.now() };
     await app.database.write((tx) => app.umpire.app.get(ClustersStore, { strict: false }).moveTo(tx, moved));
-    // Nobody has looked at this one yet.
+    // This one has not been checked yet.
     expect(await app.shown('clusters', customer)).toMatchObject({ state: 'unknown', qnetd: { checkedAt: null } });
     await app.lookNow('arbiters');
 
@@ -48,7 +48,7 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
     expect(ofQnetd(theirs)).toContainEqual(expect.objectContaining({ ...port, mend: null }));
   });
 
-  it('stands in the customer’s report, once for all of its clusters', async () => {
+  it('appears once in the customer’s report, however many clusters it serves', async () => {
     const { tables } = await report();
     expect(tables['subjects']).toMatchObject([
       { kind: 'arbiter', about: expect.stringMatching(/^north:54\d\d$/) as string, state: 'not-conformant' },

@@ -7,7 +7,7 @@ import { onEachDatabase } from '../each-database.ts';
 import { created, eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { readJson, type JsonReport } from './reports-app.ts';
 
-onEachDatabase('a report of access', (start) => {
+onEachDatabase('an access report', (start) => {
   let app: JobsApp;
   let issuer: TestIssuer;
   let begun: Instant;

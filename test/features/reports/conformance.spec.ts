@@ -8,7 +8,7 @@ import { onEachDatabase } from '../each-database.ts';
 import { addressOf } from '../fake-cluster.ts';
 import { readJson, type JsonReport } from './reports-app.ts';
 
-onEachDatabase('a report of conformance', (start) => {
+onEachDatabase('a conformance report', (start) => {
   let app: ConformanceApp;
   let owner: Agent;
   let begun: Instant;

@@ -9,10 +9,10 @@ import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { putState, putTransition } from '../vote-rows.ts';
 import { readJson, type JsonReport } from './reports-app.ts';
 
-onEachDatabase('a report of availability', (start) => {
+onEachDatabase('an availability report', (start) => {
   let app: JobsApp;
   let period: { from: string; to: string };
-  /** A cluster whose vote was lost for an hour, and that is off-boarded by now. */
+  /** A cluster that lost its vote for an hour and has since been off-boarded. */
   beforeEach(async () => {
     // The clock jumps by minutes here, and the service would add what it sees in between to this history.
     vi.spyOn(WatchFreshness.prototype, 'onApplicationBootstrap').mockReturnValue();
@@ -40,7 +40,7 @@ onEachDatabase('a report of availability', (start) => {
   });
 
   const read = (agent = app.admin): Promise<JsonReport> => readJson(agent, { kind: 'availability', ...period });
-  /** @returns when */
+  /** @returns when it happened */
   const removeCluster = async (): Promise<string> => {
     await app.admin.delete(`/v1/clusters/${app.clusterId}`).set('If-Match', '*').expect(204);
     return iso(app.clock.now());

@@ -7,7 +7,7 @@ import { eventually } from '../changes/jobs-app.ts';
 
 export const PATH = '/v1/reports';
 
-/** A report as the API shows it, as far as tests look. */
+/** The fields of a report in the API that tests use. */
 export interface ShownReport {
   readonly id: string;
   readonly kind: string;
@@ -29,7 +29,7 @@ export interface Signature {
   readonly checkpoint: { readonly text: string; readonly size: number };
 }
 
-/** Has every report of changes do this instead of looking. */
+/** Makes every changes report run this instead of gathering its data. */
 export const instead = (app: TestApp, gather: ReportSource['gather']): (() => void) => {
   const source = app.umpire.app.get(Sources, { strict: false }).of('changes');
   const real = source.gather.bind(source);
@@ -37,7 +37,7 @@ export const instead = (app: TestApp, gather: ReportSource['gather']): (() => vo
   return () => (source.gather = real);
 };
 
-/** A report as its file in JSON has it, as far as tests look. */
+/** The fields of a report's JSON file that tests use. */
 export interface JsonReport {
   readonly checkpoint: { readonly text: string };
   readonly customer: { readonly name: string } | null;
@@ -46,7 +46,7 @@ export interface JsonReport {
   readonly notes: readonly string[];
 }
 
-/** Asks for a report. @returns its path */
+/** Requests a report. @returns its path */
 export const ask = async (agent: Agent, body: object): Promise<string> => {
   const answer = await agent.post(PATH).send(body).expect(202);
   const { id, state } = answer.body as ShownReport;
@@ -58,14 +58,14 @@ export const ask = async (agent: Agent, body: object): Promise<string> => {
 export const shown = async (agent: Agent, path: string): Promise<ShownReport> =>
   (await agent.get(path).expect(200)).body as ShownReport;
 
-/** The report once it is done or has failed. */
+/** Waits until the report is done or has failed. */
 export const ended = (agent: Agent, path: string): Promise<ShownReport> =>
   eventually(
     () => shown(agent, path),
     ({ state }) => state === 'done' || state === 'failed',
   );
 
-/** The bytes of a file, with the headers that they came with. */
+/** The bytes of a file, with the response headers. */
 export const fileOf = async (agent: Agent, path: string) => {
   const answer = await agent
     .get(`${path}/file`)
@@ -79,13 +79,13 @@ export const fileOf = async (agent: Agent, path: string) => {
   return { bytes: answer.body as Buffer, headers: answer.headers };
 };
 
-/** Whether the detached signature is one over these bytes, checked with Node's own Ed25519. */
+/** Whether the detached signature matches these bytes, checked with Node's own Ed25519. */
 export const isSigned = (bytes: Buffer, { signature, publicKey }: Signature): boolean => {
   const key = createPublicKey(publicKey);
   return verify(null, bytes, key, Buffer.from(signature, 'base64'));
 };
 
-/** Asks for a report, waits for it, and reads its file. */
+/** Requests a report, waits for it, and reads its file. */
 export const readJson = async (agent: Agent, body: object): Promise<JsonReport> => {
   const path = await ask(agent, { format: 'json', ...body });
   expect(await ended(agent, path)).toMatchObject({ state: 'done', finding: null });

@@ -205,10 +205,10 @@ onEachDatabase('a report', (start) => {
     ['ends before it begins', { from: '2026-11-22T00:00:00Z', to: '2026-11-20T00:00:00Z' }, 400, 'period_invalid'],
     ['ends in the future', { from: '2026-11-20T00:00:00Z', to: '2027-01-01T00:00:00Z' }, 400, 'period_in_future'],
     ['is too long', { from: '2025-11-20T00:00:00Z', to: '2026-11-22T00:00:00Z' }, 400, 'period_too_long'],
-    ['is about nobody', { customerId: '01900000-0000-7000-8000-000000000000' }, 404, 'not_found'],
-    ['is of no kind that there is', { kind: 'weather' }, 400, 'invalid_request'],
+    ['names an unknown customer', { customerId: '01900000-0000-7000-8000-000000000000' }, 404, 'not_found'],
+    ['has an unknown kind', { kind: 'weather' }, 400, 'invalid_request'],
     ['names a framework twice', { frameworks: ['soc2', 'soc2'] }, 400, 'invalid_request'],
-  ])('that %s is refused', async (_, body, status, code) => {
+  ])('is refused for a report that %s', async (_, body, status, code) => {
     const answer = await app.admin.post(PATH).send({ kind: 'access', format: 'csv', ...period, ...body });
     expect({ status: answer.status, code: (answer.body as { code: string }).code }).toEqual({ status, code });
   });

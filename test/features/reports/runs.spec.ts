@@ -14,7 +14,7 @@ import { ask, ended, fileOf, instead, PATH, shown } from './reports-app.ts';
 
 const CHANGES = { kind: 'changes', format: 'csv', from: '2026-11-01T00:00:00Z', to: '2026-11-02T00:00:00Z' };
 
-/** Takes for ever, as far as it may. */
+/** Runs until it is aborted. */
 const forEver: ReportSource['gather'] = async ({ pace }) => {
   for (;;) {
     await wait(20);
@@ -37,7 +37,7 @@ onEachDatabase('a running report', (start) => {
     );
     back();
     const { id } = await shown(app.admin, path);
-    // As a process leaves it that is killed while it has it in hand.
+    // Simulates a process that was killed while it created the report.
     const dead = { run: randomUUIDv7(), dueAt: plus(app.clock.now(), MINUTE_MS), state: 'running' as const };
     await app.database.write((tx) => updateRow(tx, Report, { id }, dead));
     await wake(app);

@@ -15,7 +15,7 @@ import { ended, fileOf, instead, isSigned, PATH, type ShownReport, type Signatur
 const SCHEDULES = '/v1/report-schedules';
 const MONTHLY = { kind: 'changes', format: 'csv', covers: 'month', cron: '0 6 1 * *', timeZone: 'Europe/Paris' };
 
-/** The bytes of a file that hangs on a mail. */
+/** The bytes of a mail attachment. */
 const attached = (source: string, fileName: string): Buffer => {
   const part = source.split('\r\n----').find((one) => one.includes(`name=${fileName}\r\n`)) ?? '';
   return Buffer.from(part.slice(part.indexOf('\r\n\r\n')), 'base64');
@@ -29,13 +29,13 @@ describe('what a schedule covers', () => {
     ['week', '2026-11-23T00:00:00Z', '2026-11-16', '2026-11-23'],
     ['month', '2026-11-22T10:00:00Z', '2026-10-01', '2026-11-01'],
     ['month', '2027-01-01T00:00:00Z', '2026-12-01', '2027-01-01'],
-  ] as const)('is the last %s that is over at %s', (covers, at, from, to) => {
+  ] as const)('is the last complete %s at %s', (covers, at, from, to) => {
     const period = lastPeriod(covers, instant(Date.parse(at)));
     expect([iso(period.from), iso(period.to)]).toEqual([`${from}T00:00:00.000Z`, `${to}T00:00:00.000Z`]);
   });
 });
 
-onEachDatabase('a schedule of reports', (start) => {
+onEachDatabase('a report schedule', (start) => {
   let app: TestApp;
   let mail: MailServer;
   let web: WebServer;
@@ -75,7 +75,7 @@ onEachDatabase('a schedule of reports', (start) => {
 
   it('belongs to a customer and is invisible to others', async () => {
     const { body, headers } = await create(owner, { deliver: ['mail'] }).expect(201);
-    // The clock of these tests stands at Sunday, 22 November 2026; Paris is an hour ahead.
+    // The test clock is set to Sunday, 22 November 2026; Paris is an hour ahead.
     expect(body).toMatchObject({ ...MONTHLY, customerId, deliver: ['mail'], nextAt: '2026-12-01T05:00:00.000Z' });
     const path = headers['location'] ?? '';
     expect((await owner.get(path).expect(200)).body).toEqual(body);

@@ -264,7 +264,7 @@ onEachDatabase('notices for webhooks', (start) => {
 
   it('are sent in the order of their urgency', async () => {
     const { promise: allAreDown, resolve } = Promise.withResolvers<void>();
-    // Who does not answer gets one at a time.
+    // A receiver that does not answer gets one delivery at a time.
     web.answer = (response) => void allAreDown.then(() => response.destroy());
     await registerAt(app, web);
     await enqueue(app, { data: { of: 'the first' } });
@@ -287,7 +287,7 @@ onEachDatabase('notices for webhooks', (start) => {
     web.answer = (response) => void response.writeHead(204).end();
     await enqueue(app, { thread: 'b', urgency: 9, data: { of: 'b lost' } });
     await seen(2);
-    // What is newer brings the older one with it, long before that would have been tried again.
+    // A newer delivery triggers the older one long before its retry is due.
     await enqueue(app, { thread: 'a', urgency: 0, event: 'alert.resolved', data: { of: 'a is back' } });
     await seen(4);
     expect(toldOf()).toEqual(['a lost', 'b lost', 'a lost', 'a is back']);

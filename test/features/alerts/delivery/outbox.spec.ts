@@ -64,7 +64,7 @@ describe('pending deliveries survive a restart', () => {
     expect((await deliveriesOf(second, `/v1/webhooks/${id}`))[0]).toMatchObject({ attempts: 1, sequence: 1 });
   });
 
-  /** As a process leaves a delivery that was killed with it in hand. */
+  /** Simulates a process that was killed during a delivery. */
   const killWithOneInHand = async (app: TestApp): Promise<string> => {
     web.answer = (response) => void response.writeHead(500).end();
     const { id } = await registerAt(app, web);

@@ -3,10 +3,10 @@ import { EnqueueNotice } from '../../../../src/alerts/delivery/enqueue-notice.ts
 import type { TestApp } from '../../app.ts';
 import type { WebServer } from '../../../unit/platform/webhook/web-server.ts';
 
-/** Where a test's own servers listen: allowed, as an MSP would allow its ticket system. */
+/** Allows the address of the test servers, as an MSP would allow its ticket system. */
 export const ALLOWED = { webhookAllow: ['127.0.0.0/8'] };
 
-/** Puts a notice down as a room of the house does. */
+/** Enqueues a notice the way the service does. */
 export const enqueue = (app: TestApp, notice: Partial<Notice> = {}): Promise<void> =>
   app.database.write((tx) =>
     app.umpire.app.get(EnqueueNotice, { strict: false }).run(tx, {
@@ -26,7 +26,7 @@ export interface MadeWebhook {
   readonly etag: string;
 }
 
-/** Registers a webhook at a server of the test. */
+/** Registers a webhook that points to a test server. */
 export const registerAt = async (app: TestApp, web: WebServer, asked: object = {}): Promise<MadeWebhook> => {
   const url = `http://127.0.0.1:${web.port}/hook`;
   const answer = await app.admin
@@ -54,6 +54,6 @@ export interface SeenDelivery {
   }[];
 }
 
-/** A target's deliveries, the newest first. */
+/** A target's deliveries, newest first. */
 export const deliveriesOf = async (app: TestApp, path: string): Promise<readonly SeenDelivery[]> =>
   ((await app.admin.get(`${path}/deliveries?limit=500`).expect(200)).body as { items: SeenDelivery[] }).items;

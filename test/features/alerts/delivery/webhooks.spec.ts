@@ -61,15 +61,15 @@ describe('webhooks', () => {
   });
 
   it.each([
-    ['a URL that is none', 'hooks', 'invalid_webhook_url'],
+    ['a malformed URL', 'hooks', 'invalid_webhook_url'],
     ['credentials in the URL', 'https://user:pass@93.184.216.34/', 'invalid_webhook_url'],
     ['an address that is not public', 'https://10.0.0.1/', 'webhook_target_refused'],
-    ['an address that is not public, as one number', 'https://167772161/', 'webhook_target_refused'],
-    ['the machine itself by its name in IPv6', 'https://[::1]/', 'webhook_target_refused'],
-    ['the clouds’ metadata', 'http://169.254.169.254/latest/meta-data', 'webhook_target_refused'],
+    ['a non-public address written as one number', 'https://167772161/', 'webhook_target_refused'],
+    ['the IPv6 loopback address', 'https://[::1]/', 'webhook_target_refused'],
+    ['the cloud metadata address', 'http://169.254.169.254/latest/meta-data', 'webhook_target_refused'],
     ['a public address without TLS', 'http://93.184.216.34/', 'webhook_needs_tls'],
-    ['a name that nobody has', 'https://nobody.invalid/', 'webhook_host_unknown'],
-  ])('%s is refused, when made and when changed', async (_, url, code) => {
+    ['a name that does not resolve', 'https://nobody.invalid/', 'webhook_host_unknown'],
+  ])('%s is refused on creation and on update', async (_, url, code) => {
     const refused = await create({ url }).expect(400);
     expect(refused.body).toMatchObject({ code, findings: [{ code, subject: 'url' }] });
     const { id, etag } = await registerAt(app, web);
@@ -139,7 +139,7 @@ describe('webhooks', () => {
       }
       await agent.patch(path).set('If-Match', '*').send({ name: 'taken' }).expect(404);
       await agent.delete(path).set('If-Match', '*').expect(404);
-      // Nor by way of a webhook that is theirs.
+      // Not through their own webhook either.
       await agent.get(`/v1/webhooks/${own.id}/deliveries/${delivery?.id}`).expect(404);
     }
     await agent.post('/v1/webhooks').send({ name: 'w', url: here(), customerId: others }).expect(404);

@@ -40,12 +40,12 @@ describe('the erasure rules', () => {
 
 onEachDatabase('the erasure of a customer', (start) => {
   let app: JobsApp;
-  /** A job about the arbiter, which saw the customer's cluster. */
+  /** An arbiter job that saw the customer's cluster. */
   let rotation: string;
   beforeAll(async () => {
     app = await startJobsApp({ start, app: { config: { access: { ...GENEROUS, requireApproval: ['campaigns'] } } } });
     await app.ended(await app.onboard());
-    // Nobody listens where the arbiter's qnetd would.
+    // Nothing listens on the arbiter's qnetd port.
     vi.spyOn(app.umpire.app.get(ProbeQnetd, { strict: false }), 'do').mockResolvedValue(null);
     rotation = await app.rotateServer();
     expect(await app.ended(rotation)).toMatchObject({ state: 'done' });

@@ -21,7 +21,7 @@ describe('the Prometheus metrics', () => {
 
   const text = async () => (await app.nobody.get('/metrics').expect(200)).text;
   const lines = async (name: string) => (await text()).split('\n').filter((line) => line.startsWith(`${name}{`));
-  /** The watch may still be writing down what it saw after the onboarding: until that is done it is told again. */
+  /** Vote monitoring may still be saving its readings from the onboarding, so repeat this until it has finished. */
   const told = (
     name: string,
     state: Parameters<typeof putState>[2],
@@ -64,7 +64,7 @@ describe('the Prometheus metrics', () => {
   it('show the age of the reports from each source', async () => {
     const { body } = await app.admin.get(`/v1/arbiters/${app.arbiterId}`).expect(200);
     const instance = { instanceId: body.instances[0].id as string, arbiterId: app.arbiterId };
-    // Each look since has found the same: there was nothing to judge.
+    // Every later reading was identical, so the state was not evaluated again.
     const found = { judgedAt: plus(app.clock.now(), -42_000), clients: 7 };
     await putInstanceState(app, instance, 'degraded', found, plus(app.clock.now(), -3_000));
     const ages = await lines('umpire_view_age_seconds');

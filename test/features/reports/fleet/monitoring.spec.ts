@@ -29,14 +29,14 @@ interface Panel {
 const { panels } = JSON.parse(DASHBOARD) as { panels: readonly Panel[] };
 const EXPRESSIONS = panels.flatMap(({ targets }) => targets.map(({ expr }) => expr));
 
-/** A figure of ours, or of the process. Behind a colon stands the name of a recorded rule. */
+/** A metric of Umpire or of the process. Names with a colon belong to recording rules. */
 const METRIC = /(?<![\w:])((?:umpire|nodejs|process)_\w+)(?!:)/g;
 /** Labels that Prometheus itself adds to what it scrapes, and those that a histogram has. */
 const ADDED = ['instance', 'job', 'le'];
 
 describe('the dashboard and the alert rules', () => {
   let app: JobsApp;
-  /** The labels of each metric that the service tells. */
+  /** The labels of each metric that the service exports. */
   const told = new Map<string, Set<string>>();
   const labelsOf = (metric: string) => told.get(metric) ?? told.get(metric.replace(/_(bucket|count|sum)$/, ''));
 
@@ -57,7 +57,7 @@ describe('the dashboard and the alert rules', () => {
   it.each([
     ['the dashboard', EXPRESSIONS.join('\n')],
     ['the rules', RULES.replace(/^ +(summary|description):.*$/gm, '')],
-  ])('%s name only figures that the service tells', (_, text) => {
+  ])('%s use only metrics that the service exports', (_, text) => {
     const named = [...new Set(all(text.replace(/^ *#.*$/gm, ''), METRIC))];
     expect(named.length).toBeGreaterThan(7);
     expect(named.filter((name) => labelsOf(name) === undefined)).toEqual([]);
@@ -66,7 +66,7 @@ describe('the dashboard and the alert rules', () => {
   it.each([
     ['the dashboard', EXPRESSIONS.join('\n')],
     ['the rules', RULES],
-  ])('%s ask only for labels that the figures have', (_, text) => {
+  ])('%s use only labels that the metrics have', (_, text) => {
     const asked = [...text.matchAll(/(?<![\w:])(umpire_\w+)\{([^}]*)\}/g)];
     expect(asked.length).toBeGreaterThan(5);
     for (const [, metric = '', selector = ''] of asked)
@@ -101,7 +101,7 @@ describe('the dashboard and the alert rules', () => {
   });
 });
 
-/** A frozen job, a certificate of qnetd's own, and a host that cannot be reached: each has labels of its own. */
+/** A frozen job, a qnetd certificate and an unreachable host each add their own labels. */
 const everythingThatHappensSeldom = async ({ database, umpire, ssh, arbiterId }: JobsApp, instanceId: string) => {
   const { manager } = database.read;
   const [job] = await manager.find(Job);
@@ -119,7 +119,7 @@ const promtool = (...args: string[]) =>
   spawnSync('promtool', args, { cwd: join(DOCKER, 'prometheus'), encoding: 'utf8' });
 const isThere = promtool('--version').status === 0;
 
-/** Where nothing may be skipped, its absence is a failure. */
+/** If skipping is not allowed, a missing promtool is a failure. */
 const isSkipped = !isThere && !process.env['CI'];
 const whySkipped = isSkipped ? ' (skipped: it is not here; "sh test/machine/install.sh prometheus" installs it)' : '';
 
@@ -153,7 +153,7 @@ describe.skipIf(isSkipped)(`promtool${whySkipped}`, () => {
     await app.ended(await app.onboard());
     const { text } = await app.nobody.get('/metrics').expect(200);
     const { stdout, stderr } = spawnSync('promtool', ['check', 'metrics'], { input: text, encoding: 'utf8' });
-    // It lints too: prom-client names the process's own figures, and people count a certificate's time in days.
+    // promtool also lints names. prom-client names the process metrics, and certificate lifetimes are usually given in days.
     const complaints = (stdout + stderr).split('\n').filter((line) => /umpire_|error while/.test(line));
     expect(complaints.filter((line) => !line.startsWith('umpire_certificate_days_left use base unit'))).toEqual([]);
     await app.close();

@@ -12,7 +12,7 @@ import { putInstanceState, putState, takeForOnboarded } from '../../vote-rows.ts
 
 onEachDatabase('the fleet summary', (start) => {
   let app: JobsApp;
-  /** By their names; `c1` is the customer's, `a` to `d` are another's. */
+  /** By name. `c1` belongs to the customer, `a` to `d` to another one. */
   let whose: Record<string, { clusterId: string; customerId: string }>;
 
   beforeEach(async () => {

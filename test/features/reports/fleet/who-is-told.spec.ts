@@ -3,7 +3,7 @@ import type { AccessConfig } from '../../../../src/platform/config/access-config
 import { GENEROUS, startApp, type Agent, type TestApp } from '../../app.ts';
 import { startCampaignApp, type CampaignApp } from '../../renewal/campaigns/campaign-app.ts';
 
-/** The names of the families that a scrape has, but for those that the process tells of itself. */
+/** The names of the metric families in a scrape, except those about the process itself. */
 const familiesIn = (text: string): string[] =>
   [...text.matchAll(/^# TYPE (umpire_\S+)/gm)].map(([, name = '']) => name).filter((name) => !OWN.test(name));
 const OWN = /^umpire_(http|queue|ssh|reports|deliver|job_duration)/;
@@ -59,17 +59,21 @@ describe('scraping without a token', () => {
       { trustProxy: PROXY, metricsAllow: ['192.0.2.7/32'] },
       { 'X-Forwarded-For': '192.0.2.7' },
     ],
-  ])('%s is told of the fleet', async (_, access, headers) => {
+  ])('%s returns the fleet metrics', async (_, access, headers) => {
     expect(await families(access, headers)).toContain('umpire_vote_state');
   });
 
   it.each<[string, Partial<AccessConfig>, Record<string, string>]>([
     ['from elsewhere', { metricsAllow: ['192.0.2.7/32'] }, {}],
-    ['behind a proxy that nobody trusts', {}, { 'X-Forwarded-For': '127.0.0.1' }],
-    ['behind one that says so in another way', {}, { Forwarded: 'for=127.0.0.1' }],
-    ['behind a trusted one that does so', { trustProxy: PROXY }, { Forwarded: 'for=192.0.2.7' }],
-    ['from elsewhere behind a trusted one', { trustProxy: PROXY }, { 'X-Forwarded-For': '127.0.0.1, 192.0.2.7' }],
-  ])('%s is told of the process alone', async (_, access, headers) => {
+    ['behind an untrusted proxy', {}, { 'X-Forwarded-For': '127.0.0.1' }],
+    ['behind an untrusted proxy that uses another header', {}, { Forwarded: 'for=127.0.0.1' }],
+    ['behind a trusted proxy that uses another header', { trustProxy: PROXY }, { Forwarded: 'for=192.0.2.7' }],
+    [
+      'from another address behind a trusted proxy',
+      { trustProxy: PROXY },
+      { 'X-Forwarded-For': '127.0.0.1, 192.0.2.7' },
+    ],
+  ])('%s returns only the process metrics', async (_, access, headers) => {
     expect(await families(access, headers)).toEqual([]);
   });
 });

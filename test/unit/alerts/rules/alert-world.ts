@@ -27,13 +27,13 @@ export const symptomAt = (verdict: Verdict, since: Instant, codes: readonly stri
   details: {},
 });
 
-/** What the engine wrote down at one moment. */
+/** What the engine recorded at one moment. */
 export interface Written {
   readonly second: number;
   readonly change: AlertChange;
 }
 
-/** The record as it is after a change; an illegal change is a fault of the engine. */
+/** The record after a change. An illegal change is a bug in the engine. */
 export const after = (record: OnRecord | null, change: AlertChange | null, now: Instant): OnRecord | null => {
   const demand = (kind: OnRecord['kind'] | undefined): void => {
     if (record?.kind !== kind) throw new Error(`${change?.kind} on ${record?.kind ?? 'nothing'}`);
@@ -63,7 +63,7 @@ export const after = (record: OnRecord | null, change: AlertChange | null, now: 
   }
 };
 
-/** How the world is from a second on, until the next spell. */
+/** The state of the world from a given second until the next phase. */
 export interface Spell {
   readonly from: number;
   readonly verdict: Verdict;
@@ -75,11 +75,11 @@ export interface World {
   readonly until: number;
   readonly rule?: RuleInForce;
   readonly windows?: readonly MaintenanceWindow[];
-  /** Weighed each second; else as the service does it: when the world changes, and when the engine asked for it. */
+  /** Evaluates every second. The default is like the service: when the world changes, and when the engine asks for it. */
   readonly eachSecond?: boolean;
 }
 
-/** Lives through a world, and tells what was written down. */
+/** Simulates a world and returns what was recorded. */
 export const live = ({ spells, until, rule = ruleWith(), windows = [], eachSecond = false }: World) => {
   const written: Written[] = [];
   let record: OnRecord | null = null;

@@ -16,7 +16,7 @@ const rule: fc.Arbitrary<RuleInForce> = fc
   .record({ afterSeconds: fc.integer({ min: 0, max: 120 }), resolveAfterSeconds: fc.integer({ min: 0, max: 120 }) })
   .map(ruleWith);
 
-/** Spells of such verdicts that follow each other within so many seconds; the first begins at 0. */
+/** Phases with these verdicts, at most the given number of seconds apart. The first begins at 0. */
 const spellsOf = (kind: fc.Arbitrary<Verdict>, longest: number): fc.Arbitrary<Spell[]> =>
   fc
     .array(fc.record({ lasts: fc.integer({ min: 1, max: longest }), verdict: kind, codes }), {

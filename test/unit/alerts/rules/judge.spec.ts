@@ -11,25 +11,25 @@ const unclear = (from: number): Spell => ({ from, verdict: 'unclear' });
 
 describe('an alert with 60 s before it opens and 30 s before it is resolved', () => {
   it.each([
+    ['opens and is resolved after these delays', [FINE, bad(10), fine(100)], ['70 open', '130 resolve']],
+    ['does not open for a shorter problem', [FINE, bad(10), fine(69)], []],
+    ['opens exactly when the delay ends', [FINE, bad(10), fine(71)], ['70 open', '101 resolve']],
+    ['restarts the delay after a single healthy second', [FINE, bad(10), fine(60), bad(61), fine(110)], []],
+    ['is not opened while the verdict is unclear', [FINE, bad(10), unclear(60)], []],
+    ['counts unclear time towards the delay', [FINE, bad(10), unclear(60), bad(65)], ['70 open']],
+    ['is not resolved while the verdict is unclear (invariant 21)', [bad(0), unclear(70)], ['60 open']],
     [
-      'opens when it was bad for as long, and is resolved when it was well for as long',
-      [FINE, bad(10), fine(100)],
-      ['70 open', '130 resolve'],
-    ],
-    ['does not open for less', [FINE, bad(10), fine(69)], []],
-    ['opens at the very second', [FINE, bad(10), fine(71)], ['70 open', '101 resolve']],
-    ['counts anew after each second of health', [FINE, bad(10), fine(60), bad(61), fine(110)], []],
-    ['is not opened while nobody can tell', [FINE, bad(10), unclear(60)], []],
-    ['counts the time in which nobody could tell', [FINE, bad(10), unclear(60), bad(65)], ['70 open']],
-    ['is not resolved while nobody can tell (invariant 21)', [bad(0), unclear(70)], ['60 open']],
-    [
-      'counts health anew after it could not be told',
+      'restarts the healthy time after an unclear verdict',
       [bad(0), fine(70), unclear(90), fine(95)],
       ['60 open', '125 resolve'],
     ],
-    ['stays one where health is shorter', [bad(0), fine(70), bad(99), fine(110), bad(139)], ['60 open', '360 update']],
     [
-      'opens anew when it was resolved',
+      'stays open during a shorter recovery',
+      [bad(0), fine(70), bad(99), fine(110), bad(139)],
+      ['60 open', '360 update'],
+    ],
+    [
+      'opens again after it was resolved',
       [bad(0), fine(70), bad(110), fine(180)],
       ['60 open', '100 resolve', '170 open', '210 resolve'],
     ],

@@ -36,7 +36,7 @@ describe('symptoms of a qnetd instance', () => {
   it.each<[string, Partial<JudgedInstance>, object]>([
     ['ok', {}, { arbiter_unreachable: 'fine', arbiter_degraded: 'fine', imposter: 'fine' }],
     [
-      'not reached: whether strangers are there, nobody knows',
+      'unreachable: unauthorised clients cannot be ruled out',
       { condition: 'unreachable', clients: null },
       { arbiter_unreachable: 'bad', arbiter_degraded: 'unclear', imposter: 'unclear' },
     ],
@@ -51,7 +51,7 @@ describe('symptoms of a qnetd instance', () => {
       { arbiter_unreachable: 'fine', arbiter_degraded: 'bad', imposter: 'fine' },
     ],
     [
-      'a stranger, who has an alert of his own',
+      'an unauthorised client, which has its own alert',
       { condition: 'degraded', findings: [strangers] },
       { arbiter_unreachable: 'fine', arbiter_degraded: 'fine', imposter: 'bad' },
     ],
@@ -61,7 +61,7 @@ describe('symptoms of a qnetd instance', () => {
       { arbiter_unreachable: 'fine', arbiter_degraded: 'bad', imposter: 'bad' },
     ],
     [
-      'only an explanation',
+      'only an informational finding',
       { condition: 'degraded', findings: [info('a_a', 'north', 'A message.')] },
       { arbiter_unreachable: 'fine', arbiter_degraded: 'fine', imposter: 'fine' },
     ],
@@ -98,7 +98,7 @@ describe('symptoms of certificates', () => {
       { certificate_expired: 'bad', certificate_ends_soon: 'unclear' },
     ],
     [
-      'one over, one ending',
+      'one expired, one expiring',
       [ending(-1), ending(3, 'b')],
       { certificate_expired: 'bad', certificate_ends_soon: 'bad' },
     ],

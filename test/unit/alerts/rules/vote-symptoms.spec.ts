@@ -54,27 +54,27 @@ describe('symptoms of a vote', () => {
       { vote_absent: 'bad', next_failure_fatal: 'unclear', vote_at_risk: 'bad' },
     ],
     [
-      'qnetd stopped, and the nodes were not asked again yet',
+      'qnetd stopped, and the nodes not polled again yet',
       { state: 'at-risk', presence: 'degraded', findings: found('qnetd_down') },
       { vote_absent: 'bad', next_failure_fatal: 'unclear', vote_at_risk: 'bad', imposter: 'unclear' },
     ],
     [
-      'a node of two powered off',
+      'one of two nodes powered off',
       { state: 'at-risk', presence: 'degraded', findings: found('one_failure_from_loss', 'node_offline') },
       { next_failure_fatal: 'bad', vote_at_risk: 'bad' },
     ],
     [
-      'a node of four powered off',
+      'one of four nodes powered off',
       { state: 'at-risk', presence: 'degraded', findings: found('node_offline') },
       { vote_at_risk: 'bad' },
     ],
     [
-      'a node at fault and the arbiter not read: no stranger was seen, and none excluded',
+      'a faulty node and the arbiter not read: unauthorised clients cannot be ruled out',
       { state: 'at-risk', presence: 'degraded', findings: found('node_offline', 'arbiter_view_stale') },
       { vote_at_risk: 'bad', imposter: 'unclear' },
     ],
     [
-      'only the arbiter not read: nobody knows, and nothing that was open is better for it',
+      'only the arbiter not read: the state is unknown, and no open alert is resolved',
       { state: 'unknown', presence: 'unknown', findings: found('arbiter_view_stale') },
       {
         vote_lost: 'unclear',
@@ -87,12 +87,12 @@ describe('symptoms of a vote', () => {
       },
     ],
     [
-      'a client that is no node of ours',
+      'a client that is not a registered node',
       { state: 'at-risk', presence: 'degraded', findings: found('unexpected_client') },
       { vote_at_risk: 'bad', imposter: 'bad' },
     ],
     [
-      'a node added behind our back',
+      'a node added without Umpire',
       { state: 'at-risk', presence: 'degraded', findings: found('unexpected_member') },
       { vote_at_risk: 'bad', membership_differs: 'bad' },
     ],
@@ -183,7 +183,7 @@ describe('an unknown client', () => {
     'client_not_verified',
     'client_from_elsewhere',
     'client_appears_twice',
-  ])('is told at once by %s, and not where that only explains', (code) => {
+  ])('is reported at once for %s, unless the finding is only informational', (code) => {
     expect(notFine(vote({ state: 'at-risk', findings: found(code) }))).toMatchObject({ imposter: 'bad' });
     expect(notFine(vote({ findings: [info(code, 'duo', 'A message.')] }))).toEqual({});
   });

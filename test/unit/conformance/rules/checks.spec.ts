@@ -32,7 +32,7 @@ const keyFile = (comment: string, options = ''): ToolOutput =>
   told(`file root /root/.ssh/authorized_keys\nkey ${options}ssh-ed25519 ${BLOB} ${comment}\nend`);
 
 describe('a qnetd instance', () => {
-  it('that is as its preparation left it meets every check', () => {
+  it('meets every check right after its preparation', () => {
     expect(unmet(ofInstance(instanceSeen()))).toEqual([]);
   });
 
@@ -49,7 +49,7 @@ describe('a qnetd instance', () => {
       told(Buffer.from('/usr/bin/corosync-qnetd\0-s\0req').toString('base64')),
     ],
     ['arguments that were not read', 'unknown', FAILS],
-  ])('tls_demanded goes by the running process: %s is %s', (_, result, args) => {
+  ])('tls_demanded checks the running process: %s is %s', (_, result, args) => {
     const found = ofInstance(instanceSeen({ arguments: args })).find(({ code }) => code === 'tls_demanded');
     expect(found?.result).toBe(result);
     expect(found?.mend === null).toBe(result !== 'failed');
@@ -62,7 +62,7 @@ describe('a qnetd instance', () => {
     },
   );
 
-  it('client_certificates_demanded is failed with -c off, and unknown where qnetd does not tell', () => {
+  it('client_certificates_demanded fails with -c off, and is unknown if qnetd does not report it', () => {
     expect(unmet(ofInstance(instanceSeen({ arguments: qnetd('-s', 'req', '-c', 'off') })))).toEqual([
       'failed client_certificates_demanded',
     ]);
@@ -89,7 +89,7 @@ describe('a qnetd instance', () => {
     expect(unmet(ofInstance(instanceSeen(change)))).toEqual([`${result} trust_restorable`]);
   });
 
-  it('trust_restorable asks nothing of an NSS that reads trust at each handshake anyway', () => {
+  it('trust_restorable is always met by an NSS that reads trust at each handshake', () => {
     const seen = instanceSeen({ environment: told('absent'), packages: packageOf('2:3.87.1-1+deb12u4') });
     expect(unmet(ofInstance(seen))).toEqual([]);
     expect(unmet(ofInstance(instanceSeen({ environment: told('absent'), packages: packageOf('2:3.102-1') })))).toEqual([
@@ -97,7 +97,7 @@ describe('a qnetd instance', () => {
     ]);
   });
 
-  it('clients that are not verified, or not known, fail; a list that cannot be read is unknown', () => {
+  it('fails with unverified or unknown clients, and is unknown if their list is unreadable', () => {
     const seen = instanceSeen();
     if (seen.look.clusters.kind !== 'known') throw new Error('no clients');
     const [cluster] = seen.look.clusters.value;
@@ -117,7 +117,7 @@ describe('a qnetd instance', () => {
     ]);
   });
 
-  it('that does not run has an alert of its own: what cannot be read is unknown because of that', () => {
+  it('counts as unreachable if it is not running, which has its own alert', () => {
     const down = {
       exitCode: 3,
       stdout: '',
@@ -136,15 +136,15 @@ describe('a qnetd instance', () => {
   const foreign = { nickname: 'x', origin: 'foreign', belongs: false } as const;
 
   it.each([
-    ['a certificate of anybody else', certificate(foreign), ['failed database_ours']],
+    ['a foreign certificate', certificate(foreign), ['failed database_ours']],
     [
-      'a CA of another instance of ours',
+      'the CA of another of our instances',
       certificate({ nickname: 'y', isCa: true, trust: 'T,,', belongs: false }),
       ['failed database_ours'],
     ],
-    ['one of ours that is refused there', certificate({ nickname: 'z', trust: 'p,,', belongs: false }), []],
+    ['one of our certificates that is blocked there', certificate({ nickname: 'z', trust: 'p,,', belongs: false }), []],
     [
-      'a CA of ours that is trusted no more',
+      'one of our CAs that is no longer trusted',
       certificate({ nickname: 'y', isCa: true, trust: ',,', belongs: false }),
       [],
     ],
@@ -157,7 +157,7 @@ describe('a qnetd instance', () => {
     expect(standing(one)).toEqual(expected);
   });
 
-  it('deletes no certificate of its own to be rid of one with the same nickname', () => {
+  it('never suggests deleting a nickname that its own certificate shares', () => {
     const seen = instanceSeen();
     const certificates = [certificate(), certificate({ ...foreign, nickname: 'QNetd Cert' })];
     const found = ofInstance({ ...seen, database: { ...seen.database, certificates } });
@@ -166,11 +166,11 @@ describe('a qnetd instance', () => {
 
   it.each([
     ['ended', certificate({ validity: { notBefore: plus(NOW, -9 * DAY_MS), notAfter: plus(NOW, -DAY_MS) } }), 'failed'],
-    ['not to be read', certificate({ validity: null }), 'failed'],
+    ['unreadable', certificate({ validity: null }), 'failed'],
     ['revoked', certificate({ revoked: true }), 'failed'],
-    ['of another instance', certificate({ belongs: false, trust: ',,' }), 'failed'],
+    ['from another instance', certificate({ belongs: false, trust: ',,' }), 'failed'],
     ['not there', certificate({ nickname: 'another' }), 'failed'],
-  ])('whose server certificate is %s fails', (_, one, result) => {
+  ])('fails if its server certificate is %s', (_, one, result) => {
     const seen = instanceSeen();
     const found = ofInstance({ ...seen, database: { ...seen.database, certificates: [one] } });
     expect(found.find(({ code }) => code === 'server_certificate_valid')).toMatchObject({
@@ -179,7 +179,7 @@ describe('a qnetd instance', () => {
     });
   });
 
-  it('whose database does not tell has three checks unknown', () => {
+  it('has three unknown checks if its database is unreadable', () => {
     const seen = instanceSeen();
     expect(unmet(ofInstance({ ...seen, database: { ...seen.database, certificates: null } }))).toEqual([
       'unknown database_ours',
@@ -191,7 +191,7 @@ describe('a qnetd instance', () => {
   const guardedBy = (guard: Parameters<typeof instanceSeen>[1]) =>
     ofInstance(instanceSeen({}, guard)).find(({ code }) => code === 'port_open_to_nodes_only');
 
-  it('whose port anybody reaches fails, and its mend is the request for a firewall', () => {
+  it('fails if its port is open to everyone, and suggests a firewall job', () => {
     const open = guardedBy({ ruleset: rules(rulesetOf([])) });
     expect(open).toMatchObject({
       result: 'failed',
@@ -200,7 +200,7 @@ describe('a qnetd instance', () => {
     expect(open?.mend).toBe('POST /v1/jobs {"kind": "firewall"}');
   });
 
-  it('whose port is unknown: rules not read, old tables, nodes by name', () => {
+  it('has an unknown port check with unreadable rules, legacy iptables or nodes registered by name', () => {
     const open = rules(rulesetOf([]));
     expect(guardedBy({ ruleset: null })?.result).toBe('unknown');
     expect(guardedBy({ ruleset: open, oldTables: true })?.result).toBe('unknown');
@@ -208,7 +208,7 @@ describe('a qnetd instance', () => {
     expect(guardedBy({ nodes: ['pve1.example'] })?.result).toBe('unknown');
   });
 
-  it('is not told to shut out whom it serves', () => {
+  it('never suggests a firewall that would block its clients', () => {
     const found = guardedBy({ ruleset: rules(rulesetOf([])), nodes: [NODES[0] ?? ''] });
     expect(found?.result).toBe('failed');
     expect(found?.mend).not.toMatch(/^#/);
@@ -216,32 +216,32 @@ describe('a qnetd instance', () => {
 });
 
 describe('the host of an arbiter', () => {
-  it('that is as it has to be meets every check', () => {
+  it('meets every check if it is configured correctly', () => {
     expect(unmet(ofArbiter(arbiterSeen()))).toEqual([]);
   });
 
   it.each([
     ['the comment that pvecm leaves', keyFile('root@pve1'), 'failed'],
     [
-      'the same with a domain, behind options',
+      'the same with a domain, after options',
       keyFile('root@pve1.example.org', 'from="10.0.0.1, 10.0.0.2",no-pty '),
       'failed',
     ],
-    ['a node that nobody knows', keyFile('root@elsewhere'), 'met'],
+    ['an unknown node', keyFile('root@elsewhere'), 'met'],
     ['a person', keyFile('jane@laptop'), 'met'],
     ['a list that was cut off', told('file root /root/.ssh/authorized_keys\nkey x'), 'unknown'],
     ['a line that the script does not print', told('nonsense\nend'), 'unknown'],
     ['a file that cannot be read', told('unread jane /home/jane/.ssh/authorized_keys\nend'), 'unknown'],
-    ['keys that a program gives', told('setting authorizedkeyscommand /bin/keys\nend'), 'unknown'],
-    ['a CA whose certificates let in', keyFile('ssh-ca', 'no-pty,cert-authority '), 'unknown'],
-    ['an option that only speaks of a CA', keyFile('jane@laptop', 'command="echo cert-authority" '), 'met'],
+    ['keys supplied by a program', told('setting authorizedkeyscommand /bin/keys\nend'), 'unknown'],
+    ['a CA whose certificates can log in', keyFile('ssh-ca', 'no-pty,cert-authority '), 'unknown'],
+    ['an option that only mentions a CA', keyFile('jane@laptop', 'command="echo cert-authority" '), 'met'],
     ['the key of a node beside a CA', told(`setting trustedusercakeys /ca\n${keyFile('root@pve1').stdout}`), 'failed'],
     ['nothing', FAILS, 'unknown'],
   ])('no_customer_key: %s is %s', (_, keys, result) => {
     expect(ofArbiter(arbiterSeen({ keys })).find(({ code }) => code === 'no_customer_key')?.result).toBe(result);
   });
 
-  it('no_customer_key finds the key of a customer’s credential whatever its comment is, and tells no more than its name', () => {
+  it('no_customer_key finds the key of a customer’s credential whatever its comment, and reports only what identifies it', () => {
     const customerKeys = new Set([`SHA256:${BLOB.slice(0, 12)}`]);
     const [found] = ofArbiter(arbiterSeen({ keys: keyFile('jane@laptop') }, { customerKeys }));
     expect(found).toMatchObject({ code: 'no_customer_key', result: 'failed' });
@@ -249,7 +249,7 @@ describe('the host of an arbiter', () => {
     expect(JSON.stringify(found?.evidence)).not.toContain(BLOB);
   });
 
-  it('no_customer_key says what stands in the way, and what to do about it', () => {
+  it('no_customer_key says why it is unknown, and what to do about it', () => {
     const keys = told('setting trustedusercakeys /etc/ssh/ca.pub\nend');
     const [found] = ofArbiter(arbiterSeen({ keys }));
     expect(found?.evidence).toMatchObject({
@@ -258,7 +258,7 @@ describe('the host of an arbiter', () => {
     });
   });
 
-  it('no_other_qnetd fails for one that no instance on record is, by the way that ends it', () => {
+  it('no_other_qnetd fails for an unregistered qnetd, and says how to stop it', () => {
     const both = told('41 corosync-qnetd.service\n77 -\n78 other.service\n');
     const found = ofArbiter(arbiterSeen({ qnetds: both })).find(({ code }) => code === 'no_other_qnetd');
     expect(found).toMatchObject({ result: 'failed', evidence: { others: ['77 started by hand', '78 other.service'] } });
@@ -282,7 +282,7 @@ describe('the host of an arbiter', () => {
     [2, 'met', null],
     [-3, 'failed', /^Check NTP/],
     [31, 'failed', /wrong by more than 30 s/],
-  ] as const)('clock_right: %i s apart is %s', (seconds, result, mend) => {
+  ] as const)('clock_right: an offset of %i s is %s', (seconds, result, mend) => {
     const clock = told(String(NOW + seconds * SECOND_MS));
     const found = ofArbiter(arbiterSeen({ clock })).find(({ code }) => code === 'clock_right');
     expect(found?.result).toBe(result);
@@ -292,14 +292,14 @@ describe('the host of an arbiter', () => {
 });
 
 describe('a node', () => {
-  it('that is as its onboarding left it meets every check', () => {
+  it('meets every check right after its onboarding', () => {
     expect(unmet(ofNode(nodeSeen()))).toEqual([]);
   });
 
   it.each<[string, string[], Parameters<typeof nodeSeen>[0]]>([
-    ['TLS is on only', ['failed tls_in_config'], { config: configWith('required', 'on') }],
+    ['TLS is on, but not required', ['failed tls_in_config'], { config: configWith('required', 'on') }],
     [
-      'corosync runs without',
+      'the running corosync does not require TLS',
       ['failed tls_in_corosync'],
       { cmap: told('quorum.device.net.host (str) = 10.77.0.2\nquorum.device.net.tls (str) = on\n') },
     ],
@@ -308,17 +308,21 @@ describe('a node', () => {
       ['failed device_points_at_instance'],
       { config: configWith('host: 10.77.0.2', 'host: 10.77.0.9') },
     ],
-    ['lms with two nodes', ['failed device_as_counted'], { config: configWith('ffsplit', 'lms') }],
-    ['two votes for the device', ['failed device_as_counted'], { config: configWith('votes: 1', 'votes: 2') }],
-    ['the key can be read by all', ['failed key_file_private'], { modes: told('664 /db/key4.db') }],
-    ['the mode is not told', ['unknown key_file_private'], { modes: FAILS }],
-    ['an old qdevice', ['failed qdevice_version'], { packages: told('corosync-qdevice installed 2.4.4-1\n') }],
-    ['a wrong clock', ['failed clock_right'], { clock: told(String(NOW - 40_000)) }],
-    ['the arbiter’s machine id', ['failed arbiter_apart'], { machine: told('a'.repeat(32)) }],
-    ['the arbiter’s address', ['failed arbiter_apart'], { addresses: told('2: eth0 inet 10.77.0.2/16 scope global') }],
-    ['no address told', ['unknown arbiter_apart'], { addresses: FAILS }],
-    ['sbd with its default timeout', ['failed sbd_outlasts_device'], { sbd: told('ActiveState=active\n') }],
-    ['corosync tells nothing', ['unknown tls_in_corosync', 'unknown device_points_at_instance'], { cmap: FAILS }],
+    ['two nodes use lms', ['failed device_as_counted'], { config: configWith('ffsplit', 'lms') }],
+    ['the device has two votes', ['failed device_as_counted'], { config: configWith('votes: 1', 'votes: 2') }],
+    ['the key is world-readable', ['failed key_file_private'], { modes: told('664 /db/key4.db') }],
+    ['the key’s mode is not reported', ['unknown key_file_private'], { modes: FAILS }],
+    ['qdevice is old', ['failed qdevice_version'], { packages: told('corosync-qdevice installed 2.4.4-1\n') }],
+    ['the clock is wrong', ['failed clock_right'], { clock: told(String(NOW - 40_000)) }],
+    ['the machine id is the arbiter’s', ['failed arbiter_apart'], { machine: told('a'.repeat(32)) }],
+    [
+      'an address is the arbiter’s',
+      ['failed arbiter_apart'],
+      { addresses: told('2: eth0 inet 10.77.0.2/16 scope global') },
+    ],
+    ['no address is reported', ['unknown arbiter_apart'], { addresses: FAILS }],
+    ['sbd has its default timeout', ['failed sbd_outlasts_device'], { sbd: told('ActiveState=active\n') }],
+    ['corosync reports nothing', ['unknown tls_in_corosync', 'unknown device_points_at_instance'], { cmap: FAILS }],
     [
       'corosync.conf cannot be read',
       ['unknown tls_in_config', 'unknown device_points_at_instance', 'unknown device_as_counted'],
@@ -328,12 +332,12 @@ describe('a node', () => {
     expect(unmet(ofNode(nodeSeen(change)))).toEqual(expected);
   });
 
-  it('whose arbiter was not reached cannot be told apart from it', () => {
+  it('cannot be compared with an unreachable arbiter', () => {
     const unreachable = error('ssh_connect_timeout', 'north', 'No answer.');
     expect(unmet(ofNode(nodeSeen({}, { arbiter: { unreachable } })))).toEqual(['unknown arbiter_apart']);
   });
 
-  it('with a CA of somebody else, or without a certificate of ours', () => {
+  it('fails with a foreign CA, or without a certificate from Umpire', () => {
     const own = certificate({ nickname: 'Cluster Cert' });
     const holding = (...certificates: ReturnType<typeof certificate>[]) =>
       unmet(ofNode(nodeSeen({}, { database: { host: 'n', path: '/db', certificates } })));
@@ -348,15 +352,15 @@ describe('a node', () => {
 });
 
 describe('a cluster', () => {
-  it('has one version of qdevice', () => {
+  it('needs the same qdevice version on all nodes', () => {
     expect(unmet(ofCluster({ a: '3.0.3', b: '3.0.3' }))).toEqual([]);
     expect(unmet(ofCluster({ a: '3.0.3', b: '3.0.1' }))).toEqual(['failed qdevice_versions_alike']);
     expect(unmet(ofCluster({ a: '3.0.3', b: null }))).toEqual(['unknown qdevice_versions_alike']);
   });
 });
 
-describe('the lists of checks', () => {
-  it('are unknown, one and all, of a host that was not reached (invariant 21)', () => {
+describe('the checks', () => {
+  it('are all unknown for an unreachable host (invariant 21)', () => {
     const unreachable = error('ssh_connect_timeout', 'north', 'No answer.');
     const found = [
       ...runChecks(ARBITER_CHECKS, 'x', { unreachable }),
@@ -366,7 +370,7 @@ describe('the lists of checks', () => {
     expect(new Set(found.map(({ result }) => result))).toEqual(new Set(['unknown']));
   });
 
-  it('have a code of their own', () => {
+  it('have unique codes', () => {
     for (const list of [ARBITER_CHECKS, INSTANCE_CHECKS, [...NODE_CHECKS, ...CLUSTER_CHECKS]]) {
       expect(new Set(list.map(({ code }) => code)).size).toBe(list.length);
     }

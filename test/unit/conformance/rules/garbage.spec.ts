@@ -15,7 +15,7 @@ import {
 } from './seen.ts';
 import { repeats } from '../../../runner/selection.ts';
 
-/** Which checks rest on a section: none of them is met when it holds what its command does not print. */
+/** The checks that depend on each section. None of them may be met if the section contains garbage. */
 const REST_ON: Readonly<Record<string, readonly string[]>> = {
   'arbiter keys': ['no_customer_key'],
   'arbiter packages': ['qnetd_version'],
@@ -41,7 +41,7 @@ const judged = (place: string, section: string, output: ToolOutput): Record<stri
 const SECTIONS = { arbiter: ARBITER_SECTIONS, instance: INSTANCE_SECTIONS, node: NODE_SECTIONS };
 
 describe('garbage', () => {
-  it.each(Object.entries(REST_ON))('in the section %s is never met', (name, codes) => {
+  it.each(Object.entries(REST_ON))('in the section %s never meets a check', (name, codes) => {
     const [place = '', section = ''] = name.split(' ');
     const garbage = fc.oneof(
       fc.string({ maxLength: 200 }),
@@ -57,7 +57,7 @@ describe('garbage', () => {
     );
   });
 
-  it('of a command that failed is never met, though it printed what is well', () => {
+  it('from a failed command never meets a check, even if the output looks correct', () => {
     for (const [name, codes] of Object.entries(REST_ON)) {
       const [place = '', section = ''] = name.split(' ');
       const fine = SECTIONS[place as keyof typeof SECTIONS][section];
@@ -67,7 +67,7 @@ describe('garbage', () => {
     }
   });
 
-  it('throws nothing and bounds its evidence, whatever a host prints', () => {
+  it('never causes an exception or unbounded evidence', () => {
     const all = Object.entries(SECTIONS).flatMap(([place, sections]) =>
       Object.keys(sections).map((section) => [place, section] as const),
     );

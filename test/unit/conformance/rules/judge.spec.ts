@@ -22,19 +22,19 @@ const check = (look: Look, code = 'a_a'): CheckedNow => ({
     look === 'unreached' ? { finding: 'ssh_unreachable' } : look === 'unknown' ? { why: 'a program is asked' } : {},
   mend: look === 'failed' ? 'Mend it.' : null,
 });
-/** A check with these results, one look an hour. */
+/** A check with these results, one per hour. */
 const after = (...looks: Look[]): readonly KeptCheck[] =>
   looks.reduce<readonly KeptCheck[]>((kept, look, hour) => keepChecks(at(hour), [check(look)], kept).kept, []);
 const verdict = (...looks: Look[]) =>
   conformanceSymptoms({ owner: 'Arbiter north', checks: after(...looks), checkedAt: at(9) })[0]?.verdict;
 
-describe('what is remembered of a check', () => {
-  it('is since when it has its result', () => {
+describe('the history of a check', () => {
+  it('records when its result began', () => {
     expect(after('met', 'met', 'failed', 'failed')[0]?.since).toBe(at(2));
     expect(after('failed', 'unknown', 'failed')[0]).toMatchObject({ since: at(2), known: { since: at(0) } });
   });
 
-  it('is a change when the result is another, and when it is new', () => {
+  it('records a change for a different or a first result', () => {
     const { kept } = keepChecks(at(0), [check('met')], []);
     expect(keepChecks(at(1), [check('met')], kept).changes).toEqual([]);
     expect(keepChecks(at(1), [check('failed'), check('met', 'b_b')], kept).changes).toEqual([
@@ -56,7 +56,7 @@ describe('the state', () => {
 });
 
 describe('the alert', () => {
-  it('is bad with a failed check, which it names with the way to mend it', () => {
+  it('is bad with a failed check, and names the check and its fix', () => {
     const [symptom] = conformanceSymptoms({ owner: 'Arbiter north', checks: after('met', 'failed'), checkedAt: at(1) });
     expect(symptom).toMatchObject({
       rule: 'not_conformant',
@@ -67,13 +67,13 @@ describe('the alert', () => {
     });
   });
 
-  it('is kept by what had failed and is not seen any more, and by nothing that never failed', () => {
+  it('stays open for an unknown check only if that check had failed before', () => {
     expect(verdict('failed', 'unknown', 'unknown')).toBe('unclear');
     expect(verdict('failed', 'unknown', 'met', 'unknown')).toBe('fine');
     expect(verdict('unknown', 'unknown', 'unknown')).toBe('fine');
   });
 
-  it('is bad with what was met and could not be judged twice, and says what stands in the way (invariant 21)', () => {
+  it('is bad if a check was met and then unknown twice, and says why (invariant 21)', () => {
     const checks = after('met', 'unknown', 'unknown');
     expect(conformanceSymptoms({ owner: 'Arbiter north', checks, checkedAt: at(2) })).toMatchObject([
       {
@@ -93,7 +93,7 @@ describe('the alert', () => {
     ['bad', ['met', 'unknown', 'unreached', 'unknown']],
     ['unclear', ['met', 'unknown', 'unknown', 'unreached']],
     ['fine', ['met', 'unknown', 'unknown', 'met']],
-  ])('is %s after %s: a host that is not reached has an alert of its own, and ends none', (expected, looks) => {
+  ])('is %s after %s: an unreachable host has its own alert and resolves no other', (expected, looks) => {
     expect(verdict(...looks)).toBe(expected);
   });
 });
@@ -105,7 +105,7 @@ describe('the alert that sbd resets the nodes', () => {
     return [sbdSymptoms(judged)[0], conformanceSymptoms(judged)[0]?.verdict] as const;
   };
 
-  it('is opened by its check alone, which does not open the other alert as well', () => {
+  it('is opened only by its own check, which does not also open the general alert', () => {
     const [symptom, other] = ofSbd('met', 'failed');
     expect(symptom).toMatchObject({ verdict: 'bad', since: at(1), findings: [{ code: 'sbd_outlasts_device' }] });
     expect(other).toBe('fine');
@@ -117,17 +117,17 @@ describe('the alert that sbd resets the nodes', () => {
   });
 });
 
-describe('the next look', () => {
+describe('the next check', () => {
   it.each<[boolean, Look[]]>([
     [true, ['met', 'unknown']],
     [false, ['met', 'unknown', 'unknown']],
     [false, ['unknown']],
     [false, ['failed']],
-  ])('is wanted soon: %s after %s', (isSoon, looks) => {
+  ])('is needed soon: %s after %s', (isSoon, looks) => {
     expect(after(...looks).some(wantsAnotherLook)).toBe(isSoon);
   });
 
-  it('is within six hours, half an hour apart at most; of a host that told nothing after one', () => {
+  it('is due within six hours, spread over half an hour, or after one hour if a host did not answer', () => {
     const ids = ['0000', '8000', 'ffff'].map((end) => `00000000-0000-7000-8000-00000000${end}`);
     const hours = ids.map((id) => nextLook(id, false, at(0)) / MINUTE_MS);
     expect(hours.map(Math.round)).toEqual([360, 345, 330]);

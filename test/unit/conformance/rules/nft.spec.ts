@@ -10,7 +10,7 @@ import { repeats } from '../../../runner/selection.ts';
 const value = (text: string): bigint => ipAddress(text)?.value ?? -1n;
 const ASKED = ['10.0.0.1', '10.0.0.2'];
 
-/** Who reaches port 5410: the first and the last address of each range, and whether that is exact. */
+/** The addresses that can reach port 5410: the first and last of each range, and whether the result is exact. */
 const admits = (text: string, family: 4 | 6 = 4) => {
   const { addresses, exact } = admittedBy(rules(text), { family, port: 5410 });
   const shown = addresses.map(([first, last]) => [first, last].map((one) => addressText({ family, value: one })));
@@ -22,10 +22,10 @@ const meta = (key: string, right: unknown, op = '==') => ({ match: { op, left: {
 const state = (right: unknown) => ({ match: { op: 'in', left: { ct: { key: 'state' } }, right } });
 const inChain = (chain: string, ...expr: object[]) => ({ rule: { family: 'inet', table: 't', chain, expr } });
 
-describe('who a rule set admits to a port', () => {
+describe('the addresses that a rule set admits to a port', () => {
   it.each<[string, string, ReturnType<typeof admits>]>([
-    ['nothing stands there', rulesetOf([]), [EVERYBODY, true]],
-    ['all is dropped', rulesetOf([], 'drop'), [[], true]],
+    ['there are no rules', rulesetOf([]), [EVERYBODY, true]],
+    ['everything is dropped', rulesetOf([], 'drop'), [[], true]],
     [
       'one is accepted, the rest dropped',
       rulesetOf([[port(5410), source('==', '10.0.0.1'), ACCEPT]], 'drop'),
@@ -66,12 +66,8 @@ describe('who a rule set admits to a port', () => {
       rulesetOf([[meta('iifname', 'eth0'), source('==', '10.0.0.1'), ACCEPT]], 'drop'),
       [['10.0.0.1'], false],
     ],
-    [
-      'a target of iptables stands there',
-      rulesetOf([[{ xt: { type: 'target', name: 'X' } }]], 'drop'),
-      [EVERYBODY, false],
-    ],
-    ['a condition of iptables drops', rulesetOf([[{ xt: { type: 'match', name: 'X' } }, DROP]]), [EVERYBODY, false]],
+    ['there is an iptables target', rulesetOf([[{ xt: { type: 'target', name: 'X' } }]], 'drop'), [EVERYBODY, false]],
+    ['an iptables match drops packets', rulesetOf([[{ xt: { type: 'match', name: 'X' } }, DROP]]), [EVERYBODY, false]],
     [
       'a chain is called',
       rulesetOf([[port(5410), { jump: { target: 'c' } }]], 'drop', [
@@ -91,22 +87,22 @@ describe('who a rule set admits to a port', () => {
       ]),
       [['10.0.0.1'], true],
     ],
-  ])('where %s', (_, text, expected) => {
+  ])('when %s', (_, text, expected) => {
     expect(admits(text)).toEqual(expected);
   });
 
-  it('is asked for IPv6 apart: a table of IPv4 closes nothing there', () => {
+  it('are computed separately for IPv6, which an IPv4 table does not block', () => {
     const onlyIpv4 = rulesetOf([[source('!=', { set: ASKED }), DROP]]);
     expect(admits(onlyIpv4, 6)).toEqual([['::-ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff'], true]);
     expect(admits(rulesetOf([[source('!=', 'fd00:0::1', 'ip6'), DROP]]), 6)).toEqual([['fd00::1'], true]);
   });
 
-  it('is not known where it is no rule set', () => {
+  it('are unknown for an invalid rule set', () => {
     for (const text of ['', '{}', '[]', '{"nftables":[]}', '{"nftables":[{"rule":{}}]}', rulesetOf([]).slice(0, -4)])
       expect(readRuleset(text)).toBeNull();
   });
 
-  it('never leaves out anybody whom an accepting rule could let in, whatever stands beside it', () => {
+  it('include every address that an accepting rule could admit, whatever the other rules are', () => {
     const condition = fc.oneof(
       fc.constantFrom(port(5410), port(22), source('==', '10.0.0.1'), source('!=', { set: ASKED }), meta('iif', 'lo')),
       fc.record({ match: fc.anything() }),
@@ -115,7 +111,7 @@ describe('who a rule set admits to a port', () => {
     const rule = fc.array(condition, { maxLength: 3 });
     fc.assert(
       fc.property(fc.array(rule, { maxLength: 6 }), (before) => {
-        // Rules without a verdict change nobody's way.
+        // Rules without a verdict affect no packet.
         const text = rulesetOf([...before, [port(5410), source('==', '10.0.0.2'), ACCEPT]], 'drop');
         const read = readRuleset(text);
         if (!read) return;
@@ -132,7 +128,7 @@ describe('an address', () => {
     ['10.0.0.1', '::ffff:10.0.0.1'],
     ['fd00::1', 'FD00:0:0:0:0:0:0:1'],
     ['::', '0:0:0:0:0:0:0:0'],
-  ])('%s and %s are one', (one, other) => {
+  ])('%s equals %s', (one, other) => {
     expect(ipAddress(one)).toEqual(ipAddress(other));
     expect(ipAddress(one)).not.toBeNull();
   });
@@ -147,19 +143,19 @@ describe('an address', () => {
     '2001:db8::1:0:0:1',
     '1:2:3:4:5:6:7:8',
     'a:0:b::c',
-  ])('%s is written as it is read', (text) => {
+  ])('%s is unchanged after parsing and formatting', (text) => {
     const address = ipAddress(text);
     expect(address && addressText(address)).toBe(text);
   });
 
-  it('is found among others in whatever spelling, and never as one of the other family', () => {
+  it('is found in any notation, but never in the other address family', () => {
     expect(isAmong('::ffff:10.0.0.1', ['pve1', '10.0.0.1'])).toBe(true);
     expect(isAmong('::1', ['0.0.0.1'])).toBe(false);
     expect(isAmong('pve1', ['pve1'])).toBe(false);
   });
 
   it.each(['', 'pve1', '10.0.0', '10.0.0.256', '1::2::3', '1:2:3:4:5:6:7', 'fd00::g', ':', '1:2:3:4:5:6:7:8:9'])(
-    '%j is none',
+    '%j is invalid',
     (text) => {
       expect(ipAddress(text)).toBeNull();
     },

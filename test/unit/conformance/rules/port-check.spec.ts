@@ -4,7 +4,7 @@ import { DROP, instanceSeen, NODES, port, rules, rulesetOf, source } from './see
 
 const SERVICE = '10.77.0.1';
 
-/** The verdict where all but these are dropped, over IPv4 and over IPv6. */
+/** The verdict if all other addresses are dropped, over IPv4 and IPv6. */
 const admitting = (addresses: readonly unknown[], guard: Partial<GuardedPort> = {}) => {
   const ruleset = rules(
     rulesetOf([
@@ -16,18 +16,18 @@ const admitting = (addresses: readonly unknown[], guard: Partial<GuardedPort> = 
 };
 
 describe('a port that admits', () => {
-  it('the nodes and this service is as it has to be', () => {
+  it('the nodes and this service meets the check', () => {
     expect(admitting([...NODES, SERVICE]).result).toBe('met');
   });
 
-  it('one address more than it should is told so by that address', () => {
+  it('one extra address is reported with that address', () => {
     expect(admitting([...NODES, SERVICE, '203.0.113.7'])).toMatchObject({
       result: 'failed',
       evidence: { admits: ['203.0.113.7 over IPv4'], shutOut: [] },
     });
   });
 
-  it('a whole network is not called open to every address', () => {
+  it('a whole network is not reported as open to every address', () => {
     const network = { prefix: { addr: '10.77.0.0', len: 16 } };
     expect(admitting([network])).toMatchObject({
       result: 'failed',
@@ -35,7 +35,7 @@ describe('a port that admits', () => {
     });
   });
 
-  it('not all nodes names those that are shut out', () => {
+  it('only some nodes is reported with the blocked ones', () => {
     expect(admitting([NODES[0], SERVICE])).toMatchObject({
       result: 'failed',
       evidence: { admits: [], shutOut: NODES.slice(1) },

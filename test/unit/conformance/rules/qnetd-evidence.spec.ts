@@ -10,7 +10,7 @@ const NAME = 'north:5403';
 const kept = (checked: readonly CheckedNow[]): readonly KeptCheck[] => keepChecks(NOW, checked, []).kept;
 const codes = (checks: readonly KeptCheck[]): string[] => checks.map(({ code }) => code);
 
-/** An instance at which another customer has left its name and its address wherever it can. */
+/** An instance with another customer's name and address in every possible place. */
 const invaded = (): readonly CheckedNow[] => {
   const seen = instanceSeen({}, { ruleset: rules(rulesetOf([])) });
   if (seen.look.clusters.kind !== 'known') throw new Error('no clients');
@@ -38,22 +38,22 @@ const invaded = (): readonly CheckedNow[] => {
   });
 };
 
-describe('what concerns a customer of the qnetd that serves it', () => {
-  it('is each check of its own one, and none of the host or of another', () => {
+describe('a customer’s view of the qnetd that serves it', () => {
+  it('has every check of its own instance, but none of the host or of other instances', () => {
     const all = kept([...ofArbiter(arbiterSeen()), ...ofInstance(instanceSeen()), ...runElsewhere()]);
     expect(codes(checksOfQnetd(all, { name: NAME, isShared: false }))).toEqual(INSTANCE_CHECKS.map(({ code }) => code));
   });
 
-  it('is of one that others share what its process is like, and nothing that depends on who they are', () => {
+  it('has only the process checks of a shared instance, which do not depend on other customers', () => {
     expect(codes(checksOfQnetd(kept(ofInstance(instanceSeen())), { name: NAME, isShared: true }))).toEqual([
       ...['tls_demanded', 'client_certificates_demanded', 'process_unprivileged', 'trust_restorable'],
       ...['database_ours', 'no_stock_certificate', 'server_certificate_valid'],
     ]);
   });
 
-  it('names nobody else to it, and no mend of a host that is not its own', () => {
+  it('names no other customer, and has no fixes for the MSP’s host', () => {
     const all = kept(invaded());
-    // Everything that could tell has something to tell.
+    // Every check that could leak data has some to leak.
     const telling = all.filter((check) => /globex|10\.99/.test(JSON.stringify(check)));
     expect(codes(telling)).toEqual([
       ...['clients_verified', 'clients_known', 'database_ours', 'no_stock_certificate', 'server_certificate_valid'],
@@ -66,7 +66,7 @@ describe('what concerns a customer of the qnetd that serves it', () => {
     expect(told[0]?.evidence).toEqual(all[0]?.evidence);
   });
 
-  it('is of an arbiter that was not reached that it was not, without the words of whoever answered', () => {
+  it('says that the arbiter was unreachable, but leaves out the error message', () => {
     const unreachable = error('qnetd_not_understood', 'north', 'It printed "globex".');
     const [first] = kept(runChecks(INSTANCE_CHECKS, NAME, { unreachable })).map(forCustomer);
     expect(first?.evidence).toEqual({ finding: 'qnetd_not_understood' });

@@ -17,11 +17,11 @@ export { NOW };
 export const told = (stdout: string): ToolOutput => ({ exitCode: 0, stdout, stderr: '' });
 const base64 = (text: string): string => Buffer.from(text, 'latin1').toString('base64');
 
-/** A command line as /proc/PID/cmdline has it, in base64. */
+/** A command line in the format of /proc/PID/cmdline, in base64. */
 export const cmdline = (...words: readonly string[]): ToolOutput =>
   told(base64(words.map((word) => `${word}\0`).join('')));
 
-/** The rule set of a host that has but these rules on its way in. */
+/** The rule set of a host with only these input rules. */
 export const rulesetOf = (
   rules: readonly (readonly object[])[],
   policy = 'accept',

@@ -10,7 +10,7 @@ import { LONG_NAME, report, reports } from '../rules/world.ts';
 import { runsEverything } from '../../../runner/selection.ts';
 import { areReportToolsSkipped, whyReportToolsSkipped } from '../../../machine/report-tools.ts';
 
-/** Drawing takes long: `npm test` draws each kind of report in one language, half of them in each. */
+/** Drawing is slow, so `npm test` draws each kind of report in only one of the two languages. */
 const drawnReports = reports().filter((_, index) => runsEverything || [0, 3].includes(index % 4));
 const never = new AbortController().signal;
 const pack = (text: string): string => text.replace(/[\s\u00a0]+/g, '');
@@ -67,7 +67,7 @@ describe.skipIf(areReportToolsSkipped)(`The pages of a report${whyReportToolsSki
   const run = (tool: string, ...options: string[]): string =>
     execFileSync(tool, options, { encoding: 'utf8', stdio: 'pipe' });
 
-  /** Every word with where it stands, as a viewer finds it. */
+  /** Every word with its position, as a PDF viewer finds it. */
   const wordsOf = (file: string) => {
     const pages = run('pdftotext', '-bbox', file, '-').split('<page ').slice(1);
     return pages.map((page) => {
@@ -109,7 +109,7 @@ describe.skipIf(areReportToolsSkipped)(`The pages of a report${whyReportToolsSki
     for (const picture of pictures) expect(statSync(join(directory, picture)).size).toBeGreaterThan(1_500);
   });
 
-  it.each(drawnReports)('$kind in $language: everything that the report tells can be selected as text', async (one) => {
+  it.each(drawnReports)('$kind in $language: all content can be selected as text', async (one) => {
     const text = pack(run('pdftotext', '-raw', await kept(one), '-'));
     for (const { value, kind, label } of one.summary) {
       expect(text).toContain(pack(label));

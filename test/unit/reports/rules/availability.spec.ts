@@ -18,7 +18,7 @@ import { repeats } from '../../../runner/selection.ts';
 const PRESENCES: readonly Presence[] = ['present', 'degraded', 'absent', 'unknown'];
 const figure = (key: string) => report('availability').summary.find((one) => one.key === key)?.value;
 
-describe('a report of availability', () => {
+describe('an availability report', () => {
   it('has times for each cluster that add up to the period', () => {
     const { clusters } = availabilityData();
     expect(clusters.map(({ times }) => sumOf(times))).toEqual(CLUSTERS.map(() => DECEMBER - NOVEMBER));

@@ -18,7 +18,7 @@ const figures = ({ summary }: ReportDocument): Record<string, unknown> =>
 const rowsOf = ({ tables }: ReportDocument, key: string) => tables.find((table) => table.key === key)?.rows ?? [];
 
 describe('every report', () => {
-  it.each(reports())('$kind in $language has in each row a value for each column', ({ tables }) => {
+  it.each(reports())('$kind in $language has a value for each column in every row', ({ tables }) => {
     for (const { rows, columns } of tables) for (const row of rows) expect(row).toHaveLength(columns.length);
     for (const { columns } of tables) {
       const keys = columns.map(({ key }) => key);
@@ -35,7 +35,7 @@ describe('every report', () => {
   });
 });
 
-describe('a report of certificates', () => {
+describe('a certificates report', () => {
   it('counts all certificates in its summary', () => {
     const all = certificates();
     expect(figures(report('certificates'))).toEqual({
@@ -86,7 +86,7 @@ describe('reports of jobs', () => {
   });
 });
 
-describe('a report of conformance', () => {
+describe('a conformance report', () => {
   it('counts subjects that were never checked as unknown', () => {
     expect(figures(report('conformance'))).toEqual({
       subjects: 13,

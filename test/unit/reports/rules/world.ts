@@ -39,7 +39,7 @@ export const CLUSTERS = [
 ];
 
 type Change = readonly [days: number, presence: Presence];
-/** What happened to the votes in November, by the place of the cluster in the list. */
+/** What happened to the votes in November, by the index of the cluster. */
 const STORIES: Readonly<Record<number, readonly Change[]>> = {
   1: [
     [6.1, 'degraded'],
@@ -85,7 +85,7 @@ const changesOf = (index: number): PresenceChange[] =>
       presence === 'present' ? 'ok' : presence === 'absent' ? 'lost' : presence === 'unknown' ? 'unknown' : 'at-risk',
   }));
 
-/** One maintenance on the third cluster, planned before its outage of the tenth. */
+/** One maintenance window for the third cluster, planned before its outage on the tenth. */
 const WINDOWS = { 2: [{ from: at(9), to: at(9.1), createdAt: at(8) }] };
 
 export const availabilityData = (): AvailabilityData => {
@@ -163,7 +163,7 @@ export const configuration = (): ChangeInReport[] =>
     address: '2001:db8::17',
   }));
 
-/** The third cluster deviates since the tenth, the fifth was never looked at, the arbiter's port is open to everybody. */
+/** The third cluster has deviated since the tenth, the fifth was never checked, and the arbiter's port is open to everyone. */
 export const conformance = (): ConformanceData => {
   const check = (host: string, code: string, result: CheckResult = 'met'): CheckInReport => ({
     host,
@@ -257,7 +257,7 @@ const CHECKPOINT = {
   rootHash: 'mV3yq2O1m8v0w0rXl3aVb1m8wP0c5lqZk6m0w2Qz1aE=',
 };
 
-/** A month of twelve clusters, as a report of this kind tells it. */
+/** A report of this kind about one month of twelve clusters. */
 export const report = (
   kind: ReportKind,
   language: ReportLanguage = 'en',

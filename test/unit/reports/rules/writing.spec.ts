@@ -17,7 +17,7 @@ import { DECEMBER, NOVEMBER, PERIOD, report, reports } from './world.ts';
 
 const text = (pieces: Iterable<string>): string => [...pieces].join('');
 
-/** A reader of RFC 4180 of our own, to hold the writer against. */
+/** An independent RFC 4180 parser to test the writer against. */
 const fieldsOf = (csv: string): string[][] =>
   csv
     .split(/\r\n(?=(?:[^"]*"[^"]*")*[^"]*$)/)
@@ -42,13 +42,16 @@ describe('CSV', () => {
     '1e5',
     '10-12',
     '12345678901234567890',
-  ])('has %j not calculated by a spreadsheet', (value) => {
+  ])('keeps spreadsheets from evaluating %j', (value) => {
     expect(csvText(value).replace(/^"/, '')).toMatch(/^'/);
   });
 
-  it.each(['x;=1+1;y', 'x\t=1', 'x\n=1', 'x\r\n=1', 'x; "=1'])('nor what stands in %j behind a separator', (value) => {
-    expect(csvText(value)).toMatch(/(?<=[;\t\n])'[ "]*=1/);
-  });
+  it.each(['x;=1+1;y', 'x\t=1', 'x\n=1', 'x\r\n=1', 'x; "=1'])(
+    'keeps spreadsheets from evaluating what follows a separator in %j',
+    (value) => {
+      expect(csvText(value)).toMatch(/(?<=[;\t\n])'[ "]*=1/);
+    },
+  );
 
   it.each([
     'alpha',
@@ -68,17 +71,20 @@ describe('CSV', () => {
     expect(csvText('a\r\nb')).toBe('"a\r\nb"');
   });
 
-  it.each(reports())('of $kind in $language has as many fields in each line, and a byte order mark', (one) => {
-    const csv = text(csvOf(one));
-    expect(csv.startsWith('\ufeff')).toBe(true);
-    const lines = fieldsOf(csv.slice(1));
-    expect(new Set(lines.map((fields) => fields.length)).size).toBe(1);
-    for (const { key, rows } of one.tables)
-      expect(lines.filter(([first]) => first === key)).toHaveLength(rows.length + 1);
-    expect(lines.filter(([first]) => first === 'checkpoint').map((fields) => fields[2])).toEqual([
-      ...[String(one.checkpoint.size), one.checkpoint.rootHash, one.checkpoint.text],
-    ]);
-  });
+  it.each(reports())(
+    'of $kind in $language has the same number of fields in each line, and a byte order mark',
+    (one) => {
+      const csv = text(csvOf(one));
+      expect(csv.startsWith('\ufeff')).toBe(true);
+      const lines = fieldsOf(csv.slice(1));
+      expect(new Set(lines.map((fields) => fields.length)).size).toBe(1);
+      for (const { key, rows } of one.tables)
+        expect(lines.filter(([first]) => first === key)).toHaveLength(rows.length + 1);
+      expect(lines.filter(([first]) => first === 'checkpoint').map((fields) => fields[2])).toEqual([
+        ...[String(one.checkpoint.size), one.checkpoint.rootHash, one.checkpoint.text],
+      ]);
+    },
+  );
 });
 
 describe('a share in CSV', () => {
@@ -111,7 +117,7 @@ describe('JSON', () => {
     expect(shape(read('fr'))).toEqual(shape(read('en')));
   });
 
-  it('has times in ISO 8601, durations in seconds, parts of 1', () => {
+  it('has times in ISO 8601, durations in seconds and shares as fractions', () => {
     const { tables, summary } = JSON.parse(text(jsonOf(report('availability')))) as {
       tables: { clusters: object[]; incidents: object[] };
       summary: object;
@@ -145,7 +151,7 @@ describe('formatted values', () => {
   });
 });
 
-describe('the words', () => {
+describe('texts', () => {
   it('in French have a no-break space before certain punctuation', () => {
     const all = JSON.stringify(wordsIn('fr'), (_, value: unknown) => (typeof value === 'function' ? undefined : value));
     expect(all.match(/[^\u00a0\d\w"] ?[;:!?»](?=[\s"])| [;:!?»]|« /gu)).toBeNull();

@@ -13,7 +13,7 @@ import {
 
 const START = instant(Date.parse('2026-11-22T10:00:00.000Z'));
 
-/** When a delivery whose every attempt fails at once is tried: the pauses between attempts, in milliseconds. */
+/** The delays in milliseconds between the attempts of a delivery that always fails at once. */
 const pauses = (chance: number, retryAfterMs: number | null = null): number[] => {
   const giveUpAt = plus(START, TRIED_FOR_MS);
   const found: number[] = [];
@@ -56,7 +56,7 @@ describe('Retry-After', () => {
     [' 0 ', 0],
     ['Sun, 22 Nov 2026 10:01:00 GMT', MINUTE_MS],
     ['Sun, 22 Nov 2026 09:00:00 GMT', 0],
-  ])('%s is a pause of %d ms', (text, pause) => {
+  ])('%s means a delay of %d ms', (text, pause) => {
     expect(readRetryAfter(text, START)).toBe(pause);
     expect(iso(START)).toContain('10:00:00');
   });
@@ -71,7 +71,7 @@ describe('Retry-After', () => {
     'soon',
     '2026-11-22T10:01:00Z',
     'Sun, 99 Nov 2026 10:01:00 GMT',
-  ])('%s says none', (text) => {
+  ])('%s is ignored', (text) => {
     expect(readRetryAfter(text, START)).toBeNull();
   });
 });
