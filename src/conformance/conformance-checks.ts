@@ -18,7 +18,7 @@ import type { ConformanceRow } from './conformance.entity.ts';
 import type { ShownConformance } from './conformance.schema.ts';
 import { ConformanceStore, type ConformanceSubject } from './conformance.store.ts';
 import { LookAtArbiter } from './look-at-arbiter.ts';
-import { LookAtCluster } from './look-at-cluster.ts';
+import { LookAtCluster, type SessionTo } from './look-at-cluster.ts';
 import { isUnreached, type CheckedNow } from './rules/check.ts';
 import { conformanceState, keepChecks, nextLook, wantsAnotherLook, type CheckChange } from './rules/judge.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
@@ -28,8 +28,6 @@ interface Outcome {
   readonly arbiterId: string;
   readonly checked: readonly CheckedNow[];
 }
-
-type SessionTo = (host: Pick<HostRef, 'id' | 'address'>) => HostSession;
 
 /** A request's check continues if the client disconnects, so that the next request gets its result. */
 const NEVER = new AbortController().signal;

@@ -57,14 +57,6 @@ export const presentConformance = ({ subject, row, qnetd }: ShownConformance) =>
       shared: qnetd.isShared,
       checkedAt: qnetd.checkedAt && iso(qnetd.checkedAt),
     },
-    checks: results.flat().map(({ code, title, result, subject: of, evidence, mend, since }) => ({
-      code,
-      title,
-      result,
-      subject: of,
-      evidence,
-      mend,
-      since: iso(since),
-    })),
+    checks: results.flat().map((check) => ({ ...check, since: iso(check.since) })),
   };
 };

@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
 import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
-import type { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
 import { lookAtCertificates, type SeenCertificate } from '../certificates/seen-certificates.ts';
 import type { CertificateDatabase, InstalledCertificate } from './rules/certificate-checks.ts';
@@ -35,9 +34,27 @@ export class InstalledCertificates {
     const sha256s = seen.map(({ description }) => description.sha256);
     const certificates = await this.certificates.withFingerprints(this.database.read, EVERYTHING, sha256s);
     const authorities = await this.certificates.authoritiesWithFingerprints(this.database.read, sha256s);
+    // The CA generations that the instance trusts.
     const trusted = await this.certificates.trustedOf(this.database.read, instance.id);
-    const ours = { certificates, authorities, trusted, clusterId };
-    return { host, path, certificates: seen.map((one) => compared(one, ours)) };
+    const compared = seen.map(({ nickname, trust, description }): InstalledCertificate => {
+      const { sha256, subject, issuer, isCa, validity } = description;
+      const certificate = certificates.find((one) => one.sha256 === sha256);
+      const authority = authorities.find((one) => one.sha256 === sha256);
+      const isOfCluster = clusterId === null || certificate?.clusterId === clusterId;
+      const caId = authority?.id ?? (isOfCluster ? certificate?.caId : undefined);
+      return {
+        nickname,
+        trust,
+        sha256,
+        subject,
+        isCa,
+        validity,
+        origin: originOf({ isKnown: Boolean(certificate ?? authority), issuer, validity }),
+        belongs: trusted.some(({ id }) => id === caId),
+        revoked: certificate !== undefined && (certificate.revokedAt !== null || certificate.state === 'revoked'),
+      };
+    });
+    return { host, path, certificates: compared };
   }
 
   private async seen(
@@ -55,32 +72,3 @@ export class InstalledCertificates {
     }
   }
 }
-
-interface Ours {
-  readonly certificates: readonly Certificate[];
-  readonly authorities: readonly CertificateAuthority[];
-  /** The CA generations that the instance trusts. */
-  readonly trusted: readonly CertificateAuthority[];
-  readonly clusterId: string | null;
-}
-
-const compared = (
-  { nickname, trust, description: { sha256, subject, issuer, isCa, validity } }: SeenCertificate,
-  { certificates, authorities, trusted, clusterId }: Ours,
-): InstalledCertificate => {
-  const certificate = certificates.find((one) => one.sha256 === sha256);
-  const authority = authorities.find((one) => one.sha256 === sha256);
-  const isOfCluster = clusterId === null || certificate?.clusterId === clusterId;
-  const caId = authority?.id ?? (isOfCluster ? certificate?.caId : undefined);
-  return {
-    nickname,
-    trust,
-    sha256,
-    subject,
-    isCa,
-    validity,
-    origin: originOf({ isKnown: Boolean(certificate ?? authority), issuer, validity }),
-    belongs: trusted.some(({ id }) => id === caId),
-    revoked: certificate !== undefined && (certificate.revokedAt !== null || certificate.state === 'revoked'),
-  };
-};

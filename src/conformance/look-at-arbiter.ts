@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import type { Sections } from '../corosync/facts/sections.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
@@ -7,7 +8,7 @@ import { arbiterLook, type ArbiterLook } from './rules/arbiter-look.ts';
 import { nodeInComment, type NamedKey } from './rules/authorized-keys.ts';
 import { runChecks, type CheckedNow, type Looked } from './rules/check.ts';
 import { INSTANCE_CHECKS, type InstanceSeen } from './rules/instance-checks.ts';
-import { instanceLook } from './rules/instance-look.ts';
+import { instanceLook, type InstanceLook } from './rules/instance-look.ts';
 import type { Found } from '../changes/rules/gates/situation.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../kernel/time.ts';
@@ -75,13 +76,8 @@ export class LookAtArbiter {
   ): Promise<Looked<InstanceSeen>> {
     if (!('facts' in host)) return host;
     const place = placeOf(instance);
-    const found = await lookAt(
-      session,
-      SCRIPTS.lookConformanceInstance,
-      this.clock,
-      (sections) => instanceLook(sections, arbiter.name),
-      [place.key],
-    );
+    const read = (sections: Sections): InstanceLook => instanceLook(sections, arbiter.name);
+    const found = await lookAt(session, SCRIPTS.lookConformanceInstance, this.clock, read, [place.key]);
     if (!('facts' in found)) return found;
     const database = { host: arbiter.name, path: place.database, instance, clusterId: null };
     const clusters = await this.clusters.ofInstance(this.database.read, EVERYTHING, instance.id);

@@ -15,6 +15,8 @@ import { lookAt } from '../changes/look-at.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 
+export type SessionTo = (host: { readonly id: string; readonly address: string }) => HostSession;
+
 /** An onboarded cluster with the instance that serves it. */
 export interface ServedCluster {
   readonly cluster: ClusterWithNodes;
@@ -31,10 +33,7 @@ export class LookAtCluster {
   ) {}
 
   /** @param to opens a session on a node of the cluster or on its arbiter */
-  async run(
-    served: ServedCluster,
-    to: (host: { readonly id: string; readonly address: string }) => HostSession,
-  ): Promise<readonly CheckedNow[]> {
+  async run(served: ServedCluster, to: SessionTo): Promise<readonly CheckedNow[]> {
     const arbiter = await this.arbiter(served, to(served.arbiter));
     const nodes = await Promise.all(
       served.cluster.nodes.map(async (node) => ({

@@ -1,3 +1,4 @@
+import { buffer } from 'node:stream/consumers';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { MEDIA_TYPES } from './rules/report-kind.ts';
 import { NoticeAttachments, type Attachment } from '../alerts/delivery/notice-attachments.ts';
@@ -24,11 +25,9 @@ export class AttachReport implements OnModuleInit {
   private async of(id: string): Promise<readonly Attachment[]> {
     const report = await this.reports.getFinished(EVERYTHING, id).catch(() => null);
     if (report === null || report.byteCount > MOST_ATTACHED_BYTES) return [];
-    const pieces: Buffer[] = [];
-    for await (const piece of this.reports.file(report)) pieces.push(piece as Buffer);
     const { fileName, format } = report;
     return [
-      { fileName, mediaType: MEDIA_TYPES[format], bytes: Buffer.concat(pieces) },
+      { fileName, mediaType: MEDIA_TYPES[format], bytes: await buffer(this.reports.file(report)) },
       {
         fileName: `${fileName}.signature.json`,
         mediaType: MEDIA_TYPES.json,

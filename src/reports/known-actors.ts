@@ -1,39 +1,32 @@
 import { Injectable } from '@nestjs/common';
+import type { Token } from '../access/token.entity.ts';
 import type { Actor, Person, TokenActor } from '../kernel/actor.ts';
+import type { ReportQuestion } from './report-source.ts';
 import type { Words } from './rules/words/words.ts';
-import { parseInstant, type Instant } from '../kernel/time.ts';
-import { Database } from '../platform/database/database.ts';
-import type { Scope } from '../kernel/scope.ts';
+import { parseInstant } from '../kernel/time.ts';
 import { ReportSourcesStore, type TokenCreated } from './report-sources.store.ts';
 
-export interface KnownToken {
-  readonly id: string;
-  readonly name: string;
+export interface KnownToken extends Pick<
+  Token,
+  'id' | 'name' | 'customerId' | 'createdAt' | 'expiresAt' | 'lastUsedAt'
+> {
   readonly scopes: readonly string[];
-  readonly customerId: string | null;
-  readonly createdAt: Instant;
-  readonly expiresAt: Instant | null;
-  readonly lastUsedAt: Instant | null;
   readonly isDeleted: boolean;
 }
 
-type Called = (actor: Actor | undefined) => string;
+type ActorName = (actor: Actor | undefined) => string;
 
 /** Names of actors. Those of deleted tokens come from the audit log. */
 @Injectable()
 export class KnownActors {
-  constructor(
-    private readonly database: Database,
-    private readonly sources: ReportSourcesStore,
-  ) {}
+  constructor(private readonly sources: ReportSourcesStore) {}
 
   /** The tokens within the scope, and the ones with these ids. */
-  async tokens(scope: Scope, ids: Iterable<string>): Promise<KnownToken[]> {
-    const session = this.database.read;
+  async tokens({ session, scope }: ReportQuestion, ids: Iterable<string>): Promise<KnownToken[]> {
     const wanted = new Set(ids);
-    const standing = await this.sources.tokens(session, scope, [...wanted]);
-    for (const { id } of standing) wanted.delete(id);
-    const known = standing.map((token): KnownToken => ({ ...token, isDeleted: false }));
+    const existing = await this.sources.tokens(session, scope, [...wanted]);
+    for (const { id } of existing) wanted.delete(id);
+    const known = existing.map((token): KnownToken => ({ ...token, isDeleted: false }));
     for (const id of wanted) {
       const created = await this.sources.creationOfToken(session, id);
       if (created) known.push(deleted(id, created));
@@ -41,11 +34,10 @@ export class KnownActors {
     return known;
   }
 
-  async called(scope: Scope, actors: readonly Actor[], words: Words): Promise<Called> {
-    const tokens = await this.tokens(
-      scope,
-      actors.filter(isToken).map(({ tokenId }) => tokenId),
-    );
+  async namesOf(question: ReportQuestion, actors: readonly Actor[]): Promise<ActorName> {
+    const { words } = question;
+    const ids = actors.filter(isToken).map(({ tokenId }) => tokenId);
+    const tokens = await this.tokens(question, ids);
     const names = new Map(tokens.map((token) => [token.id, nameOf(token, words)]));
     return (actor) => {
       if (actor?.kind !== 'token') return words.access.theService;

@@ -1,9 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { readNames } from './known-names.ts';
+import { ReportSourcesStore } from './report-sources.store.ts';
 import { csvOf } from './rules/csv.ts';
 import type { ReportDocument } from './rules/document.ts';
 import { jsonOf } from './rules/json.ts';
 import { reportDocument } from './rules/report-document.ts';
-import type { ReportFormat } from './rules/report-kind.ts';
 import { wordsIn } from './rules/words/words.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
@@ -22,6 +23,8 @@ import { Sources } from './sources.ts';
 const MOST_BYTES = 32 * 1024 * 1024;
 const MEBIBYTE = 1024 * 1024;
 
+const WRITERS = { csv: csvOf, json: jsonOf };
+
 export interface MadeReport {
   readonly bytes: Uint8Array;
   readonly document: ReportDocument;
@@ -32,6 +35,7 @@ export class MakeReport {
   constructor(
     private readonly database: Database,
     private readonly sources: Sources,
+    private readonly store: ReportSourcesStore,
     private readonly customers: CustomersStore,
     private readonly checkpoints: AuditCheckpoints,
     @Inject(CONFIG) private readonly config: Config,
@@ -54,11 +58,13 @@ export class MakeReport {
       madeAt: this.clock.now(),
     };
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
-    const body = await this.sources.of(kind).gather({ scope, frame, words: wordsIn(language), pace });
+    const session = this.database.read;
+    const names = await readNames(this.store, session, scope);
+    const body = await this.sources.of(kind).gather({ session, names, scope, frame, words: wordsIn(language), pace });
     // Taken after the data was read, so that it covers every event in the report.
     const { text, size, rootHash } = await this.checkpoints.current();
     const document = reportDocument({ ...frame, checkpoint: { text, size, rootHash } }, body);
-    const bytes = await bytesOf(document, format, pace, signal);
+    const bytes = await (format === 'pdf' ? drawInThread(document, signal) : encoded(WRITERS[format](document), pace));
     if (bytes.length > MOST_BYTES) throw new ReportFailure(tooLarge(`${MOST_BYTES / MEBIBYTE} MiB`));
     return { bytes, document };
   }
@@ -73,32 +79,16 @@ export class MakeReport {
   }
 }
 
-const bytesOf = (
-  document: ReportDocument,
-  format: ReportFormat,
-  pace: Pace,
-  signal: AbortSignal,
-): Promise<Uint8Array> => {
-  switch (format) {
-    case 'pdf':
-      return drawInThread(document, signal);
-    case 'csv':
-      return collected(csvOf(document), pace);
-    case 'json':
-      return collected(jsonOf(document), pace);
-  }
-};
-
-/** Encoding every piece by itself would take far more memory. */
+/** Encoding every piece separately would take far more memory. */
 const PIECES_PER_BUFFER = 1_000;
 
-const collected = async (pieces: Iterable<string>, pace: Pace): Promise<Uint8Array> => {
-  const encoded: Buffer[] = [];
+const encoded = async (pieces: Iterable<string>, pace: Pace): Promise<Uint8Array> => {
+  const buffers: Buffer[] = [];
   let waiting: string[] = [];
   let length = 0;
   const encode = (): void => {
     const bytes = Buffer.from(waiting.join(''));
-    encoded.push(bytes);
+    buffers.push(bytes);
     length += bytes.length;
     waiting = [];
     if (length > MOST_BYTES) throw new ReportFailure(tooLarge(`${MOST_BYTES / MEBIBYTE} MiB`));
@@ -110,5 +100,5 @@ const collected = async (pieces: Iterable<string>, pace: Pace): Promise<Uint8Arr
     await pace.between();
   }
   encode();
-  return Buffer.concat(encoded);
+  return Buffer.concat(buffers);
 };

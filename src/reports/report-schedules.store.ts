@@ -35,12 +35,8 @@ export class ReportSchedulesStore {
 
   /** Sets the next date. @returns false when another process was faster or the schedule was deleted */
   async advance(tx: Transaction, { id, nextAt }: ReportSchedule, next: Instant | null): Promise<boolean> {
-    const moved = await tx.manager.update(
-      ReportSchedule,
-      { id, ...(nextAt === null ? {} : { nextAt }) },
-      { nextAt: next },
-    );
-    return moved.affected === 1;
+    const unchanged = nextAt === null ? { id } : { id, nextAt };
+    return (await tx.manager.update(ReportSchedule, unchanged, { nextAt: next })).affected === 1;
   }
 
   /** @returns false when the row no longer has the expected version */

@@ -39,8 +39,8 @@ export class ReportSchedules {
   }
 
   /** @throws Refusal for an invalid schedule, one without a date in the next year, or an unknown customer */
-  async create(caller: Caller, { customerId: asked, deliver, ...wishes }: NewReportSchedule): Promise<ReportSchedule> {
-    const recurrence = demand(readRecurrence(wishes));
+  async create(caller: Caller, { customerId: asked, deliver, ...options }: NewReportSchedule): Promise<ReportSchedule> {
+    const recurrence = demand(readRecurrence(options));
     const createdAt = this.clock.now();
     demand(opensWithinAYear(recurrence, createdAt));
     const customerId = ownerFor(caller, asked);
@@ -50,7 +50,7 @@ export class ReportSchedules {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
       const schedule: ReportSchedule = {
         id: caller.newResourceId ?? randomUUIDv7(),
-        ...wishes,
+        ...options,
         customerId,
         byWebhook: deliver.includes('webhook'),
         byMail: deliver.includes('mail'),
@@ -83,15 +83,8 @@ export class ReportSchedules {
       const now = this.clock.now();
       const recurrence = readRecurrence(schedule);
       const next = recurrence.ok ? recurrence.value.next(now) : null;
-      const request = {
-        kind,
-        format,
-        language,
-        frameworks,
-        customerId,
-        scheduleId,
-        period: lastPeriod(covers, nextAt ?? now),
-      };
+      const period = lastPeriod(covers, nextAt ?? now);
+      const request = { kind, format, language, frameworks, customerId, scheduleId, ...period };
       await this.database.write(async (tx) => {
         if (await this.schedules.advance(tx, schedule, next)) await this.reports.enqueue(tx, THE_SERVICE, request);
       });

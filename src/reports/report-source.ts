@@ -1,4 +1,5 @@
 import { error, type Finding } from '../kernel/finding.ts';
+import type { Session } from '../platform/database/database.ts';
 import type { Body, ReportFrame } from './rules/document.ts';
 import { writtenCount } from './rules/formats.ts';
 import { MOST_ROWS } from './rules/report-document.ts';
@@ -8,15 +9,27 @@ import { EventLoopYielder } from '../votes/event-loop-yielder.ts';
 
 /** The report cannot be created, whatever is tried. Users see the finding. */
 export class ReportFailure extends Error {
-  readonly finding: Finding;
-
-  constructor(finding: Finding) {
+  constructor(readonly finding: Finding) {
     super(finding.message);
-    this.finding = finding;
   }
 }
 
+/** Current names by id. What was deleted is shown by its id. */
+export interface Names {
+  cluster(id: string | null): string;
+  arbiter(id: string | null): string;
+  /** Empty for the MSP. */
+  customer(id: string | null): string;
+  /** The cluster of a job or, without one, its arbiter. */
+  subject(job: { readonly clusterId: string | null; readonly arbiterId: string }): string;
+  /** The address of a node, or the name of an arbiter. */
+  host(id: string | null): string;
+}
+
+/** What a report is about, and what every source needs to gather its data. */
 export interface ReportQuestion {
+  readonly session: Session;
+  readonly names: Names;
   readonly scope: Scope;
   readonly frame: Omit<ReportFrame, 'checkpoint'>;
   readonly words: Words;
@@ -32,11 +45,8 @@ export interface ReportSource {
 export class Pace {
   private readonly yielder = new EventLoopYielder();
   private rows = 0;
-  private readonly signal: AbortSignal;
 
-  constructor(signal: AbortSignal) {
-    this.signal = signal;
-  }
+  constructor(private readonly signal: AbortSignal) {}
 
   /** Await this before each piece of work. @throws the reason of the abort signal */
   async between(): Promise<void> {

@@ -11,38 +11,29 @@ import { ConformanceRow } from '../conformance/conformance.entity.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import type { SshLogin } from '../kernel/ssh-login.ts';
-import type { Period } from '../kernel/time.ts';
+import { instant, type Period } from '../kernel/time.ts';
 import { Customer } from '../customers/customer.entity.ts';
 import { Job } from '../changes/job.entity.ts';
 import type { Session } from '../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../platform/database/plain-rows.ts';
 import { customerOf, ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Pace, ReportQuestion } from './report-source.ts';
+import type { SessionInReport } from './rules/kinds/access.ts';
 
 /** Few enough not to block the thread. */
 export const ROWS_PER_QUERY = 250;
 
 const A_PIECE = { order: { id: 'ASC' }, take: ROWS_PER_QUERY } as const;
 
-export type JobHead = Pick<
-  Job,
-  'id' | 'kind' | 'customerId' | 'clusterId' | 'arbiterId' | 'state' | 'finding' | 'createdAt' | 'startedAt' | 'endedAt'
->;
+export type JobHead = Pick<Job, (typeof JOB_COLUMNS)[number]>;
+export type ClusterHead = Pick<Cluster, 'id' | 'name' | 'customerId' | 'arbiterId' | 'state'>;
 
 export type TokenCreated = Pick<AuditEventRow, 'at' | 'customerId'> &
   Pick<Extract<AuditEvent, { kind: 'token.created' }>, 'data'>;
 
 export type ClusterDeleted = Pick<AuditEventRow, 'at'> & Pick<Extract<AuditEvent, { kind: 'cluster.deleted' }>, 'data'>;
 
-export interface SessionOnHost {
-  readonly host: string;
-  /** null for old sessions, whose login was not recorded. */
-  readonly login: SshLogin | null;
-  readonly from: number;
-  readonly to: number;
-  readonly commands: number;
-  readonly failed: number;
-}
+type SessionOnHost = Omit<SessionInReport, 'kind' | 'about'>;
 
 interface SessionRow extends PlainRow {
   readonly host: string;
@@ -75,44 +66,42 @@ const SERVED = `SELECT DISTINCT cluster_id AS "id", customer_id AS "customerId",
 @Injectable()
 export class ReportSourcesStore {
   /** @param kinds all if not given */
-  jobs(session: Session, { scope, frame, pace }: ReportQuestion, kinds?: readonly string[]): AsyncGenerator<JobHead> {
-    return walk<Job>(pace, 'createdAt', frame.period, () => {
-      const query = jobHeads(session);
-      if (kinds) query.andWhere('row.kind IN (:...kinds)', { kinds });
-      return owned(query, scope);
-    });
+  jobs({ session, scope, frame, pace }: ReportQuestion, kinds?: readonly string[]): AsyncGenerator<JobHead> {
+    const query = jobHeads(session);
+    if (kinds) query.andWhere('row.kind IN (:...kinds)', { kinds });
+    return walkByTime(pace, 'createdAt', frame.period, owned(query, scope));
   }
 
   /** @param kinds `of tokens`: all actions of tokens */
   events(
-    session: Session,
-    { scope, frame, pace }: ReportQuestion,
+    { session, scope, frame, pace }: ReportQuestion,
     kinds: readonly string[] | 'of tokens',
     period = frame.period,
   ): AsyncGenerator<AuditEventRow> {
-    return walk(pace, 'at', period, () => {
-      const query = session.manager.createQueryBuilder(AuditEventRow, 'row');
-      // Not at the start: keys are sorted, so for a person `issuer` comes first.
-      if (kinds === 'of tokens') query.andWhere('row.actor LIKE :tokens', { tokens: '%"kind":"token"%' });
-      else query.andWhere('row.kind IN (:...kinds)', { kinds });
-      return owned(query, scope);
-    });
+    const query = session.manager.createQueryBuilder(AuditEventRow, 'row');
+    // Not at the start: keys are sorted, so for a person `issuer` comes first.
+    if (kinds === 'of tokens') query.andWhere('row.actor LIKE :tokens', { tokens: '%"kind":"token"%' });
+    else query.andWhere('row.kind IN (:...kinds)', { kinds });
+    return walkByTime(pace, 'at', period, owned(query, scope));
   }
 
-  certificates(session: Session, { scope, frame, pace }: ReportQuestion): AsyncGenerator<Certificate> {
+  certificates({ session, scope, frame, pace }: ReportQuestion): AsyncGenerator<Certificate> {
     const states = ['reserved', 'discarded'];
-    return walk(pace, 'createdAt', frame.period, () => {
-      const query = session.manager.createQueryBuilder(Certificate, 'row');
-      return owned(query.andWhere('row.state NOT IN (:...states)', { states }), scope);
-    });
+    const query = session.manager.createQueryBuilder(Certificate, 'row');
+    return walkByTime(
+      pace,
+      'createdAt',
+      frame.period,
+      owned(query.andWhere('row.state NOT IN (:...states)', { states }), scope),
+    );
   }
 
   /** Jobs that were in progress at any time of the period. */
-  jobsUnderWay(session: Session, scope: Scope, { from, to }: Period, after: string): Promise<JobHead[]> {
+  jobsUnderWay({ session, scope, pace }: ReportQuestion, { from, to }: Period): AsyncGenerator<JobHead> {
     const query = jobHeads(session)
-      .where('row.id > :after AND row.createdAt < :to', { after, to })
+      .where('row.createdAt < :to', { to })
       .andWhere('(row.endedAt IS NULL OR row.endedAt >= :from)', { from });
-    return owned(query, scope).orderBy('row.id', 'ASC').limit(ROWS_PER_QUERY).getMany();
+    return walkByKey(pace, 'id', owned(query, scope));
   }
 
   /** The commands of a job in the period, summed up by host and login. */
@@ -121,8 +110,8 @@ export class ReportSourcesStore {
     return rows.map(({ host, login, begun, ended, commands, failed }) => ({
       host,
       login: login === null ? null : (JSON.parse(login) as SshLogin),
-      from: Number(begun),
-      to: Number(ended),
+      at: instant(Number(begun)),
+      lengthMs: Math.max(0, Number(ended) - Number(begun)),
       commands: Number(commands),
       failed: Number(failed),
     }));
@@ -134,11 +123,7 @@ export class ReportSourcesStore {
     return session.manager.find(Customer, { select: { id: true, name: true }, where, ...A_PIECE });
   }
 
-  clusters(
-    session: Session,
-    scope: Scope,
-    after: string,
-  ): Promise<Pick<Cluster, 'id' | 'name' | 'customerId' | 'arbiterId' | 'state'>[]> {
+  clusters(session: Session, scope: Scope, after: string): Promise<ClusterHead[]> {
     const select = { id: true, name: true, customerId: true, arbiterId: true, state: true } as const;
     return session.manager.find(Cluster, { select, where: { id: MoreThan(after), ...ownedBy(scope) }, ...A_PIECE });
   }
@@ -154,7 +139,7 @@ export class ReportSourcesStore {
     return session.manager
       .createQueryBuilder(AuditEventRow, 'row')
       .where("row.customerId = :customerId AND row.kind = 'cluster.deleted'", { customerId })
-      .andWhere('row.data LIKE :said', { said: `%"clusterId":"${id}"%` })
+      .andWhere('row.data LIKE :pattern', { pattern: `%"clusterId":"${id}"%` })
       .orderBy('row.seq', 'DESC')
       .limit(1)
       .getOne() as Promise<ClusterDeleted | null>;
@@ -170,19 +155,18 @@ export class ReportSourcesStore {
     return session.manager.find(Arbiter, { select: { id: true, name: true } });
   }
 
-  /** @param after the id of the last subject read */
-  conformance(session: Session, scope: Scope, after: string): Promise<ConformanceRow[]> {
-    const where = { subjectId: MoreThan(after), ...ownedBy(scope) };
-    return session.manager.find(ConformanceRow, { where, order: { subjectId: 'ASC' }, take: ROWS_PER_QUERY });
+  conformance({ session, scope, pace }: ReportQuestion): AsyncGenerator<ConformanceRow> {
+    return walkByKey(pace, 'subjectId', owned(session.manager.createQueryBuilder(ConformanceRow, 'row'), scope));
   }
 
   /** Conformance alerts whose problem existed at any time of the period. */
-  deviations(session: Session, scope: Scope, { from, to }: Period, after: string): Promise<Alert[]> {
+  deviations({ session, scope, frame, pace }: ReportQuestion): AsyncGenerator<Alert> {
+    const { from, to } = frame.period;
     const query = session.manager
       .createQueryBuilder(Alert, 'row')
-      .where("row.rule = 'not_conformant' AND row.since < :to AND row.id > :after", { to, after })
+      .where("row.rule = 'not_conformant' AND row.since < :to", { to })
       .andWhere('COALESCE(row.clearedAt, row.resolvedAt, :to) >= :from', { from, to });
-    return owned(query, scope).orderBy('row.id', 'ASC').limit(ROWS_PER_QUERY).getMany();
+    return walkByKey(pace, 'id', owned(query, scope));
   }
 
   /** @param ids of jobs and campaigns */
@@ -204,7 +188,10 @@ export class ReportSourcesStore {
   creationOfToken(session: Session, id: string): Promise<TokenCreated | null> {
     return session.manager
       .createQueryBuilder(AuditEventRow, 'row')
-      .where("row.id > :id AND row.kind = 'token.created' AND row.data LIKE :said", { id, said: `%"tokenId":"${id}"%` })
+      .where("row.id > :id AND row.kind = 'token.created' AND row.data LIKE :pattern", {
+        id,
+        pattern: `%"tokenId":"${id}"%`,
+      })
       .orderBy('row.id', 'ASC')
       .limit(1)
       .getOne() as Promise<TokenCreated | null>;
@@ -223,14 +210,15 @@ const owned = <T extends ObjectLiteral>(query: SelectQueryBuilder<T>, scope: Sco
   scope.kind === 'customer' ? query.andWhere('row.customerId = :customerId', { customerId: scope.customerId }) : query;
 
 /** Reads rows in pieces, in the order of time. */
-const walk = <T extends ObjectLiteral & { readonly id: string }>(
+const walkByTime = <T extends ObjectLiteral & { readonly id: string }>(
   pace: Pace,
   moment: keyof T & string,
   { from, to }: Period,
-  query: () => SelectQueryBuilder<T>,
+  query: SelectQueryBuilder<T>,
 ): AsyncGenerator<T> =>
   pace.walk<T>((last) =>
-    query()
+    query
+      .clone()
       .andWhere(`row.${moment} >= :from AND row.${moment} < :to`, { from, to })
       .andWhere(`(row.${moment} > :at OR (row.${moment} = :at AND row.id > :id))`, {
         at: last?.[moment] ?? -1,
@@ -241,3 +229,13 @@ const walk = <T extends ObjectLiteral & { readonly id: string }>(
       .limit(ROWS_PER_QUERY)
       .getMany(),
   );
+
+/** Reads rows in pieces, in the order of their key. */
+const walkByKey = <T extends ObjectLiteral>(
+  pace: Pace,
+  key: keyof T & string,
+  query: SelectQueryBuilder<T>,
+): AsyncGenerator<T> => {
+  query.andWhere(`row.${key} > :after`).orderBy(`row.${key}`, 'ASC').limit(ROWS_PER_QUERY);
+  return pace.walk<T>((last) => query.setParameter('after', last?.[key] ?? '').getMany());
+};

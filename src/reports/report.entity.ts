@@ -11,9 +11,8 @@ import type { DetachedSignature } from '../audit/checkpoints.ts';
 /** `running` also after a crash, until another run takes over. */
 export type ReportState = 'queued' | 'running' | 'done' | 'failed';
 
-/** The file is stored in parts in the database, because processes share nothing else. */
-@Entity('reports')
-export class Report {
+/** The columns that reports and their schedules share. */
+abstract class ReportDefinition {
   @PrimaryColumn(id())
   id!: string;
 
@@ -34,6 +33,13 @@ export class Report {
   @Column(id({ name: 'customer_id', nullable: true }))
   customerId!: string | null;
 
+  @Column(count())
+  version!: number;
+}
+
+/** The file is stored in parts in the database, because processes share nothing else. */
+@Entity('reports')
+export class Report extends ReportDefinition {
   @Column(instant({ name: 'from_at' }))
   from!: Instant;
 
@@ -81,9 +87,6 @@ export class Report {
   @Column(instant({ name: 'due_at', nullable: true }))
   dueAt!: Instant | null;
 
-  @Column(count())
-  version!: number;
-
   @Index()
   @Column(instant({ name: 'created_at' }))
   createdAt!: Instant;
@@ -113,26 +116,7 @@ export class ReportPart {
 }
 
 @Entity('report_schedules')
-export class ReportSchedule {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Index()
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
-  @Column(word())
-  kind!: ReportKind;
-
-  @Column(word())
-  format!: ReportFormat;
-
-  @Column(word())
-  language!: ReportLanguage;
-
-  @Column(json())
-  frameworks!: readonly Framework[];
-
+export class ReportSchedule extends ReportDefinition {
   @Column(word())
   covers!: Covered;
 
@@ -152,9 +136,6 @@ export class ReportSchedule {
   @Index()
   @Column(instant({ name: 'next_at', nullable: true }))
   nextAt!: Instant | null;
-
-  @Column(count())
-  version!: number;
 
   @Column(instant({ name: 'created_at' }))
   createdAt!: Instant;

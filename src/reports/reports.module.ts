@@ -8,7 +8,6 @@ import { VotesModule } from '../votes/votes.module.ts';
 import { AttachReport } from './attach-report.ts';
 import { JobsOnRecord } from './jobs-on-record.ts';
 import { KnownActors } from './known-actors.ts';
-import { KnownNames } from './known-names.ts';
 import { MakeReport } from './make-report.ts';
 import { ReportSchedulesController } from './report-schedules.controller.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
@@ -30,7 +29,7 @@ import { WorkReports } from './work-reports.ts';
   controllers: [ReportsController, ReportSchedulesController],
   providers: [
     ...[ReportsStore, ReportSourcesStore, ReportSchedulesStore],
-    ...[KnownNames, KnownActors, JobsOnRecord, ...SOURCE_PROVIDERS, Sources],
+    ...[KnownActors, JobsOnRecord, ...SOURCE_PROVIDERS, Sources],
     ...[Reports, ReportSchedules, MakeReport, RunReport, WorkReports, SendReportNotice, AttachReport],
   ],
 })

@@ -7,12 +7,7 @@ import { insertRows } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Report, ReportPart } from './report.entity.ts';
 
-export interface ReportFilter {
-  readonly customerId?: string | undefined;
-  readonly kind?: Report['kind'] | undefined;
-  readonly state?: Report['state'] | undefined;
-  readonly scheduleId?: string | undefined;
-}
+type ReportFilter = Partial<Pick<Report, 'kind' | 'state'> & Record<'customerId' | 'scheduleId', string>>;
 
 @Injectable()
 export class ReportsStore {
@@ -67,11 +62,7 @@ export class ReportsStore {
   }
 
   /** Makes an unfinished report available to the next run. */
-  async release(
-    tx: Transaction,
-    { id, run }: Pick<Report, 'id' | 'run'>,
-    change: Pick<Report, 'dueAt' | 'attempts'>,
-  ): Promise<void> {
+  async release(tx: Transaction, { id, run }: Report, change: Pick<Report, 'dueAt' | 'attempts'>): Promise<void> {
     await tx.manager.update(Report, { id, run: run ?? IsNull(), state: 'running' }, change);
   }
 
@@ -114,10 +105,8 @@ export class ReportsStore {
       take: limit,
     });
     if (old.length === 0) return 0;
-    await this.dropParts(
-      tx,
-      old.flatMap(({ run }) => run ?? []),
-    );
+    const runs = old.flatMap(({ run }) => run ?? []);
+    await this.dropParts(tx, runs);
     await tx.manager.delete(Report, { id: In(old.map(({ id }) => id)) });
     return old.length;
   }

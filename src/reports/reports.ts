@@ -24,12 +24,7 @@ const MOST_UNFINISHED = 50;
 /** Few, because their files are large. */
 const PRUNED_AT_ONCE = 10;
 
-export type ReportRequest = Pick<
-  Report,
-  'kind' | 'format' | 'language' | 'frameworks' | 'customerId' | 'scheduleId'
-> & {
-  readonly period: Period;
-};
+type ReportRequest = Pick<Report, 'kind' | 'format' | 'language' | 'frameworks' | 'customerId' | 'scheduleId'> & Period;
 
 @Injectable()
 export class Reports implements OnModuleInit {
@@ -74,7 +69,7 @@ export class Reports implements OnModuleInit {
   }
 
   /** @throws Refusal for an invalid period, an unknown customer, or too many unfinished reports */
-  async create(caller: Caller, { customerId: asked, from, to, ...wishes }: NewReport): Promise<Report> {
+  async create(caller: Caller, { customerId: asked, from, to, ...options }: NewReport): Promise<Report> {
     const period = reportPeriod(from, to, this.clock.now());
     if (!period.ok) {
       const [finding] = period.findings;
@@ -87,28 +82,22 @@ export class Reports implements OnModuleInit {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
       if ((await this.reports.countUnfinished(tx, customerId)) >= MOST_UNFINISHED)
         throw conflict('too_many_reports', `${MOST_UNFINISHED} reports are not finished yet. Wait for some of them.`);
-      const request = { ...wishes, customerId, period: period.value, scheduleId: null };
+      const request = { ...options, customerId, ...period.value, scheduleId: null };
       return this.enqueue(tx, caller.actor, request, caller.newResourceId ?? randomUUIDv7());
     });
   }
 
   /** Creates a report in the caller's transaction. `WorkReports` makes its file later. */
-  async enqueue(
-    tx: Transaction,
-    actor: Actor,
-    { period, ...request }: ReportRequest,
-    id = randomUUIDv7(),
-  ): Promise<Report> {
+  async enqueue(tx: Transaction, actor: Actor, request: ReportRequest, id = randomUUIDv7()): Promise<Report> {
     const { kind, format, customerId } = request;
     const customer = customerId === null ? null : await this.customers.find(tx, EVERYTHING, customerId);
     const now = this.clock.now();
     const report: Report = {
       id,
       ...request,
-      ...period,
       state: 'queued',
       finding: null,
-      fileName: reportFileName({ kind, format, customer: customer?.name ?? null, period }),
+      fileName: reportFileName({ kind, format, customer: customer?.name ?? null, period: request }),
       byteCount: null,
       sha256: null,
       checkpoint: null,

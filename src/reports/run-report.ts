@@ -49,7 +49,10 @@ export class RunReport {
     try {
       await this.keep(taken, await this.make.run(taken, AbortSignal.any([signal, lost.signal])));
     } catch (thrown) {
-      await this.handleFailure(taken, thrown, { isStopping: signal.aborted, isLost: lost.signal.aborted });
+      if (lost.signal.aborted) return;
+      // An interrupted attempt does not count.
+      if (signal.aborted) await this.release(taken, taken.attempts - 1);
+      else await this.handleFailure(taken, thrown);
     } finally {
       clearInterval(keeper);
     }
@@ -61,7 +64,7 @@ export class RunReport {
       const isOurs = await this.database.write((tx) => this.reports.extend(tx, id, run ?? '', until));
       if (!isOurs) lost.abort(new Error('another run has taken over, or the report was deleted'));
     } catch (thrown) {
-      // If the database stays away, the lease expires.
+      // If the database stays unavailable, the lease expires.
       this.log.warn(thrown);
     }
   }
@@ -107,22 +110,15 @@ export class RunReport {
     }
   }
 
-  private async handleFailure(
-    report: Report,
-    thrown: unknown,
-    { isStopping, isLost }: { readonly isStopping: boolean; readonly isLost: boolean },
-  ): Promise<void> {
-    if (isLost) return;
-    // An interrupted attempt does not count.
-    if (isStopping) return this.release(report, report.attempts - 1);
+  private async handleFailure(report: Report, thrown: unknown): Promise<void> {
     if (thrown instanceof ReportFailure) return this.fail(report, thrown.finding);
     this.log.error(thrown);
     if (report.attempts >= MOST_ATTEMPTS) return this.fail(report, GAVE_UP);
     await this.release(report, report.attempts);
   }
 
-  private async release({ id, run }: Report, attempts: number): Promise<void> {
-    await this.database.write((tx) => this.reports.release(tx, { id, run }, { dueAt: this.clock.now(), attempts }));
+  private async release(report: Report, attempts: number): Promise<void> {
+    await this.database.write((tx) => this.reports.release(tx, report, { dueAt: this.clock.now(), attempts }));
   }
 
   private async fail(report: Report, finding: Finding): Promise<void> {

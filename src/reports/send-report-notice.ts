@@ -27,13 +27,11 @@ export class SendReportNotice {
     if (!schedule) return;
     const { byWebhook, byMail } = schedule;
     const customer = customerId === null ? null : await this.customers.find(tx, EVERYTHING, customerId);
-    const { event, data, subject, text } = noticeOf(report, customer?.name ?? null);
+    const { data, ...notice } = noticeOf(report, customer?.name ?? null);
     await this.outbox.run(tx, {
-      event,
+      ...notice,
       customerId,
       occurredAt,
-      subject,
-      text,
       channels: [...(byWebhook ? (['webhook'] as const) : []), ...(byMail ? (['mail'] as const) : [])],
       data: { reportId, scheduleId, customerId, kind, format, from: iso(from), to: iso(to), ...data },
     });
@@ -44,10 +42,10 @@ const noticeOf = (report: Report, customer: string | null) => {
   const { id, kind, language, from, to, state, finding } = report;
   const words = wordsIn(language);
   const { title } = words.kinds[kind];
-  const whose = customer ?? words.everything;
+  const owner = customer ?? words.everything;
   const days = `${writtenDay(from, language)} – ${writtenDay(plus(to, -1), language)}`;
-  const subject = `${title}: ${whose}, ${days}`;
-  const text = (...lines: readonly string[]) => [`${title} – ${whose}`, `${days} (UTC)`, '', ...lines, ''].join('\n');
+  const subject = `${title}: ${owner}, ${days}`;
+  const text = (...lines: readonly string[]) => [`${title} – ${owner}`, `${days} (UTC)`, '', ...lines, ''].join('\n');
   if (state === 'failed')
     return {
       event: 'report.failed' as const,

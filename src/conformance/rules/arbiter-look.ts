@@ -26,15 +26,11 @@ export interface QnetdProcess {
 const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '');
 
 export const arbiterLook = (sections: Sections, askedAt: Instant): ArbiterLook => {
-  const { clockOffsetMs, machineId, addresses, packages } = hostFacts(sections, askedAt);
   const [before, after] = [pidsOf(answer(sections, 'pidsBefore')), pidsOf(answer(sections, 'pidsAfter'))];
   const ruleset = answer(sections, 'ruleset');
   const oldTables = answer(sections, 'oldTables');
   return {
-    clockOffsetMs,
-    machineId,
-    addresses,
-    packages,
+    ...hostFacts(sections, askedAt),
     qnetds: qnetdsOf(answer(sections, 'qnetds')),
     mainPids: before && after ? new Set([...before, ...after]) : null,
     keys: readKeys(answer(sections, 'keys')),

@@ -1,9 +1,8 @@
 import type { Finding } from '../../kernel/finding.ts';
 
 /** `unknown`: the host could not be read, or its output was not understood. That never counts as `met` (invariant 21). */
-export type CheckResult = 'met' | 'failed' | 'unknown';
-
-export const CHECK_RESULTS = ['met', 'failed', 'unknown'] as const satisfies readonly CheckResult[];
+export const CHECK_RESULTS = ['met', 'failed', 'unknown'] as const;
+export type CheckResult = (typeof CHECK_RESULTS)[number];
 
 /** The values on which a result is based: an argument list, a user id, a line. Never a secret. */
 export type Evidence = Readonly<Record<string, string | number | boolean | null | readonly string[]>>;
@@ -16,7 +15,7 @@ export const met = (evidence: Evidence): Verdict => ({ result: 'met', evidence }
 export const unknown = (evidence: Evidence): Verdict => ({ result: 'unknown', evidence });
 /** For a host or daemon that could not be reached, which has an alert of its own. */
 export const unreached = ({ code, message }: Finding): Verdict => unknown({ finding: code, message });
-/** @param mend see `conformance/rules/mend.ts` */
+/** @param mend how to fix it; see `fixes.ts` */
 export const failed = (mend: string, evidence: Evidence): Verdict => ({ result: 'failed', mend, evidence });
 export const metIf = (holds: boolean, mend: string, evidence: Evidence): Verdict =>
   holds ? met(evidence) : failed(mend, evidence);
@@ -81,5 +80,6 @@ const limited = (items: readonly string[]): readonly string[] => {
   return more > 0 ? [...first, `… and ${more} more`] : first;
 };
 
-const clipped = (text: string, most: number): string => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
+export const clipped = (text: string, most: number): string =>
+  text.length > most ? `${text.slice(0, most - 1)}…` : text;
 const printable = (text: string): string => clipped(text.replaceAll(/[\p{Cc}\u2028\u2029]/gu, '\uFFFD'), MAX_TEXT);

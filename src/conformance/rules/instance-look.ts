@@ -28,12 +28,9 @@ const MOST_WORDS = 200;
 
 export const instanceLook = (sections: Sections, subject: string): InstanceLook => {
   const identity = answer(sections, 'identity') ?? '';
-  const { machineId, addresses, packages } = hostFacts(sections, instant(0));
   const userIds = /^Uid:\s+(\d+)\s+(\d+)\s+(\d+)\s+(\d+)$/m.exec(identity);
   return {
-    machineId,
-    addresses,
-    packages,
+    ...hostFacts(sections, instant(0)),
     pid: pidOf(answer(sections, 'pid')),
     words: wordsOf(answer(sections, 'arguments')),
     isPkixDisabled: isPkixDisabled(answer(sections, 'environment')),

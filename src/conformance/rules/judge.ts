@@ -11,13 +11,8 @@ export interface KeptCheck extends CheckedNow {
   readonly unjudged?: number;
 }
 
-export type ConformanceState = 'conformant' | 'not-conformant' | 'unknown';
-
-export const CONFORMANCE_STATES = [
-  'conformant',
-  'not-conformant',
-  'unknown',
-] as const satisfies readonly ConformanceState[];
+export const CONFORMANCE_STATES = ['conformant', 'not-conformant', 'unknown'] as const;
+export type ConformanceState = (typeof CONFORMANCE_STATES)[number];
 
 /** One failed check makes the subject non-conformant; otherwise one unknown check makes it unknown (invariant 21). */
 export const conformanceState = (checks: readonly Pick<CheckedNow, 'result'>[]): ConformanceState => {

@@ -112,7 +112,7 @@ const OPERATORS = ['==', '!=', 'in'];
 export const conditionHolds = ({ value }: Statement, asked: Asked): Holds => {
   if (!isRow(value) || !OPERATORS.includes(String(value['op'])) || !isRow(value['left'])) return 'unclear';
   const negated = value['op'] === '!=';
-  const { left, right } = { left: value['left'], right: value['right'] };
+  const { left, right } = value;
   if (isRow(left['payload'])) return ofPayload(left['payload'], right, negated, asked);
   if (isRow(left['meta'])) return ofMeta(left['meta']['key'], right, negated, asked);
   if (isRow(left['ct']) && left['ct']['key'] === 'state') return ofWords(right, negated, ['new'], asked.place);

@@ -33,10 +33,9 @@ export const placeIn = (family: string, table: string, name: string): string => 
 /** Far more than any arbiter has. */
 const MAX_OBJECTS = 20_000;
 
-const words = (row: Row, ...keys: readonly string[]): readonly string[] | null => {
-  const found = keys.map((key) => row[key]);
-  return found.every((value) => typeof value === 'string') ? found : null;
-};
+/** The family, table and name of an object; null if one is missing. */
+const placeOf = ({ family, table }: Row, name: unknown): readonly [string, string, string] | null =>
+  typeof family === 'string' && typeof table === 'string' && typeof name === 'string' ? [family, table, name] : null;
 
 const statementsOf = (expr: unknown): Rule | null => {
   if (!Array.isArray(expr)) return null;
@@ -50,11 +49,10 @@ const statementsOf = (expr: unknown): Rule | null => {
 
 /** Without `policy` a base chain accepts (nft(8)). */
 const baseChainOf = (row: Row): BaseChain | null => {
-  const [family, table, chain] = words(row, 'family', 'table', 'name') ?? [];
-  if (family === undefined || table === undefined || chain === undefined) return null;
-  return row['hook'] === 'input' && row['type'] === 'filter'
-    ? { family, table, chain, drops: row['policy'] === 'drop' }
-    : null;
+  const place = placeOf(row, row['name']);
+  if (!place || row['hook'] !== 'input' || row['type'] !== 'filter') return null;
+  const [family, table, chain] = place;
+  return { family, table, chain, drops: row['policy'] === 'drop' };
 };
 
 /** @returns null if the text is not a valid rule set */
@@ -71,18 +69,18 @@ export const readRuleset = (text: string): Ruleset | null => {
       if (chain) baseChains.push(chain);
     }
     if (kind === 'rule') {
-      const place = words(value, 'family', 'table', 'chain');
+      const place = placeOf(value, value['chain']);
       const rule = statementsOf(value['expr']);
       if (!place || !rule) return null;
-      const key = placeIn(place[0] ?? '', place[1] ?? '', place[2] ?? '');
+      const key = placeIn(...place);
       rules.set(key, [...(rules.get(key) ?? []), rule]);
     }
     if (kind === 'set') {
-      const place = words(value, 'family', 'table', 'name');
+      const place = placeOf(value, value['name']);
       if (!place) return null;
       const elements: unknown = value['elem'] ?? [];
       const isPlain = Array.isArray(elements) && typeof value['type'] === 'string';
-      sets.set(placeIn(place[0] ?? '', place[1] ?? '', place[2] ?? ''), isPlain ? (elements as unknown[]) : null);
+      sets.set(placeIn(...place), isPlain ? (elements as unknown[]) : null);
     }
   }
   return { baseChains, rules, sets };

@@ -18,12 +18,8 @@ export interface NodeLook extends Pick<HostFacts, 'clockOffsetMs' | 'machineId' 
 }
 
 export const nodeLook = (sections: Sections, askedAt: Instant): NodeLook => {
-  const { clockOffsetMs, machineId, addresses, packages } = hostFacts(sections, askedAt);
   return {
-    clockOffsetMs,
-    machineId,
-    addresses,
-    packages,
+    ...hostFacts(sections, askedAt),
     config: configOf(answer(sections, 'config')),
     running: cmapOf(answer(sections, 'cmap')),
     keyMode: /^([0-7]{3,4}) \S*\/key4\.db$/m.exec(answer(sections, 'modes') ?? '')?.[1] ?? null,

@@ -38,12 +38,6 @@ const known = (texts: readonly string[]): readonly Known[] =>
 const ofFamily = (all: readonly Known[], family: 4 | 6): AddressRanges =>
   union(all.flatMap(({ address }) => (address.family === family ? [[address.value, address.value] as const] : [])));
 
-/** Unexpected addresses that can reach the port. */
-interface Reached {
-  readonly family: 4 | 6;
-  readonly strangers: AddressRanges;
-}
-
 /** Rules that were not understood can only block more addresses. Addresses that the other rules block are therefore certainly blocked. */
 export const portVerdict = (guarded: GuardedPort): Verdict => {
   const { port, ruleset, nodes, others, oldTables } = guarded;
@@ -71,7 +65,9 @@ export const portVerdict = (guarded: GuardedPort): Verdict => {
   const evidence: Evidence = {
     port,
     expected,
-    admits: open.map((one) => `${whoIn(one, ofFamily(allowed, one.family))} over IPv${one.family}`),
+    admits: open.map(
+      ({ family, strangers }) => `${describe(family, strangers, ofFamily(allowed, family))} over IPv${family}`,
+    ),
     shutOut: missing.map(({ text }) => text),
   };
   if (open.length === 0 && missing.length === 0) return met(evidence);
@@ -83,7 +79,8 @@ export const portVerdict = (guarded: GuardedPort): Verdict => {
 /** The most addresses that are listed. */
 const MAX_LISTED = 10;
 
-const whoIn = ({ family, strangers }: Reached, allowed: AddressRanges): string => {
+/** Describes the unexpected addresses that can reach the port. */
+const describe = (family: 4 | 6, strangers: AddressRanges, allowed: AddressRanges): string => {
   if (without(everyAddress(family), union(strangers, allowed)).length === 0) return 'every address';
   const named = listed(strangers, MAX_LISTED)?.map((value) => addressText({ family, value }));
   return named?.join(', ') ?? 'many addresses';

@@ -123,29 +123,18 @@ const notConfirmed = () => {
   return invalid('name_not_confirmed', message, [error('name_not_confirmed', 'name', message)]);
 };
 
-const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers): Finding[] => [
-  ...clusters.map((name) =>
-    error(
-      'cluster_still_there',
-      name,
-      `Off-board the cluster "${name}", then delete it with DELETE /v1/clusters/{id}.`,
-    ),
-  ),
-  ...(instances > 0
-    ? [
-        error(
-          'instance_still_there',
-          customer,
-          'This customer has its own qnetd instance. Remove it with a retire-instance job.',
-          { instances },
-        ),
-      ]
-    : []),
-  ...(jobs > 0
-    ? [
-        error('job_still_there', customer, `Unfinished jobs of this customer: ${jobs}. GET /v1/jobs lists them.`, {
-          jobs,
-        }),
-      ]
-    : []),
-];
+const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers): Finding[] => {
+  const findings = clusters.map((name) => {
+    const message = `Off-board the cluster "${name}", then delete it with DELETE /v1/clusters/{id}.`;
+    return error('cluster_still_there', name, message);
+  });
+  if (instances > 0) {
+    const message = 'This customer has its own qnetd instance. Remove it with a retire-instance job.';
+    findings.push(error('instance_still_there', customer, message, { instances }));
+  }
+  if (jobs > 0) {
+    const message = `Unfinished jobs of this customer: ${jobs}. GET /v1/jobs lists them.`;
+    findings.push(error('job_still_there', customer, message, { jobs }));
+  }
+  return findings;
+};

@@ -19,14 +19,10 @@ export class ErasureStore {
       'SELECT name FROM clusters WHERE customer_id = ? ORDER BY id',
       [customerId],
     );
-    const count = async (sql: string) =>
-      Number((await plainRows<{ n: number | string }>(session, sql, [customerId]))[0]?.n ?? 0);
     return {
       clusters: clusters.map(({ name }) => name),
-      instances: await count('SELECT COUNT(*) AS n FROM qnetd_instances WHERE customer_id = ?'),
-      jobs: await count(
-        "SELECT COUNT(*) AS n FROM jobs WHERE customer_id = ? AND state IN ('queued', 'running', 'frozen')",
-      ),
+      instances: await count(session, 'qnetd_instances WHERE customer_id = ?', customerId),
+      jobs: await count(session, "jobs WHERE customer_id = ? AND state IN ('queued', 'running', 'frozen')", customerId),
     };
   }
 
@@ -41,13 +37,8 @@ export class ErasureStore {
     return last?.kind === 'customer.deleted' ? (JSON.parse(last.data) as { name: string }).name : null;
   }
 
-  async runsBegun(session: Session, customerId: string): Promise<number> {
-    const [row] = await plainRows<{ n: number | string }>(
-      session,
-      "SELECT COUNT(*) AS n FROM audit_events WHERE customer_id = ? AND kind = 'customer.erasure-begun'",
-      [customerId],
-    );
-    return Number(row?.n ?? 0);
+  runsBegun(session: Session, customerId: string): Promise<number> {
+    return count(session, "audit_events WHERE customer_id = ? AND kind = 'customer.erasure-begun'", customerId);
   }
 
   async idsOf(session: Session, each: string, customerId: string): Promise<string[]> {
@@ -62,11 +53,16 @@ export class ErasureStore {
     const columns = Object.keys(rule.set);
     const values = Object.values(rule.set);
     const set = columns.map((column) => `${column} = ?`).join(', ');
-    const isFull = columns.map((column) => `${column} IS DISTINCT FROM ?`).join(' OR ');
-    const sql = `UPDATE ${table} SET ${set} WHERE ${where} AND (${isFull})`;
+    const differs = columns.map((column) => `${column} IS DISTINCT FROM ?`).join(' OR ');
+    const sql = `UPDATE ${table} SET ${set} WHERE ${where} AND (${differs})`;
     return changeRows(tx, sql, [...values, ...idsFor(where, id), ...values]);
   }
 }
+
+const count = async (session: Session, from: string, customerId: string): Promise<number> => {
+  const [row] = await plainRows(session, `SELECT COUNT(*) AS n FROM ${from}`, [customerId]);
+  return Number(row?.['n'] ?? 0);
+};
 
 /** One for each parameter of the statement. */
 const idsFor = (sql: string, id: string): string[] => Array.from(sql.matchAll(/\?/g), () => id);

@@ -6,7 +6,6 @@ import type { ClusterFigures, ConformanceFigures, CheckedArbiter, OwnCertificate
 
 /** The fleet metrics of one scrape. */
 export class FleetSeries {
-  readonly #now: Instant;
   readonly #state = new GaugeFamily(
     'umpire_vote_state',
     'Always 1. The labels state and presence describe the vote of the cluster.',
@@ -38,19 +37,17 @@ export class FleetSeries {
     '0 if the database could not be read for this scrape, otherwise 1.',
   );
 
-  constructor(now: Instant) {
-    this.#now = now;
-  }
+  constructor(private readonly now: Instant) {}
 
   cluster(figures: ClusterFigures): void {
     const { clusterId, cluster, customer, arbiter, vote, certificateEnds, looks } = figures;
     const labels = labelText({ customer, cluster, arbiter, cluster_id: clusterId });
-    const state = stateNow(vote, this.#now);
+    const state = stateNow(vote, this.now);
     const presence = state === 'unknown' ? 'unknown' : (vote?.presence ?? 'unknown');
     this.#state.set(`${labels},state="${state}",presence="${presence}"`, 1);
     const since = vote?.state === state ? vote.since : vote?.freshUntil;
     if (since) this.#since.set(labels, since / SECOND_MS);
-    if (vote && isCurrent(vote, this.#now)) this.#lossesOf(labels, vote.lossesWithArbiter, vote.lossesWithoutArbiter);
+    if (vote && isCurrent(vote, this.now)) this.#lossesOf(labels, vote.lossesWithArbiter, vote.lossesWithoutArbiter);
     for (const { source, at } of looks) this.#ages.set(`${labels},source="${source}"`, this.#age(at));
     if (certificateEnds !== null) this.#certificates.set(`${labels},purpose="client"`, this.#daysTo(certificateEnds));
     if (figures.conformance) this.#conformanceOf(labels, figures.conformance);
@@ -101,10 +98,10 @@ export class FleetSeries {
   }
 
   #age(at: Instant): number {
-    return Math.max(0, this.#now - at) / SECOND_MS;
+    return Math.max(0, this.now - at) / SECOND_MS;
   }
 
   #daysTo(at: Instant): number {
-    return Math.round(((at - this.#now) / DAY_MS) * 1_000) / 1_000;
+    return Math.round(((at - this.now) / DAY_MS) * 1_000) / 1_000;
   }
 }

@@ -54,10 +54,16 @@ export const fleetSummarySchema = z.object({
   alerts: z.object({ critical: count, error: count, warning: count, info: count }).describe('Open alerts by severity.'),
 });
 
-const summed = <K extends string>(keys: readonly K[], counts: readonly (readonly [K, number])[]): Record<K, number> =>
-  Object.fromEntries(
-    keys.map((key) => [key, counts.filter(([of]) => of === key).reduce((sum, [, number]) => sum + number, 0)]),
-  ) as Record<K, number>;
+/** The total for each key; 0 for a key without items. */
+const totals = <T>(
+  keys: readonly string[],
+  items: readonly T[],
+  countOf: (item: T) => readonly [key: string, count: number],
+): Record<string, number> => {
+  const sums = Object.fromEntries(keys.map((key) => [key, 0]));
+  for (const [key, number] of items.map(countOf)) sums[key] = (sums[key] ?? 0) + number;
+  return sums;
+};
 
 const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
 
@@ -70,10 +76,7 @@ const presentBad = ({ lossesWithArbiter, lossesWithoutArbiter, since, ...cluster
 const conditionOf = ({ row }: InstanceHealth) => row?.state ?? 'unknown';
 
 const presentInstance = (health: InstanceHealth) => ({
-  instanceId: health.instanceId,
-  instance: health.instance,
-  arbiterId: health.arbiterId,
-  arbiter: health.arbiter,
+  ...health,
   state: conditionOf(health),
   since: isoOrNull(health.row?.since ?? health.lookedAt),
   clients: health.row?.clients ?? null,
@@ -81,10 +84,7 @@ const presentInstance = (health: InstanceHealth) => ({
 });
 
 const presentArbiters = (instances: readonly InstanceHealth[]) => ({
-  byState: summed(
-    ['ok', 'degraded', 'unreachable', 'unknown'],
-    instances.map((health) => [conditionOf(health), 1] as const),
-  ),
+  byState: totals(instanceSchema.shape.state.options, instances, (health) => [conditionOf(health), 1]),
   notOk: instances.filter((health) => conditionOf(health) !== 'ok').map(presentInstance),
 });
 
@@ -92,22 +92,11 @@ export const presentFleet = ({ at, counts, worst, instances, jobs, openAlerts }:
   at: iso(at),
   clusters: {
     onboarded: counts.reduce((sum, { clusters }) => sum + clusters, 0),
-    byState: summed(
-      state.options,
-      counts.map((vote) => [vote.state, vote.clusters] as const),
-    ),
-    byPresence: summed(
-      presence.options,
-      counts.map((vote) => [vote.presence, vote.clusters] as const),
-    ),
+    byState: totals(state.options, counts, (vote) => [vote.state, vote.clusters]),
+    byPresence: totals(presence.options, counts, (vote) => [vote.presence, vote.clusters]),
   },
   worst: worst.map(presentBad),
   arbiters: instances && presentArbiters(instances),
-  jobs: summed(
-    ['queued', 'running', 'frozen'],
-    jobs.flatMap(({ state: of, jobs: number }) =>
-      of === 'queued' || of === 'running' || of === 'frozen' ? [[of, number] as const] : [],
-    ),
-  ),
-  alerts: summed(ALERT_SEVERITIES, openAlerts),
+  jobs: totals(['queued', 'running', 'frozen'], jobs, (open) => [open.state, open.jobs]),
+  alerts: totals(ALERT_SEVERITIES, openAlerts, (open) => open),
 });

@@ -8,11 +8,11 @@ import type { Presence } from '../../votes/rules/presence.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
 import { isFresh } from '../../votes/rules/views.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
-import type { Instant } from '../../kernel/time.ts';
+import { instant, type Instant } from '../../kernel/time.ts';
 import { Job } from '../../changes/job.entity.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { InstanceStateRow, VoteStateRow } from '../../votes/vote.entity.ts';
 
@@ -97,11 +97,6 @@ const WORST = worstOf(`UNION ALL ${NEVER_JUDGED}`);
 const LAST_LOOKS = `SELECT i.id, (SELECT r.last_at FROM readings r WHERE r.instance_id = i.id ORDER BY r.at DESC, r.id DESC LIMIT 1) AS at
   FROM qnetd_instances i WHERE i.state = 'prepared'`;
 
-type Raw = Readonly<Record<string, string | number | null>>;
-
-const numberOf = (value: string | number | null | undefined): number | null =>
-  value === null || value === undefined ? null : Number(value);
-
 @Injectable()
 export class FleetStore {
   constructor(@Inject(CONFIG) private readonly config: Config) {}
@@ -131,7 +126,7 @@ export class FleetStore {
     };
   }
 
-  private async withFindings(session: Session, rows: readonly Raw[]): Promise<BadCluster[]> {
+  private async withFindings(session: Session, rows: readonly PlainRow[]): Promise<BadCluster[]> {
     const votes = await session.manager.findBy(VoteStateRow, { clusterId: In(rows.map(({ id }) => id)) });
     return rows.map((row) => badCluster(row, votes.find(({ clusterId }) => clusterId === row['id']) ?? null));
   }
@@ -140,19 +135,14 @@ export class FleetStore {
     const instances = await session.manager.find(QnetdInstance, { where: { state: 'prepared' }, order: { id: 'ASC' } });
     const arbiters = new Map((await session.manager.find(Arbiter)).map(({ id, name }) => [id, name]));
     const states = new Map((await session.manager.find(InstanceStateRow)).map((row) => [row.instanceId, row]));
-    const looks = new Map((await plainRows(session, LAST_LOOKS, [])).map(({ id, at }) => [id, numberOf(at)]));
+    const looks = new Map((await plainRows(session, LAST_LOOKS, [])).map(({ id, at }) => [id, at]));
     const { arbiterFreshMs } = limitsOf(this.config.cadence);
     return instances.map(({ id: instanceId, name: instance, arbiterId }) => {
-      const lookedAt = (looks.get(instanceId) ?? null) as Instant | null;
+      const at = looks.get(instanceId) ?? null;
+      const lookedAt = at === null ? null : instant(Number(at));
       const counts = lookedAt !== null && isFresh({ at: lookedAt }, now, arbiterFreshMs);
-      return {
-        instanceId,
-        instance,
-        arbiterId,
-        arbiter: arbiters.get(arbiterId) ?? '',
-        lookedAt,
-        row: counts ? (states.get(instanceId) ?? null) : null,
-      };
+      const row = counts ? (states.get(instanceId) ?? null) : null;
+      return { instanceId, instance, arbiterId, arbiter: arbiters.get(arbiterId) ?? '', lookedAt, row };
     });
   }
 
@@ -164,22 +154,19 @@ export class FleetStore {
       .addSelect('j.state', 'state')
       .addSelect('COUNT(*)', 'jobs')
       .where({ state: In(['queued', 'running', 'frozen']), ...ownedBy(scope) });
-    const rows = await query.groupBy('j.kind').addGroupBy('j.state').getRawMany<Raw>();
-    return rows.map((row) => ({
-      kind: String(row['kind']),
-      state: row['state'] as JobState,
-      jobs: Number(row['jobs']),
-    }));
+    const rows = await query.groupBy('j.kind').addGroupBy('j.state').getRawMany<JobCount>();
+    // PostgreSQL returns counts as text.
+    return rows.map((row) => ({ ...row, jobs: Number(row.jobs) }));
   }
 }
 
-const voteCount = (row: Raw): VoteCount => ({
+const voteCount = (row: PlainRow): VoteCount => ({
   state: row['state_now'] as State,
   presence: row['presence_now'] as Presence,
   clusters: Number(row['clusters']),
 });
 
-const badCluster = (row: Raw, vote: VoteStateRow | null): BadCluster => {
+const badCluster = (row: PlainRow, vote: VoteStateRow | null): BadCluster => {
   const state = row['state_now'] as State;
   const isOnRecord = vote?.state === state;
   return {
@@ -190,7 +177,7 @@ const badCluster = (row: Raw, vote: VoteStateRow | null): BadCluster => {
     presence: row['presence_now'] as Presence,
     since: isOnRecord ? vote.since : (vote?.freshUntil ?? null),
     findings: isOnRecord ? vote.findings : [],
-    lossesWithArbiter: isOnRecord ? numberOf(vote.lossesWithArbiter) : null,
-    lossesWithoutArbiter: isOnRecord ? numberOf(vote.lossesWithoutArbiter) : null,
+    lossesWithArbiter: isOnRecord ? vote.lossesWithArbiter : null,
+    lossesWithoutArbiter: isOnRecord ? vote.lossesWithoutArbiter : null,
   };
 };

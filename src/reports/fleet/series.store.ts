@@ -31,11 +31,7 @@ export interface ClusterFigures {
   readonly looks: readonly { readonly source: string; readonly at: Instant }[];
 }
 
-export interface ConformanceFigures {
-  readonly state: ConformanceState;
-  readonly failed: number;
-  readonly unseen: number;
-}
+export type ConformanceFigures = Pick<ConformanceRow, 'state' | 'failed' | 'unseen'>;
 
 export interface CheckedArbiter extends ConformanceFigures {
   readonly arbiter: string;
@@ -99,11 +95,7 @@ const figuresOf = (row: FiguresRow): ClusterFigures => {
     customer: row.customer,
     arbiter: row.arbiter ?? '',
     vote: row.state && row.presence && voteOf(row, row.state, row.presence),
-    conformance: row.conformance && {
-      state: row.conformance,
-      failed: numberOf(row.failed) ?? 0,
-      unseen: numberOf(row.unseen) ?? 0,
-    },
+    conformance: row.conformance && { state: row.conformance, failed: Number(row.failed), unseen: Number(row.unseen) },
     certificateEnds: instantOf(row.ends),
     looks: looks.flatMap(([source, at]) => (at === null ? [] : [{ source, at: instant(at) }])),
   };

@@ -2,13 +2,10 @@ import { Injectable } from '@nestjs/common';
 import type { TokenActor } from '../../kernel/actor.ts';
 import type { Body } from '../rules/document.ts';
 import { accessBody, type SessionInReport, type TokenInReport } from '../rules/kinds/access.ts';
-import { instant } from '../../kernel/time.ts';
-import { Database } from '../../platform/database/database.ts';
 import { around, JobsOnRecord } from '../jobs-on-record.ts';
 import { isPerson, KnownActors, nameOf } from '../known-actors.ts';
-import { KnownNames, type Names } from '../known-names.ts';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
-import { ReportSourcesStore, type JobHead } from '../report-sources.store.ts';
+import { ReportSourcesStore } from '../report-sources.store.ts';
 
 interface Activity {
   readonly actor: TokenActor;
@@ -19,33 +16,26 @@ interface Activity {
 @Injectable()
 export class AccessSource implements ReportSource {
   constructor(
-    private readonly database: Database,
     private readonly sources: ReportSourcesStore,
     private readonly jobs: JobsOnRecord,
-    private readonly known: KnownNames,
     private readonly actors: KnownActors,
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
-    const names = await this.known.in(question.scope);
-    const jobs = await this.jobs.of(question, names);
+    const jobs = await this.jobs.of(question);
     const activities = await this.activities(question);
-    const tokens = [...(await this.tokens(question, names, activities)), ...peopleIn(activities)];
+    const tokens = [...(await this.tokens(question, activities)), ...peopleIn(activities)];
     question.pace.take(tokens.length);
-    const sessions = await this.sessions(question, names);
+    const sessions = await this.sessions(question);
     return accessBody({ tokens, jobs, sessions }, question.frame, question.words);
   }
 
   /** Tokens that were valid or used in the period, including ones that have been deleted since. */
-  private async tokens(
-    question: ReportQuestion,
-    names: Names,
-    activities: ReadonlyMap<string, Activity>,
-  ): Promise<TokenInReport[]> {
-    const { scope, frame, words } = question;
+  private async tokens(question: ReportQuestion, activities: ReadonlyMap<string, Activity>): Promise<TokenInReport[]> {
+    const { names, frame, words } = question;
     const { from, to } = frame.period;
     const acting = [...activities.values()].flatMap(({ actor }) => (isPerson(actor) ? [] : actor.tokenId));
-    const tokens = await this.actors.tokens(scope, [...acting, ...(await this.revokedSince(question))]);
+    const tokens = await this.actors.tokens(question, [...acting, ...(await this.revokedSince(question))]);
     return tokens
       .filter(
         ({ id, createdAt, expiresAt }) =>
@@ -64,14 +54,14 @@ export class AccessSource implements ReportSource {
   private async revokedSince(question: ReportQuestion): Promise<string[]> {
     const since = { from: question.frame.period.from, to: question.frame.madeAt };
     const ids: string[] = [];
-    for await (const { data } of this.sources.events(this.database.read, question, ['token.revoked'], since))
+    for await (const { data } of this.sources.events(question, ['token.revoked'], since))
       ids.push(String(data['tokenId']));
     return ids;
   }
 
   private async activities(question: ReportQuestion): Promise<ReadonlyMap<string, Activity>> {
     const activities = new Map<string, Activity>();
-    for await (const { actor } of this.sources.events(this.database.read, question, 'of tokens')) {
+    for await (const { actor } of this.sources.events(question, 'of tokens')) {
       if (actor.kind !== 'token') continue;
       const activity = activities.get(actor.tokenId) ?? { actor, actions: 0, addresses: new Set() };
       activity.actions += 1;
@@ -82,21 +72,13 @@ export class AccessSource implements ReportSource {
   }
 
   /** Includes jobs that were requested before the period. */
-  private async sessions({ scope, frame, pace }: ReportQuestion, names: Names): Promise<SessionInReport[]> {
-    const session = this.database.read;
+  private async sessions(question: ReportQuestion): Promise<SessionInReport[]> {
+    const { session, names, frame, pace } = question;
     const sessions: SessionInReport[] = [];
-    for await (const job of pace.walk<JobHead>((last) =>
-      this.sources.jobsUnderWay(session, scope, around(frame.period), last?.id ?? ''),
-    ))
-      for (const { from, to, ...one } of await this.sources.sessions(session, job.id, frame.period)) {
+    for await (const job of this.sources.jobsUnderWay(question, around(frame.period)))
+      for (const one of await this.sources.sessions(session, job.id, frame.period)) {
         pace.take(1);
-        sessions.push({
-          ...one,
-          at: instant(from),
-          lengthMs: Math.max(0, to - from),
-          kind: job.kind,
-          about: names.subject(job),
-        });
+        sessions.push({ ...one, kind: job.kind, about: names.subject(job) });
       }
     return sessions;
   }

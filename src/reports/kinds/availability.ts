@@ -10,10 +10,9 @@ import {
 } from '../rules/kinds/availability.ts';
 import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
-import { Database } from '../../platform/database/database.ts';
-import { readAll, KnownNames } from '../known-names.ts';
+import { readAll } from '../known-names.ts';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
-import { ReportSourcesStore, type ServedCluster } from '../report-sources.store.ts';
+import { ReportSourcesStore } from '../report-sources.store.ts';
 
 interface Subject extends ClusterWithHistory {
   readonly name: string;
@@ -26,17 +25,14 @@ interface Subject extends ClusterWithHistory {
 @Injectable()
 export class AvailabilitySource implements ReportSource {
   constructor(
-    private readonly database: Database,
     private readonly sources: ReportSourcesStore,
-    private readonly known: KnownNames,
     private readonly accounts: ReportAvailability,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
   /** Covers clusters that have a device now or had one in the period, including deleted ones. */
   async gather(question: ReportQuestion): Promise<Body> {
-    const { scope, frame, words, pace } = question;
-    const names = await this.known.in(scope);
+    const { names, frame, words, pace } = question;
     const isPruned = frame.period.from < plus(frame.madeAt, -this.config.transitionsDays * DAY_MS);
     const bars = new PresenceBars(frame.period);
     const clusters: AvailabilityOfCluster[] = [];
@@ -78,30 +74,26 @@ export class AvailabilitySource implements ReportSource {
     return availabilityBody({ clusters, unaccounted, bars, isPartial }, frame, words);
   }
 
-  private async *subjects({ scope, frame }: ReportQuestion): AsyncGenerator<Subject> {
-    const session = this.database.read;
-    const standing = await readAll((after) => this.sources.clusters(session, scope, after));
+  private async *subjects({ session, scope, frame }: ReportQuestion): AsyncGenerator<Subject> {
+    const existing = await readAll((after) => this.sources.clusters(session, scope, after));
     const served = await readAll((after) => this.sources.served(session, scope, frame.period, after));
     const deleted = new Map(served.map((cluster) => [cluster.id, cluster]));
-    for (const { id: clusterId, state, ...cluster } of standing) {
+    for (const { id: clusterId, state, ...cluster } of existing) {
       const hadDevice = deleted.delete(clusterId);
       yield { ...cluster, clusterId, deletedAt: null, hasDevice: state === 'onboarded', hadDevice };
     }
-    for (const cluster of deleted.values()) yield this.deleted(cluster);
-  }
-
-  private async deleted(cluster: ServedCluster): Promise<Subject> {
-    const { id: clusterId, customerId, arbiterId } = cluster;
-    const deletion = await this.sources.deletionOf(this.database.read, cluster);
-    return {
-      clusterId,
-      customerId,
-      arbiterId,
-      hasDevice: false,
-      hadDevice: true,
-      name: deletion?.data.name ?? clusterId,
-      deletedAt: deletion?.at ?? null,
-    };
+    for (const cluster of deleted.values()) {
+      const deletion = await this.sources.deletionOf(session, cluster);
+      const name = deletion?.data.name ?? cluster.id;
+      yield {
+        ...cluster,
+        clusterId: cluster.id,
+        name,
+        deletedAt: deletion?.at ?? null,
+        hasDevice: false,
+        hadDevice: true,
+      };
+    }
   }
 }
 

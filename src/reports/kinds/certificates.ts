@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { ListCertificates } from '../../certificates/list-certificates.ts';
+import type { Page } from '../../platform/database/page.ts';
 import type { Body } from '../rules/document.ts';
 import { certificatesBody, type CertificateInReport } from '../rules/kinds/certificates.ts';
 import { parseInstant, type Instant } from '../../kernel/time.ts';
-import { KnownNames, type Names } from '../known-names.ts';
-import type { ReportQuestion, ReportSource } from '../report-source.ts';
+import type { ReportQuestion, ReportSource, Names } from '../report-source.ts';
 import { ROWS_PER_QUERY } from '../report-sources.store.ts';
 
 /** Leaves out replaced and discarded certificates. */
@@ -14,23 +14,15 @@ type Shown = Awaited<ReturnType<ListCertificates['run']>>['items'][number];
 
 @Injectable()
 export class CertificatesSource implements ReportSource {
-  constructor(
-    private readonly certificates: ListCertificates,
-    private readonly known: KnownNames,
-  ) {}
+  constructor(private readonly certificates: ListCertificates) {}
 
-  async gather({ scope, frame, words, pace }: ReportQuestion): Promise<Body> {
-    const names = await this.known.in(scope);
+  async gather({ scope, names, frame, words, pace }: ReportQuestion): Promise<Body> {
     const all: CertificateInReport[] = [];
     for (const state of STATES) {
       let after: string | null = null;
       do {
         await pace.between();
-        const page: Awaited<ReturnType<ListCertificates['run']>> = await this.certificates.run(
-          scope,
-          { state },
-          { limit: ROWS_PER_QUERY, after },
-        );
+        const page: Page<Shown> = await this.certificates.run(scope, { state }, { limit: ROWS_PER_QUERY, after });
         pace.take(page.items.length);
         all.push(...page.items.map((shown) => inReport(shown, names)));
         after = page.next;

@@ -2,46 +2,37 @@ import { Injectable } from '@nestjs/common';
 import type { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Body } from '../rules/document.ts';
 import { CHANGE_KINDS, changesBody, type ChangeInReport } from '../rules/kinds/changes.ts';
-import { Database } from '../../platform/database/database.ts';
 import { JobsOnRecord } from '../jobs-on-record.ts';
 import { KnownActors } from '../known-actors.ts';
-import { KnownNames, type Names } from '../known-names.ts';
-import type { ReportQuestion, ReportSource } from '../report-source.ts';
+import type { ReportQuestion, ReportSource, Names } from '../report-source.ts';
 import { ReportSourcesStore } from '../report-sources.store.ts';
 
 @Injectable()
 export class ChangesSource implements ReportSource {
   constructor(
-    private readonly database: Database,
     private readonly sources: ReportSourcesStore,
     private readonly jobs: JobsOnRecord,
-    private readonly known: KnownNames,
     private readonly actors: KnownActors,
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
-    const { scope, frame, words, pace } = question;
-    const names = await this.known.in(scope);
-    const jobs = await this.jobs.of(question, names);
+    const { names, frame, words, pace } = question;
+    const jobs = await this.jobs.of(question);
     const events: AuditEventRow[] = [];
-    for await (const event of this.sources.events(this.database.read, question, CHANGE_KINDS)) {
+    for await (const event of this.sources.events(question, CHANGE_KINDS)) {
       pace.take(1);
       events.push(event);
     }
-    const called = await this.actors.called(
-      scope,
-      events.map(({ actor }) => actor),
-      words,
-    );
+    const actors = events.map(({ actor }) => actor);
+    const nameOf = await this.actors.namesOf(question, actors);
     const configuration = events.map(({ at, kind, customerId, actor, data }): ChangeInReport => ({
       at,
       kind,
       about: aboutOf(data, names),
       customer: names.customer(customerId),
-      by: called(actor),
-      ...(actor.kind === 'token'
-        ? { tokenId: actor.tokenId, address: actor.remoteAddress }
-        : { tokenId: null, address: null }),
+      by: nameOf(actor),
+      tokenId: actor.kind === 'token' ? actor.tokenId : null,
+      address: actor.kind === 'token' ? actor.remoteAddress : null,
     }));
     return changesBody({ jobs, configuration }, frame, words);
   }
@@ -53,12 +44,8 @@ const NAMING = ['name', 'address', 'rule', 'certificates', 'subject', 'reportKin
 const aboutOf = (data: AuditEventRow['data'], names: Names): string => {
   const { clusterId, arbiterId, cron } = data;
   const text = NAMING.map((key) => data[key]).find((value) => typeof value === 'string' && value !== '');
-  const thing =
-    typeof clusterId === 'string'
-      ? names.cluster(clusterId)
-      : typeof arbiterId === 'string'
-        ? names.arbiter(arbiterId)
-        : '';
+  const arbiter = typeof arbiterId === 'string' ? names.arbiter(arbiterId) : '';
+  const thing = typeof clusterId === 'string' ? names.cluster(clusterId) : arbiter;
   const name = typeof text === 'string' ? text : typeof cron === 'string' ? cron : '';
   return [thing, name].filter((part, index, all) => part !== '' && all.indexOf(part) === index).join(': ');
 };

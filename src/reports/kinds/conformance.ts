@@ -5,30 +5,26 @@ import { ServingQnetd, type LookedAtQnetd } from '../../conformance/serving-qnet
 import { conformanceState } from '../../conformance/rules/judge.ts';
 import type { Body } from '../rules/document.ts';
 import { conformanceBody, type DeviationInReport, type SubjectInReport } from '../rules/kinds/conformance.ts';
-import { Database } from '../../platform/database/database.ts';
-import { KnownNames, type Names } from '../known-names.ts';
-import type { Pace, ReportQuestion, ReportSource } from '../report-source.ts';
-import { ReportSourcesStore } from '../report-sources.store.ts';
+import type { ReportQuestion, ReportSource, Names } from '../report-source.ts';
+import { ReportSourcesStore, type ClusterHead } from '../report-sources.store.ts';
 
 @Injectable()
 export class ConformanceSource implements ReportSource {
   constructor(
-    private readonly database: Database,
     private readonly sources: ReportSourcesStore,
-    private readonly known: KnownNames,
     private readonly serving: ServingQnetd,
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
-    const { scope, frame, words, pace } = question;
-    const names = await this.known.in(scope);
+    const { names, frame, words, pace } = question;
     const subjects: SubjectInReport[] = [];
-    for await (const subject of this.subjects(question, names)) subjects.push(subject);
+    for await (const subject of this.subjects(question)) {
+      // One row for the subject, and one for each check that is listed separately.
+      pace.take(1 + subject.checks.filter(({ result }) => result !== 'met').length);
+      subjects.push(subject);
+    }
     const deviations: DeviationInReport[] = [];
-    const session = this.database.read;
-    for await (const alert of pace.walk<Alert>((last) =>
-      this.sources.deviations(session, scope, frame.period, last?.id ?? ''),
-    )) {
+    for await (const alert of this.sources.deviations(question)) {
       pace.take(1);
       deviations.push(deviation(alert, names));
     }
@@ -39,31 +35,20 @@ export class ConformanceSource implements ReportSource {
    * Onboarded clusters, checked or not, and checked arbiters. Customers have no arbiters, so their reports instead include the relevant
    * results of each qnetd that serves their clusters.
    */
-  private async *subjects({ scope, pace }: ReportQuestion, names: Names): AsyncGenerator<SubjectInReport> {
-    const session = this.database.read;
+  private async *subjects(question: ReportQuestion): AsyncGenerator<SubjectInReport> {
+    const { session, scope, names, pace } = question;
     const checked = new Set<string>();
-    for await (const row of pace.walk<ConformanceRow>((last) =>
-      this.sources.conformance(session, scope, last?.subjectId ?? ''),
-    )) {
+    for await (const row of this.sources.conformance(question)) {
       checked.add(row.subjectId);
-      yield counted(subjectOf(row, names), pace);
+      yield subjectOf(row, names);
     }
     for await (const { id, state, customerId } of pace.walk<ClusterHead>((last) =>
       this.sources.clusters(session, scope, last?.id ?? ''),
     ))
-      if (state === 'onboarded' && !checked.has(id)) yield counted(unchecked(id, customerId, names), pace);
-    if (scope.kind === 'customer')
-      for (const qnetd of await this.serving.all(session, scope)) yield counted(qnetdOf(qnetd), pace);
+      if (state === 'onboarded' && !checked.has(id)) yield unchecked(id, customerId, names);
+    if (scope.kind === 'customer') for (const qnetd of await this.serving.all(session, scope)) yield qnetdOf(qnetd);
   }
 }
-
-type ClusterHead = Awaited<ReturnType<ReportSourcesStore['clusters']>>[number];
-
-/** Counts a row for the subject, and one for each check that is listed separately. */
-const counted = (subject: SubjectInReport, pace: Pace): SubjectInReport => {
-  pace.take(1 + subject.checks.filter(({ result }) => result !== 'met').length);
-  return subject;
-};
 
 const checksOf = (checks: ConformanceRow['checks']): SubjectInReport['checks'] =>
   checks.map(({ code, subject: host, result, since, mend }) => ({ code, host, result, since, mend }));

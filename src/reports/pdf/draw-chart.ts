@@ -15,7 +15,7 @@ const LABEL_WIDTH = 48;
 export const drawChart = (sheet: Sheet, chart: Chart, language: ReportLanguage): void => {
   sheet.section(chart.title, chart.about, HEIGHT + 50);
   const [top, left, width] = [sheet.y + 4, sheet.left + SCALE, sheet.width - SCALE];
-  drawScale(sheet, { top, left, width }, language);
+  drawScale(sheet, top, language);
   const slot = width / Math.max(1, chart.bars.length);
   const gap = Math.min(4, slot * 0.22);
   for (const [index, bar] of chart.bars.entries())
@@ -25,25 +25,13 @@ export const drawChart = (sheet: Sheet, chart: Chart, language: ReportLanguage):
   drawLegend(sheet, chart);
 };
 
-const drawScale = (
-  sheet: Sheet,
-  { top, left, width }: { top: number; left: number; width: number },
-  language: ReportLanguage,
-): void => {
+const drawScale = (sheet: Sheet, top: number, language: ReportLanguage): void => {
   for (const share of [0, 0.25, 0.5, 0.75, 1]) {
     const y = top + HEIGHT * (1 - share);
-    sheet.doc.lineWidth(0.4).strokeColor(HAIRLINE);
-    sheet.doc
-      .moveTo(left, y)
-      .lineTo(left + width, y)
-      .stroke();
+    sheet.rule(y, HAIRLINE, 0.4, sheet.left + SCALE);
     const text = writtenShare(share, language).replace(/[.,]0+/, '');
-    sheet.type.draw(sheet.type.lines(text, LABEL, SCALE), LABEL, {
-      x: left - SCALE - 7,
-      y: y - 5.5,
-      width: SCALE,
-      align: 'right',
-    });
+    const lines = sheet.type.lines(text, LABEL, SCALE);
+    sheet.type.draw(lines, LABEL, { x: sheet.left - 7, y: y - 5.5, width: SCALE, align: 'right' });
   }
 };
 

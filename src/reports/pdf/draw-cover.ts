@@ -1,4 +1,4 @@
-import type { Figure, ReportDocument } from '../rules/document.ts';
+import type { ReportDocument } from '../rules/document.ts';
 import { writtenCell, writtenCount, writtenTime } from '../rules/formats.ts';
 import type { Words } from '../rules/words/words.ts';
 import { ACCENT, INK, QUIET_INK } from './palette.ts';
@@ -43,13 +43,13 @@ const drawFigures = (sheet: Sheet, { summary, language }: ReportDocument, top: n
   for (const [index, figure] of summary.entries()) {
     const x = sheet.left + (index % FIGURES_PER_LINE) * slot;
     const y = top + Math.floor(index / FIGURES_PER_LINE) * FIGURE_HEIGHT;
-    const below = type.draw(type.lines(valueOf(figure, language), VALUE, slot - 12, 1), VALUE, { x, y });
+    const below = type.draw(type.lines(writtenCell(figure.value, figure, language), VALUE, slot - 12, 1), VALUE, {
+      x,
+      y,
+    });
     type.draw(type.lines(figure.label, LABEL, slot - 14, 2), LABEL, { x, y: below - 1 });
   }
 };
-
-const valueOf = ({ value, kind }: Figure, language: ReportDocument['language']): string =>
-  writtenCell(value, { kind }, language);
 
 const drawFoot = (sheet: Sheet, report: ReportDocument, words: Words): void => {
   const { type, left: x, width } = sheet;
@@ -62,9 +62,7 @@ const drawFoot = (sheet: Sheet, report: ReportDocument, words: Words): void => {
   type.draw(type.lines(`${words.reportId} ${id}`, SMALL, half, 1), SMALL, { x, y: below + 1 });
   const right = x + width / 2;
   const events = words.events(writtenCount(checkpoint.size, language));
-  const beneath = type.draw(type.lines(`${words.checkpoint} – ${events}`, SMALL, half, 1), SMALL, {
-    x: right,
-    y: y + 10,
-  });
+  const caption = type.lines(`${words.checkpoint} – ${events}`, SMALL, half, 1);
+  const beneath = type.draw(caption, SMALL, { x: right, y: y + 10 });
   type.draw(type.lines(checkpoint.rootHash, HASH, half, 2), HASH, { x: right, y: beneath + 2 });
 };

@@ -1,3 +1,4 @@
+import { buffer } from 'node:stream/consumers';
 import PDFDocument from 'pdfkit';
 import type { ReportDocument } from '../rules/document.ts';
 import { wordsIn, type Words } from '../rules/words/words.ts';
@@ -29,7 +30,7 @@ const draw = async (
   const words = wordsIn(language);
   const subject = `${title} · ${customer?.name ?? words.everything}`;
   const doc = documentFor(report, words);
-  const bytes = collected(doc);
+  const bytes = buffer(doc);
   const sheet = new Sheet(doc, {
     head: subject,
     foot: periodOf(report, words),
@@ -67,10 +68,4 @@ const drawEnd = (sheet: Sheet, { notes, checkpoint }: ReportDocument, words: Wor
   }
   sheet.section(words.evidence, words.checkpointAbout, 70);
   sheet.paragraph(checkpoint.text.trimEnd(), CHECKPOINT, sheet.width);
-};
-
-const collected = async (doc: PDFKit.PDFDocument): Promise<Uint8Array> => {
-  const pieces: Buffer[] = [];
-  for await (const piece of doc) pieces.push(piece as Buffer);
-  return Buffer.concat(pieces);
 };

@@ -11,12 +11,9 @@ const TIMEOUT_MS = 300_000;
 
 /** First the report without its rows, then the rows, then `draw`. */
 export type ToPdfThread =
-  | { readonly kind: 'report'; readonly report: ReportDocument; readonly counts: readonly number[] }
+  | { readonly kind: 'report'; readonly report: ReportDocument }
   | { readonly kind: 'rows'; readonly table: number; readonly rows: readonly Row[] }
   | { readonly kind: 'draw' };
-
-export type FromPdfThread =
-  { readonly kind: 'bytes'; readonly bytes: Uint8Array } | { readonly kind: 'failed'; readonly reason: string };
 
 /**
  * Draws a PDF in its own thread, because layout takes seconds and would block requests.
@@ -37,8 +34,8 @@ export const drawInThread = async (report: ReportDocument, signal: AbortSignal):
 
 const send = async (worker: Worker, report: ReportDocument): Promise<void> => {
   const post = (message: ToPdfThread): void => worker.postMessage(message);
-  const bare = report.tables.map((table): Table => ({ ...table, rows: [] }));
-  post({ kind: 'report', report: { ...report, tables: bare }, counts: report.tables.map(({ rows }) => rows.length) });
+  const bare = report.tables.map((table): Table => ({ ...table, rows: [], rowCount: table.rows.length }));
+  post({ kind: 'report', report: { ...report, tables: bare } });
   for (const [table, { rows }] of report.tables.entries())
     for (let from = 0; from < Math.min(rows.length, MOST_ROWS_DRAWN); from += ROWS_PER_MESSAGE) {
       post({ kind: 'rows', table, rows: rows.slice(from, Math.min(from + ROWS_PER_MESSAGE, MOST_ROWS_DRAWN)) });
@@ -52,10 +49,7 @@ const answerOf = (worker: Worker, signal: AbortSignal): Promise<Uint8Array> =>
     const fail = (reason: unknown): void => reject(reason instanceof Error ? reason : new Error(String(reason)));
     signal.addEventListener('abort', () => fail(signal.reason), { once: true });
     if (signal.aborted) fail(signal.reason);
-    worker.once('message', (answer: FromPdfThread) => {
-      if (answer.kind === 'bytes') resolve(answer.bytes);
-      else fail(new Error(answer.reason));
-    });
+    worker.once('message', resolve);
     worker.once('error', fail);
     worker.once('exit', () => fail(new Error('the PDF thread has ended')));
   });

@@ -1,35 +1,22 @@
 import { parentPort } from 'node:worker_threads';
 import type { ReportDocument, Row } from '../rules/document.ts';
 import { drawReport } from './draw-report.ts';
-import type { FromPdfThread, ToPdfThread } from './pdf-thread.ts';
+import type { ToPdfThread } from './pdf-thread.ts';
 
 let report: ReportDocument | null = null;
-let rows: Row[][] = [];
-let counts: readonly number[] = [];
+const rows: Row[][] = [];
 
-const answer = (message: FromPdfThread): void => {
-  if (message.kind === 'bytes') parentPort?.postMessage(message, [message.bytes.buffer as ArrayBuffer]);
-  else parentPort?.postMessage(message);
-};
-
+/** A rejection ends this thread, and reaches the main thread as the worker's `error` event. */
 const draw = async (): Promise<void> => {
   if (report === null) throw new Error('there is no report to draw');
-  const tables = report.tables.map((table, index) => ({
-    ...table,
-    rows: rows[index] ?? [],
-    rowCount: counts[index] ?? 0,
-  }));
+  const tables = report.tables.map((table, index) => ({ ...table, rows: rows[index] ?? [] }));
   // A copy, because a small Buffer shares its memory with others and cannot be transferred.
-  answer({ kind: 'bytes', bytes: Uint8Array.from(await drawReport({ ...report, tables })) });
+  const bytes = Uint8Array.from(await drawReport({ ...report, tables }));
+  parentPort?.postMessage(bytes, [bytes.buffer]);
 };
 
 parentPort?.on('message', (message: ToPdfThread) => {
-  if (message.kind === 'rows') rows[message.table]?.push(...message.rows);
-  else if (message.kind === 'report') {
-    ({ report, counts } = message);
-    rows = counts.map(() => []);
-  } else
-    draw().catch((thrown: unknown) =>
-      answer({ kind: 'failed', reason: thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown) }),
-    );
+  if (message.kind === 'report') report = message.report;
+  else if (message.kind === 'rows') (rows[message.table] ??= []).push(...message.rows);
+  else void draw();
 });

@@ -72,10 +72,10 @@ export class Sheet {
     }
   }
 
-  rule(y: number, color = HAIRLINE, weight = 0.5): void {
+  rule(y: number, color = HAIRLINE, weight = 0.5, from: number = this.left): void {
     this.doc.lineWidth(weight).strokeColor(color);
     this.doc
-      .moveTo(this.left, y)
+      .moveTo(from, y)
       .lineTo(this.left + this.width, y)
       .stroke();
   }

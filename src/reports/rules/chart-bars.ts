@@ -1,19 +1,19 @@
 import type { Presence } from '../../votes/rules/presence.ts';
 import type { Stretch } from '../../votes/rules/stretches.ts';
-import { DAY_MS, utcTime, type Instant, type Period } from '../../kernel/time.ts';
+import { DAY_MS, type Instant, type Period } from '../../kernel/time.ts';
 
 /** For longer periods each bar is a week, so that the chart stays readable. */
 const MOST_DAYS = 62;
 const WEEK_MS = 7 * DAY_MS;
 
 export type PresenceSum = Record<Presence, number>;
-const nothing = (): PresenceSum => ({ present: 0, degraded: 0, absent: 0, unknown: 0 });
+export const PRESENCES = ['present', 'degraded', 'absent', 'unknown'] as const;
+export const noTime = (): PresenceSum => ({ present: 0, degraded: 0, absent: 0, unknown: 0 });
 
 /** Splits the period into UTC days, or into weeks from its first day. The first and the last bar may be shorter. */
 export const barsOf = ({ from, to }: Period): readonly Period[] => {
   const length = (to - from) / DAY_MS > MOST_DAYS ? WEEK_MS : DAY_MS;
-  const { hour, minute, second } = utcTime(from);
-  const midnight = from - (((hour * 60 + minute) * 60 + second) * 1000 + (from % 1000));
+  const midnight = Math.floor(from / DAY_MS) * DAY_MS;
   const bars: Period[] = [];
   for (let at = midnight; at < to; at += length) {
     const bar = { from: Math.max(at, from) as Instant, to: Math.min(at + length, to) as Instant };
@@ -29,14 +29,14 @@ export class PresenceBars {
 
   constructor(period: Period) {
     this.bars = barsOf(period);
-    this.sums = this.bars.map(nothing);
+    this.sums = this.bars.map(noTime);
   }
 
   /** @param bars of the same period */
   addAll(bars: PresenceBars): void {
     this.sums.forEach((sum, index) => {
-      const other = bars.sums[index] ?? nothing();
-      for (const presence of ['present', 'degraded', 'absent', 'unknown'] as const) sum[presence] += other[presence];
+      const other = bars.sums[index] ?? noTime();
+      for (const presence of PRESENCES) sum[presence] += other[presence];
     });
   }
 

@@ -13,19 +13,16 @@ const plain = (name: string): string =>
     .replace(/^-+|-+$/g, '')
     .toLowerCase();
 
-/** @example 'umpire-availability-acme-2026-11-01-2026-12-01.pdf' */
-export const reportFileName = ({
-  kind,
-  format,
-  customer,
-  period,
-}: {
+interface NameParts {
   readonly kind: ReportKind;
   readonly format: ReportFormat;
   /** null: all customers. */
   readonly customer: string | null;
   readonly period: { readonly from: Instant; readonly to: Instant };
-}): string => {
+}
+
+/** @example 'umpire-availability-acme-2026-11-01-2026-12-01.pdf' */
+export const reportFileName = ({ kind, format, customer, period }: NameParts): string => {
   const day = (at: Instant): string => iso(at).slice(0, 10);
   const parts = ['umpire', kind, plain(customer ?? ''), day(period.from), day(period.to)];
   return `${parts.filter((part) => part !== '').join('-')}.${format}`;

@@ -144,30 +144,24 @@ const CHECKED: Text = [
 
 const MAP: Readonly<Record<ReportKind, readonly Mapping[]>> = {
   certificates: [
-    ...[
-      CRYPTOGRAPHY(KEYS_INVENTORY),
-      ASSETS([
-        'Contains an inventory of certificates and where they are installed.',
-        'Contient un inventaire des certificats et de leurs emplacements.',
-      ]),
-    ],
-    ...[
-      CC61(KEYS_INVENTORY),
-      CC67([
-        'Lists the certificates that authenticate the encrypted connections.',
-        'Liste les certificats qui authentifient les connexions chiffrées.',
-      ]),
-    ],
+    CRYPTOGRAPHY(KEYS_INVENTORY),
+    ASSETS([
+      'Contains an inventory of certificates and where they are installed.',
+      'Contient un inventaire des certificats et de leurs emplacements.',
+    ]),
+    CC61(KEYS_INVENTORY),
+    CC67([
+      'Lists the certificates that authenticate the encrypted connections.',
+      'Liste les certificats qui authentifient les connexions chiffrées.',
+    ]),
     NIS_H(KEYS_INVENTORY),
   ],
   rotations: [
-    ...[
-      CRYPTOGRAPHY(KEYS_ROTATION),
-      CHANGE(DONE_BY_WHOM),
-      CC61(KEYS_ROTATION),
-      CC81(DONE_BY_WHOM),
-      NIS_H(KEYS_ROTATION),
-    ],
+    CRYPTOGRAPHY(KEYS_ROTATION),
+    CHANGE(DONE_BY_WHOM),
+    CC61(KEYS_ROTATION),
+    CC81(DONE_BY_WHOM),
+    NIS_H(KEYS_ROTATION),
   ],
   access: [
     ...[ACCESS(WHO), RIGHTS(WHO), PRIVILEGED(WHO), EVIDENCE(SIGNED)],
@@ -175,24 +169,20 @@ const MAP: Readonly<Record<ReportKind, readonly Mapping[]>> = {
       'Lists the recorded actions of people, programs and jobs.',
       'Liste les actions consignées des personnes, des programmes et des travaux.',
     ]),
-    ...[
-      CC61(WHO),
-      CC63(WHO),
-      CC72([
-        'Records logins to hosts and failed commands.',
-        'Recense les connexions aux hôtes et les commandes en échec.',
-      ]),
-    ],
+    CC61(WHO),
+    CC63(WHO),
+    CC72([
+      'Records logins to hosts and failed commands.',
+      'Recense les connexions aux hôtes et les commandes en échec.',
+    ]),
     NIS_I(WHO),
   ],
   availability: [
     ...[REDUNDANCY(MEASURED), READINESS(MEASURED), MONITORING(INCIDENTS)],
     ...[CC72(INCIDENTS), CC73(INCIDENTS), A12(MEASURED)],
-    ...[
-      NIS_B(INCIDENTS),
-      NIS_C(MEASURED),
-      NIS_F(['Measures how well the redundancy worked.', 'Mesure l’efficacité de la redondance.']),
-    ],
+    NIS_B(INCIDENTS),
+    NIS_C(MEASURED),
+    NIS_F(['Measures how well the redundancy worked.', 'Mesure l’efficacité de la redondance.']),
   ],
   conformance: [
     ...[CONFIGURATION(CHECKED), MONITORING(CHECKED), CRYPTOGRAPHY(CHECKED)],
@@ -201,13 +191,11 @@ const MAP: Readonly<Record<ReportKind, readonly Mapping[]>> = {
   ],
   changes: [
     ...[CHANGE(DONE_BY_WHOM), CONFIGURATION(DONE_BY_WHOM), LOGGING(DONE_BY_WHOM), EVIDENCE(SIGNED)],
-    ...[
-      CC81(DONE_BY_WHOM),
-      CC71([
-        'Records every configuration change made in Umpire.',
-        'Recense chaque changement de configuration effectué dans Umpire.',
-      ]),
-    ],
+    CC81(DONE_BY_WHOM),
+    CC71([
+      'Records every configuration change made in Umpire.',
+      'Recense chaque changement de configuration effectué dans Umpire.',
+    ]),
     NIS_E(DONE_BY_WHOM),
   ],
 };

@@ -6,10 +6,7 @@ export interface Field<T> extends Column {
   readonly valueOf: (item: T) => Cell;
 }
 
-interface FieldOptions {
-  readonly width?: number;
-  readonly names?: Readonly<Record<string, string>>;
-}
+type FieldOptions = Partial<Pick<Column, 'width' | 'names'>>;
 
 /** Relative widths on a page. A name needs about 20. */
 const WIDTHS: Readonly<Record<CellKind, number>> = {
@@ -21,28 +18,33 @@ const WIDTHS: Readonly<Record<CellKind, number>> = {
   time: 17.5,
 };
 
-/** Defines fields whose titles come from the catalogue. */
-export const fieldsOf =
-  <T>({ columns }: Words) =>
-  (
-    key: keyof Words['columns'],
-    kind: CellKind,
-    valueOf: (item: T) => Cell,
-    { width = WIDTHS[kind], names }: FieldOptions = {},
-  ): Field<T> => ({ key, kind, title: columns[key], width, valueOf, ...(names ? { names } : {}) });
+/** Defines a field whose title comes from the catalogue. */
+type DefineField<T> = (
+  key: keyof Words['columns'],
+  kind: CellKind,
+  valueOf: (item: T) => Cell,
+  options?: FieldOptions,
+) => Field<T>;
 
+export const fieldsOf =
+  <T>({ columns }: Words): DefineField<T> =>
+  (key, kind, valueOf, options) => ({ key, kind, title: columns[key], width: WIDTHS[kind], valueOf, ...options });
+
+/** A table with one row for each item. */
 export const tableOf = <T>(
-  key: string,
-  texts: Pick<Table, 'title' | 'about' | 'empty'>,
-  fields: readonly Field<T>[],
+  head: Pick<Table, 'key' | 'title' | 'about' | 'empty'>,
   items: readonly T[],
-): Table => ({
-  key,
-  ...texts,
-  // Without `valueOf`: the document is sent to the PDF thread, and functions cannot be.
-  columns: fields.map(({ valueOf: _, ...column }) => column),
-  rows: items.map((item) => fields.map(({ valueOf }) => valueOf(item))),
-});
+  words: Words,
+  define: (field: DefineField<T>) => readonly Field<NoInfer<T>>[],
+): Table => {
+  const fields = define(fieldsOf(words));
+  return {
+    ...head,
+    // Without `valueOf`: the document is sent to the PDF thread, and functions cannot be.
+    columns: fields.map(({ valueOf: _, ...column }) => column),
+    rows: items.map((item) => fields.map(({ valueOf }) => valueOf(item))),
+  };
+};
 
 /** Only for reports about all customers. */
 export const customerField = (

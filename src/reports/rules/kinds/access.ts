@@ -1,7 +1,7 @@
 import type { SshLogin } from '../../../kernel/ssh-login.ts';
 import type { Instant } from '../../../kernel/time.ts';
 import type { Body, ReportFrame, Table } from '../document.ts';
-import { fieldsOf, figuresOf, sortedByName, tableOf } from '../tables.ts';
+import { figuresOf, sortedByName, tableOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { byTime, jobFields, type JobInReport } from './jobs.ts';
 
@@ -63,22 +63,17 @@ export const accessBody = ({ tokens, jobs, sessions }: AccessData, frame: Frame,
 };
 
 const tokensTable = (tokens: readonly TokenInReport[], words: Words): Table => {
-  const field = fieldsOf<TokenInReport>(words);
   const { tokens: title, tokensAbout: about, noTokens: empty, theMsp } = words.access;
-  return tableOf(
-    'tokens',
-    { title, about, empty },
-    [
-      field('token', 'text', ({ name }) => name, { width: 24 }),
-      field('scopes', 'text', ({ scopes }) => scopes.join(', '), { width: 14 }),
-      field('owner', 'text', ({ owner }) => owner ?? theMsp),
-      field('expiresAt', 'time', ({ expiresAt }) => expiresAt),
-      field('lastUsedAt', 'time', ({ lastUsedAt }) => lastUsedAt),
-      field('actions', 'count', ({ actions }) => actions, { width: 12 }),
-      field('addresses', 'text', ({ addresses }) => shownAddresses(addresses)),
-    ],
-    sortedByName(tokens, ({ name }) => [name]).sort((a, b) => b.actions - a.actions),
-  );
+  const rows = sortedByName(tokens, ({ name }) => [name]).sort((a, b) => b.actions - a.actions);
+  return tableOf({ key: 'tokens', title, about, empty }, rows, words, (field) => [
+    field('token', 'text', ({ name }) => name, { width: 24 }),
+    field('scopes', 'text', ({ scopes }) => scopes.join(', '), { width: 14 }),
+    field('owner', 'text', ({ owner }) => owner ?? theMsp),
+    field('expiresAt', 'time', ({ expiresAt }) => expiresAt),
+    field('lastUsedAt', 'time', ({ lastUsedAt }) => lastUsedAt),
+    field('actions', 'count', ({ actions }) => actions, { width: 12 }),
+    field('addresses', 'text', ({ addresses }) => shownAddresses(addresses)),
+  ]);
 };
 
 const shownAddresses = (addresses: readonly string[]): string => {
@@ -87,39 +82,27 @@ const shownAddresses = (addresses: readonly string[]): string => {
 };
 
 const jobsTable = (jobs: readonly JobInReport[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<JobInReport>(words);
   const { jobs: title, jobsAbout: about, noJobs: empty } = words.access;
-  return tableOf(
-    'jobs',
-    { title, about, empty },
-    [
-      ...jobFields(frame, words),
-      field('askedBy', 'text', ({ askedBy }) => askedBy),
-      field('address', 'text', ({ address }) => address),
-      field('approvedBy', 'text', ({ approvedBy }) => approvedBy),
-      field('state', 'word', ({ state }) => state, { names: words.jobStates }),
-    ],
-    jobs.toSorted(byTime),
-  );
+  return tableOf({ key: 'jobs', title, about, empty }, jobs.toSorted(byTime), words, (field) => [
+    ...jobFields(frame, words),
+    field('askedBy', 'text', ({ askedBy }) => askedBy),
+    field('address', 'text', ({ address }) => address),
+    field('approvedBy', 'text', ({ approvedBy }) => approvedBy),
+    field('state', 'word', ({ state }) => state, { names: words.jobStates }),
+  ]);
 };
 
 const sessionsTable = (sessions: readonly SessionInReport[], words: Words): Table => {
-  const field = fieldsOf<SessionInReport>(words);
   const { sessions: title, sessionsAbout: about, noSessions: empty } = words.access;
-  return tableOf(
-    'sessions',
-    { title, about, empty },
-    [
-      field('at', 'time', ({ at }) => at),
-      field('host', 'text', ({ host }) => host),
-      field('user', 'text', ({ login }) => login?.user ?? null, { width: 10 }),
-      field('credential', 'text', ({ login }) => login?.credential ?? null, { width: 26 }),
-      field('kind', 'word', ({ kind }) => kind, { names: words.jobKinds, width: 18 }),
-      field('about', 'text', (session) => session.about),
-      field('commands', 'count', ({ commands }) => commands, { width: 11 }),
-      field('failed', 'count', ({ failed }) => failed),
-      field('length', 'duration', ({ lengthMs }) => lengthMs),
-    ],
-    sessions.toSorted(byTime),
-  );
+  return tableOf({ key: 'sessions', title, about, empty }, sessions.toSorted(byTime), words, (field) => [
+    field('at', 'time', ({ at }) => at),
+    field('host', 'text', ({ host }) => host),
+    field('user', 'text', ({ login }) => login?.user ?? null, { width: 10 }),
+    field('credential', 'text', ({ login }) => login?.credential ?? null, { width: 26 }),
+    field('kind', 'word', ({ kind }) => kind, { names: words.jobKinds, width: 18 }),
+    field('about', 'text', (session) => session.about),
+    field('commands', 'count', ({ commands }) => commands, { width: 11 }),
+    field('failed', 'count', ({ failed }) => failed),
+    field('length', 'duration', ({ lengthMs }) => lengthMs),
+  ]);
 };

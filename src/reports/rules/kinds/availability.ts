@@ -1,7 +1,7 @@
 import type { Instant } from '../../../kernel/time.ts';
 import type { PresenceTimes } from '../../../votes/rules/availability.ts';
 import type { Incident } from '../../../votes/rules/incidents.ts';
-import type { PresenceBars } from '../chart-bars.ts';
+import { PRESENCES, noTime, type PresenceBars } from '../chart-bars.ts';
 import type { Body, Chart, Figure, ReportFrame, Table } from '../document.ts';
 import { writtenCount } from '../formats.ts';
 import { customerField, fieldsOf, figuresOf, sortedByName, tableOf, type Field } from '../tables.ts';
@@ -37,13 +37,12 @@ export interface AvailabilityData {
   readonly isPartial: boolean;
 }
 
-const PRESENCES = ['present', 'degraded', 'absent', 'unknown'] as const;
 const CAUSES_SHOWN = 3;
 
 export const sumOf = (times: PresenceTimes): number => PRESENCES.reduce((sum, presence) => sum + times[presence], 0);
 
 const added = (all: readonly PresenceTimes[]): PresenceTimes => {
-  const sum = { present: 0, degraded: 0, absent: 0, unknown: 0 };
+  const sum = noTime();
   for (const times of all) for (const presence of PRESENCES) sum[presence] += times[presence];
   return sum;
 };
@@ -127,34 +126,27 @@ const clusterFields = (frame: Frame, words: Words): Field<Pick<ClusterInReport, 
 ];
 
 const clustersTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<AvailabilityOfCluster>(words);
   const { clusters: title, clustersAbout: about, noClusters: empty } = words.availability;
   const shares = ({ times, inMaintenance }: AvailabilityOfCluster) => sharesOf(times, inMaintenance);
-  return tableOf(
-    'clusters',
-    { title, about, empty },
-    [
-      ...clusterFields(frame, words),
-      field('presentShare', 'share', (one) => shares(one).present),
-      field('shareOutsideMaintenance', 'share', (one) => shares(one).outsideMaintenance, { width: 14 }),
-      ...PRESENCES.map((presence) => field(presence, 'duration', ({ times }) => times[presence])),
-      field('maintenance', 'duration', ({ inMaintenance }) => sumOf(inMaintenance)),
-      field('incidents', 'count', ({ incidentCount }) => incidentCount),
-      field('deletedAt', 'time', ({ deletedAt }) => deletedAt, { width: 12 }),
-    ],
-    clusters,
-  );
+  return tableOf({ key: 'clusters', title, about, empty }, clusters, words, (field) => [
+    ...clusterFields(frame, words),
+    field('presentShare', 'share', (one) => shares(one).present),
+    field('shareOutsideMaintenance', 'share', (one) => shares(one).outsideMaintenance, { width: 14 }),
+    ...PRESENCES.map((presence) => field(presence, 'duration', ({ times }) => times[presence])),
+    field('maintenance', 'duration', ({ inMaintenance }) => sumOf(inMaintenance)),
+    field('incidents', 'count', ({ incidentCount }) => incidentCount),
+    field('deletedAt', 'time', ({ deletedAt }) => deletedAt, { width: 12 }),
+  ]);
 };
 
 type ListedIncident = IncidentOfCluster & Pick<ClusterInReport, 'cluster' | 'customer'>;
 
 const incidentsTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<ListedIncident>(words);
   const { availability: says, yes, no, partly } = words;
   const names: Readonly<Record<string, string>> = words.causes;
   const causesOf = ({ causes }: IncidentOfCluster): string =>
     causes.length === 0
-      ? says.viewsRanOut
+      ? says.noReports
       : causes
           .slice(0, CAUSES_SHOWN)
           .map((code) => names[code] ?? code)
@@ -163,10 +155,12 @@ const incidentsTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame
     own.map((incident): ListedIncident => ({ ...incident, cluster, customer })),
   );
   const empty = isAllPresent(clusters) ? says.allPresent : says.noIncidents;
+  const rows = incidents.toSorted((a, b) => a.from - b.from);
   return tableOf(
-    'incidents',
-    { title: says.incidents, about: says.incidentsAbout, empty },
-    [
+    { key: 'incidents', title: says.incidents, about: says.incidentsAbout, empty },
+    rows,
+    words,
+    (field) => [
       ...clusterFields(frame, words),
       field('from', 'time', ({ from }) => from),
       field('to', 'time', ({ to }) => to),
@@ -175,21 +169,16 @@ const incidentsTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame
       field('causes', 'text', causesOf, { width: 28 }),
       field('maintenance', 'word', maintenanceOf, { names: { yes, no, partly } }),
     ],
-    incidents.toSorted((a, b) => a.from - b.from),
   );
 };
 
 const unaccountedTable = (clusters: readonly ClusterInReport[], frame: Frame, words: Words): Table => {
   const { unaccounted: title, unaccountedAbout: about, allAccounted: empty } = words.availability;
-  return tableOf(
-    'unaccounted',
-    { title, about, empty },
-    [
-      ...clusterFields(frame, words),
-      fieldsOf<ClusterInReport>(words)('deletedAt', 'time', ({ deletedAt }) => deletedAt),
-    ],
-    sortedByName(clusters, ({ customer, cluster }) => [customer, cluster]),
-  );
+  const rows = sortedByName(clusters, ({ customer, cluster }) => [customer, cluster]);
+  return tableOf({ key: 'unaccounted', title, about, empty }, rows, words, (field) => [
+    ...clusterFields(frame, words),
+    field('deletedAt', 'time', ({ deletedAt }) => deletedAt),
+  ]);
 };
 
 /** No incidents does not mean always present: the time before the first check is unknown, and there may be no cluster at all. */

@@ -1,6 +1,6 @@
 import { DAY_MS, isWithin, type Instant } from '../../../kernel/time.ts';
 import type { Body, Figure, ReportFrame, Table } from '../document.ts';
-import { customerField, fieldsOf, figuresOf, sortedByName, tableOf } from '../tables.ts';
+import { customerField, figuresOf, sortedByName, tableOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 
 export interface CertificateInReport {
@@ -52,27 +52,22 @@ const summaryOf = (
 };
 
 const inventoryOf = (certificates: readonly CertificateInReport[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<CertificateInReport>(words);
   const { inventory: title, inventoryAbout: about, empty } = words.certificates;
-  return tableOf(
-    'certificates',
-    { title, about, empty },
-    [
-      field('about', 'text', (one) => one.about),
-      ...customerField(frame, words),
-      field('host', 'text', ({ host }) => host, { width: 15 }),
-      field('purpose', 'word', ({ purpose }) => purpose, { names: words.purposes, width: 9 }),
-      field('name', 'text', ({ name }) => name),
-      field('serial', 'text', ({ serial }) => serial, { width: 22 }),
-      field('origin', 'word', ({ origin }) => origin, { names: words.origins }),
-      field('state', 'word', ({ state }) => state, { names: words.certificateStates, width: 10 }),
-      field('key', 'text', ({ key }) => key, { width: 14 }),
-      field('notBefore', 'time', ({ notBefore }) => notBefore),
-      field('notAfter', 'time', ({ notAfter }) => notAfter),
-      field('daysLeft', 'count', (one) => daysLeft(one, frame.madeAt), { width: 8 }),
-    ],
-    sortedByName(certificates, (one) => [one.about, one.host]).sort((a, b) => endOf(a) - endOf(b)),
-  );
+  const rows = sortedByName(certificates, (one) => [one.about, one.host]).sort((a, b) => endOf(a) - endOf(b));
+  return tableOf({ key: 'certificates', title, about, empty }, rows, words, (field) => [
+    field('about', 'text', (one) => one.about),
+    ...customerField(frame, words),
+    field('host', 'text', ({ host }) => host, { width: 15 }),
+    field('purpose', 'word', ({ purpose }) => purpose, { names: words.purposes, width: 9 }),
+    field('name', 'text', ({ name }) => name),
+    field('serial', 'text', ({ serial }) => serial, { width: 22 }),
+    field('origin', 'word', ({ origin }) => origin, { names: words.origins }),
+    field('state', 'word', ({ state }) => state, { names: words.certificateStates, width: 10 }),
+    field('key', 'text', ({ key }) => key, { width: 14 }),
+    field('notBefore', 'time', ({ notBefore }) => notBefore),
+    field('notAfter', 'time', ({ notAfter }) => notAfter),
+    field('daysLeft', 'count', (one) => daysLeft(one, frame.madeAt), { width: 8 }),
+  ]);
 };
 
 /** Whole days, rounded down: −1 for a certificate that expired today. */

@@ -1,6 +1,6 @@
 import type { Instant } from '../../../kernel/time.ts';
 import type { Body, ReportFrame, Table } from '../document.ts';
-import { customerField, fieldsOf, figuresOf, tableOf } from '../tables.ts';
+import { customerField, figuresOf, tableOf } from '../tables.ts';
 import { EN_VOCABULARY } from '../words/en-vocabulary.ts';
 import type { Words } from '../words/words.ts';
 import { byTime, jobFields, jobFigures, lengthOf, type JobInReport } from './jobs.ts';
@@ -44,37 +44,25 @@ export const changesBody = ({ jobs, configuration }: ChangesData, frame: Frame, 
 };
 
 const jobsTable = (jobs: readonly JobInReport[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<JobInReport>(words);
   const { jobs: title, jobsAbout: about, noJobs: empty } = words.changes;
-  return tableOf(
-    'jobs',
-    { title, about, empty },
-    [
-      ...jobFields(frame, words),
-      field('askedBy', 'text', ({ askedBy }) => askedBy),
-      field('state', 'word', ({ state }) => state, { names: words.jobStates }),
-      field('endedAt', 'time', ({ endedAt }) => endedAt),
-      field('length', 'duration', lengthOf),
-      field('finding', 'text', ({ finding }) => finding),
-    ],
-    jobs.toSorted(byTime),
-  );
+  return tableOf({ key: 'jobs', title, about, empty }, jobs.toSorted(byTime), words, (field) => [
+    ...jobFields(frame, words),
+    field('askedBy', 'text', ({ askedBy }) => askedBy),
+    field('state', 'word', ({ state }) => state, { names: words.jobStates }),
+    field('endedAt', 'time', ({ endedAt }) => endedAt),
+    field('length', 'duration', lengthOf),
+    field('finding', 'text', ({ finding }) => finding),
+  ]);
 };
 
 const configurationTable = (changes: readonly ChangeInReport[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<ChangeInReport>(words);
   const { configuration: title, configurationAbout: about, noConfiguration: empty } = words.changes;
-  return tableOf(
-    'configuration',
-    { title, about, empty },
-    [
-      field('at', 'time', ({ at }) => at),
-      field('what', 'word', ({ kind }) => kind, { names: words.changeKinds, width: 22 }),
-      field('about', 'text', (change) => change.about, { width: 26 }),
-      ...customerField(frame, words),
-      field('by', 'text', ({ by }) => by),
-      field('address', 'text', ({ address }) => address),
-    ],
-    changes.toSorted(byTime),
-  );
+  return tableOf({ key: 'configuration', title, about, empty }, changes.toSorted(byTime), words, (field) => [
+    field('at', 'time', ({ at }) => at),
+    field('what', 'word', ({ kind }) => kind, { names: words.changeKinds, width: 22 }),
+    field('about', 'text', (change) => change.about, { width: 26 }),
+    ...customerField(frame, words),
+    field('by', 'text', ({ by }) => by),
+    field('address', 'text', ({ address }) => address),
+  ]);
 };

@@ -1,17 +1,13 @@
-import type { CheckResult } from '../../../conformance/rules/check.ts';
-import type { ConformanceState } from '../../../conformance/rules/judge.ts';
+import { clipped, type CheckResult } from '../../../conformance/rules/check.ts';
+import type { ConformanceState, KeptCheck } from '../../../conformance/rules/judge.ts';
 import { isWithin, type Instant, type Period } from '../../../kernel/time.ts';
 import type { Body, Figure, ReportFrame, Table } from '../document.ts';
-import { customerField, fieldsOf, figuresOf, sortedByName, tableOf } from '../tables.ts';
+import { customerField, figuresOf, sortedByName, tableOf } from '../tables.ts';
 import { CHECK_NAMES } from '../words/checks.ts';
 import type { Words as CommonWords } from '../words/words.ts';
 
-export interface CheckInReport {
-  readonly code: string;
+export interface CheckInReport extends Pick<KeptCheck, 'code' | 'result' | 'since' | 'mend'> {
   readonly host: string;
-  readonly result: CheckResult;
-  readonly since: Instant;
-  readonly mend: string | null;
 }
 
 /** A cluster or an arbiter with its latest results. */
@@ -46,7 +42,7 @@ type Frame = Pick<ReportFrame, 'customer' | 'period' | 'language'>;
 type Words = CommonWords & { readonly checks: Readonly<Record<string, string>> };
 
 /** Longer instructions do not fit on a page; the API has all of them. */
-const MOST_MEND = 400;
+const MAX_FIX_LENGTH = 400;
 
 export const conformanceBody = (
   { subjects, deviations }: ConformanceData,
@@ -90,23 +86,18 @@ const counted = (checks: readonly CheckInReport[], result: CheckResult): number 
   checks.filter((check) => check.result === result).length;
 
 const subjectsTable = (subjects: readonly SubjectInReport[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<SubjectInReport>(words);
   const { subjects: title, subjectsAbout: about, noSubjects: empty } = words.conformance;
-  return tableOf(
-    'subjects',
-    { title, about, empty },
-    [
-      field('about', 'text', (one) => one.about),
-      ...customerField(frame, words),
-      field('kind', 'word', ({ kind }) => kind, { names: words.subjectKinds }),
-      field('state', 'word', ({ state }) => state, { names: words.conformanceStates }),
-      field('met', 'count', ({ checks }) => counted(checks, 'met')),
-      field('failed', 'count', ({ checks }) => counted(checks, 'failed')),
-      field('unknown', 'count', ({ checks }) => counted(checks, 'unknown')),
-      field('checkedAt', 'time', ({ checkedAt }) => checkedAt),
-    ],
-    sortedByName(subjects, (one) => [one.kind, one.about]),
-  );
+  const rows = sortedByName(subjects, (one) => [one.kind, one.about]);
+  return tableOf({ key: 'subjects', title, about, empty }, rows, words, (field) => [
+    field('about', 'text', (one) => one.about),
+    ...customerField(frame, words),
+    field('kind', 'word', ({ kind }) => kind, { names: words.subjectKinds }),
+    field('state', 'word', ({ state }) => state, { names: words.conformanceStates }),
+    field('met', 'count', ({ checks }) => counted(checks, 'met')),
+    field('failed', 'count', ({ checks }) => counted(checks, 'failed')),
+    field('unknown', 'count', ({ checks }) => counted(checks, 'unknown')),
+    field('checkedAt', 'time', ({ checkedAt }) => checkedAt),
+  ]);
 };
 
 type CheckOfSubject = CheckInReport & Pick<SubjectInReport, 'about' | 'customer'>;
@@ -118,76 +109,53 @@ const checksOf = (subjects: readonly SubjectInReport[]): CheckOfSubject[] =>
   );
 
 const notMetTable = (subjects: readonly SubjectInReport[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<CheckOfSubject>(words);
   const { notMet: title, notMetAbout: about, allMet: empty } = words.conformance;
-  return tableOf(
-    'notMet',
-    { title, about, empty },
-    [
-      field('about', 'text', (one) => one.about),
-      ...customerField(frame, words),
-      field('host', 'text', ({ host }) => host, { width: 16 }),
-      field('check', 'word', ({ code }) => code, { names: words.checks, width: 26 }),
-      field('result', 'word', ({ result }) => result, { names: words.checkResults }),
-      field('since', 'time', ({ since }) => since),
-      field('mend', 'text', ({ mend }) => mend && clipped(mend), { width: 40 }),
-    ],
-    checksOf(subjects).filter(({ result }) => result !== 'met'),
-  );
+  const rows = checksOf(subjects).filter(({ result }) => result !== 'met');
+  return tableOf({ key: 'notMet', title, about, empty }, rows, words, (field) => [
+    field('about', 'text', (one) => one.about),
+    ...customerField(frame, words),
+    field('host', 'text', ({ host }) => host, { width: 16 }),
+    field('check', 'word', ({ code }) => code, { names: words.checks, width: 26 }),
+    field('result', 'word', ({ result }) => result, { names: words.checkResults }),
+    field('since', 'time', ({ since }) => since),
+    field('mend', 'text', ({ mend }) => mend && clipped(mend, MAX_FIX_LENGTH), { width: 40 }),
+  ]);
 };
 
-const clipped = (mend: string): string => (mend.length > MOST_MEND ? `${mend.slice(0, MOST_MEND - 1)}…` : mend);
-
 const rulesTable = (subjects: readonly SubjectInReport[], words: Words): Table => {
-  const field = fieldsOf<readonly [code: string, checks: readonly CheckInReport[]]>(words);
   const { rules: title, rulesAbout: about, noSubjects: empty } = words.conformance;
   const checks = subjects.flatMap((one) => one.checks);
-  return tableOf(
-    'rules',
-    { title, about, empty },
-    [
-      field('check', 'word', ([code]) => code, { names: words.checks, width: 50 }),
-      field('met', 'count', ([, own]) => counted(own, 'met')),
-      field('failed', 'count', ([, own]) => counted(own, 'failed')),
-      field('unknown', 'count', ([, own]) => counted(own, 'unknown')),
-    ],
-    [...Map.groupBy(checks, ({ code }) => code)].sort(([a], [b]) => (a < b ? -1 : 1)),
-  );
+  const rows = [...Map.groupBy(checks, ({ code }) => code)].sort(([a], [b]) => (a < b ? -1 : 1));
+  return tableOf({ key: 'rules', title, about, empty }, rows, words, (field) => [
+    field('check', 'word', ([code]) => code, { names: words.checks, width: 50 }),
+    field('met', 'count', ([, own]) => counted(own, 'met')),
+    field('failed', 'count', ([, own]) => counted(own, 'failed')),
+    field('unknown', 'count', ([, own]) => counted(own, 'unknown')),
+  ]);
 };
 
 const deviationsTable = (deviations: readonly DeviationInReport[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<DeviationInReport>(words);
   const { deviations: title, deviationsAbout: about, noDeviations: empty } = words.conformance;
-  return tableOf(
-    'deviations',
-    { title, about, empty },
-    [
-      field('about', 'text', (one) => one.about),
-      ...customerField(frame, words),
-      field('from', 'time', ({ from }) => from),
-      field('to', 'time', ({ to }) => to),
-      field('length', 'duration', ({ from, to }) => (to === null ? null : to - from)),
-      field('causes', 'text', ({ codes }) => codes.map((code) => words.checks[code] ?? code).join(' · '), {
-        width: 44,
-      }),
-    ],
-    deviations.toSorted((a, b) => a.from - b.from),
-  );
+  const rows = deviations.toSorted((a, b) => a.from - b.from);
+  return tableOf({ key: 'deviations', title, about, empty }, rows, words, (field) => [
+    field('about', 'text', (one) => one.about),
+    ...customerField(frame, words),
+    field('from', 'time', ({ from }) => from),
+    field('to', 'time', ({ to }) => to),
+    field('length', 'duration', ({ from, to }) => (to === null ? null : to - from)),
+    field('causes', 'text', ({ codes }) => codes.map((code) => words.checks[code] ?? code).join(' · '), {
+      width: 44,
+    }),
+  ]);
 };
 
 const checksTable = (subjects: readonly SubjectInReport[], words: Words): Table => {
-  const field = fieldsOf<CheckOfSubject>(words);
   const { checks: title, checksAbout: about, noSubjects: empty } = words.conformance;
-  return tableOf(
-    'checks',
-    { title, about, empty },
-    [
-      field('about', 'text', (one) => one.about),
-      field('host', 'text', ({ host }) => host, { width: 16 }),
-      field('check', 'word', ({ code }) => code, { names: words.checks, width: 40 }),
-      field('result', 'word', ({ result }) => result, { names: words.checkResults }),
-      field('since', 'time', ({ since }) => since),
-    ],
-    checksOf(subjects),
-  );
+  return tableOf({ key: 'checks', title, about, empty }, checksOf(subjects), words, (field) => [
+    field('about', 'text', (one) => one.about),
+    field('host', 'text', ({ host }) => host, { width: 16 }),
+    field('check', 'word', ({ code }) => code, { names: words.checks, width: 40 }),
+    field('result', 'word', ({ result }) => result, { names: words.checkResults }),
+    field('since', 'time', ({ since }) => since),
+  ]);
 };

@@ -1,6 +1,6 @@
 import type { Instant } from '../../../kernel/time.ts';
 import type { Body, ReportFrame, Table } from '../document.ts';
-import { fieldsOf, figuresOf, tableOf } from '../tables.ts';
+import { figuresOf, tableOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { byTime, isDone, jobFields, jobFigures, lengthOf, type JobInReport } from './jobs.ts';
 
@@ -46,41 +46,29 @@ export const rotationsBody = ({ jobs, issued }: RotationsData, frame: Frame, wor
 };
 
 const jobsTable = (jobs: readonly RotationInReport[], frame: Frame, words: Words): Table => {
-  const field = fieldsOf<RotationInReport>(words);
   const { jobs: title, jobsAbout: about, noJobs: empty, asked } = words.rotations;
-  return tableOf(
-    'rotations',
-    { title, about, empty },
-    [
-      ...jobFields(frame, words),
-      field('state', 'word', ({ state }) => state, { names: words.jobStates }),
-      field('reason', 'word', ({ reason }) => reason ?? 'asked', {
-        names: { ...words.rotationReasons, asked },
-        width: 24,
-      }),
-      field('askedBy', 'text', ({ askedBy }) => askedBy),
-      field('length', 'duration', lengthOf),
-      field('finding', 'text', ({ finding }) => finding),
-    ],
-    jobs.toSorted(byTime),
-  );
+  return tableOf({ key: 'rotations', title, about, empty }, jobs.toSorted(byTime), words, (field) => [
+    ...jobFields(frame, words),
+    field('state', 'word', ({ state }) => state, { names: words.jobStates }),
+    field('reason', 'word', ({ reason }) => reason ?? 'asked', {
+      names: { ...words.rotationReasons, asked },
+      width: 24,
+    }),
+    field('askedBy', 'text', ({ askedBy }) => askedBy),
+    field('length', 'duration', lengthOf),
+    field('finding', 'text', ({ finding }) => finding),
+  ]);
 };
 
 const issuedTable = (issued: readonly IssuedInReport[], words: Words): Table => {
-  const field = fieldsOf<IssuedInReport>(words);
   const { certificates: title, certificatesAbout: about, noCertificates: empty } = words.rotations;
-  return tableOf(
-    'issued',
-    { title, about, empty },
-    [
-      field('at', 'time', ({ at }) => at),
-      field('about', 'text', (one) => one.about),
-      field('host', 'text', ({ host }) => host),
-      field('purpose', 'word', ({ purpose }) => purpose, { names: words.purposes }),
-      field('serial', 'text', ({ serial }) => serial, { width: 26 }),
-      field('state', 'word', ({ state }) => state, { names: words.certificateStates }),
-      field('notAfter', 'time', ({ notAfter }) => notAfter),
-    ],
-    issued.toSorted(byTime),
-  );
+  return tableOf({ key: 'issued', title, about, empty }, issued.toSorted(byTime), words, (field) => [
+    field('at', 'time', ({ at }) => at),
+    field('about', 'text', (one) => one.about),
+    field('host', 'text', ({ host }) => host),
+    field('purpose', 'word', ({ purpose }) => purpose, { names: words.purposes }),
+    field('serial', 'text', ({ serial }) => serial, { width: 26 }),
+    field('state', 'word', ({ state }) => state, { names: words.certificateStates }),
+    field('notAfter', 'time', ({ notAfter }) => notAfter),
+  ]);
 };

@@ -27,7 +27,7 @@ export const EN_AVAILABILITY = {
     longest: 'Longest incident',
     unaccounted: 'Clusters without data',
   },
-  viewsRanOut: 'no reports',
+  noReports: 'no reports',
   notes: [
     'Present: every node counts the vote and the arbiter confirms it. Degraded: the vote counts, but the cluster has another problem. Absent: the vote does not count, or no partition is quorate. Unknown: there was no reliable report.',
     'Percentages are rounded down.',

@@ -10,8 +10,6 @@ export const EN = {
   madeAt: 'Created',
   madeOn: (time: string) => `Created ${time} UTC`,
   customer: 'Customer',
-  issuedBy: 'Issued by',
-  summary: 'Summary',
   notes: 'Notes',
   page: (page: number, pages: number) => `Page ${page} of ${pages}`,
   until: (from: string, to: string) => `${from} to ${to} (UTC)`,
@@ -58,7 +56,6 @@ export const EN = {
   columns: {
     cluster: 'Cluster',
     deletedAt: 'Deleted',
-    subject: 'Subject',
     customer: 'Customer',
     host: 'Host',
     present: 'Present',

@@ -27,7 +27,7 @@ export const FR_AVAILABILITY = {
     longest: 'Plus long incident',
     unaccounted: 'Clusters sans données',
   },
-  viewsRanOut: 'aucune observation',
+  noReports: 'aucune observation',
   notes: [
     'Présent : chaque nœud compte le vote et l’arbitre le confirme. Dégradé : le vote compte, mais le cluster a un autre problème. Absent : le vote ne compte pas, ou aucune partition n’a le quorum. Inconnu : il n’y avait aucune observation fiable.',
     'Les pourcentages sont arrondis vers le bas.',

@@ -10,8 +10,6 @@ export const FR = {
   madeAt: 'Établi',
   madeOn: (time: string) => `Établi le ${time} UTC`,
   customer: 'Client',
-  issuedBy: 'Remis par',
-  summary: 'Synthèse',
   notes: 'Remarques',
   page: (page: number, pages: number) => `Page ${page} sur ${pages}`,
   until: (from: string, to: string) => `du ${from} au ${to} (UTC)`,
@@ -62,7 +60,6 @@ export const FR = {
   columns: {
     cluster: 'Cluster',
     deletedAt: 'Supprimé',
-    subject: 'Objet',
     customer: 'Client',
     host: 'Hôte',
     present: 'Présent',
