@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { AlertRule, RuleSettings } from './rules/rule.ts';
-import type { RuleInForce } from './rules/settings.ts';
+import type { AlertRule } from './rules/rule.ts';
+import { settingsOf, type RuleInForce } from './rules/settings.ts';
 import { iso, type Instant } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
@@ -48,13 +48,6 @@ export interface ShownRule {
   readonly byDefault: AlertRule;
   readonly set: { readonly version: number; readonly updatedAt: Instant } | null;
 }
-
-const settingsOf = ({ enabled, severity, afterSeconds, resolveAfterSeconds }: RuleSettings) => ({
-  enabled,
-  severity,
-  afterSeconds,
-  resolveAfterSeconds,
-});
 
 export const presentRule = ({ inForce, byDefault, set }: ShownRule) => ({
   ...inForce,

@@ -9,13 +9,9 @@ import { insertRows } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Alert, PendingAlert } from './alert.entity.ts';
 
-export interface AlertFilter {
-  readonly state?: Alert['state'] | undefined;
-  readonly rule?: AlertRuleName | undefined;
-  readonly severity?: AlertSeverity | undefined;
-  readonly clusterId?: string | undefined;
-  readonly arbiterId?: string | undefined;
-}
+type AlertFilter = Partial<
+  Pick<Alert, 'state' | 'rule' | 'severity'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>
+>;
 
 export interface Known {
   readonly open: readonly Alert[];
@@ -31,7 +27,7 @@ export class AlertsStore {
   async page(
     session: Session,
     scope: Scope,
-    { customerId, ...filter }: AlertFilter & { readonly customerId?: string | undefined },
+    { customerId, ...filter }: AlertFilter,
     request: PageRequest,
   ): Promise<Page<Alert>> {
     const visible = narrowed(scope, customerId);

@@ -1,8 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { AuditStore } from '../audit/audit.store.ts';
-import { THE_SERVICE } from '../kernel/actor.ts';
-import type { AlertChange } from './rules/judge.ts';
-import type { AlertAction } from './rules/notice.ts';
+import type { AlertChange, AlertUpdate } from './rules/judge.ts';
 import type { AlertSubject, Symptom } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -26,14 +23,11 @@ export interface Decision {
   readonly change: AlertChange;
 }
 
-const EVENTS = { open: 'alert.opened', update: 'alert.updated', resolve: 'alert.resolved' } as const;
-
 /** Saves a decision with its audit event and notice in one transaction. */
 @Injectable()
 export class KeepAlerts {
   constructor(
     private readonly alerts: AlertsStore,
-    private readonly audit: AuditStore,
     private readonly sendNotice: SendAlertNotice,
   ) {}
 
@@ -58,35 +52,20 @@ export class KeepAlerts {
         const opened = openedBy(decision, subject, status, change, now);
         await this.alerts.deletePending(tx, dedupKey);
         await this.alerts.insert(tx, opened);
-        return this.announce(tx, 'open', opened, now);
+        return this.sendNotice.run(tx, 'open', opened, now);
       }
       case 'update':
-        return this.change(tx, alert, updatedBy(decision, change, now), change.notify ? 'update' : null, now);
-      case 'resolve':
-        return this.change(tx, alert, resolvedBy(decision, change.because, now), 'resolve', now);
+      case 'resolve': {
+        if (alert === null) throw new Error('only an open alert can be changed');
+        const changed =
+          change.kind === 'update'
+            ? updated(alert, decision, change, now)
+            : resolved(alert, decision, change.because, now);
+        const after = { ...changed, updatedAt: now, version: alert.version + 1 };
+        if (!(await this.alerts.update(tx, after, alert.version))) throw new Overtaken(dedupKey);
+        if (change.kind === 'resolve' || change.notify) await this.sendNotice.run(tx, change.kind, after, now);
+      }
     }
-  }
-
-  private async change(
-    tx: Transaction,
-    alert: Alert | null,
-    to: (alert: Alert) => Alert,
-    action: AlertAction | null,
-    now: Instant,
-  ): Promise<void> {
-    if (alert === null) throw new Error('only an open alert can be changed');
-    const after = to({ ...alert, version: alert.version + 1 });
-    if (!(await this.alerts.update(tx, after, alert.version))) throw new Overtaken(alert.dedupKey);
-    if (action !== null) await this.announce(tx, action, after, now);
-  }
-
-  private async announce(tx: Transaction, action: AlertAction, alert: Alert, now: Instant): Promise<void> {
-    const { id: alertId, rule, severity, dedupKey, resolution } = alert;
-    await this.audit.record(tx, THE_SERVICE, alert.customerId, {
-      kind: EVENTS[action],
-      data: { alertId, rule, severity, dedupKey, resolution },
-    });
-    await this.sendNotice.run(tx, action, alert, now);
   }
 }
 
@@ -132,38 +111,20 @@ const openedBy = (
   };
 };
 
-const updatedBy =
-  ({ rule, symptom }: Decision, change: Extract<AlertChange, { kind: 'update' }>, now: Instant) =>
-  (alert: Alert): Alert => {
-    const { clearedAt, recurrences, essence, rewrite, notify } = change;
-    return {
-      ...alert,
-      clearedAt,
-      recurrences,
-      essence,
-      updatedAt: now,
-      ...(rewrite && symptom
-        ? {
-            severity: rule.severity,
-            summary: symptom.summary,
-            findings: symptom.findings,
-            details: symptom.details,
-          }
-        : {}),
-      ...(notify ? { told: essence, toldAt: now, updates: alert.updates + 1 } : {}),
-    };
-  };
+const updated = (alert: Alert, { rule, symptom }: Decision, update: AlertUpdate, now: Instant): Alert => {
+  const { clearedAt, recurrences, essence, rewrite, notify } = update;
+  const { severity, summary, findings, details } = rewrite && symptom ? { ...symptom, severity: rule.severity } : alert;
+  const after: Alert = { ...alert, clearedAt, recurrences, essence, severity, summary, findings, details };
+  return notify ? { ...after, told: essence, toldAt: now, updates: alert.updates + 1 } : after;
+};
 
 /** Keeps the description of the problem, but takes the healthy data, which goes into the ticket that is closed. */
-const resolvedBy =
-  ({ symptom }: Decision, resolution: Alert['resolution'], now: Instant) =>
-  (alert: Alert): Alert => ({
-    ...alert,
-    state: 'resolved',
-    openKey: null,
-    resolution,
-    resolvedAt: now,
-    updatedAt: now,
-    toldAt: now,
-    details: symptom?.details ?? alert.details,
-  });
+const resolved = (alert: Alert, { symptom }: Decision, resolution: Alert['resolution'], now: Instant): Alert => ({
+  ...alert,
+  state: 'resolved',
+  openKey: null,
+  resolution,
+  resolvedAt: now,
+  toldAt: now,
+  details: symptom?.details ?? alert.details,
+});

@@ -1,33 +1,33 @@
 import { Injectable } from '@nestjs/common';
+import { AuditStore } from '../audit/audit.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { THE_SERVICE } from '../kernel/actor.ts';
 import { noticeData, noticeWords, urgencyOf, type AlertAction, type Names, type NoticeAlert } from './rules/notice.ts';
 import type { Instant } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { EnqueueNotice } from './delivery/enqueue-notice.ts';
-import type { Notice } from './delivery/rules/notice.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Alert } from './alert.entity.ts';
 
-const EVENTS: Readonly<Record<AlertAction, Notice['event']>> = {
-  open: 'alert.opened',
-  update: 'alert.updated',
-  resolve: 'alert.resolved',
-};
+const EVENTS = { open: 'alert.opened', update: 'alert.updated', resolve: 'alert.resolved' } as const;
 
-/** Sends the notice of an alert, with the names and references that ticket systems need. */
+/** Records the change of an alert in the audit log and sends its notice, with the names and references that ticket systems need. */
 @Injectable()
 export class SendAlertNotice {
   constructor(
     private readonly customers: CustomersStore,
     private readonly clusters: ClustersStore,
     private readonly arbiters: ArbitersStore,
+    private readonly audit: AuditStore,
     private readonly outbox: EnqueueNotice,
   ) {}
 
   async run(tx: Transaction, action: AlertAction, alert: Alert, occurredAt: Instant): Promise<void> {
-    const { subjectKind: kind, subjectId: id, customerId } = alert;
+    const { id: alertId, subjectKind: kind, subjectId: id, customerId, rule, severity, dedupKey, resolution } = alert;
+    const data = { alertId, rule, severity, dedupKey, resolution };
+    await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[action], data });
     const noticed: NoticeAlert = { ...alert, subject: { kind, id } };
     const names = await this.namesOf(tx, alert);
     await this.outbox.run(tx, {

@@ -54,37 +54,22 @@ export class WatchedStore {
 
   /** Makes all rows of one customer, or of all, due now: a rule has changed. */
   async evaluateAgain(tx: Transaction, customerId: string | null, now: Instant): Promise<void> {
-    const whose = customerId === null ? {} : { customerId };
-    await tx.manager.update(VoteStateRow, { clusterId: Not(IsNull()), ...whose }, { evaluateAt: now });
-    await tx.manager.update(ConformanceRow, { subjectId: Not(IsNull()), ...whose }, { evaluateAt: now });
+    const owner = customerId === null ? {} : { customerId };
+    await tx.manager.update(VoteStateRow, { clusterId: Not(IsNull()), ...owner }, { evaluateAt: now });
+    await tx.manager.update(ConformanceRow, { subjectId: Not(IsNull()), ...owner }, { evaluateAt: now });
     if (customerId === null)
       await tx.manager.update(InstanceStateRow, { instanceId: Not(IsNull()) }, { evaluateAt: now });
   }
 
   /** Those of the subjects whose vote is no longer monitored. */
   async unwatched(session: Session, subjects: readonly AlertSubject[]): Promise<AlertSubject[]> {
-    return without(subjects, async (ids) => {
-      const votes = await session.manager.find(VoteStateRow, {
-        select: { clusterId: true },
-        where: { clusterId: In(ids) },
-      });
-      const instances = await session.manager.find(InstanceStateRow, {
-        select: { instanceId: true },
-        where: { instanceId: In(ids) },
-      });
-      return [...votes.map(({ clusterId }) => clusterId), ...instances.map(({ instanceId }) => instanceId)];
-    });
+    const withoutVote = await withoutRow(session, subjects, VoteStateRow, 'clusterId');
+    return withoutRow(session, withoutVote, InstanceStateRow, 'instanceId');
   }
 
   /** Those of the subjects that are no longer checked for conformance. */
-  async unchecked(session: Session, subjects: readonly AlertSubject[]): Promise<AlertSubject[]> {
-    return without(subjects, async (ids) => {
-      const rows = await session.manager.find(ConformanceRow, {
-        select: { subjectId: true },
-        where: { subjectId: In(ids) },
-      });
-      return rows.map(({ subjectId }) => subjectId);
-    });
+  unchecked(session: Session, subjects: readonly AlertSubject[]): Promise<AlertSubject[]> {
+    return withoutRow(session, subjects, ConformanceRow, 'subjectId');
   }
 
   /** The clusters and arbiters with an installed certificate that ends before then. */
@@ -108,13 +93,9 @@ export class WatchedStore {
   }
 
   installedCertificates(session: Session, { kind, id }: AlertSubject): Promise<Certificate[]> {
-    return session.manager.find(Certificate, {
-      where: {
-        state: 'installed',
-        ...(kind === 'arbiter' ? { arbiterId: id, purpose: 'server' } : { clusterId: id, purpose: 'client' }),
-      },
-      order: { id: 'ASC' },
-    });
+    const owner: FindOptionsWhere<Certificate> =
+      kind === 'arbiter' ? { arbiterId: id, purpose: 'server' } : { clusterId: id, purpose: 'client' };
+    return session.manager.find(Certificate, { where: { state: 'installed', ...owner }, order: { id: 'ASC' } });
   }
 
   async frozenJobs(session: Session): Promise<string[]> {
@@ -130,15 +111,19 @@ export class WatchedStore {
 /** SQLite accepts at most 32,766 values in one statement, PostgreSQL 65,535. */
 const IDS_PER_QUERY = 1_000;
 
-/** @param present returns those of the ids that exist */
-const without = async (
+/** The subjects that have no row in this table. */
+const withoutRow = async <T extends Evaluated>(
+  session: Session,
   subjects: readonly AlertSubject[],
-  present: (ids: string[]) => Promise<readonly string[]>,
+  entity: EntityTarget<T>,
+  key: keyof T & string,
 ): Promise<AlertSubject[]> => {
   const existing = new Set<string>();
   for (let from = 0; from < subjects.length; from += IDS_PER_QUERY) {
     const ids = subjects.slice(from, from + IDS_PER_QUERY).map(({ id }) => id);
-    for (const id of await present(ids)) existing.add(id);
+    const query = session.manager.createQueryBuilder(entity, 'row').select(`row.${key}`, 'id');
+    const rows = await query.where({ [key]: In(ids) }).getRawMany<{ id: string }>();
+    for (const { id } of rows) existing.add(id);
   }
   return subjects.filter(({ id }) => !existing.has(id));
 };

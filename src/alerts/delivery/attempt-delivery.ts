@@ -73,8 +73,8 @@ export class AttemptDelivery {
         finding,
       });
       tx.afterCommit(() => {
-        this.metrics.attempted(channel, finding === null ? 'delivered' : 'failed');
-        if (state !== 'pending') this.metrics.endedAs(channel, state);
+        this.metrics.attempts.inc({ channel, outcome: finding === null ? 'delivered' : 'failed' });
+        if (state !== 'pending') this.metrics.ended.inc({ channel, state });
       });
       if (retry === 'gone' && finding) await this.disable(tx, targetId, finding);
     });

@@ -14,7 +14,6 @@ import { Database } from '../../platform/database/database.ts';
 import { AttemptDelivery } from './attempt-delivery.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Channel, Delivery } from './delivery.entity.ts';
-import { OutboxBell } from './outbox-bell.ts';
 import { PruneNotices } from './prune-notices.ts';
 
 /** Longer than any attempt takes, including the DNS lookup. */
@@ -47,14 +46,14 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
   private readonly underWay = new Map<Promise<void>, Delivery>();
   /** Targets that answered last time, with whatever status. */
   private readonly answering = new Set<string>();
-  private isRungAgain = false;
+  private isStarted = false;
+  private isWokenAgain = false;
 
   constructor(
     private readonly database: Database,
     private readonly deliveries: DeliveriesStore,
     private readonly attempts: AttemptDelivery,
     private readonly pruning: PruneNotices,
-    private readonly bell: OutboxBell,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -65,7 +64,7 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
     if (this.config.databaseUrl === null) {
       await this.database.write((tx) => this.deliveries.releaseAll(tx, this.clock.now()));
     }
-    this.bell.listen(() => this.ring());
+    this.isStarted = true;
     this.loop.start();
   }
 
@@ -77,17 +76,19 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
     clearTimeout(timer);
   }
 
-  private ring(): void {
-    this.isRungAgain = true;
+  /** Call this when a delivery was stored. Other processes find it within a second. */
+  wake(): void {
+    if (!this.isStarted) return;
+    this.isWokenAgain = true;
     void this.loop.now();
   }
 
   private async startDue(signal: AbortSignal): Promise<void> {
     do {
-      this.isRungAgain = false;
+      this.isWokenAgain = false;
       for (const channel of ['webhook', 'mail'] as const) while (await this.startBatch(channel));
       await this.pruning.run();
-    } while (this.isRungAgain && !signal.aborted);
+    } while (this.isWokenAgain && !signal.aborted);
   }
 
   /** @returns whether more may be due */
@@ -120,7 +121,7 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
       .catch((thrown: unknown) => this.loop.complain(thrown))
       .finally(() => {
         this.underWay.delete(attempt);
-        this.ring();
+        this.wake();
       });
     this.underWay.set(attempt, delivery);
   }

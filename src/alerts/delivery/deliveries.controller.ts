@@ -1,4 +1,4 @@
-import { Controller, Get, Param, Post, Query, Res } from '@nestjs/common';
+import { Controller, Get, Param, Post, Query, Res, Injectable } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
@@ -16,19 +16,16 @@ import {
   deliverySchema,
   presentDelivery,
 } from './deliveries.schema.ts';
-import { Deliveries, type FoundTarget } from './deliveries.ts';
-import type { Delivery } from './delivery.entity.ts';
-import { MailRecipients } from './mail-recipients.ts';
-import { Webhooks } from './webhooks.ts';
+import { Deliveries } from './deliveries.ts';
+import type { Channel } from './delivery.entity.ts';
 
 /** Webhooks and mail recipients have the same routes for their deliveries. */
+@Injectable()
 abstract class DeliveriesOfTarget {
-  constructor(protected readonly deliveries: Deliveries) {}
+  constructor(private readonly deliveries: Deliveries) {}
 
   protected abstract readonly path: string;
-  /** @throws Refusal when there is no such target within the caller's scope */
-  protected abstract target(caller: Caller, id: string): Promise<FoundTarget>;
-  protected abstract sendTest(caller: Caller, id: string): Promise<Delivery>;
+  protected abstract readonly channel: Channel;
 
   @Post(':id/test')
   @Answers(202, 'The test delivery. Its log shows the outcome.', deliverySchema)
@@ -37,7 +34,7 @@ abstract class DeliveriesOfTarget {
     @Param({ schema: idParam }) { id }: { id: string },
     @Res({ passthrough: true }) response: Response,
   ) {
-    const delivery = await this.sendTest(caller, id);
+    const delivery = await this.deliveries.sendTest(caller, { channel: this.channel, id });
     response.setHeader('Location', `/${this.path}/${id}/deliveries/${delivery.id}`);
     return presentDelivery({ ...delivery, log: [] });
   }
@@ -49,7 +46,7 @@ abstract class DeliveriesOfTarget {
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: deliveryQuery }) query: z.output<typeof deliveryQuery>,
   ) {
-    const page = await this.deliveries.page(await this.target(caller, id), query.state, pageRequest(query));
+    const page = await this.deliveries.page(caller, { channel: this.channel, id }, query.state, pageRequest(query));
     return presentPage(mapPage(page, presentDelivery));
   }
 
@@ -59,7 +56,7 @@ abstract class DeliveriesOfTarget {
     @TheCaller() caller: Caller,
     @Param({ schema: deliveryParams }) { id, deliveryId }: z.output<typeof deliveryParams>,
   ) {
-    return presentDelivery(await this.deliveries.get(await this.target(caller, id), deliveryId));
+    return presentDelivery(await this.deliveries.get(caller, { channel: this.channel, id }, deliveryId));
   }
 
   @Post(':id/deliveries/:deliveryId/redeliver')
@@ -68,7 +65,7 @@ abstract class DeliveriesOfTarget {
     @TheCaller() caller: Caller,
     @Param({ schema: deliveryParams }) { id, deliveryId }: z.output<typeof deliveryParams>,
   ) {
-    return presentDelivery(await this.deliveries.redeliver(caller, await this.target(caller, id), deliveryId));
+    return presentDelivery(await this.deliveries.redeliver(caller, { channel: this.channel, id }, deliveryId));
   }
 }
 
@@ -77,21 +74,7 @@ abstract class DeliveriesOfTarget {
 @Requires('admin')
 export class WebhookDeliveriesController extends DeliveriesOfTarget {
   protected readonly path = 'v1/webhooks';
-
-  constructor(
-    deliveries: Deliveries,
-    private readonly webhooks: Webhooks,
-  ) {
-    super(deliveries);
-  }
-
-  protected target(caller: Caller, id: string): Promise<FoundTarget> {
-    return this.webhooks.get(caller, id);
-  }
-
-  protected sendTest(caller: Caller, id: string): Promise<Delivery> {
-    return this.deliveries.testWebhook(caller, id);
-  }
+  protected readonly channel = 'webhook';
 }
 
 @ApiTags('notifications')
@@ -99,19 +82,5 @@ export class WebhookDeliveriesController extends DeliveriesOfTarget {
 @Requires('admin')
 export class MailDeliveriesController extends DeliveriesOfTarget {
   protected readonly path = 'v1/mail-recipients';
-
-  constructor(
-    deliveries: Deliveries,
-    private readonly recipients: MailRecipients,
-  ) {
-    super(deliveries);
-  }
-
-  protected target(caller: Caller, id: string): Promise<FoundTarget> {
-    return this.recipients.get(caller, id);
-  }
-
-  protected sendTest(caller: Caller, id: string): Promise<Delivery> {
-    return this.deliveries.testMail(caller, id);
-  }
+  protected readonly channel = 'mail';
 }

@@ -88,12 +88,8 @@ export class DeliveriesStore {
    * @returns false when another process has taken over
    */
   async settle(tx: Transaction, { id, claim }: Delivery, change: Partial<Delivery>): Promise<boolean> {
-    const { affected } = await tx.manager.update(
-      Delivery,
-      { id, claim: claim ?? IsNull() },
-      { ...change, claim: null },
-    );
-    return affected === 1;
+    const stillClaimed = { id, claim: claim ?? IsNull() };
+    return (await tx.manager.update(Delivery, stillClaimed, { ...change, claim: null })).affected === 1;
   }
 
   async recordAttempt(tx: Transaction, attempt: DeliveryAttempt): Promise<void> {

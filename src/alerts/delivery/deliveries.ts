@@ -1,27 +1,24 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
+import type { AuditEvent } from '../../audit/rules/event.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
 import { plus, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Database } from '../../platform/database/database.ts';
+import { Database, type Session } from '../../platform/database/database.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
+import { DeliverNotices } from './deliver-notices.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Delivery, DeliveryAttempt } from './delivery.entity.ts';
-import { EnqueueNotice } from './enqueue-notice.ts';
+import { EnqueueNotice, type Target } from './enqueue-notice.ts';
+import type { MailRecipient } from './mail-recipient.entity.ts';
 import { MailRecipients } from './mail-recipients.ts';
-import { OutboxBell } from './outbox-bell.ts';
 import type { Notice } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
+import type { Webhook } from './webhook.entity.ts';
 import { auditedWebhook, Webhooks } from './webhooks.ts';
 
 export type DeliveryWithLog = Delivery & { readonly log: readonly DeliveryAttempt[] };
-
-/** A webhook or mail recipient that the caller may see. */
-export interface FoundTarget {
-  readonly id: string;
-  readonly customerId: string | null;
-}
 
 /** What was sent to one webhook or mail recipient, with the log of attempts. */
 @Injectable()
@@ -33,21 +30,24 @@ export class Deliveries {
     private readonly recipients: MailRecipients,
     private readonly enqueue: EnqueueNotice,
     private readonly audit: AuditStore,
-    private readonly bell: OutboxBell,
+    private readonly deliverer: DeliverNotices,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   async page(
-    { id }: FoundTarget,
+    caller: Caller,
+    target: Target,
     state: Delivery['state'] | undefined,
     request: PageRequest,
   ): Promise<Page<DeliveryWithLog>> {
+    const { id } = await this.subscriber(caller, target);
     const page = await this.deliveries.page(this.database.read, id, state, request);
     return { items: await this.withLogs(page.items), next: page.next };
   }
 
   /** @throws Refusal when there is no such delivery to this target */
-  async get({ id: targetId }: FoundTarget, id: string): Promise<DeliveryWithLog> {
+  async get(caller: Caller, target: Target, id: string): Promise<DeliveryWithLog> {
+    const { id: targetId } = await this.subscriber(caller, target);
     const delivery = await this.deliveries.find(this.database.read, targetId, id);
     const [found] = delivery ? await this.withLogs([delivery]) : [];
     if (!found) throw notFound('delivery');
@@ -58,7 +58,8 @@ export class Deliveries {
    * Sends the same message again under the same `webhook-id`, and retries it for another 24 hours.
    * @throws Refusal when there is no such delivery, or when it is still pending
    */
-  async redeliver(caller: Caller, target: FoundTarget, id: string): Promise<DeliveryWithLog> {
+  async redeliver(caller: Caller, target: Target, id: string): Promise<DeliveryWithLog> {
+    const { customerId } = await this.subscriber(caller, target);
     await this.database.write(async (tx) => {
       const delivery = await this.deliveries.find(tx, target.id, id);
       if (!delivery) throw notFound('delivery');
@@ -67,32 +68,31 @@ export class Deliveries {
       const now = this.clock.now();
       await this.deliveries.restart(tx, delivery, now, plus(now, TRIED_FOR_MS));
       const data = { deliveryId: id, targetId: target.id, event: delivery.event };
-      await this.audit.record(tx, caller.actor, target.customerId, { kind: 'delivery.requested-again', data });
-      tx.afterCommit(() => this.bell.ring());
+      await this.audit.record(tx, caller.actor, customerId, { kind: 'delivery.requested-again', data });
+      tx.afterCommit(() => this.deliverer.wake());
     });
-    return this.get(target, id);
+    return this.get(caller, target, id);
   }
 
   /** Sends a test the way every notice goes. A disabled webhook gets one too, so that people can see whether it works again. */
-  async testWebhook(caller: Caller, id: string): Promise<Delivery> {
+  async sendTest(caller: Caller, target: Target): Promise<Delivery> {
     return this.database.write(async (tx) => {
-      const webhook = await this.webhooks.get(caller, id, tx);
-      const data = auditedWebhook(webhook);
-      await this.audit.record(tx, caller.actor, webhook.customerId, { kind: 'webhook.test-requested', data });
-      return this.enqueue.to(tx, this.testNotice(webhook), { channel: 'webhook', id });
+      const subscriber = await this.subscriber(caller, target, tx);
+      const event: AuditEvent =
+        'url' in subscriber
+          ? { kind: 'webhook.test-requested', data: auditedWebhook(subscriber) }
+          : { kind: 'mail-recipient.test-requested', data: { recipientId: target.id, address: subscriber.address } };
+      await this.audit.record(tx, caller.actor, subscriber.customerId, event);
+      return this.enqueue.to(tx, this.testNotice(subscriber.customerId), target);
     });
   }
 
-  async testMail(caller: Caller, id: string): Promise<Delivery> {
-    return this.database.write(async (tx) => {
-      const recipient = await this.recipients.get(caller, id, tx);
-      const data = { recipientId: id, address: recipient.address };
-      await this.audit.record(tx, caller.actor, recipient.customerId, { kind: 'mail-recipient.test-requested', data });
-      return this.enqueue.to(tx, this.testNotice(recipient), { channel: 'mail', id });
-    });
+  /** @throws Refusal when there is no such target within the caller's scope */
+  private subscriber(caller: Caller, { channel, id }: Target, session?: Session): Promise<Webhook | MailRecipient> {
+    return (channel === 'webhook' ? this.webhooks : this.recipients).get(caller, id, session);
   }
 
-  private testNotice({ customerId }: FoundTarget): Notice {
+  private testNotice(customerId: string | null): Notice {
     const text = 'This is a test of Umpire’s notifications. No action is needed.';
     const occurredAt = this.clock.now();
     return { event: 'test', customerId, occurredAt, data: { message: text }, subject: 'Umpire: test message', text };

@@ -2,12 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { Database } from '../../platform/database/database.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
-import type { Channel, Delivery } from './delivery.entity.ts';
 
 @Injectable()
 export class DeliveryMetrics {
-  private readonly attempts;
-  private readonly ended;
+  readonly attempts;
+  readonly ended;
 
   constructor(metrics: Metrics, database: Database, deliveries: DeliveriesStore) {
     this.attempts = metrics.counter({
@@ -29,13 +28,5 @@ export class DeliveryMetrics {
         this.set(pending);
       },
     });
-  }
-
-  attempted(channel: Channel, outcome: 'delivered' | 'failed'): void {
-    this.attempts.inc({ channel, outcome });
-  }
-
-  endedAs(channel: Channel, state: Delivery['state']): void {
-    this.ended.inc({ channel, state });
   }
 }

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { DeliverNotices } from './deliver-notices.ts';
 import { concernsAll, isFor, NOT_URGENT, type Notice } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
 import { plus, type Clock } from '../../kernel/time.ts';
@@ -8,7 +9,6 @@ import type { Transaction } from '../../platform/database/database.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Channel, Delivery } from './delivery.entity.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
-import { OutboxBell } from './outbox-bell.ts';
 import { WebhooksStore } from './webhooks.store.ts';
 
 export interface Target {
@@ -26,7 +26,7 @@ export class EnqueueNotice {
     private readonly webhooks: WebhooksStore,
     private readonly recipients: MailRecipientsStore,
     private readonly deliveries: DeliveriesStore,
-    private readonly bell: OutboxBell,
+    private readonly deliverer: DeliverNotices,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -68,7 +68,7 @@ export class EnqueueNotice {
     });
     const made: Delivery[] = [];
     for (const { channel, id: targetId } of targets) {
-      const sequence = await this.nextSequence(tx, channel, targetId);
+      const sequence = await (channel === 'webhook' ? this.webhooks : this.recipients).nextSequence(tx, targetId);
       if (thread !== null) await this.deliveries.hasten(tx, targetId, thread, now);
       made.push({
         id: randomUUIDv7(),
@@ -89,12 +89,8 @@ export class EnqueueNotice {
       });
     }
     await this.deliveries.insert(tx, ...made);
-    tx.afterCommit(() => this.bell.ring());
+    tx.afterCommit(() => this.deliverer.wake());
     return made;
-  }
-
-  private nextSequence(tx: Transaction, channel: Channel, id: string): Promise<number> {
-    return channel === 'webhook' ? this.webhooks.nextSequence(tx, id) : this.recipients.nextSequence(tx, id);
   }
 }
 

@@ -11,7 +11,6 @@ import { MailRecipientsController } from './mail-recipients.controller.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { MailRecipients } from './mail-recipients.ts';
 import { NoticeAttachments } from './notice-attachments.ts';
-import { OutboxBell } from './outbox-bell.ts';
 import { PruneNotices } from './prune-notices.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
@@ -26,7 +25,7 @@ import { Webhooks } from './webhooks.ts';
   controllers: [WebhooksController, WebhookDeliveriesController, MailRecipientsController, MailDeliveriesController],
   providers: [
     ...[WebhooksStore, WebhookSecrets, Webhooks, MailRecipientsStore, MailRecipients],
-    ...[DeliveriesStore, Deliveries, OutboxBell, EnqueueNotice],
+    ...[DeliveriesStore, Deliveries, EnqueueNotice],
     ...[DeliverNotices, AttemptDelivery, SendToWebhook, SendToMailbox, DeliveryMetrics, PruneNotices],
     ...[SendCheckpoints, NoticeAttachments],
   ],

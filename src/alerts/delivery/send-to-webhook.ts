@@ -58,13 +58,8 @@ export class SendToWebhook {
     }
     const { status, body, retryAfter } = answer;
     const retryAfterMs = readRetryAfter(retryAfter, this.clock.now());
-    return {
-      status,
-      answer: body,
-      finding: findingOf(name, status),
-      retryAfterMs,
-      retry: status === GONE ? 'gone' : 'later',
-    };
+    const retry = status === GONE ? 'gone' : 'later';
+    return { status, answer: body, finding: findingOf(name, status), retryAfterMs, retry };
   }
 }
 

@@ -1,28 +1,16 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
+import { Column, Entity } from 'typeorm';
 import type { Finding } from '../../kernel/finding.ts';
-import type { ChosenEvent } from './rules/notice.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { count, flag, id, instant, json, text, word } from '../../platform/database/columns.ts';
+import { flag, instant, json, text, word } from '../../platform/database/columns.ts';
+import { Subscriber } from './subscriber.entity.ts';
 
 @Entity('webhooks')
-export class Webhook {
-  @PrimaryColumn(id())
-  id!: string;
-
+export class Webhook extends Subscriber {
   @Column(word())
   name!: string;
 
-  /** Receives only notices about this customer; null: about all. */
-  @Index()
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
   @Column(text())
   url!: string;
-
-  /** null: all events, including ones added in later versions. */
-  @Column(json({ nullable: true }))
-  events!: readonly ChosenEvent[] | null;
 
   @Column(word())
   state!: 'active' | 'disabled';
@@ -44,16 +32,6 @@ export class Webhook {
 
   @Column(instant({ name: 'old_secret_until', nullable: true }))
   oldSecretUntil!: Instant | null;
-
-  /** How many notices it was sent so far. */
-  @Column(count({ name: 'last_sequence' }))
-  lastSequence!: number;
-
-  @Column(count())
-  version!: number;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
 
   @Column(instant({ name: 'updated_at' }))
   updatedAt!: Instant;

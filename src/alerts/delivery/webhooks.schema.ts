@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { CHOSEN_EVENTS } from './rules/notice.ts';
-import { instant, iso } from '../../kernel/time.ts';
+import { iso } from '../../kernel/time.ts';
 import { pageOf } from '../../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
 import type { Webhook } from './webhook.entity.ts';
@@ -67,8 +67,8 @@ export const presentWebhook = ({ id, name, customerId, url, events, state, disab
   events,
   state,
   disabledBy,
-  oldSecretUntil: rest.oldSecretUntil === null ? null : iso(instant(rest.oldSecretUntil)),
+  oldSecretUntil: rest.oldSecretUntil === null ? null : iso(rest.oldSecretUntil),
   version: rest.version,
-  createdAt: iso(instant(rest.createdAt)),
-  updatedAt: iso(instant(rest.updatedAt)),
+  createdAt: iso(rest.createdAt),
+  updatedAt: iso(rest.updatedAt),
 });

@@ -1,7 +1,8 @@
 import type { RefusedClient } from '../../certificates/rules/refusal.ts';
 import { lifeStage, type Validity } from '../../certificates/rules/validity.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
-import { DAY_MS, instant, iso, plus, type Instant } from '../../kernel/time.ts';
+import { DAY_MS, iso, plus, type Instant } from '../../kernel/time.ts';
+import { earliestOf } from './judge.ts';
 import { bad, verdictFrom, type Symptom } from './symptom.ts';
 
 /** A certificate in an NSS database that is in use. */
@@ -44,9 +45,6 @@ export const SOON_MS = 30 * DAY_MS;
  */
 export const soonFrom = ({ notBefore, notAfter }: Validity, windowMs: number = (notAfter - notBefore) / 3): Instant =>
   plus(notAfter, -Math.min(SOON_MS, windowMs / 4));
-
-const earliest = (moments: readonly Instant[], otherwise: Instant): Instant =>
-  moments.length === 0 ? otherwise : instant(Math.min(...moments));
 
 const expired = ({ host, serial, notAfter }: InstalledCertificate, hasVote: boolean | null): Finding =>
   error(
@@ -98,26 +96,23 @@ export const certificateSymptoms = (
   const connected = refused.filter((node) => node.connected === true);
   const findings = [...ended.map((one) => expired(one, hasVote)), ...connected.map(refusal)];
   const moments = [...ends(ended), ...connected.flatMap(({ since }) => since ?? [])];
-  const details = {
-    certificates: { earliestEnd: installed.length === 0 ? null : iso(earliest(ends(installed), now)) },
-  };
+  const earliestEnd = earliestOf(ends(installed));
+  const isBlind = refused.some((node) => node.connected === null);
+  const details = { certificates: { earliestEnd: earliestEnd === null ? null : iso(earliestEnd) } };
   return [
     {
       rule: 'certificate_expired',
-      since: earliest(moments, now),
+      since: earliestOf(moments) ?? now,
       details,
       findings,
-      verdict: verdictFrom(
-        findings,
-        refused.some((node) => node.connected === null),
-      ),
+      verdict: verdictFrom(findings, isBlind),
       summary: `${owner} is using a certificate that ${ended.length > 0 ? 'has expired' : 'qnetd will refuse at the next handshake'}.`,
     },
     {
       // A certificate that has expired since then is no reason to resolve the alert.
       rule: 'certificate_ends_soon',
       verdict: ending.length === 0 && ended.length > 0 ? 'unclear' : bad(ending.length > 0),
-      since: earliest(ending.map(soon), now),
+      since: earliestOf(ending.map(soon)) ?? now,
       details,
       summary: `${owner} has a certificate that expires soon.`,
       findings: ending.map((one) => endsSoon(one, renewal)),

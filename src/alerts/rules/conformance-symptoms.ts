@@ -1,7 +1,8 @@
 import { isUnreached } from '../../conformance/rules/check.ts';
 import { isNoLongerCheckable, type KeptCheck } from '../../conformance/rules/judge.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
-import { instant, iso, type Instant } from '../../kernel/time.ts';
+import { iso, type Instant } from '../../kernel/time.ts';
+import { earliestOf } from './judge.ts';
 import type { Symptom } from './symptom.ts';
 
 /** The latest conformance results of a cluster or an arbiter. */
@@ -44,7 +45,7 @@ export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedCon
     {
       rule: 'not_conformant',
       verdict: began.length > 0 ? 'bad' : isUnclear ? 'unclear' : 'fine',
-      since: began.length === 0 ? checkedAt : instant(Math.min(...began)),
+      since: earliestOf(began) ?? checkedAt,
       summary: `${owner} ${failed.length === 0 ? 'may not be' : 'is not'} conformant: ${problems}.`,
       findings: [...failed.map(failedFinding), ...hidden.map(hiddenFinding)].slice(0, MOST_FINDINGS),
       details: {
@@ -62,7 +63,7 @@ export const sbdSymptoms = ({ owner, checks, checkedAt }: JudgedConformance): re
     {
       rule: 'sbd_resets_nodes',
       verdict: failed.length > 0 ? 'bad' : own.some(hadFailed) ? 'unclear' : 'fine',
-      since: failed.length === 0 ? checkedAt : instant(Math.min(...failed.map(({ since }) => since))),
+      since: earliestOf(failed.map(({ since }) => since)) ?? checkedAt,
       summary: `${owner}: the watchdog timeout of sbd is too short, so sbd will reset the nodes.`,
       findings: failed.map(({ code, subject, mend }) => error(code, subject, mend ?? '')),
       details: {},

@@ -39,6 +39,8 @@ export type AlertChange =
     }
   | { readonly kind: 'resolve'; readonly because: Resolution };
 
+export type AlertUpdate = Extract<AlertChange, { kind: 'update' }>;
+
 export interface Judgement {
   readonly change: AlertChange | null;
   /** When the outcome can change without new data; null for never. */
@@ -137,10 +139,7 @@ const whileBad = (symptom: Symptom, open: Open, circumstances: Circumstances): J
   };
 };
 
-const keep = (
-  { clearedAt, recurrences, essence }: Open,
-  change: Partial<Extract<AlertChange, { kind: 'update' }>>,
-): AlertChange => ({
+const keep = ({ clearedAt, recurrences, essence }: Open, change: Partial<AlertUpdate>): AlertUpdate => ({
   kind: 'update',
   clearedAt,
   recurrences,

@@ -12,6 +12,13 @@ export interface RuleInForce extends AlertRule {
   readonly source: 'default' | 'everybody' | 'customer';
 }
 
+export const settingsOf = ({ enabled, severity, afterSeconds, resolveAfterSeconds }: RuleSettings): RuleSettings => ({
+  enabled,
+  severity,
+  afterSeconds,
+  resolveAfterSeconds,
+});
+
 /** Arbiters and qnetd instances belong to no customer. */
 export const canBeSetForCustomer = ({ about }: AlertRule): boolean =>
   about.some((kind) => kind === 'cluster' || kind === 'job');
@@ -27,13 +34,5 @@ export const rulesInForce = (set: readonly SetRule[], customerId: string | null)
     const general = set.find((one) => one.rule === rule.name && one.customerId === null);
     const inForce = own ?? general;
     if (!inForce) return { ...rule, source: 'default' };
-    const { enabled, severity, afterSeconds, resolveAfterSeconds } = inForce;
-    return {
-      ...rule,
-      enabled,
-      severity,
-      afterSeconds,
-      resolveAfterSeconds,
-      source: own ? 'customer' : 'everybody',
-    };
+    return { ...rule, ...settingsOf(inForce), source: own ? 'customer' : 'everybody' };
   });

@@ -66,25 +66,17 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   const differing = withCodes(findings, MEMBERSHIP_CODES);
   const isKnown = state !== 'lost' && state !== 'unknown';
   const arbiterUnseen = state === 'unknown' || withCodes(findings, ARBITER_UNSEEN_CODES).length > 0;
+  const lost = state === 'unknown' ? 'unclear' : bad(state === 'lost');
+  const fatal = isKnown ? nextFailureVerdict(vote) : 'unclear';
   return [
-    symptom(
-      state === 'unknown' ? 'unclear' : bad(state === 'lost'),
-      'vote_lost',
-      since,
-      `Cluster ${name} has lost its quorum.`,
-    ),
+    symptom(lost, 'vote_lost', since, `Cluster ${name} has lost its quorum.`),
     symptom(
       isKnown ? bad(isVoteAbsent(vote)) : 'unclear',
       'vote_absent',
       judgedAt,
       `Cluster ${name} is running without the arbiter’s vote. ${survives(vote)}`,
     ),
-    symptom(
-      isKnown ? nextFailureVerdict(vote) : 'unclear',
-      'next_failure_fatal',
-      judgedAt,
-      `One more failure would stop cluster ${name}.`,
-    ),
+    symptom(fatal, 'next_failure_fatal', judgedAt, `One more failure would stop cluster ${name}.`),
     symptom(riskVerdict(vote), 'vote_at_risk', since, `Cluster ${name} is at risk. ${survives(vote)}`),
     // From `judgedAt`, not `since`: after a downtime of this service, the next reports get time to arrive.
     symptom(bad(state === 'unknown'), 'vote_unknown', judgedAt, unknownSummary(vote)),

@@ -1,18 +1,5 @@
 import { iso, type Instant } from '../../../kernel/time.ts';
 
-/** `test` is sent only on request, and `report.failed` to subscribers of `report.ready`. */
-export const NOTICE_EVENTS = [
-  'alert.opened',
-  'alert.updated',
-  'alert.resolved',
-  'audit.checkpoint',
-  'audit.damaged',
-  'report.ready',
-  'report.failed',
-  'test',
-] as const;
-export type NoticeEvent = (typeof NOTICE_EVENTS)[number];
-
 /** The events that a target can subscribe to. */
 export const CHOSEN_EVENTS = [
   'alert.opened',
@@ -23,6 +10,10 @@ export const CHOSEN_EVENTS = [
   'report.ready',
 ] as const;
 export type ChosenEvent = (typeof CHOSEN_EVENTS)[number];
+
+/** `test` is sent only on request, and `report.failed` to subscribers of `report.ready`. */
+export const NOTICE_EVENTS = [...CHOSEN_EVENTS, 'report.failed', 'test'] as const;
+export type NoticeEvent = (typeof NOTICE_EVENTS)[number];
 
 export interface Notice {
   readonly event: NoticeEvent;

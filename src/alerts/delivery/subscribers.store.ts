@@ -1,0 +1,44 @@
+import { IsNull, type FindOptionsWhere } from 'typeorm';
+import type { Session, Transaction } from '../../platform/database/database.ts';
+import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
+import { insertRows } from '../../platform/database/rows.ts';
+import { ownedBy, type Scope } from '../../kernel/scope.ts';
+import type { Subscriber } from './subscriber.entity.ts';
+
+/** The queries that webhooks and mail recipients share. */
+export abstract class SubscribersStore<T extends Subscriber> {
+  protected abstract readonly entity: new () => T;
+  /** Selects the rows that receive notices. */
+  protected abstract readonly active: FindOptionsWhere<T>;
+
+  find(session: Session, scope: Scope, id: string): Promise<T | null> {
+    return session.manager.findOneBy(this.entity, { id, ...ownedBy(scope) } as FindOptionsWhere<T>);
+  }
+
+  page(session: Session, scope: Scope, request: PageRequest): Promise<Page<T>> {
+    return findPage(session.manager, this.entity, ownedBy(scope) as FindOptionsWhere<T>, request);
+  }
+
+  /** Active subscribers to notices about this customer (null: about none, `anybody`: about all), oldest first. */
+  listeningTo(session: Session, customerId: string | null): Promise<Subscriber[]> {
+    const owners = customerId === null ? [IsNull()] : [IsNull(), customerId];
+    const where =
+      customerId === 'anybody' ? this.active : owners.map((owner) => ({ ...this.active, customerId: owner }));
+    return session.manager.createQueryBuilder(this.entity, 'row').where(where).orderBy('row.id').getMany();
+  }
+
+  async insert(tx: Transaction, subscriber: T): Promise<void> {
+    await insertRows(tx, this.entity, subscriber);
+  }
+
+  /** Leaves the version alone, because the user has changed nothing. */
+  async nextSequence(tx: Transaction, id: string): Promise<number> {
+    await tx.manager.increment<Subscriber>(this.entity, { id }, 'lastSequence', 1);
+    return (await tx.manager.findOneByOrFail<Subscriber>(this.entity, { id })).lastSequence;
+  }
+
+  /** @returns false when the row no longer has the expected version */
+  async delete(tx: Transaction, id: string, expectedVersion: number): Promise<boolean> {
+    return (await tx.manager.delete(this.entity, { id, version: expectedVersion })).affected === 1;
+  }
+}
