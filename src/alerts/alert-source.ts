@@ -20,7 +20,7 @@ export interface AlertSource {
   /** The subjects to evaluate now. The limit applies only to those that stay due until they are settled. */
   due(session: Session, now: Instant, limit: number): Promise<readonly AlertSubject[]>;
   /** @returns null when the subject is no longer monitored */
-  look(session: Session, subject: AlertSubject, now: Instant): Promise<SubjectStatus | null>;
+  statusOf(session: Session, subject: AlertSubject, now: Instant): Promise<SubjectStatus | null>;
   /**
    * For subjects that store when they are due. Without it, the subjects are evaluated every time, and a transaction is started only
    * if something changes.

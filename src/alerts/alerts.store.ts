@@ -44,7 +44,7 @@ export class AlertsStore {
   }
 
   /** The subjects with an open or pending alert of one of these rules. */
-  async troubled(session: Session, rules: readonly AlertRuleName[]): Promise<AlertSubject[]> {
+  async withAlerts(session: Session, rules: readonly AlertRuleName[]): Promise<AlertSubject[]> {
     const select = { subjectKind: true, subjectId: true } as const;
     const rule = In([...rules]);
     const open = await session.manager.find(Alert, { select, where: { rule, state: 'open' } });

@@ -59,7 +59,7 @@ export class EvaluateSubject {
     subject: AlertSubject,
     now: Instant,
   ): Promise<Evaluation> {
-    const status = await source.look(session, subject, now);
+    const status = await source.statusOf(session, subject, now);
     const keys = source.rules.map((rule) => dedupKeyOf(rule, subject));
     const known = await this.alerts.known(session, keys);
     const hasProblem = status?.symptoms.some(isBad) ?? false;

@@ -58,7 +58,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
   }
 
   /** Evaluates all sources that are due, or waits for the evaluation that is under way. Never rejects. */
-  async look(): Promise<void> {
+  async evaluateDue(): Promise<void> {
     await Promise.all(this.loops.map((loop) => loop.now()));
   }
 

@@ -17,10 +17,10 @@ import { Database } from '../platform/database/database.ts';
 import type { ConformanceRow } from './conformance.entity.ts';
 import type { ShownConformance } from './conformance.schema.ts';
 import { ConformanceStore, type ConformanceSubject } from './conformance.store.ts';
-import { LookAtArbiter } from './look-at-arbiter.ts';
-import { LookAtCluster, type SessionTo } from './look-at-cluster.ts';
+import { CheckArbiter } from './check-arbiter.ts';
+import { CheckCluster, type SessionTo } from './check-cluster.ts';
 import { isUnreached, type CheckedNow } from './rules/check.ts';
-import { conformanceState, keepChecks, nextLook, wantsAnotherLook, type CheckChange } from './rules/judge.ts';
+import { conformanceState, keepChecks, nextCheckAt, needsRecheck, type CheckChange } from './rules/judge.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
 
 interface Outcome {
@@ -46,8 +46,8 @@ export class ConformanceChecks {
     private readonly results: ConformanceStore,
     private readonly clusters: ClustersStore,
     private readonly arbiters: ArbitersStore,
-    private readonly lookAtArbiter: LookAtArbiter,
-    private readonly lookAtCluster: LookAtCluster,
+    private readonly arbiterCheck: CheckArbiter,
+    private readonly clusterCheck: CheckCluster,
     private readonly serving: ServingQnetd,
     private readonly reach: ReachHosts,
     private readonly audit: AuditStore,
@@ -108,7 +108,7 @@ export class ConformanceChecks {
   private async checkArbiter(id: string, signal: AbortSignal): Promise<Outcome | null> {
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, id);
     if (!arbiter) return null;
-    const checked = await this.connected([arbiter], signal, (to) => this.lookAtArbiter.run(arbiter, to(arbiter)));
+    const checked = await this.connected([arbiter], signal, (to) => this.arbiterCheck.run(arbiter, to(arbiter)));
     return { customerId: null, arbiterId: id, checked };
   }
 
@@ -121,18 +121,18 @@ export class ConformanceChecks {
     if (!arbiter || !instance) return null;
     const served = { cluster, arbiter, instance };
     const hosts = [arbiter, ...cluster.nodes];
-    const checked = await this.connected(hosts, signal, (to) => this.lookAtCluster.run(served, to));
+    const checked = await this.connected(hosts, signal, (to) => this.clusterCheck.run(served, to));
     return { customerId: cluster.customerId, arbiterId: arbiter.id, checked };
   }
 
   private async connected<T>(
     hosts: readonly HostRef[],
     signal: AbortSignal,
-    look: (to: SessionTo) => Promise<T>,
+    probe: (to: SessionTo) => Promise<T>,
   ): Promise<T> {
     const connections = this.reach.connections(hosts);
     try {
-      return await look(({ id, address }) => new HostSession(id, address, connections, null, signal));
+      return await probe(({ id, address }) => new HostSession(id, address, connections, null, signal));
     } finally {
       await connections.closeAll();
     }
@@ -144,7 +144,7 @@ export class ConformanceChecks {
       const before = await this.results.find(tx, EVERYTHING, id);
       const { kept, changes } = keepChecks(now, checked, before?.checks ?? []);
       const count = (result: CheckedNow['result']) => kept.filter((check) => check.result === result).length;
-      const isSoon = kept.some((check) => isUnreached(check) || wantsAnotherLook(check));
+      const isSoon = kept.some((check) => isUnreached(check) || needsRecheck(check));
       const row: ConformanceRow = {
         subjectId: id,
         kind,
@@ -155,7 +155,7 @@ export class ConformanceChecks {
         unseen: count('unknown'),
         checks: kept,
         checkedAt: now,
-        nextAt: nextLook(id, isSoon, now),
+        nextAt: nextCheckAt(id, isSoon, now),
         evaluateAt: now,
       };
       await this.results.keep(tx, row);

@@ -9,8 +9,8 @@ import { ConformanceChecks } from './conformance-checks.ts';
 import { ConformanceController } from './conformance.controller.ts';
 import { ConformanceStore } from './conformance.store.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
-import { LookAtArbiter } from './look-at-arbiter.ts';
-import { LookAtCluster } from './look-at-cluster.ts';
+import { CheckArbiter } from './check-arbiter.ts';
+import { CheckCluster } from './check-cluster.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
 import { WatchConformance } from './watch-conformance.ts';
 
@@ -18,7 +18,7 @@ import { WatchConformance } from './watch-conformance.ts';
   imports: [HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule, JobsModule],
   controllers: [ConformanceController],
   providers: [
-    ...[ConformanceStore, ServingQnetd, InstalledCertificates, LookAtArbiter, LookAtCluster],
+    ...[ConformanceStore, ServingQnetd, InstalledCertificates, CheckArbiter, CheckCluster],
     ...[ConformanceChecks, WatchConformance],
   ],
   exports: [ConformanceStore, ServingQnetd],

@@ -4,7 +4,7 @@ import { CONFORMANCE_STATES, conformanceState, type KeptCheck } from './rules/ju
 import { iso } from '../kernel/time.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { ConformanceRow } from './conformance.entity.ts';
-import type { LookedAtQnetd } from './serving-qnetd.ts';
+import type { CheckedQnetd } from './serving-qnetd.ts';
 
 const checkSchema = z.object({
   code: z.string().describe('Stable. Describes what is true if the check is met.'),
@@ -39,7 +39,7 @@ export const conformanceSchema = z.object({
 export interface ShownConformance {
   readonly subject: { readonly kind: 'cluster' | 'arbiter'; readonly id: string; readonly name: string };
   readonly row: ConformanceRow | null;
-  readonly qnetd: LookedAtQnetd | null;
+  readonly qnetd: CheckedQnetd | null;
 }
 
 type WithResult = Pick<KeptCheck, 'result'>;

@@ -10,7 +10,7 @@ import { EVERYTHING, type Scope } from '../kernel/scope.ts';
 import { ConformanceStore } from './conformance.store.ts';
 
 /** The qnetd that serves a cluster, with the results of the last check of its arbiter. */
-export interface LookedAtQnetd {
+export interface CheckedQnetd {
   /** `host:port`, as its checks have it. */
   readonly name: string;
   /** The same process also serves other customers. */
@@ -30,7 +30,7 @@ export class ServingQnetd {
   ) {}
 
   /** Every qnetd that serves an onboarded cluster in this scope. */
-  async all(session: Session, scope: Scope): Promise<LookedAtQnetd[]> {
+  async all(session: Session, scope: Scope): Promise<CheckedQnetd[]> {
     const ids = await this.clusters.onboardedIds(session, scope);
     const served = await this.clusters.findAll(session, scope, ids);
     const oneOfEach = new Map(served.map((cluster) => [cluster.instanceId, cluster]));
@@ -43,7 +43,7 @@ export class ServingQnetd {
     session: Session,
     scope: Scope,
     { arbiterId, instanceId }: Pick<Cluster, 'arbiterId' | 'instanceId'>,
-  ): Promise<LookedAtQnetd | null> {
+  ): Promise<CheckedQnetd | null> {
     const arbiter = await this.arbiters.find(session, EVERYTHING, arbiterId);
     const instance = await this.arbiters.findInstance(session, instanceId);
     if (!arbiter || !instance) return null;

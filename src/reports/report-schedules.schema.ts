@@ -5,7 +5,7 @@ import { iso } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { ReportSchedule } from './report.entity.ts';
-import { reportWishes } from './reports.schema.ts';
+import { reportOptions } from './reports.schema.ts';
 
 const fields = {
   covers: z.enum(COVERED).describe('The last complete day, week (from Monday) or month in UTC.'),
@@ -25,7 +25,7 @@ const deliver = z
   );
 
 export const newReportSchedule = z.strictObject({
-  ...reportWishes,
+  ...reportOptions,
   customerId: uuid.optional().describe('Only this customer. Default: all customers.'),
   ...fields,
   deliver: deliver.default([]),
@@ -37,8 +37,8 @@ export const reportScheduleQuery = pageQuery.extend({ customerId: uuid.optional(
 export const reportScheduleSchema = z.object({
   id: uuid,
   customerId: uuid.nullable(),
-  kind: reportWishes.kind,
-  format: reportWishes.format,
+  kind: reportOptions.kind,
+  format: reportOptions.format,
   language: z.enum(REPORT_LANGUAGES),
   frameworks: z.array(z.enum(FRAMEWORKS)),
   ...fields,

@@ -88,12 +88,8 @@ export class ReportSourcesStore {
   certificates({ session, scope, frame, pace }: ReportQuestion): AsyncGenerator<Certificate> {
     const states = ['reserved', 'discarded'];
     const query = session.manager.createQueryBuilder(Certificate, 'row');
-    return walkByTime(
-      pace,
-      'createdAt',
-      frame.period,
-      owned(query.andWhere('row.state NOT IN (:...states)', { states }), scope),
-    );
+    query.where('row.state NOT IN (:...states)', { states });
+    return walkByTime(pace, 'createdAt', frame.period, owned(query, scope));
   }
 
   /** Jobs that were in progress at any time of the period. */
@@ -188,10 +184,8 @@ export class ReportSourcesStore {
   creationOfToken(session: Session, id: string): Promise<TokenCreated | null> {
     return session.manager
       .createQueryBuilder(AuditEventRow, 'row')
-      .where("row.id > :id AND row.kind = 'token.created' AND row.data LIKE :pattern", {
-        id,
-        pattern: `%"tokenId":"${id}"%`,
-      })
+      .where("row.id > :id AND row.kind = 'token.created'", { id })
+      .andWhere('row.data LIKE :pattern', { pattern: `%"tokenId":"${id}"%` })
       .orderBy('row.id', 'ASC')
       .limit(1)
       .getOne() as Promise<TokenCreated | null>;

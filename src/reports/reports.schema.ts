@@ -9,7 +9,7 @@ const kind = z.enum(REPORT_KINDS);
 const format = z.enum(REPORT_FORMATS);
 const state = z.enum(['queued', 'running', 'done', 'failed']);
 
-export const reportWishes = {
+export const reportOptions = {
   kind,
   format,
   language: z.enum(REPORT_LANGUAGES).default('en'),
@@ -23,7 +23,7 @@ export const reportWishes = {
 
 export const newReport = z
   .strictObject({
-    ...reportWishes,
+    ...reportOptions,
     customerId: uuid.optional().describe('Only this customer. Default: all customers.'),
     from: time,
     to: time.describe('Exclusive. Not in the future, and at most 366 days after `from`.'),

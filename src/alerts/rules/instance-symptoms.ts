@@ -16,8 +16,8 @@ export interface JudgedInstance {
 export const instanceSymptoms = (instance: JudgedInstance): readonly Symptom[] => {
   const { arbiterName: name, condition, since, findings, clients, judgedAt } = instance;
   const unreachable = condition === 'unreachable';
-  const strangers = unauthorisedClientsIn(findings);
-  const wrong = findings.filter((finding) => finding.severity !== 'info' && !strangers.includes(finding));
+  const unauthorised = unauthorisedClientsIn(findings);
+  const wrong = findings.filter((finding) => finding.severity !== 'info' && !unauthorised.includes(finding));
   const details = { instance: { condition, clients } };
   return [
     {
@@ -38,9 +38,9 @@ export const instanceSymptoms = (instance: JudgedInstance): readonly Symptom[] =
     },
     {
       rule: 'imposter',
-      verdict: verdictFrom(strangers, clients === null),
+      verdict: verdictFrom(unauthorised, clients === null),
       since: judgedAt,
-      findings: strangers,
+      findings: unauthorised,
       details,
       summary: `An unauthorised client is connected to arbiter ${name}.`,
     },

@@ -1,7 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 
 /** Clients that may not be at the arbiter, or that cannot be told apart from such clients. */
-const STRANGER_CODES: readonly string[] = [
+const UNAUTHORISED_CODES: readonly string[] = [
   'unexpected_client',
   'client_of_unknown_cluster',
   'client_from_elsewhere',
@@ -14,4 +14,4 @@ const STRANGER_CODES: readonly string[] = [
 
 /** Without `info` findings, which explain why a client is not a stranger. */
 export const unauthorisedClientsIn = (findings: readonly Finding[]): readonly Finding[] =>
-  findings.filter(({ code, severity }) => severity !== 'info' && STRANGER_CODES.includes(code));
+  findings.filter(({ code, severity }) => severity !== 'info' && UNAUTHORISED_CODES.includes(code));

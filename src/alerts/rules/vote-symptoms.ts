@@ -62,7 +62,7 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
     summary: string,
     found: readonly Finding[] = findings,
   ): Symptom => ({ rule, verdict, since: began, summary, findings: found, details });
-  const strangers = unauthorisedClientsIn(findings);
+  const unauthorised = unauthorisedClientsIn(findings);
   const differing = withCodes(findings, MEMBERSHIP_CODES);
   const isKnown = state !== 'lost' && state !== 'unknown';
   const arbiterUnseen = state === 'unknown' || withCodes(findings, ARBITER_UNSEEN_CODES).length > 0;
@@ -81,11 +81,11 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
     // From `judgedAt`, not `since`: after a downtime of this service, the next reports get time to arrive.
     symptom(bad(state === 'unknown'), 'vote_unknown', judgedAt, unknownSummary(vote)),
     symptom(
-      verdictFrom(strangers, arbiterUnseen),
+      verdictFrom(unauthorised, arbiterUnseen),
       'imposter',
       judgedAt,
       `An unauthorised client is connected to the arbiter as cluster ${name}.`,
-      strangers,
+      unauthorised,
     ),
     symptom(
       verdictFrom(differing, state === 'unknown'),

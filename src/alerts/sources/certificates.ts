@@ -40,11 +40,11 @@ export class CertificatesSource implements AlertSource {
   async due(session: Session, now: Instant): Promise<readonly AlertSubject[]> {
     const ending = await this.watched.endingCertificates(session, plus(now, SOON_MS));
     const suspects = (await this.refused.suspects(session)).map((id) => ({ kind: 'cluster' as const, id }));
-    const subjects = [...ending, ...suspects, ...(await this.alerts.troubled(session, this.rules))];
+    const subjects = [...ending, ...suspects, ...(await this.alerts.withAlerts(session, this.rules))];
     return [...new Map(subjects.map((subject) => [`${subject.kind} ${subject.id}`, subject])).values()];
   }
 
-  look(session: Session, subject: AlertSubject, now: Instant): Promise<SubjectStatus | null> {
+  statusOf(session: Session, subject: AlertSubject, now: Instant): Promise<SubjectStatus | null> {
     return subject.kind === 'arbiter' ? this.ofArbiter(session, subject, now) : this.ofCluster(session, subject, now);
   }
 

@@ -34,11 +34,11 @@ export class ConformanceSource implements AlertSource {
   /** Includes subjects whose results were deleted, so that their alerts are resolved. */
   async due(session: Session, now: Instant, limit: number): Promise<readonly AlertSubject[]> {
     const rows = await this.watched.due(session, ConformanceRow, now, limit);
-    const unchecked = await this.watched.unchecked(session, await this.alerts.troubled(session, this.rules));
+    const unchecked = await this.watched.unchecked(session, await this.alerts.withAlerts(session, this.rules));
     return [...rows.map(({ kind, subjectId: id }) => ({ kind, id })), ...unchecked];
   }
 
-  async look(session: Session, { kind, id }: AlertSubject): Promise<SubjectStatus | null> {
+  async statusOf(session: Session, { kind, id }: AlertSubject): Promise<SubjectStatus | null> {
     const row = await this.results.find(session, EVERYTHING, id);
     if (!row) return null;
     const { arbiterId } = row;

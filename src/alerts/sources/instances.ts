@@ -30,7 +30,7 @@ export class InstancesSource implements AlertSource {
     return rows.map(({ instanceId: id }) => ({ kind: 'instance', id }));
   }
 
-  async look(session: Session, { id }: AlertSubject): Promise<SubjectStatus | null> {
+  async statusOf(session: Session, { id }: AlertSubject): Promise<SubjectStatus | null> {
     const row = await this.watched.instance(session, id);
     const instance = row && (await this.arbiters.findInstance(session, id));
     if (!row || instance?.state !== 'prepared') return null;

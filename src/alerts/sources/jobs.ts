@@ -27,12 +27,12 @@ export class JobsSource implements AlertSource {
 
   async due(session: Session): Promise<readonly AlertSubject[]> {
     const frozen = await this.watched.frozenJobs(session);
-    const troubled = await this.alerts.troubled(session, this.rules);
-    const ids = new Set([...frozen, ...troubled.map(({ id }) => id)]);
+    const withAlerts = await this.alerts.withAlerts(session, this.rules);
+    const ids = new Set([...frozen, ...withAlerts.map(({ id }) => id)]);
     return [...ids].map((id) => ({ kind: 'job', id }));
   }
 
-  async look(session: Session, { id }: AlertSubject): Promise<SubjectStatus | null> {
+  async statusOf(session: Session, { id }: AlertSubject): Promise<SubjectStatus | null> {
     const job = await this.watched.job(session, id);
     if (!job) return null;
     const { customerId, clusterId, arbiterId, state, finding, kind: jobKind } = job;

@@ -25,10 +25,10 @@ export class UnwatchedSource implements AlertSource {
   }
 
   async due(session: Session): Promise<readonly AlertSubject[]> {
-    return this.watched.unwatched(session, await this.alerts.troubled(session, this.rules));
+    return this.watched.unwatched(session, await this.alerts.withAlerts(session, this.rules));
   }
 
-  look(): Promise<null> {
+  statusOf(): Promise<null> {
     return Promise.resolve(null);
   }
 }

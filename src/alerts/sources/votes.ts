@@ -33,7 +33,7 @@ export class VotesSource implements AlertSource {
     return rows.map(({ clusterId: id }) => ({ kind: 'cluster', id }));
   }
 
-  async look(session: Session, { id }: AlertSubject): Promise<SubjectStatus | null> {
+  async statusOf(session: Session, { id }: AlertSubject): Promise<SubjectStatus | null> {
     const row = await this.watched.vote(session, id);
     const cluster = row && (await this.clusters.find(session, EVERYTHING, id));
     if (!row || cluster?.state !== 'onboarded') return null;

@@ -1,13 +1,13 @@
-import type { ArbiterLook, QnetdProcess } from './arbiter-look.ts';
+import type { ArbiterProbe, QnetdProcess } from './arbiter-look.ts';
 import { nodeInComment, type NamedKey } from './authorized-keys.ts';
 import { failed, met, metIf, unknown, type Check, type Verdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
-import { commands, quoted } from './mend.ts';
+import { commands, quoted } from './fixes.ts';
 
 /** The input of the checks of an arbiter's host. */
 export interface ArbiterSeen {
   readonly name: string;
-  readonly look: ArbiterLook;
+  readonly probe: ArbiterProbe;
   /** The authorized keys with their fingerprints. */
   readonly keys: readonly NamedKey[];
   /** Fingerprints of customers' credentials and host keys that the service knows. */
@@ -28,7 +28,7 @@ const withoutKey = ({ file, blob }: NamedKey): string =>
   `kept=$(grep -vF ${quoted(blob)} ${quoted(file)}) || [ "$?" -eq 1 ] && printf '%s\\n' "$kept" >${quoted(file)}`;
 
 const keysVerdict = (seen: ArbiterSeen): Verdict => {
-  const read = seen.look.keys;
+  const read = seen.probe.keys;
   const found = seen.keys.filter(isOfCustomer(seen));
   const evidence = {
     keys: seen.keys.length,
@@ -57,7 +57,7 @@ const asText = ({ pid, unit }: QnetdProcess): string => `${pid} ${unit ?? 'start
 const endOf = ({ pid, unit }: QnetdProcess): string =>
   unit === null || !/^[A-Za-z0-9@_.:-]+$/.test(unit) ? `kill ${pid}` : `systemctl disable --now ${unit}`;
 
-const othersVerdict = ({ name, look: { qnetds, mainPids } }: ArbiterSeen): Verdict => {
+const othersVerdict = ({ name, probe: { qnetds, mainPids } }: ArbiterSeen): Verdict => {
   if (qnetds === null || mainPids === null) return unknown({ why: 'the processes of the host could not be read' });
   const others = qnetds.filter(({ pid }) => !mainPids.has(pid));
   const remark = 'Check first which clusters it serves: corosync-qnetd-tool -l (with -p and its socket).';
@@ -85,12 +85,12 @@ export const ARBITER_CHECKS: readonly Check<ArbiterSeen>[] = [
     code: 'qnetd_version',
     title: 'corosync-qnetd is 3.0.1 or newer',
     // Older versions were never tested with this service.
-    check: ({ name, look }) => versionVerdict(name, 'corosync-qnetd', look.packages.get('corosync-qnetd')),
+    check: ({ name, probe }) => versionVerdict(name, 'corosync-qnetd', probe.packages.get('corosync-qnetd')),
   },
   {
     code: 'clock_right',
     title: 'The clock is right',
     // TLS checks the validity of certificates by the host’s own clock.
-    check: ({ name, look }) => clockVerdict(name, look.clockOffsetMs),
+    check: ({ name, probe }) => clockVerdict(name, probe.clockOffsetMs),
   },
 ];

@@ -5,7 +5,7 @@ import { readKeys, type AuthorizedKeys } from './authorized-keys.ts';
 import { readRuleset, type Ruleset } from './nft-ruleset.ts';
 
 /** The output of look-conformance-arbiter.sh. */
-export interface ArbiterLook extends Pick<HostFacts, 'clockOffsetMs' | 'machineId' | 'addresses' | 'packages'> {
+export interface ArbiterProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId' | 'addresses' | 'packages'> {
   /** Every qnetd process; null if they could not be read. */
   readonly qnetds: readonly QnetdProcess[] | null;
   /** The main processes of the known units, read before and after `qnetds`, because one may start in between. */
@@ -25,7 +25,7 @@ export interface QnetdProcess {
 
 const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '');
 
-export const arbiterLook = (sections: Sections, askedAt: Instant): ArbiterLook => {
+export const arbiterLook = (sections: Sections, askedAt: Instant): ArbiterProbe => {
   const [before, after] = [pidsOf(answer(sections, 'pidsBefore')), pidsOf(answer(sections, 'pidsAfter'))];
   const ruleset = answer(sections, 'ruleset');
   const oldTables = answer(sections, 'oldTables');

@@ -3,7 +3,7 @@ import type { Validity } from '../../certificates/rules/validity.ts';
 import { lifeStage } from '../../certificates/rules/validity.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
 import { failed, met, metIf, unknown, type Verdict } from './check.ts';
-import { removeCertificates } from './mend.ts';
+import { removeCertificates } from './fixes.ts';
 
 /** A certificate in an NSS database, compared with those that this service has issued. */
 export interface InstalledCertificate {
@@ -66,13 +66,13 @@ export const noStock = (database: CertificateDatabase): Verdict => noneOf(databa
 export const ownCertificate = (
   { path, certificates }: CertificateDatabase,
   nickname: string,
-  mend: string,
+  fix: string,
   now: Instant,
 ): Verdict => {
   if (certificates === null) return unknown({ database: path, ...NOT_READ });
   const shown = certificates.filter((one) => one.nickname === nickname);
   const good = (one: InstalledCertificate): boolean => one.belongs && !one.revoked && isInTime(one.validity, now);
-  return metIf(shown.length > 0 && shown.every(good), mend, {
+  return metIf(shown.length > 0 && shown.every(good), fix, {
     database: path,
     shown: shown.map(line),
     origin: shown.map(({ origin, belongs }) => (belongs ? 'ours' : origin === 'ours' ? 'of another instance' : origin)),

@@ -44,24 +44,24 @@ export interface CheckedNow {
 export const isUnreached = ({ result, evidence }: Pick<CheckedNow, 'result' | 'evidence'>): boolean =>
   result === 'unknown' && 'finding' in evidence;
 
-export type Looked<Seen> = { readonly seen: Seen } | { readonly unreachable: Finding };
+export type Probed<Seen> = { readonly seen: Seen } | { readonly unreachable: Finding };
 
 /** Runs all checks for one host or instance. If it could not be reached, every result is unknown. */
 export const runChecks = <Seen>(
   checks: readonly Check<Seen>[],
   subject: string,
-  looked: Looked<Seen>,
+  probed: Probed<Seen>,
 ): readonly CheckedNow[] =>
   checks.map(({ code, title, check }) => {
-    const verdict = 'seen' in looked ? check(looked.seen) : unreached(looked.unreachable);
-    const mend = verdict.result === 'failed' ? clipped(verdict.mend, MAX_MEND) : null;
+    const verdict = 'seen' in probed ? check(probed.seen) : unreached(probed.unreachable);
+    const mend = verdict.result === 'failed' ? clipped(verdict.mend, MAX_FIX_LENGTH) : null;
     return { code, title, result: verdict.result, subject, evidence: bounded(verdict.evidence), mend };
   });
 
 const MAX_TEXT = 300;
 const MAX_ITEMS = 20;
 /** Enough for a firewall with the addresses of a thousand nodes. */
-const MAX_MEND = 40_000;
+const MAX_FIX_LENGTH = 40_000;
 
 /** The output of a host cannot be trusted, so this removes control characters and limits the length. */
 const bounded = (evidence: Evidence): Evidence =>

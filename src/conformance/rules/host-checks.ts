@@ -1,6 +1,6 @@
 import { SECOND_MS } from '../../kernel/time.ts';
 import { failed, met, metIf, unknown, type Verdict } from './check.ts';
-import { commands } from './mend.ts';
+import { commands } from './fixes.ts';
 import { isAtLeast, LEAST_VERSION, versionOf } from './versions.ts';
 
 const RIGHT_MS = 2 * SECOND_MS;

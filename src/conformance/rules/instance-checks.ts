@@ -6,8 +6,8 @@ import { unauthorisedClients, type RegisteredCluster } from '../../votes/rules/i
 import type { Instant } from '../../kernel/time.ts';
 import { noForeign, noStock, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
 import { failed, met, metIf, unknown, unreached, type Check, type Evidence, type Verdict } from './check.ts';
-import type { InstanceLook } from './instance-look.ts';
-import { asPrepared } from './mend.ts';
+import type { InstanceProbe } from './instance-look.ts';
+import { asPrepared } from './fixes.ts';
 import { portVerdict, type GuardedPort } from './port-check.ts';
 import { qnetdOptions } from './qnetd-arguments.ts';
 import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './versions.ts';
@@ -16,7 +16,7 @@ import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './versions.ts';
 export interface InstanceSeen {
   readonly arbiter: string;
   readonly place: InstancePlace;
-  readonly look: InstanceLook;
+  readonly look: InstanceProbe;
   readonly database: CertificateDatabase;
   /** All registered clusters of the instance. */
   readonly clusters: readonly RegisteredCluster[];

@@ -10,7 +10,7 @@ import { answer, section, type Sections } from '../../corosync/facts/sections.ts
 import { instant } from '../../kernel/time.ts';
 
 /** The output of look-conformance-instance.sh. */
-export interface InstanceLook extends Pick<HostFacts, 'machineId' | 'addresses' | 'packages'> {
+export interface InstanceProbe extends Pick<HostFacts, 'machineId' | 'addresses' | 'packages'> {
   readonly pid: number | null;
   /** Its command line; null if it could not be read. */
   readonly words: readonly string[] | null;
@@ -26,7 +26,7 @@ export interface InstanceLook extends Pick<HostFacts, 'machineId' | 'addresses' 
 
 const MOST_WORDS = 200;
 
-export const instanceLook = (sections: Sections, subject: string): InstanceLook => {
+export const instanceLook = (sections: Sections, subject: string): InstanceProbe => {
   const identity = answer(sections, 'identity') ?? '';
   const userIds = /^Uid:\s+(\d+)\s+(\d+)\s+(\d+)\s+(\d+)$/m.exec(identity);
   return {

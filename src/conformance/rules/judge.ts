@@ -65,7 +65,7 @@ export const isNoLongerCheckable = (check: KeptCheck): boolean =>
   wasMet(check) && (check.unjudged ?? 0) >= UNKNOWN_RESULTS_TO_REPORT;
 
 /** It was met before, and is unknown for the first time. Another check shows whether that lasts. */
-export const wantsAnotherLook = (check: KeptCheck): boolean => wasMet(check) && check.unjudged === 1;
+export const needsRecheck = (check: KeptCheck): boolean => wasMet(check) && check.unjudged === 1;
 
 const EVERY_MS = 6 * HOUR_MS;
 /** Spreads checks that began at the same time, for example when the service started. */
@@ -77,7 +77,7 @@ const SOON_MS = HOUR_MS;
  * @param id its UUID, whose last digits are random
  * @param isSoon whether to check it sooner, because some results are unknown
  */
-export const nextLook = (id: string, isSoon: boolean, now: Instant): Instant => {
+export const nextCheckAt = (id: string, isSoon: boolean, now: Instant): Instant => {
   const share = Number.parseInt(id.slice(-4), 16) / 0xffff;
   const early = Number.isFinite(share) ? share * SPREAD_MS : 0;
   return plus(now, isSoon ? SOON_MS : EVERY_MS - early);

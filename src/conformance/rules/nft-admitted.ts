@@ -20,7 +20,7 @@ const MAX_DEPTH = 16;
 /** Limits the work for chains that jump to each other many times. Beyond this, the result is not exact. */
 const MAX_RULES = 50_000;
 
-interface Way {
+interface Flow {
   /** Accepted within the chain; not decided at its end; returned to the calling chain. */
   readonly accepted: AddressRanges;
   readonly passed: AddressRanges;
@@ -43,53 +43,53 @@ class Walk {
     return this.base.drops ? accepted : union(accepted, union(passed, returned));
   }
 
-  private chain(name: string, entering: AddressRanges, depth: number): Way {
+  private chain(name: string, entering: AddressRanges, depth: number): Flow {
     const { family, table } = this.base;
-    let way: Way = { accepted: NO_ADDRESS, passed: entering, returned: NO_ADDRESS };
-    if (depth > MAX_DEPTH) return this.notFollowed(way);
+    let flow: Flow = { accepted: NO_ADDRESS, passed: entering, returned: NO_ADDRESS };
+    if (depth > MAX_DEPTH) return this.notFollowed(flow);
     for (const rule of this.ruleset.rules.get(placeIn(family, table, name)) ?? []) {
-      if (way.passed.length === 0) return way;
+      if (flow.passed.length === 0) return flow;
       this.left -= 1;
-      if (this.left < 0) return this.notFollowed(way);
-      way = this.rule(rule, way, depth);
+      if (this.left < 0) return this.notFollowed(flow);
+      flow = this.rule(rule, flow, depth);
     }
-    return way;
+    return flow;
   }
 
-  private notFollowed({ accepted, passed, returned }: Way): Way {
+  private notFollowed({ accepted, passed, returned }: Flow): Flow {
     this.exact = false;
     return { accepted: union(accepted, passed), passed, returned };
   }
 
-  private rule(rule: readonly Statement[], way: Way, depth: number): Way {
-    let matching = way.passed;
+  private rule(rule: readonly Statement[], flow: Flow, depth: number): Flow {
+    let matching = flow.passed;
     let clear = true;
     for (const statement of rule) {
       if (HARMLESS.includes(statement.kind)) continue;
-      if (VERDICTS.includes(statement.kind)) return this.verdict(statement, { way, matching, clear, depth });
+      if (VERDICTS.includes(statement.kind)) return this.verdict(statement, { flow, matching, clear, depth });
       if (statement.kind !== 'match' && !isMatchOfTables(statement) && !isLimit(statement))
-        return this.notUnderstood(way, matching);
+        return this.notUnderstood(flow, matching);
       const place = { ruleset: this.ruleset, ...this.base };
       const holds =
         statement.kind === 'match' ? conditionHolds(statement, { question: this.question, place }) : 'unclear';
-      if (holds === 'never') return way;
+      if (holds === 'never') return flow;
       if (holds === 'unclear') clear = false;
       else if (holds !== 'always') matching = fromSources(matching, holds);
-      if (matching.length === 0) return way;
+      if (matching.length === 0) return flow;
     }
-    return way;
+    return flow;
   }
 
-  private notUnderstood(way: Way, matching: AddressRanges): Way {
+  private notUnderstood(flow: Flow, matching: AddressRanges): Flow {
     this.exact = false;
-    return { ...way, accepted: union(way.accepted, matching) };
+    return { ...flow, accepted: union(flow.accepted, matching) };
   }
 
-  private verdict({ kind, value }: Statement, { way, matching, clear, depth }: Reached): Way {
+  private verdict({ kind, value }: Statement, { flow, matching, clear, depth }: Reached): Flow {
     if (!clear) this.exact = false;
-    const { accepted, returned } = way;
+    const { accepted, returned } = flow;
     // If it is unclear whether a rule applies, the next rules apply as well.
-    const passed = clear ? without(way.passed, matching) : way.passed;
+    const passed = clear ? without(flow.passed, matching) : flow.passed;
     switch (kind) {
       case 'accept':
         return { accepted: union(accepted, matching), passed, returned };
@@ -109,13 +109,13 @@ class Walk {
           : { accepted: through, passed, returned: union(returned, back) };
       }
       default:
-        return way;
+        return flow;
     }
   }
 }
 
 interface Reached {
-  readonly way: Way;
+  readonly flow: Flow;
   readonly matching: AddressRanges;
   readonly clear: boolean;
   readonly depth: number;

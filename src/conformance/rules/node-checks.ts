@@ -7,13 +7,13 @@ import type { Instant } from '../../kernel/time.ts';
 import { noForeignCa, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
 import { failed, met, metIf, unknown, unreached, type Check, type Verdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
-import { commands } from './mend.ts';
-import type { NodeLook } from './node-look.ts';
+import { commands } from './fixes.ts';
+import type { NodeProbe } from './node-look.ts';
 
 /** The input of the checks of a node. */
 export interface NodeSeen {
   readonly address: string;
-  readonly look: NodeLook;
+  readonly probe: NodeProbe;
   readonly database: CertificateDatabase;
   /** The address and port that the device must use. */
   readonly instance: { readonly host: string; readonly port: number };
@@ -30,20 +30,20 @@ const NOT_RUNNING = { why: 'the running configuration of corosync could not be r
 const RECONFIGURE =
   'Edit corosync.conf, increase its config_version, and copy it to every node (on Proxmox VE, edit only /etc/pve/corosync.conf). Reload it with corosync-cfgtool -R. Then restart corosync-qdevice on one node after another while all nodes are online.';
 
-const tlsInFile = ({ look: { config } }: NodeSeen): Verdict => {
+const tlsInFile = ({ probe: { config } }: NodeSeen): Verdict => {
   if (config === null) return unknown(NO_CONFIG);
   const tls = config.quorum.device?.net?.tls ?? null;
   return metIf(tls === 'required', `Set quorum.device.net.tls to required. ${RECONFIGURE}`, { tls });
 };
 
-const tlsRunning = ({ look: { running } }: NodeSeen): Verdict => {
+const tlsRunning = ({ probe: { running } }: NodeSeen): Verdict => {
   if (running === null) return unknown(NOT_RUNNING);
   const tls = running.get('quorum.device.net.tls') ?? null;
-  const mend = `The running corosync does not have quorum.device.net.tls set to required. ${RECONFIGURE}`;
-  return metIf(tls === 'required', mend, { tls });
+  const fix = `The running corosync does not have quorum.device.net.tls set to required. ${RECONFIGURE}`;
+  return metIf(tls === 'required', fix, { tls });
 };
 
-const pointsAtInstance = ({ look: { config, running }, instance }: NodeSeen): Verdict => {
+const pointsAtInstance = ({ probe: { config, running }, instance }: NodeSeen): Verdict => {
   if (config === null || running === null) return unknown({ ...NO_CONFIG, ...NOT_RUNNING });
   const net = config.quorum.device?.net ?? null;
   const evidence = {
@@ -55,7 +55,7 @@ const pointsAtInstance = ({ look: { config, running }, instance }: NodeSeen): Ve
   return metIf(holds, `Set quorum.device.net.host and port to ${evidence.wanted}. ${RECONFIGURE}`, evidence);
 };
 
-const isAsCounted = ({ look: { config } }: NodeSeen): Verdict => {
+const isAsCounted = ({ probe: { config } }: NodeSeen): Verdict => {
   if (config === null) return unknown(NO_CONFIG);
   const nodes = config.nodes.length;
   if (nodes === 0) return unknown({ why: 'corosync.conf lists no node' });
@@ -75,7 +75,7 @@ const isAsCounted = ({ look: { config } }: NodeSeen): Verdict => {
   );
 };
 
-const keyIsPrivate = ({ address, database, look: { keyMode } }: NodeSeen): Verdict =>
+const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): Verdict =>
   keyMode === null
     ? unknown({ why: 'the mode of key4.db could not be read' })
     : metIf(
@@ -88,20 +88,20 @@ const keyIsPrivate = ({ address, database, look: { keyMode } }: NodeSeen): Verdi
         { file: `${database.path}/key4.db`, mode: keyMode },
       );
 
-const isNotTheArbiter = ({ look, arbiter, instance }: NodeSeen): Verdict => {
+const isNotTheArbiter = ({ probe, arbiter, instance }: NodeSeen): Verdict => {
   if ('unreachable' in arbiter) return unreached(arbiter.unreachable);
-  if (arbiter.machineId === null || look.machineId === null || look.addresses.length === 0)
+  if (arbiter.machineId === null || probe.machineId === null || probe.addresses.length === 0)
     return unknown({ why: 'the machine id or the addresses of the node or the arbiter could not be read' });
   const own = new Set([instance.host, ...arbiter.addresses].map(plainAddress));
-  const shared = look.addresses.map(plainAddress).filter((address) => own.has(address));
+  const shared = probe.addresses.map(plainAddress).filter((address) => own.has(address));
   return metIf(
-    shared.length === 0 && look.machineId !== arbiter.machineId,
+    shared.length === 0 && probe.machineId !== arbiter.machineId,
     'The arbiter runs on this node, so both fail together. Register another host as arbiter, off-board this cluster and onboard it there. If the machines are in fact different and one is a copy of the other, give it a new machine id (systemd-machine-id-setup).',
-    { sharedAddresses: shared, sameMachineId: look.machineId === arbiter.machineId },
+    { sharedAddresses: shared, sameMachineId: probe.machineId === arbiter.machineId },
   );
 };
 
-const sbdOutlasts = ({ address, look: { config, sbd } }: NodeSeen): Verdict => {
+const sbdOutlasts = ({ address, probe: { config, sbd } }: NodeSeen): Verdict => {
   if (sbd === null) return met({ sbd: 'does not depend on the device' });
   if (config === null) return unknown(NO_CONFIG);
   const { watchdog, sync, outlasts, setting } = sbdTimeouts(sbd, config.quorum.device);
@@ -160,13 +160,13 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
     code: 'qdevice_version',
     title: 'corosync-qdevice is 3.0.1 or newer',
     // Older versions were never tested with this service.
-    check: ({ address, look }) => versionVerdict(address, 'corosync-qdevice', look.packages.get('corosync-qdevice')),
+    check: ({ address, probe }) => versionVerdict(address, 'corosync-qdevice', probe.packages.get('corosync-qdevice')),
   },
   {
     code: 'clock_right',
     title: 'The clock is right',
     // TLS checks the validity of certificates by the host’s own clock.
-    check: ({ address, look }) => clockVerdict(address, look.clockOffsetMs),
+    check: ({ address, probe }) => clockVerdict(address, probe.clockOffsetMs),
   },
   {
     code: 'arbiter_apart',

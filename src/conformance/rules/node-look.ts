@@ -6,7 +6,7 @@ import { sbdFacts, type SbdFacts } from '../../corosync/sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
 
 /** The output of look-conformance-node.sh. */
-export interface NodeLook extends Pick<HostFacts, 'clockOffsetMs' | 'machineId' | 'addresses' | 'packages'> {
+export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId' | 'addresses' | 'packages'> {
   /** null if the file could not be read, or corosync could not parse it either. */
   readonly config: ConfView | null;
   /** The running values of `quorum.device.…`, by key; null if they could not be read. */
@@ -17,7 +17,7 @@ export interface NodeLook extends Pick<HostFacts, 'clockOffsetMs' | 'machineId' 
   readonly sbd: SbdFacts | null;
 }
 
-export const nodeLook = (sections: Sections, askedAt: Instant): NodeLook => {
+export const nodeLook = (sections: Sections, askedAt: Instant): NodeProbe => {
   return {
     ...hostFacts(sections, askedAt),
     config: configOf(answer(sections, 'config')),

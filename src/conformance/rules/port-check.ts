@@ -73,7 +73,7 @@ export const portVerdict = (guarded: GuardedPort): Verdict => {
   if (open.length === 0 && missing.length === 0) return met(evidence);
   if (open.length > 0 && missing.length === 0 && (oldTables !== false || open.some(({ exact }) => !exact)))
     return unknown({ ...evidence, why: 'some rules could not be understood' });
-  return failed(mendOf(guarded, open.length > 0), evidence);
+  return failed(fixFor(guarded, open.length > 0), evidence);
 };
 
 /** The most addresses that are listed. */
@@ -86,7 +86,7 @@ const describe = (family: 4 | 6, strangers: AddressRanges, allowed: AddressRange
   return named?.join(', ') ?? 'many addresses';
 };
 
-const mendOf = ({ arbiter, port, elsewhere, firewall }: GuardedPort, isOpen: boolean): string => {
+const fixFor = ({ arbiter, port, elsewhere, firewall }: GuardedPort, isOpen: boolean): string => {
   if (elsewhere.length > 0)
     return `Clients are connected to port ${port} from ${elsewhere.slice(0, 10).join(', ')}. These are not addresses of known nodes, so a firewall would block them. Find out first which machines they are (see the check clients_known).`;
   return isOpen

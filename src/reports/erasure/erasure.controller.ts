@@ -9,7 +9,7 @@ import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { EraseCustomer } from './erase-customer.ts';
-import { erasureOrder, erasureSchema, presentErasure, type ErasureOrder } from './erasure.schema.ts';
+import { erasureRequest, erasureSchema, presentErasure, type ErasureRequest } from './erasure.schema.ts';
 
 @ApiTags('customers')
 @Controller('v1/customers')
@@ -27,7 +27,7 @@ export class ErasureController {
   async erase(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
-    @Body({ schema: erasureOrder }) { name }: ErasureOrder,
+    @Body({ schema: erasureRequest }) { name }: ErasureRequest,
   ) {
     const customer = await this.customers.find(this.database.read, caller.scope, id);
     if (customer) demandApprovalsWaived(customer);

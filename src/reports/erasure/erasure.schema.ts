@@ -4,10 +4,10 @@ import { time, uuid } from '../../platform/http/schemas.ts';
 import type { Erased } from './erase-customer.ts';
 import { ERASURE_RULES } from './rules/erasure-rules.ts';
 
-export const erasureOrder = z.strictObject({
+export const erasureRequest = z.strictObject({
   name: z.string().max(255).describe('The customer’s name, as a safeguard against a wrong id.'),
 });
-export type ErasureOrder = z.output<typeof erasureOrder>;
+export type ErasureRequest = z.output<typeof erasureRequest>;
 
 export const erasureSchema = z.object({
   customerId: uuid,

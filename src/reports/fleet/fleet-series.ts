@@ -40,7 +40,7 @@ export class FleetSeries {
   constructor(private readonly now: Instant) {}
 
   cluster(figures: ClusterFigures): void {
-    const { clusterId, cluster, customer, arbiter, vote, certificateEnds, looks } = figures;
+    const { clusterId, cluster, customer, arbiter, vote, certificateEnds, readings } = figures;
     const labels = labelText({ customer, cluster, arbiter, cluster_id: clusterId });
     const state = stateNow(vote, this.now);
     const presence = state === 'unknown' ? 'unknown' : (vote?.presence ?? 'unknown');
@@ -48,16 +48,16 @@ export class FleetSeries {
     const since = vote?.state === state ? vote.since : vote?.freshUntil;
     if (since) this.#since.set(labels, since / SECOND_MS);
     if (vote && isCurrent(vote, this.now)) this.#lossesOf(labels, vote.lossesWithArbiter, vote.lossesWithoutArbiter);
-    for (const { source, at } of looks) this.#ages.set(`${labels},source="${source}"`, this.#age(at));
+    for (const { source, at } of readings) this.#ages.set(`${labels},source="${source}"`, this.#age(at));
     if (certificateEnds !== null) this.#certificates.set(`${labels},purpose="client"`, this.#daysTo(certificateEnds));
     if (figures.conformance) this.#conformanceOf(labels, figures.conformance);
   }
 
-  instance({ arbiter, instance, row, lookedAt }: InstanceHealth): void {
+  instance({ arbiter, instance, row, readAt }: InstanceHealth): void {
     const labels = labelText({ arbiter, qnetd: instance });
     this.#arbiters.set(`${labels},state="${row?.state ?? 'unknown'}"`, 1);
     if (row && row.clients !== null) this.#clients.set(labels, row.clients);
-    if (lookedAt !== null) this.#ages.set(`${labels},source="arbiter"`, this.#age(lookedAt));
+    if (readAt !== null) this.#ages.set(`${labels},source="arbiter"`, this.#age(readAt));
   }
 
   arbiter({ arbiter, ...conformance }: CheckedArbiter): void {

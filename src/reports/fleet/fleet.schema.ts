@@ -78,7 +78,7 @@ const conditionOf = ({ row }: InstanceHealth) => row?.state ?? 'unknown';
 const presentInstance = (health: InstanceHealth) => ({
   ...health,
   state: conditionOf(health),
-  since: isoOrNull(health.row?.since ?? health.lookedAt),
+  since: isoOrNull(health.row?.since ?? health.readAt),
   clients: health.row?.clients ?? null,
   findings: health.row?.findings ?? [],
 });

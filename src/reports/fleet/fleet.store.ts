@@ -46,7 +46,7 @@ export interface InstanceHealth {
   readonly arbiterId: string;
   readonly arbiter: string;
   /** null before the first check. */
-  readonly lookedAt: Instant | null;
+  readonly readAt: Instant | null;
   /** The latest result; null if it is too old to count (invariant 21). */
   readonly row: InstanceStateRow | null;
 }
@@ -68,7 +68,7 @@ const ONBOARDED = `clusters c WHERE c.state = 'onboarded' AND ${OF_SCOPE}`;
  * Nearly all clusters are healthy, so this finds the others by an index on state and freshness. SQLite keeps the order of tables in a
  * CROSS JOIN.
  */
-const NOT_WELL = `FROM vote_states v CROSS JOIN ${ONBOARDED} AND c.id = v.cluster_id
+const UNHEALTHY = `FROM vote_states v CROSS JOIN ${ONBOARDED} AND c.id = v.cluster_id
     AND (v.state IN ('at-risk', 'lost', 'unknown') OR v.fresh_until < ? OR v.fresh_until IS NULL)`;
 
 /** Leaves out states of clusters that have just been off-boarded. */
@@ -76,7 +76,7 @@ const JUDGED = `(SELECT COUNT(*) FROM vote_states c WHERE ${OF_SCOPE})
   - (SELECT COUNT(*) FROM clusters c CROSS JOIN vote_states v WHERE v.cluster_id = c.id AND c.state <> 'onboarded' AND ${OF_SCOPE})`;
 
 /** One statement, so that the counts are consistent. */
-const COUNTS = `SELECT ${current('state')} AS state_now, ${current('presence')} AS presence_now, COUNT(*) AS clusters ${NOT_WELL} GROUP BY 1, 2
+const COUNTS = `SELECT ${current('state')} AS state_now, ${current('presence')} AS presence_now, COUNT(*) AS clusters ${UNHEALTHY} GROUP BY 1, 2
   UNION ALL SELECT 'all', 'judged', ${JUDGED}
   UNION ALL SELECT 'all', 'onboarded', COUNT(*) FROM ${ONBOARDED}`;
 
@@ -86,7 +86,7 @@ const NEVER_JUDGED = `SELECT c.id, c.name, c.customer_id, 'unknown', 'unknown', 
 /** Lost clusters first, then absent votes, unknown states and the rest; within each group, the longest problem first. */
 const worstOf = (neverJudged: '' | `UNION ALL ${string}`): string => `SELECT * FROM (
     SELECT c.id, c.name, c.customer_id, ${current('state')} AS state_now, ${current('presence')} AS presence_now, v.presence, v.since AS begun
-      ${NOT_WELL} ${neverJudged}
+      ${UNHEALTHY} ${neverJudged}
   ) AS judged
   ORDER BY CASE state_now WHEN 'lost' THEN 0 WHEN 'unknown' THEN 2 ELSE CASE presence WHEN 'absent' THEN 1 ELSE 3 END END, begun, id
   LIMIT ?`;
@@ -94,7 +94,7 @@ const WORST_JUDGED = worstOf('');
 const WORST = worstOf(`UNION ALL ${NEVER_JUDGED}`);
 
 /** From the readings, because states are updated less often. Reads only the newest row of each instance. */
-const LAST_LOOKS = `SELECT i.id, (SELECT r.last_at FROM readings r WHERE r.instance_id = i.id ORDER BY r.at DESC, r.id DESC LIMIT 1) AS at
+const LAST_READINGS = `SELECT i.id, (SELECT r.last_at FROM readings r WHERE r.instance_id = i.id ORDER BY r.at DESC, r.id DESC LIMIT 1) AS at
   FROM qnetd_instances i WHERE i.state = 'prepared'`;
 
 @Injectable()
@@ -107,15 +107,15 @@ export class FleetStore {
    */
   async votes(session: Session, scope: Scope, now: Instant, limit: number): Promise<FleetVotes> {
     const [since, own] = [countsSince(now), [customerOf(scope), customerOf(scope)]];
-    const notWell = [since, since, ...own, since];
-    const rows = await plainRows(session, COUNTS, [...notWell, ...own, ...own, ...own]);
+    const unhealthy = [since, since, ...own, since];
+    const rows = await plainRows(session, COUNTS, [...unhealthy, ...own, ...own, ...own]);
     const counts = rows.filter(({ state_now }) => state_now !== 'all').map(voteCount);
     const all = new Map(rows.map(({ presence_now, clusters }) => [presence_now, Number(clusters)]));
     const [judged, onboarded] = [all.get('judged') ?? 0, all.get('onboarded') ?? 0];
     const worst =
       onboarded > judged
-        ? await plainRows(session, WORST, [...notWell, ...own, limit])
-        : await plainRows(session, WORST_JUDGED, [...notWell, limit]);
+        ? await plainRows(session, WORST, [...unhealthy, ...own, limit])
+        : await plainRows(session, WORST_JUDGED, [...unhealthy, limit]);
     return {
       counts: [
         ...counts,
@@ -135,14 +135,14 @@ export class FleetStore {
     const instances = await session.manager.find(QnetdInstance, { where: { state: 'prepared' }, order: { id: 'ASC' } });
     const arbiters = new Map((await session.manager.find(Arbiter)).map(({ id, name }) => [id, name]));
     const states = new Map((await session.manager.find(InstanceStateRow)).map((row) => [row.instanceId, row]));
-    const looks = new Map((await plainRows(session, LAST_LOOKS, [])).map(({ id, at }) => [id, at]));
+    const readings = new Map((await plainRows(session, LAST_READINGS, [])).map(({ id, at }) => [id, at]));
     const { arbiterFreshMs } = limitsOf(this.config.cadence);
     return instances.map(({ id: instanceId, name: instance, arbiterId }) => {
-      const at = looks.get(instanceId) ?? null;
-      const lookedAt = at === null ? null : instant(Number(at));
-      const counts = lookedAt !== null && isFresh({ at: lookedAt }, now, arbiterFreshMs);
+      const at = readings.get(instanceId) ?? null;
+      const readAt = at === null ? null : instant(Number(at));
+      const counts = readAt !== null && isFresh({ at: readAt }, now, arbiterFreshMs);
       const row = counts ? (states.get(instanceId) ?? null) : null;
-      return { instanceId, instance, arbiterId, arbiter: arbiters.get(arbiterId) ?? '', lookedAt, row };
+      return { instanceId, instance, arbiterId, arbiter: arbiters.get(arbiterId) ?? '', readAt, row };
     });
   }
 

@@ -28,7 +28,7 @@ export interface ClusterFigures {
   /** When the first of its certificates expires. */
   readonly certificateEnds: Instant | null;
   /** The newest report by source. */
-  readonly looks: readonly { readonly source: string; readonly at: Instant }[];
+  readonly readings: readonly { readonly source: string; readonly at: Instant }[];
 }
 
 export type ConformanceFigures = Pick<ConformanceRow, 'state' | 'failed' | 'unseen'>;
@@ -59,15 +59,15 @@ interface FiguresRow extends PlainRow {
   readonly with_arbiter: Figure;
   readonly without_arbiter: Figure;
   readonly ends: Figure;
-  readonly node_look: Figure;
-  readonly push_look: Figure;
+  readonly node_read_at: Figure;
+  readonly push_read_at: Figure;
   readonly conformance: ConformanceState | null;
   readonly failed: Figure;
   readonly unseen: Figure;
 }
 
 /** The newest reading of a cluster. Reads only the newest row of each node. */
-const NODE_LOOK = `(SELECT MAX(
+const NODE_READ_AT = `(SELECT MAX(
     (SELECT r.last_at FROM readings r WHERE r.node_id = n.id AND r.source = 'node' ORDER BY r.at DESC LIMIT 1)
   ) FROM nodes n WHERE n.cluster_id = c.id)`;
 
@@ -78,8 +78,8 @@ const FIGURES = `SELECT c.id, c.name AS cluster, u.name AS customer, a.name AS a
     v.losses_with_arbiter AS with_arbiter, v.losses_without_arbiter AS without_arbiter,
     (SELECT MIN(k.not_after) FROM certificates k
       WHERE k.cluster_id = c.id AND k.state = 'installed' AND k.purpose = 'client') AS ends,
-    ${NODE_LOOK} AS node_look,
-    (SELECT MAX(t.reported_at) FROM agent_tokens t WHERE t.cluster_id = c.id) AS push_look
+    ${NODE_READ_AT} AS node_read_at,
+    (SELECT MAX(t.reported_at) FROM agent_tokens t WHERE t.cluster_id = c.id) AS push_read_at
   FROM clusters c
     LEFT JOIN customers u ON u.id = c.customer_id
     LEFT JOIN arbiters a ON a.id = c.arbiter_id AND CAST(? AS varchar) IS NULL
@@ -88,7 +88,7 @@ const FIGURES = `SELECT c.id, c.name AS cluster, u.name AS customer, a.name AS a
   WHERE c.state = 'onboarded' AND (CAST(? AS varchar) IS NULL OR c.customer_id = ?) AND c.id > ? ORDER BY c.id LIMIT ?`;
 
 const figuresOf = (row: FiguresRow): ClusterFigures => {
-  const looks = [['node', numberOf(row.node_look)] as const, ['push', numberOf(row.push_look)] as const];
+  const readings = [['node', numberOf(row.node_read_at)] as const, ['push', numberOf(row.push_read_at)] as const];
   return {
     clusterId: row.id,
     cluster: row.cluster,
@@ -97,7 +97,7 @@ const figuresOf = (row: FiguresRow): ClusterFigures => {
     vote: row.state && row.presence && voteOf(row, row.state, row.presence),
     conformance: row.conformance && { state: row.conformance, failed: Number(row.failed), unseen: Number(row.unseen) },
     certificateEnds: instantOf(row.ends),
-    looks: looks.flatMap(([source, at]) => (at === null ? [] : [{ source, at: instant(at) }])),
+    readings: readings.flatMap(([source, at]) => (at === null ? [] : [{ source, at: instant(at) }])),
   };
 };
 

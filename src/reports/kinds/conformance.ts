@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../alerts/alert.entity.ts';
 import type { ConformanceRow } from '../../conformance/conformance.entity.ts';
-import { ServingQnetd, type LookedAtQnetd } from '../../conformance/serving-qnetd.ts';
+import { ServingQnetd, type CheckedQnetd } from '../../conformance/serving-qnetd.ts';
 import { conformanceState } from '../../conformance/rules/judge.ts';
 import type { Body } from '../rules/document.ts';
 import { conformanceBody, type DeviationInReport, type SubjectInReport } from '../rules/kinds/conformance.ts';
@@ -53,7 +53,7 @@ export class ConformanceSource implements ReportSource {
 const checksOf = (checks: ConformanceRow['checks']): SubjectInReport['checks'] =>
   checks.map(({ code, subject: host, result, since, mend }) => ({ code, host, result, since, mend }));
 
-const qnetdOf = ({ name, checkedAt, checks }: LookedAtQnetd): SubjectInReport => ({
+const qnetdOf = ({ name, checkedAt, checks }: CheckedQnetd): SubjectInReport => ({
   about: name,
   customer: '',
   kind: 'arbiter',

@@ -16,7 +16,7 @@ import { startApp, type TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
 
-export const LOOK_MS = 2 * SECOND_MS;
+export const POLL_MS = 2 * SECOND_MS;
 
 /** An alert as the API shows it. */
 export interface ShownAlert {
@@ -151,11 +151,11 @@ export const handsOn = (
         const row = { instanceId: ids.instanceId, arbiterId, since: now, clients: 2, judgedAt: now, evaluateAt: now };
         await tx.manager.upsert(InstanceStateRow, { ...row, state: 'ok', findings: [], ...state }, ['instanceId']);
       }),
-    pass: async (seconds = LOOK_MS / SECOND_MS) => {
+    pass: async (seconds = POLL_MS / SECOND_MS) => {
       app.clock.advance(seconds * SECOND_MS);
       // The service also evaluates on a timer, so a running evaluation may have begun before the test's last change.
-      await watch.look();
-      await watch.look();
+      await watch.evaluateDue();
+      await watch.evaluateDue();
     },
     alerts: async (query = '') => {
       const { body } = await app.admin.get(`/v1/alerts${query}`).expect(200);

@@ -20,7 +20,7 @@ onEachDatabase('alerts', (start) => {
   });
 
   const rules = async (query = '?state=open') => (await app.alerts(query)).map(({ rule }) => rule).toSorted();
-  const told = () => app.notices.map(({ event, data }) => `${event} ${String(data['rule'])}`);
+  const sent = () => app.notices.map(({ event, data }) => `${event} ${String(data['rule'])}`);
   const audited = async () => {
     const { body } = await app.admin.get('/v1/audit/events?limit=500').expect(200);
     const { items } = body as { items: { kind: string; customerId: string | null; data: { rule: string } }[] };
@@ -81,7 +81,7 @@ onEachDatabase('alerts', (start) => {
     const [again, first] = await app.alerts();
     expect(again?.dedupKey).toBe(first?.dedupKey);
     expect(again?.id).not.toBe(first?.id);
-    expect(told()).toEqual(['alert.opened vote_absent', 'alert.resolved vote_absent', 'alert.opened vote_absent']);
+    expect(sent()).toEqual(['alert.opened vote_absent', 'alert.resolved vote_absent', 'alert.opened vote_absent']);
   });
 
   it('are resolved with healthy data and the original description', async () => {
@@ -128,7 +128,7 @@ onEachDatabase('alerts', (start) => {
       await app.pass(20);
     }
     expect(await rules('')).toEqual(['vote_absent']);
-    expect(told()).toEqual(['alert.opened vote_absent', 'alert.updated vote_absent']);
+    expect(sent()).toEqual(['alert.opened vote_absent', 'alert.updated vote_absent']);
     expect((await app.alerts())[0]).toMatchObject({ updates: 1, recurrences: 14 });
   });
 

@@ -29,7 +29,7 @@ describe('the alert history on SQLite', () => {
   it.each<[string, Parameters<typeof plansOf>[0]]>([
     [
       'which subjects have open alerts',
-      (alerts, session) => alerts.troubled(session, ['job_frozen', 'not_conformant']),
+      (alerts, session) => alerts.withAlerts(session, ['job_frozen', 'not_conformant']),
     ],
     ['how many are open', (alerts, session) => alerts.countOpen(session, EVERYTHING)],
     [

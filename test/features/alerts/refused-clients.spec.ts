@@ -24,10 +24,10 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
 
   const get = <T>(type: abstract new (...args: never[]) => T): T => app.umpire.app.get<T>(type, { strict: false });
   /** Waits for the alert and returns its findings. */
-  const told = async (isGood: (alerts: readonly ShownAlert[]) => boolean): Promise<string[]> => {
+  const findingsWhen = async (isGood: (alerts: readonly ShownAlert[]) => boolean): Promise<string[]> => {
     const open = async () => {
       app.clock.advance(MINUTE_MS);
-      await get(WatchAlerts).look();
+      await get(WatchAlerts).evaluateDue();
       const { body } = await app.admin.get('/v1/alerts?rule=certificate_expired&state=open').expect(200);
       return body.items as ShownAlert[];
     };
@@ -38,7 +38,7 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
     const [certificate] = await app.database.read.manager.findBy(Certificate, { purpose: 'client' });
     const revoked = { state: 'revoked', revokedAt: app.clock.now(), revocationReason: 'unspecified' } as const;
     await app.database.write((tx) => tx.manager.update(Certificate, { id: certificate?.id ?? '' }, revoked));
-    expect(await told((alerts) => alerts.length > 0)).toEqual(['revoked_but_connected']);
+    expect(await findingsWhen((alerts) => alerts.length > 0)).toEqual(['revoked_but_connected']);
   });
 
   it('is open while the arbiter’s database does not trust its CA', async () => {
@@ -51,8 +51,8 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
     };
     await standing('T,,');
     await standing(',,');
-    expect(await told((alerts) => alerts.length > 0)).toEqual(['ca_trust_taken', 'ca_trust_taken']);
+    expect(await findingsWhen((alerts) => alerts.length > 0)).toEqual(['ca_trust_taken', 'ca_trust_taken']);
     await standing('T,,');
-    expect(await told((alerts) => alerts.length === 0)).toEqual([]);
+    expect(await findingsWhen((alerts) => alerts.length === 0)).toEqual([]);
   });
 });

@@ -87,7 +87,7 @@ const twoWorkers = (): void => {
     await Promise.all([one.pass(2), two.pass(2)]);
   };
   const all = () => one.database.read.manager.find(Alert);
-  const told = () => [...new Set([...one.notices, ...two.notices])];
+  const sent = () => [...new Set([...one.notices, ...two.notices])];
 
   it('open, report and record each alert once', async () => {
     for (const id of clusters) await one.vote(ABSENT, id);
@@ -95,7 +95,7 @@ const twoWorkers = (): void => {
     const keys = (await all()).map(({ dedupKey }) => dedupKey);
     expect(keys).toHaveLength(CLUSTERS);
     expect(new Set(keys).size).toBe(CLUSTERS);
-    expect(told()).toHaveLength(CLUSTERS);
+    expect(sent()).toHaveLength(CLUSTERS);
     const { body } = await one.admin.get('/v1/audit/events?kind=alert.opened&limit=500').expect(200);
     expect((body as { items: object[] }).items).toHaveLength(CLUSTERS);
   });
@@ -108,7 +108,7 @@ const twoWorkers = (): void => {
     const alerts = await all();
     expect(alerts.filter(({ state }) => state === 'open')).toEqual([]);
     expect(alerts).toHaveLength(2 * CLUSTERS);
-    expect(told()).toHaveLength(4 * CLUSTERS);
+    expect(sent()).toHaveLength(4 * CLUSTERS);
     expect(await one.database.read.manager.count(PendingAlert)).toBe(0);
   });
 };

@@ -8,7 +8,7 @@ import {
   port,
   source,
   DROP,
-  told,
+  output,
 } from '../../unit/conformance/rules/seen.ts';
 import type { Agent } from '../app.ts';
 import type { Start } from '../each-database.ts';
@@ -42,7 +42,7 @@ const OLD = 'corosync-qnetd installed 3.0.0-1\n';
 /** The service with an onboarded cluster, on hosts whose output the test controls. */
 export interface ConformanceApp extends JobsApp {
   shown(kind: 'arbiters' | 'clusters', agent?: Agent): Promise<ShownConformance>;
-  lookNow(kind: 'arbiters' | 'clusters'): Promise<ShownConformance>;
+  checkNow(kind: 'arbiters' | 'clusters'): Promise<ShownConformance>;
   /** Runs the checks that are due. */
   turn(): Promise<void>;
   /** Switches the arbiter to an old qnetd version, or back. */
@@ -68,8 +68,8 @@ export const startConformanceApp = async (start?: Start): Promise<ConformanceApp
     const own = issued.find(({ nodeId }) => nodeId === id);
     hosts.cluster.databases.set(address, line('Cluster Cert', 'u,u,u', own?.pem ?? ''));
     const cmap = `quorum.device.net.host (str) = ${ARBITER_ADDRESS}\nquorum.device.net.tls (str) = required\n`;
-    const packages = told('corosync-qdevice installed 3.0.3-1\n');
-    hosts.printed.set(address, { packages, cmap: told(cmap), modes: told('660 /db/key4.db\n') });
+    const packages = output('corosync-qdevice installed 3.0.3-1\n');
+    hosts.printed.set(address, { packages, cmap: output(cmap), modes: output('660 /db/key4.db\n') });
   }
   // The arbiter was never prepared here, so any certificate from its CA will do.
   hosts.cluster.databases.set(ARBITER_ADDRESS, line('QNetd Cert', 'u,u,u', issued[0]?.pem ?? ''));
@@ -78,12 +78,12 @@ export const startConformanceApp = async (start?: Start): Promise<ConformanceApp
   // The packages come from the fake host.
   const ofInstance = without(INSTANCE_SECTIONS, 'clock', 'machine', 'addresses', 'packages');
   const oldQnetd = (isOld: boolean): void => {
-    const packages = isOld ? told(OLD) : (ARBITER_SECTIONS['packages'] ?? told(''));
+    const packages = isOld ? output(OLD) : (ARBITER_SECTIONS['packages'] ?? output(''));
     hosts.printed.set(ARBITER_ADDRESS, {
       ...ofArbiter,
       ...ofInstance,
       packages,
-      ruleset: told(GUARDED),
+      ruleset: output(GUARDED),
     });
   };
   oldQnetd(false);
@@ -93,7 +93,7 @@ export const startConformanceApp = async (start?: Start): Promise<ConformanceApp
     ...app,
     oldQnetd,
     shown: async (kind, agent = admin) => (await agent.get(pathOf(kind)).expect(200)).body as ShownConformance,
-    lookNow: async (kind) => (await admin.post(pathOf(kind)).send({}).expect(200)).body as ShownConformance,
+    checkNow: async (kind) => (await admin.post(pathOf(kind)).send({}).expect(200)).body as ShownConformance,
     turn: () => app.umpire.app.get(WatchConformance, { strict: false }).look(),
   };
 };

@@ -8,37 +8,37 @@ import { fingerprintOfKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { onEachDatabase, type Start } from '../each-database.ts';
 import { addressOf, ARBITER_ADDRESS } from '../fake-cluster.ts';
-import { told } from '../../unit/conformance/rules/seen.ts';
+import { output } from '../../unit/conformance/rules/seen.ts';
 import { startConformanceApp, unmetIn, without, type ConformanceApp } from './conformance-app.ts';
 
 let app: ConformanceApp;
 afterEach(() => app.close());
 const begin = async (start?: Start) => (app = await startConformanceApp(start));
 
-const LOOKS = ['look-conformance-arbiter.sh', 'look-conformance-node.sh'];
-const looks = (): number => app.hosts.calls.filter(({ script }) => LOOKS.includes(script)).length;
+const PROBE_SCRIPTS = ['look-conformance-arbiter.sh', 'look-conformance-node.sh'];
+const probes = (): number => app.hosts.calls.filter(({ script }) => PROBE_SCRIPTS.includes(script)).length;
 const alerts = async (): Promise<Record<string, unknown>[]> => {
   app.clock.advance(11_000);
-  await app.umpire.app.get(WatchAlerts, { strict: false }).look();
+  await app.umpire.app.get(WatchAlerts, { strict: false }).evaluateDue();
   const { items } = (await app.admin.get('/v1/alerts?state=open&rule=not_conformant').expect(200)).body;
   return items as Record<string, unknown>[];
 };
 /** Sets the time that one node reports. */
 const clockOf = (address: string, aheadMs: number): void => {
   const printed = app.hosts.printed.get(address) ?? {};
-  app.hosts.printed.set(address, { ...printed, clock: told(String(app.clock.now() + aheadMs)) });
+  app.hosts.printed.set(address, { ...printed, clock: output(String(app.clock.now() + aheadMs)) });
 };
 
 onEachDatabase('conformance', (start) => {
   it('is unknown before the first check, and met on correctly configured hosts', async () => {
     await begin(start);
     expect(await app.shown('clusters')).toMatchObject({ checkedAt: null, state: 'unknown', checks: [] });
-    const nodes = await app.lookNow('clusters');
+    const nodes = await app.checkNow('clusters');
     expect(unmetIn(nodes)).toEqual([]);
     expect(nodes.checks).toHaveLength(23);
     // Its qnetd has not been checked yet, so its state is unknown.
     expect(nodes).toMatchObject({ state: 'unknown', qnetd: { name: 'north:5403', checkedAt: null } });
-    const arbiter = await app.lookNow('arbiters');
+    const arbiter = await app.checkNow('arbiters');
     expect(unmetIn(arbiter)).toEqual([]);
     expect(arbiter).toMatchObject({ qnetd: null, subject: { kind: 'arbiter', id: app.arbiterId, name: 'north' } });
     const cluster = await app.shown('clusters');
@@ -48,10 +48,10 @@ onEachDatabase('conformance', (start) => {
 
   it('reports the evidence, the fix and the start of a failure, and records each change once', async () => {
     await begin(start);
-    await app.lookNow('clusters');
+    await app.checkNow('clusters');
     app.clock.advance(HOUR_MS);
     clockOf(addressOf(2), 40_000);
-    const broken = await app.lookNow('clusters');
+    const broken = await app.checkNow('clusters');
     const since = new Date(app.clock.now()).toISOString();
     expect(broken.state).toBe('not-conformant');
     expect(broken.checks.filter(({ result }) => result === 'failed')).toEqual([
@@ -59,7 +59,7 @@ onEachDatabase('conformance', (start) => {
     ]);
     app.clock.advance(MINUTE_MS);
     clockOf(addressOf(2), 40_000);
-    const again = await app.lookNow('clusters');
+    const again = await app.checkNow('clusters');
     expect(again.checks.find(({ result }) => result === 'failed')?.since).toBe(since);
     const rows = await app.database.read.manager.find(AuditEventRow, {
       where: { kind: 'conformance.changed' },
@@ -78,10 +78,10 @@ onEachDatabase('conformance', (start) => {
 
   it('failures open an alert for the customer until they are fixed, and unknown results keep it open (invariant 21)', async () => {
     await begin(start);
-    await app.lookNow('clusters');
+    await app.checkNow('clusters');
     expect(await alerts()).toEqual([]);
     clockOf(addressOf(1), 40_000);
-    await app.lookNow('clusters');
+    await app.checkNow('clusters');
     expect(await alerts()).toEqual([
       expect.objectContaining({
         severity: 'warning',
@@ -93,21 +93,21 @@ onEachDatabase('conformance', (start) => {
     app.hosts.before('look-conformance-node.sh', () => {
       throw new SshFailure('ssh_connect_timeout', addressOf(1) as never);
     });
-    const unseen = await app.lookNow('clusters');
+    const unseen = await app.checkNow('clusters');
     expect(unseen.state).toBe('unknown');
     expect(await alerts()).toHaveLength(1);
     app.hosts.leave('look-conformance-node.sh');
     clockOf(addressOf(1), 0);
-    await app.lookNow('clusters');
+    await app.checkNow('clusters');
     expect(await alerts()).toEqual([]);
   });
 
   it('failures of an arbiter open an alert without a customer, and appear in the metrics', async () => {
     await begin(start);
     app.oldQnetd(true);
-    expect(unmetIn(await app.lookNow('arbiters'))).toEqual(['failed qnetd_version']);
+    expect(unmetIn(await app.checkNow('arbiters'))).toEqual(['failed qnetd_version']);
     expect(await alerts()).toEqual([expect.objectContaining({ customerId: null, arbiterId: app.arbiterId })]);
-    await app.lookNow('clusters');
+    await app.checkNow('clusters');
     const { text } = await app.nobody.get('/metrics').expect(200);
     expect(text).toMatch(/^umpire_conformance\{arbiter="north",state="not-conformant"\} 1$/m);
     expect(text).toMatch(/^umpire_conformance\{[^}]*cluster="c1"[^}]*state="conformant"\} 1$/m);
@@ -119,19 +119,19 @@ onEachDatabase('conformance', (start) => {
     await app.turn();
     expect((await app.shown('clusters')).state).toBe('conformant');
     expect((await app.shown('arbiters')).checkedAt).not.toBeNull();
-    const first = looks();
+    const first = probes();
     app.clock.advance(5 * HOUR_MS);
     await app.turn();
-    expect(looks()).toBe(first);
+    expect(probes()).toBe(first);
     app.hosts.before('look-conformance-node.sh', () => {
       throw new SshFailure('ssh_connect_timeout', addressOf(1) as never);
     });
     app.clock.advance(HOUR_MS);
     await app.turn();
-    expect(looks()).toBe(2 * first);
+    expect(probes()).toBe(2 * first);
     app.clock.advance(HOUR_MS);
     await app.turn();
-    expect(looks()).toBe(2 * first + 2);
+    expect(probes()).toBe(2 * first + 2);
     expect(
       await app.ended(
         (await app.admin.post('/v1/jobs').send({ kind: 'verify', clusterId: app.clusterId }).expect(202)).body
@@ -139,14 +139,14 @@ onEachDatabase('conformance', (start) => {
       ),
     ).toMatchObject({ state: 'done' });
     await app.turn();
-    expect(looks()).toBe(3 * first + 2);
+    expect(probes()).toBe(3 * first + 2);
   });
 });
 
 /** sshd on the arbiter gets keys from a program, so no check can tell whose they are. */
 const askForKeys = (): void => {
   const printed = app.hosts.printed.get(ARBITER_ADDRESS) ?? {};
-  app.hosts.printed.set(ARBITER_ADDRESS, { ...printed, keys: told('setting authorizedkeyscommand /bin/keys\nend') });
+  app.hosts.printed.set(ARBITER_ADDRESS, { ...printed, keys: output('setting authorizedkeyscommand /bin/keys\nend') });
 };
 
 describe('conformance', () => {
@@ -174,26 +174,26 @@ describe('conformance', () => {
     app.hosts.before('look-conformance-node.sh', () => {
       throw new SshFailure('ssh_connect_timeout', addressOf(1) as never);
     });
-    for (let look = 0; look < 3; look += 1) expect((await app.lookNow('clusters')).state).toBe('unknown');
+    for (let round = 0; round < 3; round += 1) expect((await app.checkNow('clusters')).state).toBe('unknown');
     expect(await alerts()).toEqual([]);
   });
 
   it('finds the recorded key of a customer’s node on the arbiter', async () => {
     await begin();
     const blob = `AAAAC3NzaC1lZDI1NTE5${'A'.repeat(48)}`;
-    const keys = told(`file root /root/.ssh/authorized_keys\nkey ssh-ed25519 ${blob} jane@laptop\nend`);
+    const keys = output(`file root /root/.ssh/authorized_keys\nkey ssh-ed25519 ${blob} jane@laptop\nend`);
     const printed = app.hosts.printed.get(ARBITER_ADDRESS) ?? {};
     app.hosts.printed.set(ARBITER_ADDRESS, { ...printed, keys });
-    expect(unmetIn(await app.lookNow('arbiters'))).toEqual([]);
+    expect(unmetIn(await app.checkNow('arbiters'))).toEqual([]);
     const fingerprint = fingerprintOfKey(blob);
     await app.database.write((tx) => tx.manager.update(HostKey, { address: addressOf(1) }, { fingerprint }));
-    expect(unmetIn(await app.lookNow('arbiters'))).toEqual(['failed no_customer_key']);
+    expect(unmetIn(await app.checkNow('arbiters'))).toEqual(['failed no_customer_key']);
   });
 
   it('of an arbiter is visible only to the MSP, and that of a cluster also to its customer', async () => {
     await begin();
-    await app.lookNow('clusters');
-    await app.lookNow('arbiters');
+    await app.checkNow('clusters');
+    await app.checkNow('arbiters');
     const reader = (await app.tokenFor({ scopes: ['read'], customerId: app.customerId })).agent;
     const other = (await app.tokenFor({ scopes: ['read', 'operate'], customerId: await app.customer('Another') }))
       .agent;
@@ -221,7 +221,7 @@ describe('conformance', () => {
   it('results of an off-boarded cluster are deleted, and its alert is resolved', async () => {
     await begin();
     clockOf(addressOf(1), 20_000);
-    await app.lookNow('clusters');
+    await app.checkNow('clusters');
     expect(await alerts()).toHaveLength(1);
     app.hosts.printed.set(addressOf(1), without(app.hosts.printed.get(addressOf(1)) ?? {}, 'clock'));
     // The arbiter in this test uses a node's certificate, which the off-boarding revokes.
@@ -235,23 +235,23 @@ describe('conformance', () => {
   it('alerts are evaluated after each check, but not in between', async () => {
     await begin();
     clockOf(addressOf(1), 20_000);
-    await app.lookNow('clusters');
-    const weighed = vi.spyOn(app.umpire.app.get(ConformanceSource, { strict: false }), 'look');
+    await app.checkNow('clusters');
+    const evaluated = vi.spyOn(app.umpire.app.get(ConformanceSource, { strict: false }), 'statusOf');
     expect(await alerts()).toHaveLength(1);
-    expect(weighed).toHaveBeenCalled();
-    weighed.mockClear();
+    expect(evaluated).toHaveBeenCalled();
+    evaluated.mockClear();
     expect(await alerts()).toHaveLength(1);
-    expect(weighed).not.toHaveBeenCalled();
+    expect(evaluated).not.toHaveBeenCalled();
     clockOf(addressOf(1), 0);
-    await app.lookNow('clusters');
+    await app.checkNow('clusters');
     expect(await alerts()).toEqual([]);
   });
 
   it('changes nothing on any host', async () => {
     await begin();
     const before = app.hosts.changes.length;
-    await app.lookNow('clusters');
-    await app.lookNow('arbiters');
+    await app.checkNow('clusters');
+    await app.checkNow('arbiters');
     expect(app.hosts.changes).toHaveLength(before);
     expect(app.hosts.calls.filter(({ address }) => address === ARBITER_ADDRESS).length).toBeGreaterThan(2);
   });

@@ -13,8 +13,8 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
   beforeAll(async () => {
     app = await startConformanceApp(start);
     customer = (await app.tokenFor({ scopes: ['read', 'report'], customerId: app.customerId })).agent;
-    await app.lookNow('clusters');
-    await app.lookNow('arbiters');
+    await app.checkNow('clusters');
+    await app.checkNow('arbiters');
   });
   afterAll(() => app.close());
 
@@ -38,7 +38,7 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
     await app.database.write((tx) => app.umpire.app.get(ClustersStore, { strict: false }).moveTo(tx, moved));
     // This one has not been checked yet.
     expect(await app.shown('clusters', customer)).toMatchObject({ state: 'unknown', qnetd: { checkedAt: null } });
-    await app.lookNow('arbiters');
+    await app.checkNow('arbiters');
 
     const [ours, theirs] = [await app.shown('clusters'), await app.shown('clusters', customer)];
     expect(theirs).toMatchObject({ state: 'not-conformant', qnetd: { name: `north:${own.port}`, shared: false } });

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { HOUR_MS, iso, plus, type Instant } from '../../../src/kernel/time.ts';
-import { told } from '../../unit/conformance/rules/seen.ts';
+import { output } from '../../unit/conformance/rules/seen.ts';
 import type { Agent } from '../app.ts';
 import { startConformanceApp, type ConformanceApp } from '../conformance/conformance-app.ts';
 import { onEachDatabase } from '../each-database.ts';
@@ -36,15 +36,15 @@ onEachDatabase('a conformance report', (start) => {
     });
 
     it('has every relevant check, and instructions for the failed one', async () => {
-      await app.lookNow('clusters');
-      await app.lookNow('arbiters');
+      await app.checkNow('clusters');
+      await app.checkNow('arbiters');
       app.clock.advance(HOUR_MS);
       const since = app.clock.now();
       const printed = app.hosts.printed.get(addressOf(2)) ?? {};
-      app.hosts.printed.set(addressOf(2), { ...printed, clock: told(String(plus(since, 40_000))) });
-      await app.lookNow('clusters');
+      app.hosts.printed.set(addressOf(2), { ...printed, clock: output(String(plus(since, 40_000))) });
+      await app.checkNow('clusters');
       app.clock.advance(11_000);
-      await app.umpire.app.get(WatchAlerts, { strict: false }).look();
+      await app.umpire.app.get(WatchAlerts, { strict: false }).evaluateDue();
 
       const own = await read(owner);
       expect(own.summary).toMatchObject({ subjects: 2, notConformant: 1, failed: 1, met: 29, deviations: 1 });
@@ -64,11 +64,11 @@ onEachDatabase('a conformance report', (start) => {
     it('shows the end of a deviation', async () => {
       app.clock.advance(HOUR_MS);
       const printed = app.hosts.printed.get(addressOf(2)) ?? {};
-      app.hosts.printed.set(addressOf(2), { ...printed, clock: told(String(app.clock.now())) });
-      await app.lookNow('clusters');
-      for (let look = 0; look < 3; look += 1) {
+      app.hosts.printed.set(addressOf(2), { ...printed, clock: output(String(app.clock.now())) });
+      await app.checkNow('clusters');
+      for (let round = 0; round < 3; round += 1) {
         app.clock.advance(HOUR_MS / 4);
-        await app.umpire.app.get(WatchAlerts, { strict: false }).look();
+        await app.umpire.app.get(WatchAlerts, { strict: false }).evaluateDue();
       }
       const { summary, tables } = await read(owner);
       expect(summary).toMatchObject({ conformant: 2, failed: 0, deviations: 1 });

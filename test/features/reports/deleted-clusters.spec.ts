@@ -59,9 +59,9 @@ onEachDatabase('an availability report', (start) => {
     for (const after of [await read(), await read(agent)]) {
       expect(after.summary).toEqual(before.summary);
       expect(after.tables['incidents']).toMatchObject([{ worst: 'absent' }, { worst: 'unknown', to: null }]);
-      const told: Record<string, unknown> = { ...cluster, deletedAt };
-      if (after.customer) delete told['customer'];
-      expect(after.tables['clusters']).toEqual([told]);
+      const expected: Record<string, unknown> = { ...cluster, deletedAt };
+      if (after.customer) delete expected['customer'];
+      expect(after.tables['clusters']).toEqual([expected]);
     }
     const another = await app.tokenFor({ scopes: ['report'], customerId: await app.customer('Another') });
     expect((await read(another.agent)).tables['clusters']).toEqual([]);

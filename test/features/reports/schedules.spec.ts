@@ -110,8 +110,8 @@ onEachDatabase('a report schedule', (start) => {
   });
 
   it('creates one report and delivers it by mail and webhook', async () => {
-    const wishes = { customerId, language: 'fr', format: 'pdf', deliver: ['mail', 'webhook'] };
-    const { body } = await create(app.admin, wishes).expect(201);
+    const options = { customerId, language: 'fr', format: 'pdf', deliver: ['mail', 'webhook'] };
+    const { body } = await create(app.admin, options).expect(201);
     const { id } = body as { id: string };
     app.clock.advance(9 * DAY_MS);
     await pass();
@@ -131,8 +131,11 @@ onEachDatabase('a report schedule', (start) => {
     const signature = attached(message?.source ?? '', `${fileName}.signature.json`).toString();
     expect(JSON.parse(signature)).toEqual((await app.admin.get(`${path}/signature`).expect(200)).body);
     expect(isSigned(bytes, JSON.parse(signature) as Signature)).toBe(true);
-    const told = JSON.parse(web.seen[0]?.body ?? '') as { type: string; data: object };
-    expect(told).toMatchObject({ type: 'report.ready', data: { reportId: report?.id, sha256, file: `${path}/file` } });
+    const payload = JSON.parse(web.seen[0]?.body ?? '') as { type: string; data: object };
+    expect(payload).toMatchObject({
+      type: 'report.ready',
+      data: { reportId: report?.id, sha256, file: `${path}/file` },
+    });
     await pass();
     app.clock.advance(HOUR_MS);
     await pass();

@@ -73,7 +73,7 @@ onEachDatabase('notices for webhooks', (start) => {
     const notice = { customerId: null, occurredAt: app.clock.now(), data: {}, subject: 's', text: 't' };
     const failing = app.database.write(async (tx) => {
       await port.run(tx, { event: 'alert.opened', ...notice });
-      throw new Error('what it tells of did not happen');
+      throw new Error('the event did not happen');
     });
     await expect(failing).rejects.toThrow('did not happen');
     await enqueue(app, { event: 'alert.resolved' });
@@ -245,7 +245,7 @@ onEachDatabase('notices for webhooks', (start) => {
     await hanging.close();
   });
 
-  const toldOf = () => web.seen.map(({ body }) => (JSON.parse(body) as { data: { of: string } }).data.of);
+  const received = () => web.seen.map(({ body }) => (JSON.parse(body) as { data: { of: string } }).data.of);
 
   it('go to a working receiver eight at a time', async () => {
     await registerAt(app, web);
@@ -276,7 +276,7 @@ onEachDatabase('notices for webhooks', (start) => {
     }
     resolve();
     await seen(5);
-    expect(toldOf()).toEqual(['the first', 3, 7, 20, 'a report']);
+    expect(received()).toEqual(['the first', 3, 7, 20, 'a report']);
   });
 
   it('of one thread arrive in order, even after a failure, and delay no others', async () => {
@@ -290,7 +290,7 @@ onEachDatabase('notices for webhooks', (start) => {
     // A newer delivery triggers the older one long before its retry is due.
     await enqueue(app, { thread: 'a', urgency: 0, event: 'alert.resolved', data: { of: 'a is back' } });
     await seen(4);
-    expect(toldOf()).toEqual(['a lost', 'b lost', 'a lost', 'a is back']);
+    expect(received()).toEqual(['a lost', 'b lost', 'a lost', 'a is back']);
   });
 
   it('are counted in the metrics', async () => {

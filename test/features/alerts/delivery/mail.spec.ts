@@ -47,8 +47,8 @@ describe('notices by e-mail', () => {
     await enqueue(app, { customerId, subject: 'Acme: the vote is lost\r\nBcc: x@y.example', text: 'alpha lost it.' });
     await enqueue(app, { customerId: null, event: 'alert.resolved', subject: 'The arbiter is back' });
     await seen(4);
-    const told = mail.seen.map(({ to, source }) => `${to.join()} ${/^Subject: (.*)$/m.exec(source)?.[1]?.trim()}`);
-    expect(told.toSorted()).toEqual([
+    const sent = mail.seen.map(({ to, source }) => `${to.join()} ${/^Subject: (.*)$/m.exec(source)?.[1]?.trim()}`);
+    expect(sent.toSorted()).toEqual([
       'bills@msp.example The arbiter is back',
       'it@acme.example Acme: the vote is lost Bcc: x@y.example',
       'noc@msp.example Acme: the vote is lost Bcc: x@y.example',

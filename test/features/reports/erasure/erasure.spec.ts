@@ -70,12 +70,12 @@ onEachDatabase('the erasure of a customer', (start) => {
     const campaign = { kind: 'rotation', reason: 'Yearly', selector: { everything: true } };
     await app.admin.post('/v1/campaigns').send(campaign).expect(201);
     const name = new RegExp(`["\\s]${CLUSTER_NAME}["\\s]`);
-    const toldOfIt = async () => [
+    const mentionsCustomer = async () => [
       (await rows().findBy(TranscriptEntry, { jobId: rotation })).some(({ stdout }) => name.test(stdout)),
       name.test(JSON.stringify(await rows().findBy(JobStep, { jobId: rotation }))),
       name.test(JSON.stringify(await rows().find(Approval))),
     ];
-    expect(await toldOfIt()).toEqual([true, true, true]);
+    expect(await mentionsCustomer()).toEqual([true, true, true]);
     const evidence = async () => (await app.admin.get(`/v1/jobs/${rotation}/evidence`).expect(200)).body;
     const proven = await evidence();
 
@@ -102,7 +102,7 @@ onEachDatabase('the erasure of a customer', (start) => {
       expect(JSON.stringify([await rows().find(JobStep), await rows().find(SshCredential)])).not.toContain(trace);
       expect(stored.includes(trace), `${trace.slice(0, 40)} is there still`).toBe(false);
     }
-    expect(await toldOfIt()).toEqual([false, false, false]);
+    expect(await mentionsCustomer()).toEqual([false, false, false]);
     expect(await evidence()).toEqual(proven);
   });
 

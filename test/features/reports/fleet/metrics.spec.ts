@@ -22,7 +22,7 @@ describe('the Prometheus metrics', () => {
   const text = async () => (await app.nobody.get('/metrics').expect(200)).text;
   const lines = async (name: string) => (await text()).split('\n').filter((line) => line.startsWith(`${name}{`));
   /** Vote monitoring may still be saving its readings from the onboarding, so repeat this until it has finished. */
-  const told = (
+  const expectSeries = (
     name: string,
     state: Parameters<typeof putState>[2],
     expected: readonly string[],
@@ -37,9 +37,11 @@ describe('the Prometheus metrics', () => {
     );
 
   it('have the state and presence of each vote', async () => {
-    await told('umpire_vote_state', 'ok', [`umpire_vote_state{${labels},state="ok",presence="present"} 1`]);
-    await told('umpire_vote_state', 'at-risk', [`umpire_vote_state{${labels},state="at-risk",presence="degraded"} 1`]);
-    await told('umpire_vote_losses_survived', 'ok', [
+    await expectSeries('umpire_vote_state', 'ok', [`umpire_vote_state{${labels},state="ok",presence="present"} 1`]);
+    await expectSeries('umpire_vote_state', 'at-risk', [
+      `umpire_vote_state{${labels},state="at-risk",presence="degraded"} 1`,
+    ]);
+    await expectSeries('umpire_vote_losses_survived', 'ok', [
       `umpire_vote_losses_survived{${labels},with="arbiter"} 1`,
       `umpire_vote_losses_survived{${labels},with="nodes-alone"} 0`,
     ]);
@@ -48,17 +50,17 @@ describe('the Prometheus metrics', () => {
   it('show a vote without recent reports as unknown (invariant 21)', async () => {
     const stale = { freshUntil: plus(app.clock.now(), -HOUR_MS) };
     const unknown = [`umpire_vote_state{${labels},state="unknown",presence="unknown"} 1`];
-    await told('umpire_vote_state', 'ok', unknown, stale);
-    await told('umpire_vote_losses_survived', 'ok', [], stale);
+    await expectSeries('umpire_vote_state', 'ok', unknown, stale);
+    await expectSeries('umpire_vote_losses_survived', 'ok', [], stale);
   });
 
   it('show the survivable losses of an unknown vote if the cluster is quorate', async () => {
-    await told('umpire_vote_losses_survived', 'unknown', [
+    await expectSeries('umpire_vote_losses_survived', 'unknown', [
       `umpire_vote_losses_survived{${labels},with="arbiter"} 1`,
       `umpire_vote_losses_survived{${labels},with="nodes-alone"} 0`,
     ]);
     const unproven = { lossesWithArbiter: null, lossesWithoutArbiter: null };
-    await told('umpire_vote_losses_survived', 'unknown', [], unproven);
+    await expectSeries('umpire_vote_losses_survived', 'unknown', [], unproven);
   });
 
   it('show the age of the reports from each source', async () => {

@@ -37,8 +37,8 @@ const ADDED = ['instance', 'job', 'le'];
 describe('the dashboard and the alert rules', () => {
   let app: JobsApp;
   /** The labels of each metric that the service exports. */
-  const told = new Map<string, Set<string>>();
-  const labelsOf = (metric: string) => told.get(metric) ?? told.get(metric.replace(/_(bucket|count|sum)$/, ''));
+  const exported = new Map<string, Set<string>>();
+  const labelsOf = (metric: string) => exported.get(metric) ?? exported.get(metric.replace(/_(bucket|count|sum)$/, ''));
 
   beforeAll(async () => {
     app = await startJobsApp();
@@ -48,7 +48,7 @@ describe('the dashboard and the alert rules', () => {
     await putInstanceState(app, { instanceId: body.instances[0].id, arbiterId: app.arbiterId }, 'ok');
     await everythingThatHappensSeldom(app, body.instances[0].id as string);
     const { text } = await app.nobody.get('/metrics').expect(200);
-    for (const name of all(text, /^# TYPE (\S+)/gm)) told.set(name, new Set(ADDED));
+    for (const name of all(text, /^# TYPE (\S+)/gm)) exported.set(name, new Set(ADDED));
     for (const [, name = '', labels = ''] of text.matchAll(/^(\w+)\{(.*)\} /gm))
       for (const label of all(labels, /(\w+)="/g)) labelsOf(name)?.add(label);
   });
@@ -57,7 +57,7 @@ describe('the dashboard and the alert rules', () => {
   it.each([
     ['the dashboard', EXPRESSIONS.join('\n')],
     ['the rules', RULES.replace(/^ +(summary|description):.*$/gm, '')],
-  ])('%s use only metrics that the service exports', (_, text) => {
+  ])('use only metrics that the service exports: %s', (_, text) => {
     const named = [...new Set(all(text.replace(/^ *#.*$/gm, ''), METRIC))];
     expect(named.length).toBeGreaterThan(7);
     expect(named.filter((name) => labelsOf(name) === undefined)).toEqual([]);
@@ -66,7 +66,7 @@ describe('the dashboard and the alert rules', () => {
   it.each([
     ['the dashboard', EXPRESSIONS.join('\n')],
     ['the rules', RULES],
-  ])('%s use only labels that the metrics have', (_, text) => {
+  ])('use only labels that the metrics have: %s', (_, text) => {
     const asked = [...text.matchAll(/(?<![\w:])(umpire_\w+)\{([^}]*)\}/g)];
     expect(asked.length).toBeGreaterThan(5);
     for (const [, metric = '', selector = ''] of asked)
@@ -89,7 +89,7 @@ describe('the dashboard and the alert rules', () => {
 
   it('use metrics that are all documented', () => {
     const document = readFileSync(join(DOCKER, '../docs/metrics.md'), 'utf8');
-    const ours = [...told.keys()].filter((name) => name.startsWith('umpire_'));
+    const ours = [...exported.keys()].filter((name) => name.startsWith('umpire_'));
     expect(ours.length).toBeGreaterThan(15);
     expect(ours.filter((name) => !document.includes(`\`${name}`))).toEqual([]);
   });

@@ -167,8 +167,8 @@ onEachDatabase('the fleet summary', (start) => {
     await state('c1', 'lost');
     await state('a', 'lost');
     const { agent } = await app.tokenFor({ scopes: ['read'], customerId: app.customerId });
-    const told = await summary(agent);
-    expect(told).toMatchObject({ clusters: { onboarded: 1, byState: { lost: 1 } }, arbiters: null });
-    expect(told.worst).toMatchObject([{ name: 'c1' }]);
+    const shown = await summary(agent);
+    expect(shown).toMatchObject({ clusters: { onboarded: 1, byState: { lost: 1 } }, arbiters: null });
+    expect(shown.worst).toMatchObject([{ name: 'c1' }]);
   });
 });

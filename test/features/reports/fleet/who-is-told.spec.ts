@@ -15,7 +15,7 @@ describe('the fleet metrics', () => {
   });
   afterAll(() => app.close());
 
-  const told = async (agent: Agent) => {
+  const scrape = async (agent: Agent) => {
     const { text } = await agent.get('/metrics').expect(200);
     const all = (label: string) => [...text.matchAll(new RegExp(`[{,]${label}="([^"]*)"`, 'g'))].map(([, at]) => at);
     return { text, customers: [...new Set(all('customer'))].toSorted(), arbiters: [...new Set(all('arbiter'))] };
@@ -23,14 +23,14 @@ describe('the fleet metrics', () => {
 
   it('cover all customers for the MSP’s tokens', async () => {
     const { agent } = await app.tokenFor({ scopes: ['read'] });
-    const { customers, arbiters } = await told(agent);
+    const { customers, arbiters } = await scrape(agent);
     expect(customers).toEqual(['one', 'three', 'two']);
     expect(arbiters.length).toBe(2);
   });
 
   it('cover only the customer of the token, without arbiters', async () => {
     const { agent } = await app.tokenFor({ scopes: ['read'], customerId: app.customerIds[1] ?? '' });
-    const { text, customers, arbiters } = await told(agent);
+    const { text, customers, arbiters } = await scrape(agent);
     expect({ customers, arbiters }).toEqual({ customers: ['two'], arbiters: [] });
     expect(text.match(/^umpire_vote_state\{/gm)).toHaveLength(2);
     expect(text).toMatch(/^umpire_fleet_read 1$/m);

@@ -64,14 +64,14 @@ export const after = (record: OnRecord | null, change: AlertChange | null, now: 
 };
 
 /** The state of the world from a given second until the next phase. */
-export interface Spell {
+export interface Phase {
   readonly from: number;
   readonly verdict: Verdict;
   readonly codes?: readonly string[];
 }
 
 export interface World {
-  readonly spells: readonly Spell[];
+  readonly phases: readonly Phase[];
   readonly until: number;
   readonly rule?: RuleInForce;
   readonly windows?: readonly MaintenanceWindow[];
@@ -80,27 +80,27 @@ export interface World {
 }
 
 /** Simulates a world and returns what was recorded. */
-export const live = ({ spells, until, rule = ruleWith(), windows = [], eachSecond = false }: World) => {
+export const live = ({ phases, until, rule = ruleWith(), windows = [], eachSecond = false }: World) => {
   const written: Written[] = [];
   let record: OnRecord | null = null;
   let next: Instant | null = null;
   for (let second = 0; second <= until; second += 1) {
     const now = at(second);
-    const spell = spells.findLast(({ from }) => from <= second);
-    if (!spell) continue;
-    const isDue = spell.from === second || (next !== null && next <= now);
+    const phase = phases.findLast(({ from }) => from <= second);
+    if (!phase) continue;
+    const isDue = phase.from === second || (next !== null && next <= now);
     if (!isDue && !eachSecond) continue;
-    const symptom = symptomAt(spell.verdict, at(spell.from), spell.codes);
+    const symptom = symptomAt(phase.verdict, at(phase.from), phase.codes);
     const judged = judgeAlert(symptom, record, { rule, windows, now });
     record = after(record, judged.change, now);
     next = judged.next;
     if (judged.change) written.push({ second, change: judged.change });
-    if (next !== null && next <= now) throw new Error(`at ${second} s the next look is not later`);
+    if (next !== null && next <= now) throw new Error(`at ${second} s the next evaluation is not later`);
   }
   return { written, record: record };
 };
 
-export const told = (written: readonly Written[]): readonly string[] =>
+export const noticesIn = (written: readonly Written[]): readonly string[] =>
   written.flatMap(({ second, change }) =>
     change.kind === 'open' || change.kind === 'resolve' || (change.kind === 'update' && change.notify)
       ? [`${second} ${change.kind}`]

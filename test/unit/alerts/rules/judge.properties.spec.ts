@@ -5,7 +5,7 @@ import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/ru
 import type { RuleInForce } from '../../../../src/alerts/rules/settings.ts';
 import type { Verdict } from '../../../../src/alerts/rules/symptom.ts';
 import { SECOND_MS } from '../../../../src/kernel/time.ts';
-import { after, at, live, ruleWith, symptomAt, told, type Spell } from './alert-world.ts';
+import { after, at, live, ruleWith, symptomAt, noticesIn, type Phase } from './alert-world.ts';
 import { repeats } from '../../../runner/selection.ts';
 
 const UNTIL = 1_500;
@@ -17,18 +17,18 @@ const rule: fc.Arbitrary<RuleInForce> = fc
   .map(ruleWith);
 
 /** Phases with these verdicts, at most the given number of seconds apart. The first begins at 0. */
-const spellsOf = (kind: fc.Arbitrary<Verdict>, longest: number): fc.Arbitrary<Spell[]> =>
+const phasesOf = (kind: fc.Arbitrary<Verdict>, longest: number): fc.Arbitrary<Phase[]> =>
   fc
     .array(fc.record({ lasts: fc.integer({ min: 1, max: longest }), verdict: kind, codes }), {
       minLength: 1,
       maxLength: 40,
     })
-    .map((spells) => {
+    .map((phases) => {
       let from = 0;
-      return spells.map(({ lasts, ...spell }) => {
+      return phases.map(({ lasts, ...phase }) => {
         const begins = from;
         from += lasts;
-        return { ...spell, from: begins };
+        return { ...phase, from: begins };
       });
     });
 
@@ -50,9 +50,9 @@ const RUNS = { numRuns: repeats(400) };
 describe('in any sequence of events', () => {
   it('each key has at most one open alert, and only open alerts are resolved', () => {
     fc.assert(
-      fc.property(spellsOf(verdict, 200), rule, windows, (spells, inForce, quiet) => {
+      fc.property(phasesOf(verdict, 200), rule, windows, (phases, inForce, quiet) => {
         // `live` throws at the first change that the record does not allow.
-        live({ spells, until: UNTIL, rule: inForce, windows: quiet });
+        live({ phases, until: UNTIL, rule: inForce, windows: quiet });
       }),
       RUNS,
     );
@@ -60,11 +60,11 @@ describe('in any sequence of events', () => {
 
   it('no alert stays open or pending after everything was healthy long enough', () => {
     fc.assert(
-      fc.property(spellsOf(verdict, 200), rule, windows, (spells, inForce, quiet) => {
-        const last = spells.at(-1)?.from ?? 0;
-        const healthy = [...spells, { from: last + 200, verdict: 'fine' as const }];
+      fc.property(phasesOf(verdict, 200), rule, windows, (phases, inForce, quiet) => {
+        const last = phases.at(-1)?.from ?? 0;
+        const healthy = [...phases, { from: last + 200, verdict: 'fine' as const }];
         const until = last + 200 + inForce.resolveAfterSeconds;
-        expect(live({ spells: healthy, until, rule: inForce, windows: quiet }).record).toBeNull();
+        expect(live({ phases: healthy, until, rule: inForce, windows: quiet }).record).toBeNull();
       }),
       RUNS,
     );
@@ -72,19 +72,19 @@ describe('in any sequence of events', () => {
 
   it('every problem that lasts long enough outside maintenance gets an alert, but not too early', () => {
     fc.assert(
-      fc.property(spellsOf(verdict, 200), rule, (spells, inForce) => {
-        const begins = (spells.at(-1)?.from ?? 0) + 200;
+      fc.property(phasesOf(verdict, 200), rule, (phases, inForce) => {
+        const begins = (phases.at(-1)?.from ?? 0) + 200;
         const worse = [
-          ...spells,
+          ...phases,
           { from: begins, verdict: 'fine' as const },
           { from: begins + 300, verdict: 'bad' as const },
         ];
         const due = begins + 300 + inForce.afterSeconds;
-        const lived = live({ spells: worse, until: due, rule: inForce });
+        const lived = live({ phases: worse, until: due, rule: inForce });
         expect(lived.record).toMatchObject({ kind: 'open', since: at(begins + 300) });
-        expect(told(lived.written).at(-1)).toBe(`${due} open`);
+        expect(noticesIn(lived.written).at(-1)).toBe(`${due} open`);
         if (inForce.afterSeconds > 0)
-          expect(live({ spells: worse, until: due - 1, rule: inForce }).record).toMatchObject({ kind: 'pending' });
+          expect(live({ phases: worse, until: due - 1, rule: inForce }).record).toMatchObject({ kind: 'pending' });
       }),
       RUNS,
     );
@@ -92,8 +92,8 @@ describe('in any sequence of events', () => {
 
   it('evaluating again at the same time changes nothing', () => {
     fc.assert(
-      fc.property(spellsOf(verdict, 200), rule, windows, verdict, codes, (spells, inForce, quiet, kind, found) => {
-        const { record } = live({ spells, until: UNTIL, rule: inForce, windows: quiet });
+      fc.property(phasesOf(verdict, 200), rule, windows, verdict, codes, (phases, inForce, quiet, kind, found) => {
+        const { record } = live({ phases, until: UNTIL, rule: inForce, windows: quiet });
         const now = at(UNTIL);
         const circumstances = { rule: inForce, windows: quiet, now };
         const symptom = symptomAt(kind, at(UNTIL - 5), found);
@@ -110,8 +110,8 @@ describe('in any sequence of events', () => {
 
   it('evaluating only when due gives the same notices as evaluating every second', () => {
     fc.assert(
-      fc.property(spellsOf(verdict, 200), rule, (spells, inForce) => {
-        const world = { spells, until: UNTIL, rule: inForce };
+      fc.property(phasesOf(verdict, 200), rule, (phases, inForce) => {
+        const world = { phases, until: UNTIL, rule: inForce };
         expect(live(world).written).toEqual(live({ ...world, eachSecond: true }).written);
       }),
       RUNS,
@@ -120,9 +120,9 @@ describe('in any sequence of events', () => {
 
   it('the end of a maintenance window causes no extra delay', () => {
     fc.assert(
-      fc.property(spellsOf(verdict, 200), rule, window, (spells, inForce, quiet) => {
-        const world = { spells, until: UNTIL, rule: inForce, windows: [quiet] };
-        expect(told(live(world).written)).toEqual(told(live({ ...world, eachSecond: true }).written));
+      fc.property(phasesOf(verdict, 200), rule, window, (phases, inForce, quiet) => {
+        const world = { phases, until: UNTIL, rule: inForce, windows: [quiet] };
+        expect(noticesIn(live(world).written)).toEqual(noticesIn(live({ ...world, eachSecond: true }).written));
       }),
       RUNS,
     );
@@ -138,7 +138,7 @@ describe('when the state flaps faster than the delays', () => {
       })
       .map((pairs) => {
         let from = 0;
-        return pairs.flatMap(([ill, well]): Spell[] => {
+        return pairs.flatMap(([ill, well]): Phase[] => {
           const begins = from;
           from += ill + well;
           return [
@@ -150,15 +150,15 @@ describe('when the state flaps faster than the delays', () => {
 
   it('there is one alert with few updates', () => {
     fc.assert(
-      fc.property(flapping(60), fc.integer({ min: 0, max: 120 }), windows, (spells, afterSeconds, quiet) => {
-        const until = spells.at(-1)?.from ?? 0;
+      fc.property(flapping(60), fc.integer({ min: 0, max: 120 }), windows, (phases, afterSeconds, quiet) => {
+        const until = phases.at(-1)?.from ?? 0;
         const { written } = live({
-          spells,
+          phases,
           until,
           rule: ruleWith({ afterSeconds, resolveAfterSeconds: 60 }),
           windows: quiet,
         });
-        const kinds = told(written).map((line) => line.split(' ')[1]);
+        const kinds = noticesIn(written).map((line) => line.split(' ')[1]);
         expect(kinds.filter((kind) => kind === 'open').length).toBeLessThanOrEqual(1);
         expect(kinds).not.toContain('resolve');
         const updates = kinds.filter((kind) => kind === 'update').length;
@@ -173,12 +173,12 @@ describe('maintenance announced after the outage', () => {
   it('changes nothing', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 500 }), rule, windows, (begins, inForce, quiet) => {
-        const spells: Spell[] = [
+        const phases: Phase[] = [
           { from: 0, verdict: 'fine' },
           { from: begins + 1, verdict: 'bad' },
         ];
         const late = quiet.map((one) => ({ ...one, createdAt: at(begins + 2) }));
-        const world = { spells, until: UNTIL, rule: inForce };
+        const world = { phases, until: UNTIL, rule: inForce };
         expect(live({ ...world, windows: late }).written).toEqual(live(world).written);
       }),
       RUNS,
@@ -189,8 +189,8 @@ describe('maintenance announced after the outage', () => {
 describe('a disabled rule', () => {
   it('never opens an alert', () => {
     fc.assert(
-      fc.property(spellsOf(verdict, 200), windows, (spells, quiet) => {
-        expect(live({ spells, until: UNTIL, rule: ruleWith({ enabled: false }), windows: quiet }).written).toEqual([]);
+      fc.property(phasesOf(verdict, 200), windows, (phases, quiet) => {
+        expect(live({ phases, until: UNTIL, rule: ruleWith({ enabled: false }), windows: quiet }).written).toEqual([]);
       }),
       RUNS,
     );
@@ -200,12 +200,12 @@ describe('a disabled rule', () => {
 describe('when nothing can be checked any more (invariant 21)', () => {
   it('every open alert stays open', () => {
     fc.assert(
-      fc.property(spellsOf(verdict, 200), rule, (spells, inForce) => {
-        const last = (spells.at(-1)?.from ?? 0) + 1;
-        const before = live({ spells, until: last, rule: inForce });
+      fc.property(phasesOf(verdict, 200), rule, (phases, inForce) => {
+        const last = (phases.at(-1)?.from ?? 0) + 1;
+        const before = live({ phases, until: last, rule: inForce });
         fc.pre(before.record?.kind === 'open');
-        const dark = [...spells, { from: last + 1, verdict: 'unclear' as const }];
-        expect(live({ spells: dark, until: last + 2_000, rule: inForce }).record).toMatchObject({ kind: 'open' });
+        const dark = [...phases, { from: last + 1, verdict: 'unclear' as const }];
+        expect(live({ phases: dark, until: last + 2_000, rule: inForce }).record).toMatchObject({ kind: 'open' });
       }),
       RUNS,
     );

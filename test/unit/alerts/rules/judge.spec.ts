@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { judgeAlert, SUPPRESSED_CHECK_MS, UPDATE_EVERY_MS, type OnRecord } from '../../../../src/alerts/rules/judge.ts';
 import { error, type Params } from '../../../../src/kernel/finding.ts';
 import { SECOND_MS } from '../../../../src/kernel/time.ts';
-import { after, at, live, ruleWith, symptomAt, told, type Spell } from './alert-world.ts';
+import { after, at, live, ruleWith, symptomAt, noticesIn, type Phase } from './alert-world.ts';
 
-const FINE: Spell = { from: 0, verdict: 'fine' };
-const bad = (from: number, ...codes: string[]): Spell => ({ from, verdict: 'bad', ...(codes.length > 0 && { codes }) });
-const fine = (from: number): Spell => ({ from, verdict: 'fine' });
-const unclear = (from: number): Spell => ({ from, verdict: 'unclear' });
+const FINE: Phase = { from: 0, verdict: 'fine' };
+const bad = (from: number, ...codes: string[]): Phase => ({ from, verdict: 'bad', ...(codes.length > 0 && { codes }) });
+const fine = (from: number): Phase => ({ from, verdict: 'fine' });
+const unclear = (from: number): Phase => ({ from, verdict: 'unclear' });
 
 describe('an alert with 60 s before it opens and 30 s before it is resolved', () => {
   it.each([
@@ -33,12 +33,12 @@ describe('an alert with 60 s before it opens and 30 s before it is resolved', ()
       [bad(0), fine(70), bad(110), fine(180)],
       ['60 open', '100 resolve', '170 open', '210 resolve'],
     ],
-  ] as const)('%s', (_, spells, expected) => {
-    expect(told(live({ spells, until: 600 }).written)).toEqual(expected);
+  ] as const)('%s', (_, phases, expected) => {
+    expect(noticesIn(live({ phases, until: 600 }).written)).toEqual(expected);
   });
 
   it('starts when the problem began, not when it was opened', () => {
-    const [open] = live({ spells: [FINE, bad(10)], until: 200 }).written.filter(({ change }) => change.kind === 'open');
+    const [open] = live({ phases: [FINE, bad(10)], until: 200 }).written.filter(({ change }) => change.kind === 'open');
     expect(open?.change).toMatchObject({ since: at(10) });
   });
 
@@ -53,7 +53,7 @@ describe('an alert with 60 s before it opens and 30 s before it is resolved', ()
   });
 
   it('counts how often the problem returned', () => {
-    const { record } = live({ spells: [bad(0), fine(70), bad(80), fine(90), bad(100)], until: 110 });
+    const { record } = live({ phases: [bad(0), fine(70), bad(80), fine(90), bad(100)], until: 110 });
     expect(record).toMatchObject({ kind: 'open', clearedAt: null, recurrences: 2 });
   });
 });
@@ -62,7 +62,7 @@ describe('an alert without delays', () => {
   const rule = ruleWith({ afterSeconds: 0, resolveAfterSeconds: 0 });
 
   it('opens and is resolved at once', () => {
-    expect(told(live({ spells: [FINE, bad(10), fine(20)], until: 30, rule }).written)).toEqual([
+    expect(noticesIn(live({ phases: [FINE, bad(10), fine(20)], until: 30, rule }).written)).toEqual([
       '10 open',
       '20 resolve',
     ]);
@@ -74,9 +74,9 @@ describe('an update', () => {
   const pace = UPDATE_EVERY_MS / SECOND_MS;
 
   it('reports changed findings at most every five minutes', () => {
-    const spells = [bad(0, 'a_a'), bad(10, 'b_b'), bad(20, 'c_c'), bad(pace + 50, 'd_d')];
-    const { written } = live({ spells, until: 3 * pace, rule });
-    expect(told(written)).toEqual(['0 open', `${pace} update`, `${2 * pace} update`]);
+    const phases = [bad(0, 'a_a'), bad(10, 'b_b'), bad(20, 'c_c'), bad(pace + 50, 'd_d')];
+    const { written } = live({ phases, until: 3 * pace, rule });
+    expect(noticesIn(written)).toEqual(['0 open', `${pace} update`, `${2 * pace} update`]);
   });
 
   it('reports a second finding of the same kind, but not a changed age', () => {
@@ -97,18 +97,18 @@ describe('an update', () => {
   });
 
   it('is saved at once, even if its notice is delayed', () => {
-    const { record } = live({ spells: [bad(0, 'a_a'), bad(10, 'b_b')], until: 11, rule });
+    const { record } = live({ phases: [bad(0, 'a_a'), bad(10, 'b_b')], until: 11, rule });
     expect(record).toMatchObject({ essence: expect.stringContaining('b_b') as string });
     expect((record as Extract<OnRecord, { kind: 'open' }>).told).toContain('a_a');
   });
 
   it('is not sent if nothing differs from the last notice', () => {
-    const spells = [bad(0, 'a_a'), bad(10, 'b_b'), bad(20, 'a_a')];
-    expect(told(live({ spells, until: 3 * pace, rule }).written)).toEqual(['0 open']);
+    const phases = [bad(0, 'a_a'), bad(10, 'b_b'), bad(20, 'a_a')];
+    expect(noticesIn(live({ phases, until: 3 * pace, rule }).written)).toEqual(['0 open']);
   });
 
   it('reports a changed severity', () => {
-    const { record } = live({ spells: [bad(0)], until: pace, rule });
+    const { record } = live({ phases: [bad(0)], until: pace, rule });
     const circumstances = { rule: ruleWith({ severity: 'critical' }), windows: [], now: at(pace) };
     expect(judgeAlert(symptomAt('bad', at(0)), record, circumstances).change).toMatchObject({
       kind: 'update',
@@ -120,8 +120,8 @@ describe('an update', () => {
 describe('maintenance', () => {
   const rule = ruleWith({ afterSeconds: 0 });
   const window = { from: at(0), to: at(1_000), createdAt: at(-100) };
-  const opened = (spells: readonly Spell[], windows = [window], inForce = rule) =>
-    told(live({ spells, until: 2_000, rule: inForce, windows }).written);
+  const opened = (phases: readonly Phase[], windows = [window], inForce = rule) =>
+    noticesIn(live({ phases, until: 2_000, rule: inForce, windows }).written);
 
   it('suppresses problems that begin in a window that was planned before', () => {
     expect(opened([FINE, bad(10), fine(900)])).toEqual([]);
@@ -149,8 +149,8 @@ describe('maintenance', () => {
 
   it('delays updates of an open alert, but never its end', () => {
     const early = { from: at(100), to: at(1_000), createdAt: at(-100) };
-    const spells = [bad(0, 'a_a'), bad(200, 'b_b'), fine(950)];
-    expect(opened(spells, [early])).toEqual(['0 open', '980 resolve']);
+    const phases = [bad(0, 'a_a'), bad(200, 'b_b'), fine(950)];
+    expect(opened(phases, [early])).toEqual(['0 open', '980 resolve']);
     expect(opened([bad(0, 'a_a'), bad(200, 'b_b')], [early])).toEqual(['0 open', '1000 update']);
   });
 
@@ -167,7 +167,7 @@ describe('maintenance', () => {
 });
 
 describe('a disabled rule or deleted subject', () => {
-  const { record: open } = live({ spells: [bad(0)], until: 100 });
+  const { record: open } = live({ phases: [bad(0)], until: 100 });
   const pending: OnRecord = { kind: 'pending', since: at(0) };
   const off = { rule: ruleWith({ enabled: false }), windows: [], now: at(100) };
   const on = { ...off, rule: ruleWith() };

@@ -130,8 +130,8 @@ describe('mail about an alert', () => {
     expect(noticeWords('resolve', resolved, names).subject).toBe(
       '[critical] Resolved: Arbiter’s vote is missing: duo, Bakery',
     );
-    const nobodys = { customer: null, cluster: null, arbiter: names.arbiter };
-    expect(noticeWords('open', alert, nobodys).subject).toBe('[critical] Arbiter’s vote is missing: north');
+    const withoutCustomer = { customer: null, cluster: null, arbiter: names.arbiter };
+    expect(noticeWords('open', alert, withoutCustomer).subject).toBe('[critical] Arbiter’s vote is missing: north');
   });
 
   it('says what was found, what to do and where to look', () => {

@@ -41,7 +41,7 @@ describe('symptoms of a qnetd instance', () => {
       { arbiter_unreachable: 'bad', arbiter_degraded: 'unclear', imposter: 'unclear' },
     ],
     [
-      'reached, with a list that is not to be believed: nobody knows of strangers either',
+      'reachable with an unreliable client list: unauthorised clients cannot be ruled out',
       { condition: 'degraded', clients: null, findings: [error('arbiter_unreadable', 'north', 'A message.')] },
       { arbiter_unreachable: 'fine', arbiter_degraded: 'bad', imposter: 'unclear' },
     ],
@@ -158,8 +158,8 @@ describe('symptoms of certificates', () => {
       refused({ cause: 'ca_not_trusted' }),
       refused({ cause: 'ca_not_trusted', since: null }),
     ];
-    const told = symptom(...causes).findings.map(({ code }) => code);
-    expect(told).toEqual(['revoked_but_connected', 'latent_expiry', 'ca_trust_taken']);
+    const codes = symptom(...causes).findings.map(({ code }) => code);
+    expect(codes).toEqual(['revoked_but_connected', 'latent_expiry', 'ca_trust_taken']);
     expect(symptom(refused({ connected: false })).verdict).toBe('fine');
     expect(symptom(refused({ connected: null })).verdict).toBe('unclear');
   });

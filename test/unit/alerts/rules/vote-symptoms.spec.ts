@@ -36,7 +36,7 @@ describe('symptoms of a vote', () => {
       { vote_lost: 'bad', vote_absent: 'unclear', next_failure_fatal: 'unclear', vote_at_risk: 'unclear' },
     ],
     [
-      'unknown: nobody can tell (invariant 21)',
+      'unknown: the verdicts are unclear (invariant 21)',
       { state: 'unknown', presence: 'unknown', findings: found('no_fresh_node_view') },
       {
         vote_lost: 'unclear',
@@ -120,12 +120,12 @@ describe('symptoms of a vote', () => {
   });
 
   it('say whether at least the quorum is known', () => {
-    const told = (change: Partial<JudgedVote>) =>
+    const summaryWith = (change: Partial<JudgedVote>) =>
       voteSymptoms(vote({ state: 'unknown', presence: 'unknown', ...change })).find(
         ({ rule }) => rule === 'vote_unknown',
       )?.summary;
-    expect(told({})).toContain('is quorate');
-    expect(told({ lossesWithArbiter: null, lossesWithoutArbiter: null })).toBe(
+    expect(summaryWith({})).toContain('is quorate');
+    expect(summaryWith({ lossesWithArbiter: null, lossesWithoutArbiter: null })).toBe(
       'Umpire cannot tell whether cluster duo has its vote.',
     );
   });

@@ -21,7 +21,7 @@ import {
   ofNode,
   rules,
   rulesetOf,
-  told,
+  output,
   unmet,
 } from './seen.ts';
 
@@ -29,7 +29,7 @@ const FAILS: ToolOutput = { exitCode: 1, stdout: '', stderr: 'no' };
 const qnetd = (...options: string[]) => cmdline('/usr/bin/corosync-qnetd', '-f', ...options);
 const BLOB = `AAAAC3NzaC1lZDI1NTE5${'A'.repeat(48)}`;
 const keyFile = (comment: string, options = ''): ToolOutput =>
-  told(`file root /root/.ssh/authorized_keys\nkey ${options}ssh-ed25519 ${BLOB} ${comment}\nend`);
+  output(`file root /root/.ssh/authorized_keys\nkey ${options}ssh-ed25519 ${BLOB} ${comment}\nend`);
 
 describe('a qnetd instance', () => {
   it('meets every check right after its preparation', () => {
@@ -46,7 +46,7 @@ describe('a qnetd instance', () => {
     [
       'arguments that were cut off',
       'unknown',
-      told(Buffer.from('/usr/bin/corosync-qnetd\0-s\0req').toString('base64')),
+      output(Buffer.from('/usr/bin/corosync-qnetd\0-s\0req').toString('base64')),
     ],
     ['arguments that were not read', 'unknown', FAILS],
   ])('tls_demanded checks the running process: %s is %s', (_, result, args) => {
@@ -76,25 +76,25 @@ describe('a qnetd instance', () => {
     ['unknown', 'Uid:\t997\t997\t997\t997\n'],
     ['unknown', 'CapEff:\t0000000000000000\nUid:\tnobody\n'],
   ])('process_unprivileged is %s for %j', (result, identity) => {
-    expect(unmet(ofInstance(instanceSeen({ identity: told(identity) })))).toEqual([`${result} process_unprivileged`]);
+    expect(unmet(ofInstance(instanceSeen({ identity: output(identity) })))).toEqual([`${result} process_unprivileged`]);
   });
 
-  const packageOf = (version: string) => told(`libnss3 installed ${version}\n`);
+  const packageOf = (version: string) => output(`libnss3 installed ${version}\n`);
   it.each([
-    ['failed', { environment: told('absent') }],
-    ['failed', { environment: told('NSS_DISABLE_PKIX_VERIFY=') }],
+    ['failed', { environment: output('absent') }],
+    ['failed', { environment: output('NSS_DISABLE_PKIX_VERIFY=') }],
     ['unknown', { environment: FAILS }],
-    ['unknown', { environment: told('absent'), packages: told('') }],
+    ['unknown', { environment: output('absent'), packages: output('') }],
   ])('trust_restorable is %s for %j', (result, change) => {
     expect(unmet(ofInstance(instanceSeen(change)))).toEqual([`${result} trust_restorable`]);
   });
 
   it('trust_restorable is always met by an NSS that reads trust at each handshake', () => {
-    const seen = instanceSeen({ environment: told('absent'), packages: packageOf('2:3.87.1-1+deb12u4') });
+    const seen = instanceSeen({ environment: output('absent'), packages: packageOf('2:3.87.1-1+deb12u4') });
     expect(unmet(ofInstance(seen))).toEqual([]);
-    expect(unmet(ofInstance(instanceSeen({ environment: told('absent'), packages: packageOf('2:3.102-1') })))).toEqual([
-      'failed trust_restorable',
-    ]);
+    expect(
+      unmet(ofInstance(instanceSeen({ environment: output('absent'), packages: packageOf('2:3.102-1') }))),
+    ).toEqual(['failed trust_restorable']);
   });
 
   it('fails with unverified or unknown clients, and is unknown if their list is unreadable', () => {
@@ -103,14 +103,14 @@ describe('a qnetd instance', () => {
     const [cluster] = seen.look.clusters.value;
     if (!cluster) throw new Error('no cluster');
     const bare = cluster.clients.map((client) => ({ ...client, tls: { active: false, certificateVerified: false } }));
-    const looking = (clusters: readonly (typeof cluster)[]) => ({
+    const withClients = (clusters: readonly (typeof cluster)[]) => ({
       ...seen,
       look: { ...seen.look, clusters: { kind: 'known' as const, value: clusters } },
     });
-    expect(unmet(ofInstance(looking([{ ...cluster, clients: bare }])))).toEqual(['failed clients_verified']);
+    expect(unmet(ofInstance(withClients([{ ...cluster, clients: bare }])))).toEqual(['failed clients_verified']);
     expect(unmet(ofInstance({ ...seen, clusters: [] }))).toEqual(['failed clients_known']);
     const moved = cluster.clients.map((client, at) => (at === 0 ? { ...client, address: '::ffff:10.99.0.1' } : client));
-    expect(unmet(ofInstance(looking([{ ...cluster, clients: moved }])))).toEqual(['failed clients_known']);
+    expect(unmet(ofInstance(withClients([{ ...cluster, clients: moved }])))).toEqual(['failed clients_known']);
     expect(unmet(ofInstance(instanceSeen({ clients: FAILS })))).toEqual([
       'unknown clients_verified',
       'unknown clients_known',
@@ -123,7 +123,7 @@ describe('a qnetd instance', () => {
       stdout: '',
       stderr: "corosync-qnetd-tool: Can't connect to qnetd socket (is QNetd running?): No such file or directory\n",
     };
-    const silent = { pid: told('0'), arguments: FAILS, identity: FAILS, status: down, clients: down };
+    const silent = { pid: output('0'), arguments: FAILS, identity: FAILS, status: down, clients: down };
     const found = ofInstance(instanceSeen(silent)).filter(({ result }) => result === 'unknown');
     expect(found).toHaveLength(5);
     expect(found.filter((check) => !isUnreached(check))).toEqual([]);
@@ -229,13 +229,17 @@ describe('the host of an arbiter', () => {
     ],
     ['an unknown node', keyFile('root@elsewhere'), 'met'],
     ['a person', keyFile('jane@laptop'), 'met'],
-    ['a list that was cut off', told('file root /root/.ssh/authorized_keys\nkey x'), 'unknown'],
-    ['a line that the script does not print', told('nonsense\nend'), 'unknown'],
-    ['a file that cannot be read', told('unread jane /home/jane/.ssh/authorized_keys\nend'), 'unknown'],
-    ['keys supplied by a program', told('setting authorizedkeyscommand /bin/keys\nend'), 'unknown'],
+    ['a list that was cut off', output('file root /root/.ssh/authorized_keys\nkey x'), 'unknown'],
+    ['a line that the script does not print', output('nonsense\nend'), 'unknown'],
+    ['a file that cannot be read', output('unread jane /home/jane/.ssh/authorized_keys\nend'), 'unknown'],
+    ['keys supplied by a program', output('setting authorizedkeyscommand /bin/keys\nend'), 'unknown'],
     ['a CA whose certificates can log in', keyFile('ssh-ca', 'no-pty,cert-authority '), 'unknown'],
     ['an option that only mentions a CA', keyFile('jane@laptop', 'command="echo cert-authority" '), 'met'],
-    ['the key of a node beside a CA', told(`setting trustedusercakeys /ca\n${keyFile('root@pve1').stdout}`), 'failed'],
+    [
+      'the key of a node beside a CA',
+      output(`setting trustedusercakeys /ca\n${keyFile('root@pve1').stdout}`),
+      'failed',
+    ],
     ['nothing', FAILS, 'unknown'],
   ])('no_customer_key: %s is %s', (_, keys, result) => {
     expect(ofArbiter(arbiterSeen({ keys })).find(({ code }) => code === 'no_customer_key')?.result).toBe(result);
@@ -250,7 +254,7 @@ describe('the host of an arbiter', () => {
   });
 
   it('no_customer_key says why it is unknown, and what to do about it', () => {
-    const keys = told('setting trustedusercakeys /etc/ssh/ca.pub\nend');
+    const keys = output('setting trustedusercakeys /etc/ssh/ca.pub\nend');
     const [found] = ofArbiter(arbiterSeen({ keys }));
     expect(found?.evidence).toMatchObject({
       unnamed: ['trustedusercakeys /etc/ssh/ca.pub'],
@@ -259,7 +263,7 @@ describe('the host of an arbiter', () => {
   });
 
   it('no_other_qnetd fails for an unregistered qnetd, and says how to stop it', () => {
-    const both = told('41 corosync-qnetd.service\n77 -\n78 other.service\n');
+    const both = output('41 corosync-qnetd.service\n77 -\n78 other.service\n');
     const found = ofArbiter(arbiterSeen({ qnetds: both })).find(({ code }) => code === 'no_other_qnetd');
     expect(found).toMatchObject({ result: 'failed', evidence: { others: ['77 started by hand', '78 other.service'] } });
     expect(found?.mend).toMatch(/\nkill 77\nsystemctl disable --now other\.service$/);
@@ -274,7 +278,7 @@ describe('the host of an arbiter', () => {
     ['2.4.4', 'failed'],
     ['three', 'unknown'],
   ])('qnetd_version: %s is %s', (version, result) => {
-    const packages = told(`corosync-qnetd installed ${version}\n`);
+    const packages = output(`corosync-qnetd installed ${version}\n`);
     expect(ofArbiter(arbiterSeen({ packages })).find(({ code }) => code === 'qnetd_version')?.result).toBe(result);
   });
 
@@ -283,11 +287,11 @@ describe('the host of an arbiter', () => {
     [-3, 'failed', /^Check NTP/],
     [31, 'failed', /wrong by more than 30 s/],
   ] as const)('clock_right: an offset of %i s is %s', (seconds, result, mend) => {
-    const clock = told(String(NOW + seconds * SECOND_MS));
+    const clock = output(String(NOW + seconds * SECOND_MS));
     const found = ofArbiter(arbiterSeen({ clock })).find(({ code }) => code === 'clock_right');
     expect(found?.result).toBe(result);
     if (mend) expect(found?.mend).toMatch(mend);
-    expect(unmet(ofArbiter(arbiterSeen({ clock: told('soon') })))).toEqual(['unknown clock_right']);
+    expect(unmet(ofArbiter(arbiterSeen({ clock: output('soon') })))).toEqual(['unknown clock_right']);
   });
 });
 
@@ -301,7 +305,7 @@ describe('a node', () => {
     [
       'the running corosync does not require TLS',
       ['failed tls_in_corosync'],
-      { cmap: told('quorum.device.net.host (str) = 10.77.0.2\nquorum.device.net.tls (str) = on\n') },
+      { cmap: output('quorum.device.net.host (str) = 10.77.0.2\nquorum.device.net.tls (str) = on\n') },
     ],
     [
       'the device points elsewhere',
@@ -310,23 +314,23 @@ describe('a node', () => {
     ],
     ['two nodes use lms', ['failed device_as_counted'], { config: configWith('ffsplit', 'lms') }],
     ['the device has two votes', ['failed device_as_counted'], { config: configWith('votes: 1', 'votes: 2') }],
-    ['the key is world-readable', ['failed key_file_private'], { modes: told('664 /db/key4.db') }],
+    ['the key is world-readable', ['failed key_file_private'], { modes: output('664 /db/key4.db') }],
     ['the key’s mode is not reported', ['unknown key_file_private'], { modes: FAILS }],
-    ['qdevice is old', ['failed qdevice_version'], { packages: told('corosync-qdevice installed 2.4.4-1\n') }],
-    ['the clock is wrong', ['failed clock_right'], { clock: told(String(NOW - 40_000)) }],
-    ['the machine id is the arbiter’s', ['failed arbiter_apart'], { machine: told('a'.repeat(32)) }],
+    ['qdevice is old', ['failed qdevice_version'], { packages: output('corosync-qdevice installed 2.4.4-1\n') }],
+    ['the clock is wrong', ['failed clock_right'], { clock: output(String(NOW - 40_000)) }],
+    ['the machine id is the arbiter’s', ['failed arbiter_apart'], { machine: output('a'.repeat(32)) }],
     [
       'an address is the arbiter’s',
       ['failed arbiter_apart'],
-      { addresses: told('2: eth0 inet 10.77.0.2/16 scope global') },
+      { addresses: output('2: eth0 inet 10.77.0.2/16 scope global') },
     ],
     ['no address is reported', ['unknown arbiter_apart'], { addresses: FAILS }],
-    ['sbd has its default timeout', ['failed sbd_outlasts_device'], { sbd: told('ActiveState=active\n') }],
+    ['sbd has its default timeout', ['failed sbd_outlasts_device'], { sbd: output('ActiveState=active\n') }],
     ['corosync reports nothing', ['unknown tls_in_corosync', 'unknown device_points_at_instance'], { cmap: FAILS }],
     [
       'corosync.conf cannot be read',
       ['unknown tls_in_config', 'unknown device_points_at_instance', 'unknown device_as_counted'],
-      { config: told('!') },
+      { config: output('!') },
     ],
   ])('where %s: %s', (_, expected, change) => {
     expect(unmet(ofNode(nodeSeen(change)))).toEqual(expected);

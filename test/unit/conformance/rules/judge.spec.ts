@@ -4,29 +4,33 @@ import type { CheckedNow, CheckResult } from '../../../../src/conformance/rules/
 import {
   conformanceState,
   keepChecks,
-  nextLook,
-  wantsAnotherLook,
+  nextCheckAt,
+  needsRecheck,
   type KeptCheck,
 } from '../../../../src/conformance/rules/judge.ts';
 import { HOUR_MS, instant, MINUTE_MS } from '../../../../src/kernel/time.ts';
 
 const at = (hour: number) => instant(hour * HOUR_MS);
 /** `unreached`: unknown because its host was not reached. */
-type Look = CheckResult | 'unreached';
-const check = (look: Look, code = 'a_a'): CheckedNow => ({
+type Outcome = CheckResult | 'unreached';
+const check = (outcome: Outcome, code = 'a_a'): CheckedNow => ({
   code,
   title: 'A title',
   subject: 'north',
-  result: look === 'unreached' ? 'unknown' : look,
+  result: outcome === 'unreached' ? 'unknown' : outcome,
   evidence:
-    look === 'unreached' ? { finding: 'ssh_unreachable' } : look === 'unknown' ? { why: 'a program is asked' } : {},
-  mend: look === 'failed' ? 'Mend it.' : null,
+    outcome === 'unreached'
+      ? { finding: 'ssh_unreachable' }
+      : outcome === 'unknown'
+        ? { why: 'a program is asked' }
+        : {},
+  mend: outcome === 'failed' ? 'Fix it.' : null,
 });
 /** A check with these results, one per hour. */
-const after = (...looks: Look[]): readonly KeptCheck[] =>
-  looks.reduce<readonly KeptCheck[]>((kept, look, hour) => keepChecks(at(hour), [check(look)], kept).kept, []);
-const verdict = (...looks: Look[]) =>
-  conformanceSymptoms({ owner: 'Arbiter north', checks: after(...looks), checkedAt: at(9) })[0]?.verdict;
+const after = (...outcomes: Outcome[]): readonly KeptCheck[] =>
+  outcomes.reduce<readonly KeptCheck[]>((kept, outcome, hour) => keepChecks(at(hour), [check(outcome)], kept).kept, []);
+const verdict = (...outcomes: Outcome[]) =>
+  conformanceSymptoms({ owner: 'Arbiter north', checks: after(...outcomes), checkedAt: at(9) })[0]?.verdict;
 
 describe('the history of a check', () => {
   it('records when its result began', () => {
@@ -62,7 +66,7 @@ describe('the alert', () => {
       rule: 'not_conformant',
       verdict: 'bad',
       since: at(1),
-      findings: [{ code: 'a_a', subject: 'north', message: 'Not met: A title. Mend it.' }],
+      findings: [{ code: 'a_a', subject: 'north', message: 'Not met: A title. Fix it.' }],
       details: { conformance: { failed: [{ code: 'a_a', subject: 'north', title: 'A title' }] } },
     });
   });
@@ -86,21 +90,21 @@ describe('the alert', () => {
     ]);
   });
 
-  it.each<[string, Look[]]>([
+  it.each<[string, Outcome[]]>([
     ['fine', ['met', 'unknown']],
     ['fine', ['met', 'unreached', 'unreached', 'unreached']],
     ['fine', ['met', 'unreached', 'unreached', 'unknown']],
     ['bad', ['met', 'unknown', 'unreached', 'unknown']],
     ['unclear', ['met', 'unknown', 'unknown', 'unreached']],
     ['fine', ['met', 'unknown', 'unknown', 'met']],
-  ])('is %s after %s: an unreachable host has its own alert and resolves no other', (expected, looks) => {
-    expect(verdict(...looks)).toBe(expected);
+  ])('is %s after %s: an unreachable host has its own alert and resolves no other', (expected, outcomes) => {
+    expect(verdict(...outcomes)).toBe(expected);
   });
 });
 
 describe('the alert that sbd resets the nodes', () => {
-  const ofSbd = (...looks: Look[]) => {
-    const checks = after(...looks).map((kept) => ({ ...kept, code: 'sbd_outlasts_device' }));
+  const ofSbd = (...outcomes: Outcome[]) => {
+    const checks = after(...outcomes).map((kept) => ({ ...kept, code: 'sbd_outlasts_device' }));
     const judged = { owner: 'Cluster duo', checks, checkedAt: at(9) };
     return [sbdSymptoms(judged)[0], conformanceSymptoms(judged)[0]?.verdict] as const;
   };
@@ -118,19 +122,19 @@ describe('the alert that sbd resets the nodes', () => {
 });
 
 describe('the next check', () => {
-  it.each<[boolean, Look[]]>([
+  it.each<[boolean, Outcome[]]>([
     [true, ['met', 'unknown']],
     [false, ['met', 'unknown', 'unknown']],
     [false, ['unknown']],
     [false, ['failed']],
-  ])('is needed soon: %s after %s', (isSoon, looks) => {
-    expect(after(...looks).some(wantsAnotherLook)).toBe(isSoon);
+  ])('is needed soon: %s after %s', (isSoon, outcomes) => {
+    expect(after(...outcomes).some(needsRecheck)).toBe(isSoon);
   });
 
   it('is due within six hours, spread over half an hour, or after one hour if a host did not answer', () => {
     const ids = ['0000', '8000', 'ffff'].map((end) => `00000000-0000-7000-8000-00000000${end}`);
-    const hours = ids.map((id) => nextLook(id, false, at(0)) / MINUTE_MS);
+    const hours = ids.map((id) => nextCheckAt(id, false, at(0)) / MINUTE_MS);
     expect(hours.map(Math.round)).toEqual([360, 345, 330]);
-    expect(ids.map((id) => nextLook(id, true, at(0)))).toEqual(ids.map(() => at(1)));
+    expect(ids.map((id) => nextCheckAt(id, true, at(0)))).toEqual(ids.map(() => at(1)));
   });
 });

@@ -54,16 +54,16 @@ describe('a customer’s view of the qnetd that serves it', () => {
   it('names no other customer, and has no fixes for the MSP’s host', () => {
     const all = kept(invaded());
     // Every check that could leak data has some to leak.
-    const telling = all.filter((check) => /globex|10\.99/.test(JSON.stringify(check)));
-    expect(codes(telling)).toEqual([
+    const leaking = all.filter((check) => /globex|10\.99/.test(JSON.stringify(check)));
+    expect(codes(leaking)).toEqual([
       ...['clients_verified', 'clients_known', 'database_ours', 'no_stock_certificate', 'server_certificate_valid'],
       'port_open_to_nodes_only',
     ]);
-    const told = all.map(forCustomer);
-    expect(JSON.stringify(told)).not.toMatch(/globex|10\.99/);
-    expect(told.map(({ result }) => result)).toEqual(all.map(({ result }) => result));
-    expect(new Set(told.map(({ mend }) => mend))).toEqual(new Set([null]));
-    expect(told[0]?.evidence).toEqual(all[0]?.evidence);
+    const visible = all.map(forCustomer);
+    expect(JSON.stringify(visible)).not.toMatch(/globex|10\.99/);
+    expect(visible.map(({ result }) => result)).toEqual(all.map(({ result }) => result));
+    expect(new Set(visible.map(({ mend }) => mend))).toEqual(new Set([null]));
+    expect(visible[0]?.evidence).toEqual(all[0]?.evidence);
   });
 
   it('says that the arbiter was unreachable, but leaves out the error message', () => {

@@ -14,12 +14,12 @@ import { faults, known, NOW, withStatus, world } from '../../votes/rules/worlds.
 
 export { NOW };
 
-export const told = (stdout: string): ToolOutput => ({ exitCode: 0, stdout, stderr: '' });
+export const output = (stdout: string): ToolOutput => ({ exitCode: 0, stdout, stderr: '' });
 const base64 = (text: string): string => Buffer.from(text, 'latin1').toString('base64');
 
 /** A command line in the format of /proc/PID/cmdline, in base64. */
 export const cmdline = (...words: readonly string[]): ToolOutput =>
-  told(base64(words.map((word) => `${word}\0`).join('')));
+  output(base64(words.map((word) => `${word}\0`).join('')));
 
 /** The rule set of a host with only these input rules. */
 export const rulesetOf = (
@@ -60,31 +60,31 @@ export const rules = (text: string): Ruleset => {
 };
 
 const HOST = {
-  clock: told(String(NOW)),
-  machine: told('a'.repeat(32)),
-  addresses: told('2: eth0    inet 10.77.0.2/16 scope global eth0\n'),
+  clock: output(String(NOW)),
+  machine: output('a'.repeat(32)),
+  addresses: output('2: eth0    inet 10.77.0.2/16 scope global eth0\n'),
 };
 const STATUS = 'Uid:\t997\t997\t997\t997\nCapEff:\t0000000000000000\n';
 
 export const ARBITER_SECTIONS: Readonly<Record<string, ToolOutput>> = {
   ...HOST,
-  packages: told('corosync-qnetd installed 3.0.3-1\n'),
-  pidsBefore: told('MainPID=41\nId=corosync-qnetd.service\n'),
-  qnetds: told('41 corosync-qnetd.service\n'),
-  pidsAfter: told('MainPID=41\nId=corosync-qnetd.service\n'),
-  keys: told('end'),
-  service: told('10.77.0.1'),
-  ruleset: told(GUARDED),
-  oldTables: told(''),
+  packages: output('corosync-qnetd installed 3.0.3-1\n'),
+  pidsBefore: output('MainPID=41\nId=corosync-qnetd.service\n'),
+  qnetds: output('41 corosync-qnetd.service\n'),
+  pidsAfter: output('MainPID=41\nId=corosync-qnetd.service\n'),
+  keys: output('end'),
+  service: output('10.77.0.1'),
+  ruleset: output(GUARDED),
+  oldTables: output(''),
 };
 
 export const INSTANCE_SECTIONS: Readonly<Record<string, ToolOutput>> = {
   ...HOST,
-  pid: told('41'),
-  identity: told(STATUS),
+  pid: output('41'),
+  identity: output(STATUS),
   arguments: cmdline('/usr/bin/corosync-qnetd', '-f', '-s', 'req'),
-  environment: told('NSS_DISABLE_PKIX_VERIFY=1'),
-  packages: told('libnss3 installed 2:3.110-1+deb13u5\n'),
+  environment: output('NSS_DISABLE_PKIX_VERIFY=1'),
+  packages: output('libnss3 installed 2:3.110-1+deb13u5\n'),
 };
 
 export const CONFIG = `totem {
@@ -117,15 +117,15 @@ quorum {
 
 export const NODE_SECTIONS: Readonly<Record<string, ToolOutput>> = {
   clock: HOST.clock,
-  machine: told('b'.repeat(32)),
-  addresses: told('2: eth0    inet 10.77.1.1/16 scope global eth0\n'),
-  packages: told('corosync-qdevice installed 3.0.3-1\n'),
-  config: told(base64(CONFIG)),
-  cmap: told('quorum.device.net.host (str) = 10.77.0.2\nquorum.device.net.tls (str) = required\n'),
-  modes: told('770 /etc/corosync/qdevice/net/nssdb\n660 /etc/corosync/qdevice/net/nssdb/key4.db\n'),
+  machine: output('b'.repeat(32)),
+  addresses: output('2: eth0    inet 10.77.1.1/16 scope global eth0\n'),
+  packages: output('corosync-qdevice installed 3.0.3-1\n'),
+  config: output(base64(CONFIG)),
+  cmap: output('quorum.device.net.host (str) = 10.77.0.2\nquorum.device.net.tls (str) = required\n'),
+  modes: output('770 /etc/corosync/qdevice/net/nssdb\n660 /etc/corosync/qdevice/net/nssdb/key4.db\n'),
 };
 
-export const configWith = (from: string, to: string): ToolOutput => told(base64(CONFIG.replace(from, to)));
+export const configWith = (from: string, to: string): ToolOutput => output(base64(CONFIG.replace(from, to)));
 
 export const certificate = (change: Partial<InstalledCertificate> = {}): InstalledCertificate => ({
   nickname: 'QNetd Cert',
@@ -147,16 +147,16 @@ const sections = (all: SectionsOf, change: SectionsOf) => new Map(Object.entries
 export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSeen['guard']> = {}): InstanceSeen => {
   const arbiter = faults(withStatus({}))(world({ nodeCount: 2 })).arbiter;
   if (arbiter?.reading.kind !== 'known' || arbiter.status?.kind !== 'known') throw new Error('no arbiter');
-  const look = instanceLook(sections(INSTANCE_SECTIONS, change), 'north');
+  const probe = instanceLook(sections(INSTANCE_SECTIONS, change), 'north');
   return {
     arbiter: 'north',
     place: placeOf({ customerId: null, port: 5403 }),
     now: NOW,
     rotation: 'POST /v1/jobs {}',
     look: {
-      ...look,
-      status: 'status' in change ? look.status : known({ ...arbiter.status.value, tls: 'required' }),
-      clusters: 'clients' in change ? look.clusters : arbiter.reading,
+      ...probe,
+      status: 'status' in change ? probe.status : known({ ...arbiter.status.value, tls: 'required' }),
+      clusters: 'clients' in change ? probe.clusters : arbiter.reading,
     },
     database: { host: 'north', path: '/db', certificates: [certificate(), ca] },
     clusters: [{ name: 'c1', nodes: NODES.map((address, at) => ({ nodeId: at + 1, addresses: [address] })) }],
@@ -174,9 +174,9 @@ export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSee
 };
 
 export const arbiterSeen = (change: SectionsOf = {}, more: Partial<ArbiterSeen> = {}): ArbiterSeen => {
-  const look = arbiterLook(sections(ARBITER_SECTIONS, change), NOW);
-  const keys = (look.keys?.keys ?? []).map((key) => ({ ...key, fingerprint: `SHA256:${key.blob.slice(0, 12)}` }));
-  return { name: 'north', look, keys, customerKeys: new Set(), nodeNames: new Set(['pve1']), ...more };
+  const probe = arbiterLook(sections(ARBITER_SECTIONS, change), NOW);
+  const keys = (probe.keys?.keys ?? []).map((key) => ({ ...key, fingerprint: `SHA256:${key.blob.slice(0, 12)}` }));
+  return { name: 'north', probe, keys, customerKeys: new Set(), nodeNames: new Set(['pve1']), ...more };
 };
 
 export const nodeSeen = (change: SectionsOf = {}, more: Partial<NodeSeen> = {}): NodeSeen => ({
@@ -184,7 +184,7 @@ export const nodeSeen = (change: SectionsOf = {}, more: Partial<NodeSeen> = {}):
   now: NOW,
   rotation: 'POST /v1/jobs {}',
   instance: { host: '10.77.0.2', port: 5403 },
-  look: nodeLook(sections(NODE_SECTIONS, change), NOW),
+  probe: nodeLook(sections(NODE_SECTIONS, change), NOW),
   arbiter: { addresses: ['10.77.0.2'], machineId: 'a'.repeat(32) },
   database: {
     host: '10.77.1.1',

@@ -55,11 +55,11 @@ describe.skipIf(areReportToolsSkipped)(`The pages of a report${whyReportToolsSki
   const drawn = new Map<string, string>();
   const kept = async (one: ReportDocument): Promise<string> => {
     const key = `${one.kind} ${one.language} ${one.tables[0]?.rows.length} ${one.customer?.name}`;
-    const known = drawn.get(key) ?? (await keptAnew(one));
+    const known = drawn.get(key) ?? (await drawToFile(one));
     drawn.set(key, known);
     return known;
   };
-  const keptAnew = async (one: ReportDocument): Promise<string> => {
+  const drawToFile = async (one: ReportDocument): Promise<string> => {
     const file = join(directory, `${one.kind}-${one.language}-${one.tables[0]?.rows.length}.pdf`);
     writeFileSync(file, await drawInThread(one, never));
     return file;

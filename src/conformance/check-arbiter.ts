@@ -4,11 +4,11 @@ import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entit
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { ARBITER_CHECKS, type ArbiterSeen } from './rules/arbiter-checks.ts';
-import { arbiterLook, type ArbiterLook } from './rules/arbiter-look.ts';
+import { arbiterLook, type ArbiterProbe } from './rules/arbiter-look.ts';
 import { nodeInComment, type NamedKey } from './rules/authorized-keys.ts';
-import { runChecks, type CheckedNow, type Looked } from './rules/check.ts';
+import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
 import { INSTANCE_CHECKS, type InstanceSeen } from './rules/instance-checks.ts';
-import { instanceLook, type InstanceLook } from './rules/instance-look.ts';
+import { instanceLook, type InstanceProbe } from './rules/instance-look.ts';
 import type { Found } from '../changes/rules/gates/situation.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../kernel/time.ts';
@@ -26,7 +26,7 @@ import { InstalledCertificates } from './installed-certificates.ts';
 
 /** Checks an arbiter's host and each of its qnetd instances. Changes nothing. */
 @Injectable()
-export class LookAtArbiter {
+export class CheckArbiter {
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
@@ -52,10 +52,10 @@ export class LookAtArbiter {
     return checked;
   }
 
-  private async hostSeen({ name }: Arbiter, host: Found<ArbiterLook>): Promise<Looked<ArbiterSeen>> {
+  private async hostSeen({ name }: Arbiter, host: Found<ArbiterProbe>): Promise<Probed<ArbiterSeen>> {
     if (!('facts' in host)) return host;
-    const look = host.facts;
-    const keys: NamedKey[] = (look.keys?.keys ?? []).map((key) => ({
+    const probe = host.facts;
+    const keys: NamedKey[] = (probe.keys?.keys ?? []).map((key) => ({
       ...key,
       fingerprint: fingerprintOfKey(key.blob),
     }));
@@ -65,18 +65,18 @@ export class LookAtArbiter {
       this.results.customersKeys(this.database.read, fingerprints),
       this.results.nodesNamed(this.database.read, named),
     ]);
-    return { seen: { name, look, keys, customerKeys: new Set(customerKeys), nodeNames: new Set(nodeNames) } };
+    return { seen: { name, probe, keys, customerKeys: new Set(customerKeys), nodeNames: new Set(nodeNames) } };
   }
 
   private async instanceSeen(
     arbiter: Arbiter,
     instance: QnetdInstance,
-    host: Found<ArbiterLook>,
+    host: Found<ArbiterProbe>,
     session: HostSession,
-  ): Promise<Looked<InstanceSeen>> {
+  ): Promise<Probed<InstanceSeen>> {
     if (!('facts' in host)) return host;
     const place = placeOf(instance);
-    const read = (sections: Sections): InstanceLook => instanceLook(sections, arbiter.name);
+    const read = (sections: Sections): InstanceProbe => instanceLook(sections, arbiter.name);
     const found = await lookAt(session, SCRIPTS.lookConformanceInstance, this.clock, read, [place.key]);
     if (!('facts' in found)) return found;
     const database = { host: arbiter.name, path: place.database, instance, clusterId: null };
@@ -120,7 +120,7 @@ const admitted = (
   clusters: readonly ClusterWithNodes[],
   known: readonly string[],
   { admit, serviceAddresses }: QnetdInstance,
-  { service }: ArbiterLook,
+  { service }: ArbiterProbe,
 ) => {
   const onboarded = clusters.filter(({ state }) => state === 'onboarded').flatMap(({ nodes }) => nodes);
   const waysIn = onboarded.map(({ wayIn }) => wayIn);

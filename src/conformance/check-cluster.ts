@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
-import { runChecks, type CheckedNow, type Looked } from './rules/check.ts';
+import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
 import { instanceLook } from './rules/instance-look.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
 import { nodeLook } from './rules/node-look.ts';
@@ -26,7 +26,7 @@ export interface ServedCluster {
 
 /** Checks the nodes of an onboarded cluster. Changes nothing. */
 @Injectable()
-export class LookAtCluster {
+export class CheckCluster {
   constructor(
     private readonly installed: InstalledCertificates,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -38,16 +38,16 @@ export class LookAtCluster {
     const nodes = await Promise.all(
       served.cluster.nodes.map(async (node) => ({
         node,
-        looked: await this.node(served, node, arbiter, to(node)),
+        probed: await this.node(served, node, arbiter, to(node)),
       })),
     );
-    const versions = nodes.map(({ node, looked }) => {
-      const version = 'seen' in looked ? looked.seen.look.packages.get('corosync-qdevice') : undefined;
+    const versions = nodes.map(({ node, probed }) => {
+      const version = 'seen' in probed ? probed.seen.probe.packages.get('corosync-qdevice') : undefined;
       return [node.address, version ?? null] as const;
     });
-    const unreachable = nodes.flatMap(({ looked }) => ('unreachable' in looked ? looked.unreachable : []))[0] ?? null;
+    const unreachable = nodes.flatMap(({ probed }) => ('unreachable' in probed ? probed.unreachable : []))[0] ?? null;
     return [
-      ...nodes.flatMap(({ node, looked }) => runChecks(NODE_CHECKS, node.address, looked)),
+      ...nodes.flatMap(({ node, probed }) => runChecks(NODE_CHECKS, node.address, probed)),
       ...runChecks(CLUSTER_CHECKS, served.cluster.name, { seen: { versions: new Map(versions), unreachable } }),
     ];
   }
@@ -64,7 +64,7 @@ export class LookAtCluster {
     { address }: Node,
     arbiter: NodeSeen['arbiter'],
     session: HostSession,
-  ): Promise<Looked<NodeSeen>> {
+  ): Promise<Probed<NodeSeen>> {
     const found = await lookAt(session, SCRIPTS.lookConformanceNode, this.clock, nodeLook);
     if (!('facts' in found)) return found;
     const database = { host: address, path: DatabaseDirectory.qdevice, instance, clusterId: cluster.id };
@@ -72,7 +72,7 @@ export class LookAtCluster {
       seen: {
         address,
         arbiter,
-        look: found.facts,
+        probe: found.facts,
         now: this.clock.now(),
         database: await this.installed.read(session, database),
         instance: { host, port: instance.port },
