@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { hostAddress } from '../../kernel/names.ts';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import { iso } from '../../kernel/time.ts';
-import { fingerprint, named, port } from '../hosts/hosts.schema.ts';
+import { named, sshAccess } from '../hosts/hosts.schema.ts';
 import { pageOf } from '../../platform/http/paging.ts';
 import { label, time, uuid } from '../../platform/http/schemas.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
@@ -10,11 +10,7 @@ import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 export const newArbiter = z.strictObject({
   name: label,
   address: named(hostAddress, 'The address for SSH from the service and for qnetd connections from the nodes.'),
-  sshPort: port.default(22),
-  credentialId: uuid,
-  hostKeyFingerprint: fingerprint
-    .optional()
-    .describe('Without it, no command runs on the host until somebody confirms its key.'),
+  ...sshAccess,
   isolation: z
     .enum(['shared', 'per-customer'])
     .default('per-customer')
@@ -49,13 +45,8 @@ export const arbiterSchema = z.object({
 });
 export const arbiterPageSchema = pageOf(arbiterSchema);
 
-const presentInstance = (instance: QnetdInstance) => {
-  const { id, customerId, name, port: qnetdPort, state, firewalled, admit } = instance;
-  return { id, customerId, name, port: qnetdPort, unit: placeOf(instance).unit, state, firewalled, admit };
-};
-
 export const presentArbiter = (arbiter: Arbiter, instances: readonly QnetdInstance[]) => ({
   ...arbiter,
-  instances: instances.map(presentInstance),
+  instances: instances.map((instance) => ({ ...instance, unit: placeOf(instance).unit })),
   createdAt: iso(arbiter.createdAt),
 });

@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { error } from '../../kernel/finding.ts';
-import type { HostAddress, HostKeyFingerprint } from '../../kernel/names.ts';
 import { QNETD_PORT } from '../../corosync/qnetd/nss.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
@@ -37,12 +36,7 @@ export class RegisterArbiter {
       );
     const credential = await this.hosts.findCredential(this.database.read, caller.scope, asked.credentialId);
     if (!credential || credential.customerId !== null) throw wrongCredential();
-    const hostKey = await this.hostKeys.prepare({
-      customerId: null,
-      address: asked.address as HostAddress,
-      port: asked.sshPort,
-      fingerprint: (asked.hostKeyFingerprint as HostKeyFingerprint | undefined) ?? null,
-    });
+    const hostKey = await this.hostKeys.prepare(null, asked);
     const { name, address, sshPort, credentialId, isolation } = asked;
     const id = randomUUIDv7();
     const arbiter = {

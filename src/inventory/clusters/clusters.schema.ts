@@ -1,19 +1,15 @@
 import { z } from 'zod';
 import { clusterName, hostAddress } from '../../kernel/names.ts';
-import { iso } from '../../kernel/time.ts';
-import { fingerprint, named, port } from '../hosts/hosts.schema.ts';
+import { named, sshAccess } from '../hosts/hosts.schema.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { time, uuid } from '../../platform/http/schemas.ts';
+import { withIsoTimes } from '../iso-times.ts';
 import type { Node } from './cluster.entity.ts';
 import type { ClusterWithNodes } from './clusters.store.ts';
 
 const newNode = z.strictObject({
   address: named(hostAddress, 'Where the service reaches the node by SSH.'),
-  sshPort: port.default(22),
-  credentialId: uuid,
-  hostKeyFingerprint: fingerprint
-    .optional()
-    .describe('Without it, no command runs on the host until somebody confirms its key.'),
+  ...sshAccess,
 });
 
 /** Corosync allows 384 nodes (PROCESSOR_COUNT_MAX), but no clusters beyond 32 are known. */
@@ -76,17 +72,9 @@ export const clusterSchema = z.object({
 export const clusterPageSchema = pageOf(clusterSchema);
 
 const presentLeftovers = (leftovers: Node['leftovers']) =>
-  leftovers && {
-    config: leftovers.configSha256 !== null,
-    device: leftovers.device,
-    database: leftovers.database,
-    packages: leftovers.packages,
-    agent: leftovers.agent === true,
-  };
+  leftovers && { ...leftovers, config: leftovers.configSha256 !== null, agent: leftovers.agent === true };
 
 export const presentCluster = (cluster: ClusterWithNodes) => ({
-  ...cluster,
+  ...withIsoTimes(cluster, 'createdAt', 'updatedAt'),
   nodes: cluster.nodes.map((node) => ({ ...node, leftovers: presentLeftovers(node.leftovers) })),
-  createdAt: iso(cluster.createdAt),
-  updatedAt: iso(cluster.updatedAt),
 });

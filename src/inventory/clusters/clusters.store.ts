@@ -1,20 +1,16 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, type FindOptionsWhere } from 'typeorm';
+import { IsNull } from 'typeorm';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow } from '../../platform/database/each-row.ts';
 import { entityRows, marks } from '../../platform/database/entity-rows.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { insertRows } from '../../platform/database/rows.ts';
-import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
-import { covers, customerOf, narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
+import type { Page, PageRequest } from '../../platform/database/page.ts';
+import { covers, customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
+import { type Filter, pageInScope } from '../filters.store.ts';
 import { Cluster, Node } from './cluster.entity.ts';
 
 export type ClusterWithNodes = Cluster & { readonly nodes: readonly Node[] };
-
-export interface ClusterFilter {
-  readonly customerId?: string | undefined;
-  readonly arbiterId?: string | undefined;
-}
 
 /** The part of a cluster that matters to its qnetd instance. */
 export interface ClusterAtInstance {
@@ -38,7 +34,7 @@ const NAMES_AT_INSTANCE = `SELECT c.id, c.name FROM clusters c WHERE ${IN_SCOPE}
 const AT_INSTANCE = `SELECT c.id, c.name, c.customer_id, n.id AS host_id, n.node_id, n.address
   FROM clusters c JOIN nodes n ON n.cluster_id = c.id WHERE ${IN_SCOPE} ORDER BY c.id, n.position`;
 
-/** A query of this many rows holds the one thread for some milliseconds. */
+/** A query of this many rows blocks the event loop for a few milliseconds. */
 const AT_ONCE = 50;
 
 @Injectable()
@@ -51,16 +47,10 @@ export class ClustersStore {
   async page(
     session: Session,
     scope: Scope,
-    filter: ClusterFilter,
+    { customerId, arbiterId }: Filter<Cluster, 'customerId' | 'arbiterId'>,
     request: PageRequest,
   ): Promise<Page<ClusterWithNodes>> {
-    const visible = narrowed(scope, filter.customerId);
-    if (visible === null) return { items: [], next: null };
-    const where: FindOptionsWhere<Cluster> = {
-      ...(filter.arbiterId === undefined ? {} : { arbiterId: filter.arbiterId }),
-      ...ownedBy(visible),
-    };
-    const page = await findPage(session.manager, Cluster, where, request);
+    const page = await pageInScope(session, Cluster, scope, { customerId, arbiterId }, request);
     return { items: await this.withNodes(session, page.items), next: page.next };
   }
 
@@ -120,16 +110,10 @@ export class ClustersStore {
   }
 
   /** @returns false when the row no longer has the version that the change was made on */
-  async update(
-    tx: Transaction,
-    { id, name, foldedName, state, device, setAside, version, updatedAt }: Cluster,
-    expectedVersion: number,
-  ): Promise<boolean> {
-    const result = await tx.manager.update(
-      Cluster,
-      { id, version: expectedVersion },
-      { name, foldedName, state, device, setAside, version, updatedAt },
-    );
+  async update(tx: Transaction, cluster: Cluster, expectedVersion: number): Promise<boolean> {
+    const { id, name, foldedName, state, device, setAside, version, updatedAt } = cluster;
+    const change = { name, foldedName, state, device, setAside, version, updatedAt };
+    const result = await tx.manager.update(Cluster, { id, version: expectedVersion }, change);
     return result.affected === 1;
   }
 

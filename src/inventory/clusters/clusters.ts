@@ -4,7 +4,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
 import { error } from '../../kernel/finding.ts';
-import { foldClusterName, type ClusterName, type HostAddress, type HostKeyFingerprint } from '../../kernel/names.ts';
+import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -39,7 +39,8 @@ export class Clusters {
     const { customerId, name, kind } = asked;
     const arbiter = await this.references.check(caller, asked);
     const arbiterId = arbiter.id;
-    const hostKeys = await Promise.all(asked.nodes.map((node) => this.hostKeys.prepare(hostOf(asked, node))));
+    const hosts = asked.nodes.map((node) => ({ ...node, address: node.address.toLowerCase() }));
+    const hostKeys = await Promise.all(hosts.map((host) => this.hostKeys.prepare(customerId, host)));
     const registering = this.database.write(async (tx) => {
       const instance = await this.references.instanceFor(tx, caller.actor, arbiter, customerId);
       const now = this.clock.now();
@@ -59,7 +60,7 @@ export class Clusters {
         createdAt: now,
         updatedAt: now,
       };
-      const nodes = asked.nodes.map((node, position) => nodeRow(cluster, node, position, hostKeys[position]));
+      const nodes = hosts.map((node, position) => nodeRow(cluster, node, position, hostKeys[position]));
       for (const hostKey of hostKeys) await this.hostKeys.insert(tx, caller.actor, hostKey);
       await this.clusters.insert(tx, cluster, nodes);
       const data = { clusterId: cluster.id, arbiterId, name, nodes: nodes.map(({ address }) => address) };
@@ -123,13 +124,6 @@ const demandIdle = ({ jobId, state }: Cluster, whyNotOnboarded: string): void =>
   if (state === 'onboarded') throw conflict('cluster_onboarded', whyNotOnboarded);
 };
 
-const hostOf = ({ customerId }: NewCluster, node: NewCluster['nodes'][number]) => ({
-  customerId,
-  address: node.address.toLowerCase() as HostAddress,
-  port: node.sshPort,
-  fingerprint: (node.hostKeyFingerprint as HostKeyFingerprint | undefined) ?? null,
-});
-
 const nodeRow = (
   { id: clusterId, customerId }: Cluster,
   { address, sshPort, credentialId }: NewCluster['nodes'][number],
@@ -140,7 +134,7 @@ const nodeRow = (
   clusterId,
   customerId,
   position,
-  address: address.toLowerCase(),
+  address,
   sshPort,
   credentialId,
   hostKeyId: hostKey?.id ?? '',

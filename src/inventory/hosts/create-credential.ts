@@ -36,19 +36,7 @@ export class CreateCredential {
     const customerId = ownerFor(caller, asked.customerId);
     const id = randomUUIDv7();
     const pair = asked.privateKey === undefined ? await generateSshKey(`umpire-${id}`) : given(asked.privateKey);
-    const credential = this.sealed(id, customerId, asked, pair);
-    await this.database.write(async (tx) => {
-      if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
-      await this.hosts.insertCredential(tx, credential);
-      const { name, user, fingerprint } = credential;
-      const data = { credentialId: id, name, user, fingerprint, generated: asked.privateKey === undefined };
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'ssh-credential.created', data });
-    });
-    return credential;
-  }
-
-  private sealed(id: string, customerId: string | null, asked: NewCredential, pair: SshKeyPair): SshCredential {
-    return {
+    const credential: SshCredential = {
       id,
       name: asked.name,
       customerId,
@@ -59,6 +47,14 @@ export class CreateCredential {
       version: 1,
       createdAt: this.clock.now(),
     };
+    await this.database.write(async (tx) => {
+      if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
+      await this.hosts.insertCredential(tx, credential);
+      const { name, user, fingerprint } = credential;
+      const data = { credentialId: id, name, user, fingerprint, generated: asked.privateKey === undefined };
+      await this.audit.record(tx, caller.actor, customerId, { kind: 'ssh-credential.created', data });
+    });
+    return credential;
   }
 }
 

@@ -13,12 +13,11 @@ import { SSH, type Ssh } from '../../platform/ssh/ssh.ts';
 import type { HostKey } from './host-key.entity.ts';
 import { HostsStore } from './hosts.store.ts';
 
-export interface HostToRegister {
-  readonly customerId: string | null;
-  readonly address: HostAddress;
-  readonly port: number;
+interface HostToRegister {
+  readonly address: string;
+  readonly sshPort: number;
   /** Given by the user who registers the host, and so trusted. Without it, a user must confirm the key that the host presents. */
-  readonly fingerprint: HostKeyFingerprint | null;
+  readonly hostKeyFingerprint?: string;
 }
 
 const READ_MS = 5_000;
@@ -37,7 +36,8 @@ export class HostKeys {
    * Makes the row for a host's key. Without a given fingerprint, it reads the key that the host presents now, without authenticating.
    * `ReadHostKeys` tries again later if the host is unreachable.
    */
-  async prepare({ customerId, address, port, fingerprint }: HostToRegister): Promise<HostKey> {
+  async prepare(customerId: string | null, host: HostToRegister): Promise<HostKey> {
+    const { address, sshPort: port, hostKeyFingerprint: fingerprint = null } = host;
     const seen = fingerprint === null ? await this.read({ address, port }) : null;
     const now = this.clock.now();
     return {
@@ -60,9 +60,9 @@ export class HostKeys {
   }
 
   /** The fingerprint that the host presents, or null when it cannot be reached in time. */
-  async read(host: { address: HostAddress; port: number }): Promise<HostKeyFingerprint | null> {
+  async read({ address, port }: Pick<HostKey, 'address' | 'port'>): Promise<HostKeyFingerprint | null> {
     try {
-      return (await this.ssh.readHostKey(host.address, host.port, { deadlineMs: READ_MS })).fingerprint;
+      return (await this.ssh.readHostKey(address as HostAddress, port, { deadlineMs: READ_MS })).fingerprint;
     } catch {
       return null;
     }
@@ -99,7 +99,7 @@ export class HostKeys {
   private async newKey({ scope }: Caller, id: string, expected: string): Promise<string | null> {
     const known = await this.hosts.findHostKey(this.database.read, scope, id);
     if (!known || known.fingerprint === expected) return null;
-    const shown = await this.read({ address: known.address as HostAddress, port: known.port });
+    const shown = await this.read(known);
     return shown === expected ? shown : null;
   }
 

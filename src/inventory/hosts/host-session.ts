@@ -38,35 +38,21 @@ export interface ChangeOptions {
 export type LookOptions = Omit<ChangeOptions, 'payload'>;
 
 const CHANGE_MS = 45_000;
-const LOOK_MS = 15_000;
+const READ_MS = 15_000;
 /** The exit code of our scripts after they print `umpire: code: sentence`. */
 const REFUSED = 70;
 const REFUSAL = /^umpire: ([a-z_]+): (.{1,300})$/m;
 
 /** One host as a job uses it. Reading is always possible, changes need the job's permit. */
 export class HostSession {
-  private readonly hostId: string;
-  private readonly subject: string;
-  private readonly connections: HostConnections<string>;
-  private readonly permit: Permit | null;
-  private readonly signal: AbortSignal;
-  private readonly installation: InstallationId;
-
   constructor(
-    hostId: string,
-    subject: string,
-    connections: HostConnections<string>,
-    permit: Permit | null,
-    signal: AbortSignal,
-    installation: InstallationId = ANONYMOUS,
-  ) {
-    this.hostId = hostId;
-    this.subject = subject;
-    this.connections = connections;
-    this.permit = permit;
-    this.signal = signal;
-    this.installation = installation;
-  }
+    private readonly hostId: string,
+    private readonly subject: string,
+    private readonly connections: HostConnections<string>,
+    private readonly permit: Permit | null,
+    private readonly signal: AbortSignal,
+    private readonly installation: InstallationId = ANONYMOUS,
+  ) {}
 
   /** Logs in, unless already connected. @throws SshFailure, HostRefusal */
   async open(): Promise<void> {
@@ -78,15 +64,12 @@ export class HostSession {
    * change.
    * @throws SshFailure, HostRefusal
    */
-  async look(script: Script, { args = [], timeoutMs = LOOK_MS }: LookOptions = {}): Promise<Sections> {
+  async look(script: Script, { args = [], timeoutMs = READ_MS }: LookOptions = {}): Promise<Sections> {
     const nonce = randomNonceText();
-    const connection = await this.connections.to(this.hostId);
-    const given = [nonce, this.installation, ...args];
-    const finished = await connection.script(script, given, { timeoutMs, signal: this.signal });
-    return readSections(this.outputOf(finished, script), nonce);
+    return readSections(await this.wait(script, [nonce, this.installation, ...args], timeoutMs), nonce);
   }
 
-  /** Runs a read-only script that waits for a condition on the host. @throws SshFailure, HostRefusal */
+  /** Runs a read-only script, which may wait for a condition on the host, and returns its output. @throws SshFailure, HostRefusal */
   async wait(script: Script, args: readonly string[], timeoutMs: number): Promise<string> {
     const connection = await this.connections.to(this.hostId);
     return this.outputOf(await connection.script(script, args, { timeoutMs, signal: this.signal }), script);

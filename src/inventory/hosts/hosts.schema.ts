@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { hostKeyFingerprint, userName } from '../../kernel/names.ts';
 import type { Result } from '../../kernel/finding.ts';
-import { instant, iso } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { label, time, uuid } from '../../platform/http/schemas.ts';
+import { withIsoTimes } from '../iso-times.ts';
 import type { HostKey } from './host-key.entity.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
 
@@ -17,8 +17,16 @@ export const named = <T>(make: (text: string) => Result<T>, description: string)
       if (!made.ok) context.addIssue({ code: 'custom', message: made.findings[0]?.message ?? 'is not allowed' });
     });
 
-export const port = z.int().min(1).max(65_535);
-export const fingerprint = named(hostKeyFingerprint, 'In OpenSSH’s format: SHA256: and unpadded base64.');
+const fingerprint = named(hostKeyFingerprint, 'In OpenSSH’s format: SHA256: and unpadded base64.');
+
+/** How the service logs in to a new node or arbiter. */
+export const sshAccess = {
+  sshPort: z.int().min(1).max(65_535).default(22),
+  credentialId: uuid,
+  hostKeyFingerprint: fingerprint
+    .optional()
+    .describe('Without it, no command runs on the host until somebody confirms its key.'),
+};
 
 export const newCredential = z
   .strictObject({
@@ -51,10 +59,8 @@ export const credentialSchema = z.object({
 export const credentialPageSchema = pageOf(credentialSchema);
 
 /** Leaves out the private key. */
-export const presentCredential = ({ sealedPrivateKey: _, ...credential }: SshCredential) => ({
-  ...credential,
-  createdAt: iso(instant(credential.createdAt)),
-});
+export const presentCredential = ({ sealedPrivateKey: _, ...credential }: SshCredential) =>
+  withIsoTimes(credential, 'createdAt');
 
 const status = z.enum(['unconfirmed', 'confirmed']);
 export const hostKeyQuery = pageQuery.extend({ status: status.optional() });
@@ -80,11 +86,4 @@ export const hostKeySchema = z.object({
 });
 export const hostKeyPageSchema = pageOf(hostKeySchema);
 
-const isoOrNull = (at: number | null) => (at === null ? null : iso(instant(at)));
-
-export const presentHostKey = (hostKey: HostKey) => ({
-  ...hostKey,
-  seenAt: isoOrNull(hostKey.seenAt),
-  confirmedAt: isoOrNull(hostKey.confirmedAt),
-  createdAt: iso(instant(hostKey.createdAt)),
-});
+export const presentHostKey = (hostKey: HostKey) => withIsoTimes(hostKey, 'seenAt', 'confirmedAt', 'createdAt');

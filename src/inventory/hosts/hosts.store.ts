@@ -1,13 +1,16 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, MoreThan, type FindOptionsWhere } from 'typeorm';
+import { IsNull, MoreThan } from 'typeorm';
+import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../../kernel/scope.ts';
+import { pageInScope } from '../filters.store.ts';
 import { HostKey } from './host-key.entity.ts';
+import { InstallationRow } from './installation.entity.ts';
 import { SshCredential } from './ssh-credential.entity.ts';
 
-/** SSH credentials and host keys, each within a scope. */
+/** SSH credentials and host keys, each within a scope, and the id by which hosts know this installation. */
 @Injectable()
 export class HostsStore {
   async findCredential(session: Session, scope: Scope, id: string): Promise<SshCredential | null> {
@@ -34,8 +37,7 @@ export class HostsStore {
     status: HostKey['status'] | undefined,
     request: PageRequest,
   ): Promise<Page<HostKey>> {
-    const where: FindOptionsWhere<HostKey> = { ...(status === undefined ? {} : { status }), ...ownedBy(scope) };
-    return findPage(session.manager, HostKey, where, request);
+    return pageInScope(session, HostKey, scope, { status }, request);
   }
 
   /**
@@ -64,5 +66,13 @@ export class HostsStore {
 
   async deleteHostKey(tx: Transaction, id: string): Promise<void> {
     await tx.manager.delete(HostKey, { id });
+  }
+
+  findInstallation(session: Session): Promise<InstallationRow | null> {
+    return session.manager.findOneBy(InstallationRow, { key: 'this' });
+  }
+
+  insertInstallation(tx: Transaction, id: string, createdAt: Instant): Promise<void> {
+    return insertRows(tx, InstallationRow, { key: 'this', id, createdAt });
   }
 }

@@ -4,7 +4,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
 import { Database } from '../../platform/database/database.ts';
-import { InstallationStore } from './installation.store.ts';
+import { HostsStore } from './hosts.store.ts';
 
 /** The id by which hosts tell this installation from others that manage them: see `scripts/change.sh`. */
 @Injectable()
@@ -13,7 +13,7 @@ export class Installation {
 
   constructor(
     private readonly database: Database,
-    private readonly store: InstallationStore,
+    private readonly store: HostsStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -28,15 +28,15 @@ export class Installation {
   }
 
   private async find(): Promise<string> {
-    const row = await this.store.find(this.database.read);
+    const row = await this.store.findInstallation(this.database.read);
     if (row) return row.id;
     const id = randomUUIDv7();
     try {
-      await this.database.write((tx) => this.store.insert(tx, { key: 'this', id, createdAt: this.clock.now() }));
+      await this.database.write((tx) => this.store.insertInstallation(tx, id, this.clock.now()));
       return id;
     } catch (thrown) {
       // Another process of this installation was faster.
-      const first = isUniqueViolation(thrown) ? await this.store.find(this.database.read) : null;
+      const first = isUniqueViolation(thrown) ? await this.store.findInstallation(this.database.read) : null;
       if (!first) throw thrown;
       return first.id;
     }

@@ -7,7 +7,7 @@ import { unseal } from '../../platform/crypto/sealing.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { HostConnections } from '../../platform/ssh/host-connections.ts';
-import { SSH, type Ssh, type SshConnection, type SshTarget } from '../../platform/ssh/ssh.ts';
+import { SSH, type Ssh, type SshTarget } from '../../platform/ssh/ssh.ts';
 import type { CommandObserver, CommandRecord } from '../../platform/ssh/transcript.ts';
 import { HostRefusal } from './host-session.ts';
 import { HostsStore } from './hosts.store.ts';
@@ -43,21 +43,13 @@ export class ReachHosts {
 
   /** Connections to these hosts by their ids. Each is opened on first use and then shared. */
   connections(hosts: readonly HostRef[], onCommand?: CommandObserver): HostConnections<string> {
-    return new HostConnections((hostId, signal) => {
+    return new HostConnections(async (hostId, signal) => {
       const host = hosts.find((candidate) => candidate.id === hostId);
       if (!host) throw new Error(`no connection was prepared for host ${hostId}`);
-      return this.dial(host, signal, onCommand);
+      const { target, login } = await this.target(host);
+      const observer = onCommand && ((record: CommandRecord) => onCommand({ ...record, login }));
+      return this.ssh.connect(target, { deadlineMs: CONNECT_MS, signal, onCommand: observer });
     });
-  }
-
-  private async dial(
-    host: HostRef,
-    signal: AbortSignal,
-    onCommand: CommandObserver | undefined,
-  ): Promise<SshConnection> {
-    const { target, login } = await this.target(host);
-    const observer = onCommand && ((record: CommandRecord) => onCommand({ ...record, login }));
-    return this.ssh.connect(target, { deadlineMs: CONNECT_MS, signal, onCommand: observer });
   }
 
   /** @throws HostRefusal when the host's key is not confirmed, or its credential cannot be used */

@@ -1,6 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { THE_SERVICE } from '../../kernel/actor.ts';
-import type { HostAddress } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -30,8 +29,8 @@ export class ReadHostKeys {
   }
 
   private async readOne(hostKey: HostKey): Promise<void> {
-    const { address, port, version } = hostKey;
-    const fingerprint = await this.hostKeys.read({ address: address as HostAddress, port });
+    const { version } = hostKey;
+    const fingerprint = await this.hostKeys.read(hostKey);
     if (fingerprint === null) return;
     await this.database.write(async (tx) => {
       const seen = { ...hostKey, fingerprint, seenAt: this.clock.now(), version: version + 1 };

@@ -5,19 +5,16 @@ import { notFound } from '../../kernel/refusal.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { ArbitersStore } from '../arbiters/arbiters.store.ts';
 import { ClustersStore } from '../clusters/clusters.store.ts';
-
-/** What a request names; at most one of them. */
-export interface AskedSubject {
-  readonly customerId?: string | undefined;
-  readonly clusterId?: string | undefined;
-  readonly arbiterId?: string | undefined;
-}
+import type { Filter } from '../filters.store.ts';
 
 export interface Subject {
   readonly customerId: string | null;
   readonly clusterId: string | null;
   readonly arbiterId: string | null;
 }
+
+/** What a request names; at most one of them. */
+type NamedSubject = Filter<Subject, keyof Subject>;
 
 /** Finds what a maintenance window or a rotation schedule is for. */
 @Injectable()
@@ -32,7 +29,7 @@ export class FindSubject {
    * @returns the subject; where the request names none, everything in the caller's scope
    * @throws a problem: 404 where it does not exist for the caller
    */
-  async run(session: Session, caller: Caller, { customerId, clusterId, arbiterId }: AskedSubject): Promise<Subject> {
+  async run(session: Session, caller: Caller, { customerId, clusterId, arbiterId }: NamedSubject): Promise<Subject> {
     if (clusterId !== undefined) {
       const cluster = await this.clusters.find(session, caller.scope, clusterId);
       if (!cluster) throw notFound('cluster');

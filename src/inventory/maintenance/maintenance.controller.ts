@@ -6,7 +6,7 @@ import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
-import { type Caller } from '../../kernel/caller.ts';
+import type { Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { notFound } from '../../kernel/refusal.ts';
@@ -49,11 +49,9 @@ export class MaintenanceController {
   @Requires('read')
   @Answers(200, 'The maintenance windows, newest first.', windowPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: windowQuery }) query: z.output<typeof windowQuery>) {
-    const { customerId, clusterId, arbiterId } = query;
-    const filter = { customerId, clusterId, arbiterId };
-    return presentPage(
-      mapPage(await this.store.page(this.database.read, scope, filter, pageRequest(query)), presentWindow),
-    );
+    const { limit, cursor, ...filter } = query;
+    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+    return presentPage(mapPage(page, presentWindow));
   }
 
   @Get(':id')

@@ -1,13 +1,14 @@
 import { z } from 'zod';
-import { iso } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { time, uuid } from '../../platform/http/schemas.ts';
+import { withIsoTimes } from '../iso-times.ts';
+import type { Subject } from './find-subject.ts';
 import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 
-const subjects = { customerId: uuid.optional(), clusterId: uuid.optional(), arbiterId: uuid.optional() };
+export const subjects = { customerId: uuid.optional(), clusterId: uuid.optional(), arbiterId: uuid.optional() };
 
-const namesOne = ({ customerId, clusterId, arbiterId }: Partial<Record<keyof typeof subjects, string | undefined>>) =>
-  [customerId, clusterId, arbiterId].filter((id) => id !== undefined).length === 1;
+export const countSubjects = ({ customerId, clusterId, arbiterId }: Partial<Subject>): number =>
+  [customerId, clusterId, arbiterId].filter((id) => id !== undefined).length;
 
 export const newWindow = z
   .strictObject({
@@ -16,7 +17,7 @@ export const newWindow = z
     to: time.describe('Exclusive; at most 30 days after `from`, and in the future.'),
     reason: z.string().trim().min(1).max(500).describe('What work is planned, for readers of the history.'),
   })
-  .refine(namesOne, 'must name exactly one of customerId, clusterId and arbiterId');
+  .refine((body) => countSubjects(body) === 1, 'must name exactly one of customerId, clusterId and arbiterId');
 export type NewWindow = z.output<typeof newWindow>;
 
 export const windowQuery = pageQuery.extend(subjects);
@@ -34,9 +35,4 @@ export const windowSchema = z.object({
 });
 export const windowPageSchema = pageOf(windowSchema);
 
-export const presentWindow = (window: MaintenanceWindowRow) => ({
-  ...window,
-  from: iso(window.from),
-  to: iso(window.to),
-  createdAt: iso(window.createdAt),
-});
+export const presentWindow = (window: MaintenanceWindowRow) => withIsoTimes(window, 'from', 'to', 'createdAt');

@@ -1,17 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, LessThan, LessThanOrEqual, MoreThan, type FindOptionsWhere } from 'typeorm';
+import { IsNull, LessThan, MoreThan, type FindOptionsWhere } from 'typeorm';
 import { plus, type Instant, type Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
+import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { insertRows } from '../../platform/database/rows.ts';
-import { narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
+import { ownedBy, type Scope } from '../../kernel/scope.ts';
+import { type Filter, pageInScope } from '../filters.store.ts';
 import { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 
-export interface WindowFilter {
-  readonly customerId?: string | undefined;
-  readonly clusterId?: string | undefined;
-  readonly arbiterId?: string | undefined;
-}
+type WindowFilter = Filter<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'arbiterId'>;
 
 /** What a window can cover: a cluster with its customer and its arbiter, or an arbiter alone. */
 export type WindowSubject =
@@ -24,16 +21,13 @@ export class MaintenanceStore {
     return session.manager.findOneBy(MaintenanceWindowRow, { id, ...ownedBy(scope) });
   }
 
-  async page(
+  page(
     session: Session,
     scope: Scope,
-    { customerId, ...filter }: WindowFilter,
+    filter: WindowFilter,
     request: PageRequest,
   ): Promise<Page<MaintenanceWindowRow>> {
-    const visible = narrowed(scope, customerId);
-    if (visible === null) return { items: [], next: null };
-    const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
-    return findPage(session.manager, MaintenanceWindowRow, { ...given, ...ownedBy(visible) }, request);
+    return pageInScope(session, MaintenanceWindowRow, scope, filter, request);
   }
 
   /** The windows for this cluster or arbiter that overlap the period, oldest first. */
@@ -46,11 +40,6 @@ export class MaintenanceStore {
   /** The windows for this cluster or arbiter that are open at a moment. */
   windowsOf(session: Session, subject: WindowSubject, at: Instant): Promise<MaintenanceWindowRow[]> {
     return this.over(session, subject, { from: at, to: plus(at, 1) });
-  }
-
-  /** Every window that is open at a moment, of all customers: there are few at once. */
-  around(session: Session, at: Instant): Promise<MaintenanceWindowRow[]> {
-    return session.manager.find(MaintenanceWindowRow, { where: { from: LessThanOrEqual(at), to: MoreThan(at) } });
   }
 
   async insert(tx: Transaction, window: MaintenanceWindowRow): Promise<void> {

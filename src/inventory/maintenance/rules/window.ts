@@ -25,13 +25,6 @@ export const coversAt = ({ from, to }: Pick<MaintenanceWindow, 'from' | 'to'>, a
   from <= at && at < to;
 
 /**
- * Whether one of these windows is open now and excuses an outage that began at `outageFrom`.
- * @param windows those of the cluster, of its customer and of its arbiter
- */
-export const inMaintenance = (windows: readonly MaintenanceWindow[], outageFrom: Instant, at: Instant): boolean =>
-  windows.some((window) => countsFor(window, outageFrom) && coversAt(window, at));
-
-/**
  * How much of the period the windows cover, in milliseconds. Overlapping windows count once.
  * @param to exclusive
  */
@@ -40,16 +33,12 @@ export const coveredMs = (
   from: Instant,
   to: Instant,
 ): number => {
-  const { total } = windows
-    .map((window) => ({ from: Math.max(window.from, from), to: Math.min(window.to, to) }))
-    .filter((part) => part.from < part.to)
-    .toSorted((a, b) => a.from - b.from)
-    .reduce(
-      ({ total: sum, until }, part) => ({
-        total: sum + Math.max(0, part.to - Math.max(part.from, until)),
-        until: Math.max(until, part.to),
-      }),
-      { total: 0, until: -Infinity },
-    );
+  let total = 0;
+  let countedUntil: number = from;
+  for (const window of windows.toSorted((a, b) => a.from - b.from)) {
+    const end = Math.min(window.to, to);
+    total += Math.max(0, end - Math.max(window.from, countedUntil));
+    countedUntil = Math.max(countedUntil, end);
+  }
   return total;
 };

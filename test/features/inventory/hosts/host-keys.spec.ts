@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { THE_SERVICE } from '../../../../src/kernel/actor.ts';
-import type { HostAddress, HostKeyFingerprint } from '../../../../src/kernel/names.ts';
 import { ReadHostKeys } from '../../../../src/inventory/hosts/read-host-keys.ts';
 import { HostKeys } from '../../../../src/inventory/hosts/host-keys.ts';
 import { startApp, type TestApp } from '../../app.ts';
@@ -17,16 +16,10 @@ describe('SSH host keys', () => {
   });
   afterAll(() => app.close());
 
-  /** A host as whoever registers clusters and arbiters brings it. */
-  const register = async (address: string, fingerprint: string | null = null): Promise<string> => {
+  /** Registers a host in the same way as the registration of a cluster or an arbiter. */
+  const register = async (address: string, hostKeyFingerprint?: string): Promise<string> => {
     const registering = app.umpire.app.get(HostKeys, { strict: false });
-    const host = {
-      customerId,
-      address: address as HostAddress,
-      port: 22,
-      fingerprint: fingerprint as HostKeyFingerprint,
-    };
-    const hostKey = await registering.prepare(host);
+    const hostKey = await registering.prepare(customerId, { address, sshPort: 22, hostKeyFingerprint });
     await app.database.write((tx) => registering.insert(tx, THE_SERVICE, hostKey));
     return hostKey.id;
   };
@@ -37,7 +30,7 @@ describe('SSH host keys', () => {
       (await app.admin.get(`/v1/host-keys?limit=500${query}`).expect(200)).body as { items: { id: string }[] }
     ).items.map(({ id }) => id);
 
-  it('that nobody vouched for are shown, and wait', async () => {
+  it('are listed as unconfirmed if no fingerprint was given', async () => {
     app.ssh.shown.set('seen.example', SHOWN);
     const id = await register('seen.example');
     expect(await read(id)).toMatchObject({
@@ -51,7 +44,7 @@ describe('SSH host keys', () => {
     expect(await listed('&status=confirmed')).not.toContain(id);
   });
 
-  it('are confirmed by a person, once and for all', async () => {
+  it('are confirmed by a user, and stay confirmed', async () => {
     app.ssh.shown.set('confirm.example', SHOWN);
     const id = await register('confirm.example');
     const confirmed = await confirm(id).expect(200);
@@ -76,7 +69,7 @@ describe('SSH host keys', () => {
     ]);
   });
 
-  it('of a host that was installed anew are confirmed by naming the new one, which it must show', async () => {
+  it('of a reinstalled host are confirmed by giving the new fingerprint, which the host must present', async () => {
     app.ssh.shown.set('anew.example', SHOWN);
     const id = await register('anew.example');
     await confirm(id, { fingerprint: SHOWN }).expect(200);
@@ -88,7 +81,7 @@ describe('SSH host keys', () => {
     });
   });
 
-  it('are confirmed only as the person saw them', async () => {
+  it('are confirmed only if they match the fingerprint that the user compared', async () => {
     app.ssh.shown.set('differs.example', SHOWN);
     const id = await register('differs.example');
     expect((await confirm(id, { fingerprint: OTHER }).expect(409)).body).toMatchObject({ code: 'host_key_differs' });
@@ -96,7 +89,7 @@ describe('SSH host keys', () => {
     await confirm(id, { fingerprint: SHOWN }).expect(200);
   });
 
-  it('that were never seen cannot be confirmed, until the host was reached', async () => {
+  it('cannot be confirmed until the host has been reached', async () => {
     const id = await register('later.example');
     expect(await read(id)).toMatchObject({ status: 'unconfirmed', fingerprint: null, seenAt: null });
     expect((await confirm(id).expect(409)).body).toMatchObject({ code: 'host_key_not_seen' });
@@ -106,7 +99,7 @@ describe('SSH host keys', () => {
     await confirm(id).expect(200);
   });
 
-  it('that whoever registers the host vouches for are confirmed, without a look', async () => {
+  it('are confirmed without contacting the host if the fingerprint is given at registration', async () => {
     const looks = app.ssh.looks.length;
     const id = await register('vouched.example', SHOWN);
     expect(await read(id)).toMatchObject({ status: 'confirmed', fingerprint: SHOWN });
@@ -123,7 +116,7 @@ describe('SSH host keys', () => {
     await operator.agent.post(`/v1/host-keys/${id}/confirm`).expect(200);
   });
 
-  it('of another customer are not there', async () => {
+  it('are invisible to other customers', async () => {
     app.ssh.shown.set('theirs.example', SHOWN);
     const id = await register('theirs.example');
     const stranger = await app.tokenFor({ scopes: ['operate'], customerId: await app.customer('Stranger') });
@@ -134,7 +127,7 @@ describe('SSH host keys', () => {
     await owner.agent.post(`/v1/host-keys/${id}/confirm`).expect(200);
   });
 
-  it('that are not there, and statuses that are none, are refused', async () => {
+  it('reject unknown ids and invalid statuses', async () => {
     await confirm('01900000-0000-7000-8000-000000000000').expect(404);
     await confirm('not-an-id').expect(400);
     await app.admin.get('/v1/host-keys?status=lost').expect(400);

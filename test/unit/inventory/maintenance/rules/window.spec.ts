@@ -4,7 +4,6 @@ import {
   countsFor,
   coveredMs,
   coversAt,
-  inMaintenance,
   type MaintenanceWindow,
 } from '../../../../../src/inventory/maintenance/rules/window.ts';
 import { instant } from '../../../../../src/kernel/time.ts';
@@ -16,21 +15,14 @@ const window = (from: number, to: number, createdAt: number): MaintenanceWindow 
 });
 
 describe('a maintenance window', () => {
-  it('counts for an outage that begins when it is made or later, and for none before', () => {
+  it('counts only for outages that begin at or after its creation', () => {
     const made = window(0, 100, 50);
     expect([49, 50, 51].map((at) => countsFor(made, instant(at)))).toEqual([false, true, true]);
   });
 
-  it('has its first moment and not its last', () => {
+  it('includes its start and excludes its end', () => {
     const made = window(10, 20, 0);
     expect([9, 10, 19, 20].map((at) => coversAt(made, instant(at)))).toEqual([false, true, true, false]);
-  });
-
-  it('excuses a moment only when one and the same window was made in time and lies around it', () => {
-    const late = window(0, 100, 60);
-    const over = window(0, 40, 0);
-    expect(inMaintenance([late, over], instant(50), instant(70))).toBe(false);
-    expect(inMaintenance([late, over, window(60, 80, 50)], instant(50), instant(70))).toBe(true);
   });
 
   it('covers each moment once, however many overlap', () => {
