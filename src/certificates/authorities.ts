@@ -80,7 +80,7 @@ export class Authorities {
 
   private async add(instanceId: string, which: Generation, actor: Actor): Promise<CertificateAuthority> {
     const authority = await this.make(instanceId, which);
-    return this.keep(authority, actor).catch(async (thrown: unknown) => {
+    return this.insert(authority, actor).catch(async (thrown: unknown) => {
       // On PostgreSQL, where writers run in parallel, another process may create it between the check and the insert.
       const meanwhile = isUniqueViolation(thrown) && (await this.certificates.newestOf(this.database.read, instanceId));
       if (meanwhile) return meanwhile;
@@ -88,7 +88,7 @@ export class Authorities {
     });
   }
 
-  private keep(authority: CertificateAuthority, actor: Actor): Promise<CertificateAuthority> {
+  private insert(authority: CertificateAuthority, actor: Actor): Promise<CertificateAuthority> {
     const { id: caId, instanceId, generation, subject, sha256, notAfter, keyUri } = authority;
     return this.database.write(async (tx) => {
       const meanwhile = await this.certificates.newestOf(tx, instanceId);
@@ -127,10 +127,15 @@ export class Authorities {
     };
   }
 
-  async pemOf(caId: string): Promise<CaPem> {
+  /** A CA that is known to exist. */
+  async get(caId: string): Promise<CertificateAuthority> {
     const authority = await this.certificates.findAuthority(this.database.read, caId);
     if (!authority) throw new Error(`CA ${caId} does not exist`);
-    return caPem(authority);
+    return authority;
+  }
+
+  async pemOf(caId: string): Promise<CaPem> {
+    return caPem(await this.get(caId));
   }
 
   /**

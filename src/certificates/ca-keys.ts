@@ -7,11 +7,9 @@ import { localSigner, type Signer } from './x509/signer.ts';
 import { KEY_TOKEN, type KeyToken } from './token/key-token.ts';
 import type { CertificateAuthority } from './certificate.entity.ts';
 
-/** The place of a CA's key: exactly one of the two is set. */
-type KeyColumns = Pick<CertificateAuthority, 'sealedPrivateKey' | 'keyUri'>;
-
 export interface CaKey {
-  readonly columns: KeyColumns;
+  /** Where the key is: exactly one of the two is set. */
+  readonly columns: Pick<CertificateAuthority, 'sealedPrivateKey' | 'keyUri'>;
   readonly signer: Signer;
 }
 
@@ -35,12 +33,9 @@ export class CaKeys implements OnApplicationBootstrap {
   }
 
   /** Creates the P-256 key of a new CA. Fails as `KeyToken.make` does. */
-  make(caId: string): Promise<Result<CaKey>> {
-    return this.token === null ? this.makeSealed(caId) : this.makeInToken(this.token, caId);
-  }
-
-  private async makeInToken(token: KeyToken, caId: string): Promise<Result<CaKey>> {
-    const made = await token.make(caId);
+  async make(caId: string): Promise<Result<CaKey>> {
+    if (this.token === null) return this.makeSealed(caId);
+    const made = await this.token.make(caId);
     if (!made.ok) return made;
     const { uri, signer } = made.value;
     return succeed({ columns: { sealedPrivateKey: null, keyUri: uri }, signer });

@@ -5,7 +5,7 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
-import { type Caller } from '../kernel/caller.ts';
+import type { Caller } from '../kernel/caller.ts';
 import { pageQuery, pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
@@ -17,7 +17,6 @@ import {
   certificateQuery,
   type CertificateQuery,
 } from './certificates.schema.ts';
-import { ListAuthorities } from './list-authorities.ts';
 import { ListCertificates } from './list-certificates.ts';
 
 @ApiTags('certificates')
@@ -26,7 +25,6 @@ export class CertificatesController {
   constructor(
     private readonly database: Database,
     private readonly certificates: ListCertificates,
-    private readonly authorities: ListAuthorities,
     private readonly clusters: ClustersStore,
   ) {}
 
@@ -67,6 +65,6 @@ export class CertificatesController {
     @TheCaller() { scope }: Caller,
     @Query({ schema: authorityQuery }) { instanceId, ...query }: z.output<typeof authorityQuery>,
   ) {
-    return presentPage(await this.authorities.run(scope, instanceId, pageRequest(query)));
+    return presentPage(await this.certificates.authorities(scope, instanceId, pageRequest(query)));
   }
 }

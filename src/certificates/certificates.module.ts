@@ -11,7 +11,6 @@ import { RevocationListsStore } from './revocation-lists.store.ts';
 import { Generations } from './generations.ts';
 import { IssueCertificate } from './issue-certificate.ts';
 import { ImportRevocations } from './import-revocations.ts';
-import { ListAuthorities } from './list-authorities.ts';
 import { ListCertificates } from './list-certificates.ts';
 import { RecordExpiry } from './record-expiry.ts';
 import { RecordSightings } from './record-sightings.ts';
@@ -36,7 +35,7 @@ import { WatchCertificates } from './watch-certificates.ts';
     ...[CertificatesStore, CaKeys, Authorities, Generations, IssueCertificate],
     ...[Revocations, RevocationListsStore, ImportRevocations],
     ...[SightingsStore, RecordSightings, ScanHost, RecordExpiry, WatchCertificates],
-    ...[ListCertificates, ListAuthorities, RefusedClients],
+    ...[ListCertificates, RefusedClients],
   ],
   exports: [
     CertificatesStore,

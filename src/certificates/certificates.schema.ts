@@ -1,6 +1,7 @@
 import { z } from 'zod';
+import { withIsoTimes } from '../inventory/iso-times.ts';
 import { ORIGINS } from './rules/origin.ts';
-import { iso, type Instant } from '../kernel/time.ts';
+import { iso } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import { describePem } from './x509/describe-certificate.ts';
@@ -106,17 +107,13 @@ export const authoritySchema = z.object({
 export const authorityPageSchema = pageOf(authoritySchema);
 export const authorityQuery = pageQuery.extend({ instanceId: uuid.optional() });
 
-const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
-
-const presentSighting = ({ hostId, host, nickname, trust, ...seen }: SightedCertificate) => ({
-  hostId,
-  host,
-  nickname,
-  trust,
-  firstSeenAt: iso(seen.firstSeenAt),
-  lastSeenAt: iso(seen.lastSeenAt),
-  goneAt: isoOrNull(seen.goneAt),
-});
+const presentSighting = ({ hostId, host, nickname, trust, firstSeenAt, lastSeenAt, goneAt }: SightedCertificate) =>
+  withIsoTimes(
+    { hostId, host, nickname, trust, firstSeenAt, lastSeenAt, goneAt },
+    'firstSeenAt',
+    'lastSeenAt',
+    'goneAt',
+  );
 
 const issuerAndKey = (pem: string | null): { readonly issuer: string | null; readonly key: string | null } => {
   if (pem === null) return { issuer: null, key: null };
@@ -126,20 +123,15 @@ const issuerAndKey = (pem: string | null): { readonly issuer: string | null; rea
 
 /** A certificate that this service issued. */
 export const presentCertificate = (certificate: Certificate, sightings: readonly SightedCertificate[]) => ({
-  ...certificate,
+  ...withIsoTimes(certificate, 'notBefore', 'notAfter', 'revokedAt', 'expiredAt', 'createdAt'),
   origin: 'ours',
   ...issuerAndKey(certificate.pem),
-  notBefore: isoOrNull(certificate.notBefore),
-  notAfter: isoOrNull(certificate.notAfter),
-  revokedAt: isoOrNull(certificate.revokedAt),
-  expiredAt: isoOrNull(certificate.expiredAt),
-  createdAt: iso(certificate.createdAt),
   sightings: sightings.map(presentSighting),
 });
 
 /** A certificate from somebody else. If it was found in several places, it is listed once for each. */
 export const presentFound = (found: SightedCertificate) => ({
-  ...found,
+  ...withIsoTimes(found, 'notBefore', 'notAfter'),
   caId: null,
   state: 'found',
   keySha256: describePem(found.pem).keySha256,
@@ -148,46 +140,25 @@ export const presentFound = (found: SightedCertificate) => ({
   expiredAt: null,
   jobId: null,
   createdAt: iso(found.firstSeenAt),
-  notBefore: isoOrNull(found.notBefore),
-  notAfter: isoOrNull(found.notAfter),
   sightings: [presentSighting(found)],
 });
 
-const presentList = ({ caId: _, createdAt: __, ...list }: RevocationListRow) => ({
-  ...list,
-  thisUpdate: iso(list.thisUpdate),
-  nextUpdate: iso(list.nextUpdate),
-  publishedAt: isoOrNull(list.publishedAt),
-});
-
 export const presentAuthority = (
-  { id, instanceId, generation, subject, keyUri, sha256, pem, ...authority }: CertificateAuthority,
+  { sealedPrivateKey: _, ...authority }: CertificateAuthority,
   about: {
     readonly arbiterId: string | null;
     readonly list: RevocationListRow | null;
     readonly sightings: readonly SightedCertificate[];
   },
 ) => {
-  const { serial, key, keySha256 } = describePem(pem);
+  const { serial, key, keySha256 } = describePem(authority.pem);
   return {
-    id,
+    ...withIsoTimes(authority, 'notBefore', 'notAfter', 'createdAt', 'issuingSince', 'retiringAt', 'distrustedAt'),
     arbiterId: about.arbiterId,
-    instanceId,
-    generation,
-    subject,
     serial,
     key,
-    keyUri,
-    sha256,
     keySha256,
-    pem,
-    notBefore: iso(authority.notBefore),
-    notAfter: iso(authority.notAfter),
-    createdAt: iso(authority.createdAt),
-    issuingSince: isoOrNull(authority.issuingSince),
-    retiringAt: isoOrNull(authority.retiringAt),
-    distrustedAt: isoOrNull(authority.distrustedAt),
-    revocationList: about.list && presentList(about.list),
+    revocationList: about.list && withIsoTimes(about.list, 'thisUpdate', 'nextUpdate', 'publishedAt'),
     sightings: about.sightings.map(presentSighting),
   };
 };

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThan, LessThanOrEqual, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
+import { type Filter, pageInScope } from '../inventory/filters.store.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { insertRows, lockedWhereShared } from '../platform/database/rows.ts';
@@ -10,12 +11,8 @@ import { Certificate, CertificateAuthority, type CertificateState } from './cert
 /** Certificates in these states are, or were last, in a live database. */
 const SHOWN = ['installed', 'revoked'] satisfies CertificateState[];
 
-export interface CertificateFilter {
-  readonly clusterId?: string | undefined;
-  readonly expiresBefore?: Instant | undefined;
-  readonly state?: CertificateState | undefined;
-  readonly purpose?: Certificate['purpose'] | undefined;
-  readonly arbiterId?: string | undefined;
+interface CertificateFilter extends Filter<Certificate, 'clusterId' | 'arbiterId' | 'state' | 'purpose'> {
+  readonly expiresBefore?: Instant;
 }
 
 /** The columns that decide who accepts a certificate. */
@@ -23,6 +20,9 @@ export type ShownCertificate = Pick<
   Certificate,
   'id' | 'caId' | 'clusterId' | 'nodeId' | 'state' | 'notAfter' | 'revokedAt' | 'createdAt'
 >;
+
+const oldestFirst = (session: Session, where: FindOptionsWhere<Certificate>): Promise<Certificate[]> =>
+  session.manager.find(Certificate, { where, order: { id: 'ASC' } });
 
 @Injectable()
 export class CertificatesStore {
@@ -36,15 +36,9 @@ export class CertificatesStore {
   }
 
   page(session: Session, scope: Scope, filter: CertificateFilter, request: PageRequest): Promise<Page<Certificate>> {
-    const where: FindOptionsWhere<Certificate> = {
-      ...(filter.clusterId === undefined ? {} : { clusterId: filter.clusterId }),
-      ...(filter.state === undefined ? {} : { state: filter.state }),
-      ...(filter.purpose === undefined ? {} : { purpose: filter.purpose }),
-      ...(filter.arbiterId === undefined ? {} : { arbiterId: filter.arbiterId }),
-      ...(filter.expiresBefore === undefined ? {} : { notAfter: LessThan(filter.expiresBefore) }),
-      ...ownedBy(scope),
-    };
-    return findPage(session.manager, Certificate, where, request);
+    const { expiresBefore, ...columns } = filter;
+    const notAfter = expiresBefore === undefined ? undefined : LessThan(expiresBefore);
+    return pageInScope(session, Certificate, scope, { ...columns, notAfter }, request);
   }
 
   /** The certificate that a job ordered for a host, unless it was discarded. */
@@ -63,10 +57,7 @@ export class CertificatesStore {
 
   /** The certificates that a cluster's nodes present to qnetd. */
   installedOf(session: Session, scope: Scope, clusterId: string): Promise<Certificate[]> {
-    return session.manager.find(Certificate, {
-      where: { clusterId, purpose: 'client', state: 'installed', ...ownedBy(scope) },
-      order: { id: 'ASC' },
-    });
+    return oldestFirst(session, { clusterId, purpose: 'client', state: 'installed', ...ownedBy(scope) });
   }
 
   /** The newest certificate of each node of these clusters, by node id. An older one may not be marked as replaced. */
@@ -107,30 +98,18 @@ export class CertificatesStore {
 
   /** Revoked but unexpired certificates of these CAs. */
   refusedUnder(session: Session, scope: Scope, caIds: readonly string[], now: Instant): Promise<Certificate[]> {
-    return session.manager.find(Certificate, {
-      where: { caId: In([...caIds]), state: 'revoked', notAfter: MoreThan(now), ...ownedBy(scope) },
-      order: { id: 'ASC' },
-    });
+    return oldestFirst(session, { caId: In([...caIds]), state: 'revoked', notAfter: MoreThan(now), ...ownedBy(scope) });
   }
 
   /** The certificates for the revocation list of a CA: revoked, but not expired. */
   listedOf(session: Session, scope: Scope, caId: string, now: Instant): Promise<Certificate[]> {
-    return session.manager.find(Certificate, {
-      where: { caId, revokedAt: Not(IsNull()), notAfter: MoreThan(now), ...ownedBy(scope) },
-      order: { id: 'ASC' },
-    });
+    return oldestFirst(session, { caId, revokedAt: Not(IsNull()), notAfter: MoreThan(now), ...ownedBy(scope) });
   }
 
   /** Certificates of a CA that are in use, or are about to be. */
   inUseOf(session: Session, caId: string, now: Instant): Promise<Certificate[]> {
-    return session.manager.find(Certificate, {
-      where: {
-        caId,
-        state: In(['reserved', 'issued', 'installed'] satisfies CertificateState[]),
-        notAfter: MoreThan(now),
-      },
-      order: { id: 'ASC' },
-    });
+    const state = In<CertificateState>(['reserved', 'issued', 'installed']);
+    return oldestFirst(session, { caId, state, notAfter: MoreThan(now) });
   }
 
   /** Expired certificates whose expiry is not recorded yet. */

@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Actor } from '../kernel/actor.ts';
-import type { AuditKind } from '../audit/rules/event.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Transaction } from '../platform/database/database.ts';
@@ -28,7 +27,7 @@ export class Generations {
     const now = this.clock.now();
     await this.certificates.updateAuthority(tx, to.id, { issuingSince: now });
     await this.certificates.updateAuthority(tx, from.id, { retiringAt: now });
-    await this.record(tx, 'ca.issuing', to, actor);
+    await this.audit.record(tx, actor, null, { kind: 'ca.issuing', data: auditData(to) });
   }
 
   /** The old generation issues again. Certificates from the new one stay valid, because both are trusted. */
@@ -36,13 +35,13 @@ export class Generations {
     if (to.issuingSince === null) return;
     await this.certificates.updateAuthority(tx, to.id, { issuingSince: null });
     await this.certificates.updateAuthority(tx, from.id, { retiringAt: null });
-    await this.record(tx, 'ca.issuing-withdrawn', to, actor);
+    await this.audit.record(tx, actor, null, { kind: 'ca.issuing-withdrawn', data: auditData(to) });
   }
 
   /** The old generation is no longer installed on any host. */
   async distrust(tx: Transaction, { from }: Succession, actor: Actor): Promise<void> {
     await this.certificates.updateAuthority(tx, from.id, { distrustedAt: this.clock.now() });
-    await this.record(tx, 'ca.distrusted', from, actor);
+    await this.audit.record(tx, actor, null, { kind: 'ca.distrusted', data: auditData(from) });
   }
 
   /**
@@ -57,26 +56,14 @@ export class Generations {
         distrustedAt: authority.distrustedAt ?? this.clock.now(),
       });
       const { keyUri } = authority;
-      if (keyUri === null) await this.record(tx, 'ca.key-shredded', authority, actor);
-      else
-        await this.audit.record(tx, actor, null, {
-          kind: 'ca.key-left-in-token',
-          data: { ...named(authority), keyUri },
-        });
+      const data = auditData(authority);
+      if (keyUri === null) await this.audit.record(tx, actor, null, { kind: 'ca.key-shredded', data });
+      else await this.audit.record(tx, actor, null, { kind: 'ca.key-left-in-token', data: { ...data, keyUri } });
     }
-  }
-
-  private record(
-    tx: Transaction,
-    kind: Extract<AuditKind, `ca.issuing${string}` | 'ca.distrusted' | 'ca.key-shredded'>,
-    authority: CertificateAuthority,
-    actor: Actor,
-  ): Promise<void> {
-    return this.audit.record(tx, actor, null, { kind, data: named(authority) });
   }
 }
 
-const named = ({ id: caId, instanceId, generation, sha256 }: CertificateAuthority) => ({
+const auditData = ({ id: caId, instanceId, generation, sha256 }: CertificateAuthority) => ({
   caId,
   instanceId,
   generation,

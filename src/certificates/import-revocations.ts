@@ -57,16 +57,14 @@ export class ImportRevocations {
     const { caId } = origin;
     const known = await this.lists.listOf(this.database.read, caId);
     if (list.number <= (known?.number ?? 0)) return;
-    const authority = await this.certificates.findAuthority(this.database.read, caId);
-    if (!authority) throw new Error(`CA ${caId} is gone`);
-    const proven = await this.prove(list, authority);
+    const proven = await this.prove(list, await this.authorities.get(caId));
     await this.database.write(async (tx) => {
       await this.certificates.lockAuthority(tx, caId);
       // Another job may have read this list in the meantime, and then withdrawn one of its own revocations.
       const before = await this.lists.listOf(tx, caId);
       if (list.number <= (before?.number ?? 0)) return;
-      for (const entry of proven.reading.entries) await this.learn(tx, entry, list.number, origin);
-      await this.keep(tx, proven, caId);
+      for (const entry of proven.reading.entries) await this.importEntry(tx, entry, list.number, origin);
+      await this.replaceList(tx, proven, caId);
     });
   }
 
@@ -79,7 +77,7 @@ export class ImportRevocations {
     throw new HostRefusal(notOurs(authority.subject, number));
   }
 
-  private async learn(
+  private async importEntry(
     tx: Transaction,
     { serial, revokedAt, reasonCode }: RevokedReading,
     listNumber: number,
@@ -102,7 +100,7 @@ export class ImportRevocations {
   }
 
   /** Replaces the newest recorded list by the arbiter's. */
-  private keep(tx: Transaction, { der, reading }: ProvenList, caId: string): Promise<void> {
+  private replaceList(tx: Transaction, { der, reading }: ProvenList, caId: string): Promise<void> {
     const { number, thisUpdate, nextUpdate, entries } = reading;
     const now = this.clock.now();
     return this.lists.reserveList(tx, {

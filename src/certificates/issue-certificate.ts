@@ -37,8 +37,7 @@ export interface HostOrder {
 }
 
 /** What is recorded before signing. */
-type Reserved = Pick<Certificate, 'caId' | 'keySha256' | 'notBefore' | 'notAfter'>;
-type Reservation = Reserved & Pick<Profile, 'lifetimeMs'>;
+type Reservation = Pick<Certificate, 'caId' | 'keySha256' | 'notBefore' | 'notAfter'> & Pick<Profile, 'lifetimeMs'>;
 
 /**
  * Whether an earlier reservation can still be used: it must be for the same key. If it is not signed yet, it must also name the CA that
@@ -83,28 +82,21 @@ export class IssueCertificate {
     const key = unwrap(readRequest(Buffer.from(requestBase64, 'base64'), order.subject));
     const profile = await this.policy.profileFor(order.purpose, order.customerId);
     const validity = unwrap(validityAt(profile, this.clock.now(), issuer.validity));
-    const { lifetimeMs } = profile;
-    const reserved = await this.reserve(order, {
+    const reservation = {
       caId: authority.id,
       keySha256: sha256(key.spki),
-      lifetimeMs,
+      lifetimeMs: profile.lifetimeMs,
       ...validity,
-    });
+    };
+    const reserved = await this.reserve(order, reservation);
     if (reserved.state !== 'reserved') return reserved.id;
-    const { notBefore, notAfter } = reserved;
-    const signed = unwrap(
-      await issuer.issue(
-        {
-          serial: unwrap(parseSerialNumber(reserved.serial)),
-          commonName:
-            order.purpose === 'server' ? SERVER_COMMON_NAME : clientCommonName(unwrap(clusterName(order.commonName))),
-          validity: { notBefore: notBefore ?? validity.notBefore, notAfter: notAfter ?? validity.notAfter },
-          key,
-        },
-        profile,
-      ),
-    );
-    await this.keep(order, reserved, signed);
+    const notBefore = reserved.notBefore ?? validity.notBefore;
+    const notAfter = reserved.notAfter ?? validity.notAfter;
+    const serial = unwrap(parseSerialNumber(reserved.serial));
+    const commonName =
+      order.purpose === 'server' ? SERVER_COMMON_NAME : clientCommonName(unwrap(clusterName(order.commonName)));
+    const signed = unwrap(await issuer.issue({ serial, commonName, validity: { notBefore, notAfter }, key }, profile));
+    await this.recordIssued(order, reserved, signed);
     return reserved.id;
   }
 
@@ -152,20 +144,15 @@ export class IssueCertificate {
     });
   }
 
-  private async keep(order: HostOrder, certificate: Certificate, signed: IssuedCertificate): Promise<void> {
+  private async recordIssued(order: HostOrder, certificate: Certificate, signed: IssuedCertificate): Promise<void> {
     const { id: certificateId, serial, keySha256 } = certificate;
-    const { pem, fingerprint, validity } = signed;
+    const { pem, fingerprint } = signed;
+    const notAfter = iso(signed.validity.notAfter);
     await this.database.write(async (tx) => {
       await this.certificates.change(tx, certificateId, { state: 'issued', pem, sha256: fingerprint });
       await this.audit.record(tx, theJob(order.jobId), order.customerId, {
         kind: 'certificate.issued',
-        data: {
-          certificateId,
-          serial,
-          sha256: fingerprint,
-          keySha256: keySha256 ?? '',
-          notAfter: iso(validity.notAfter),
-        },
+        data: { certificateId, serial, sha256: fingerprint, keySha256: keySha256 ?? '', notAfter },
       });
     });
   }
@@ -173,9 +160,8 @@ export class IssueCertificate {
   /** An issued certificate with the CA certificates that its host needs. */
   async issued(certificateId: string): Promise<IssuedPem> {
     const certificate = await this.certificates.find(this.database.read, EVERYTHING, certificateId);
-    const authority = certificate && (await this.certificates.findAuthority(this.database.read, certificate.caId));
-    if (!certificate?.pem || !certificate.sha256 || !authority)
-      throw new Error(`certificate ${certificateId} was never issued`);
+    if (!certificate?.pem || !certificate.sha256) throw new Error(`certificate ${certificateId} was never issued`);
+    const authority = await this.authorities.get(certificate.caId);
     const trusted = await this.certificates.trustedOf(this.database.read, authority.instanceId);
     return {
       pem: certificate.pem,

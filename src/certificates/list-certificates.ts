@@ -1,55 +1,80 @@
 import { Injectable } from '@nestjs/common';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { definedOnly } from '../inventory/filters.store.ts';
 import { parseInstant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { mergedPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { Certificate } from './certificate.entity.ts';
-import { presentCertificate, presentFound, type CertificateQuery } from './certificates.schema.ts';
+import { presentCertificate, presentFound, type CertificateQuery, presentAuthority } from './certificates.schema.ts';
 import { CertificatesStore } from './certificates.store.ts';
+import { RevocationListsStore } from './revocation-lists.store.ts';
 import type { SightedCertificate } from './sighted-certificate.entity.ts';
 import { SightingsStore } from './sightings.store.ts';
 
 const NOTHING = { items: [], next: null };
 
-type Asked = Omit<CertificateQuery, 'limit' | 'cursor'>;
+type Criteria = Omit<CertificateQuery, 'limit' | 'cursor'>;
 type Shown = ReturnType<typeof presentCertificate> | ReturnType<typeof presentFound>;
+type ShownAuthority = ReturnType<typeof presentAuthority>;
 
-/** Certificates that this service issued and others that it found, in one list. */
+/** Lists certificates and CAs, with the places where they were seen. */
 @Injectable()
 export class ListCertificates {
   constructor(
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
     private readonly sightings: SightingsStore,
+    private readonly lists: RevocationListsStore,
+    private readonly arbiters: ArbitersStore,
   ) {}
 
-  /** Newest first, by the time of issue or of the first sighting. */
-  async run(scope: Scope, asked: Asked, request: PageRequest): Promise<Page<Shown>> {
-    const [issued, found] = await Promise.all([this.issued(scope, asked, request), this.found(scope, asked, request)]);
+  /** Certificates that this service issued and others that it found, in one list. Newest first, by the time of issue or of the first sighting. */
+  async run(scope: Scope, criteria: Criteria, request: PageRequest): Promise<Page<Shown>> {
+    const [issued, found] = await Promise.all([
+      this.issued(scope, criteria, request),
+      this.found(scope, criteria, request),
+    ]);
     return mergedPage<Shown & { id: string }>(issued, found, request);
   }
 
-  private async issued(scope: Scope, { origin, state, purpose, ...asked }: Asked, request: PageRequest) {
+  /** The generations of the CAs, each with its revocation list. */
+  async authorities(scope: Scope, instanceId: string | undefined, request: PageRequest): Promise<Page<ShownAuthority>> {
+    const session = this.database.read;
+    const { items, next } = await this.certificates.authorities(session, scope, definedOnly({ instanceId }), request);
+    const lists = await this.lists.listsOf(session, idsOf(items));
+    const seen = await this.sightings.ofAuthorities(session, scope, idsOf(items));
+    const presented = items.map(async (authority) =>
+      presentAuthority(authority, {
+        arbiterId: (await this.arbiters.findInstance(session, authority.instanceId))?.arbiterId ?? null,
+        list: lists.find(({ caId }) => caId === authority.id) ?? null,
+        sightings: seen.filter(({ caId }) => caId === authority.id),
+      }),
+    );
+    return { items: await Promise.all(presented), next };
+  }
+
+  private async issued(scope: Scope, { origin, state, purpose, ...criteria }: Criteria, request: PageRequest) {
     if (origin === 'stock' || origin === 'foreign' || state === 'found' || purpose === 'ca' || purpose === 'unknown')
       return NOTHING;
-    const filter = { ...asked, state, purpose, expiresBefore: instantOf(asked) };
+    const filter = { ...criteria, state, purpose, expiresBefore: instantOf(criteria) };
     const { items, next } = await this.certificates.page(this.database.read, scope, filter, request);
     const seen = await this.sightings.ofCertificates(this.database.read, scope, idsOf(items));
     return { items: items.map((item) => presentCertificate(item, seenOf(item, seen))), next };
   }
 
-  private async found(scope: Scope, { origin, state, ...asked }: Asked, request: PageRequest) {
+  private async found(scope: Scope, { origin, state, ...criteria }: Criteria, request: PageRequest) {
     if (origin === 'ours' || (state !== undefined && state !== 'found')) return NOTHING;
-    const filter = { ...asked, origin, expiresBefore: instantOf(asked) };
+    const filter = { ...criteria, origin, expiresBefore: instantOf(criteria) };
     const { items, next } = await this.sightings.foreignPage(this.database.read, scope, filter, request);
     return { items: items.map(presentFound), next };
   }
 }
 
-const idsOf = (certificates: readonly Certificate[]): string[] => certificates.map(({ id }) => id);
+const idsOf = (rows: readonly { id: string }[]): string[] => rows.map(({ id }) => id);
 
 const seenOf = ({ id }: Certificate, seen: readonly SightedCertificate[]): SightedCertificate[] =>
   seen.filter(({ certificateId }) => certificateId === id);
 
-const instantOf = ({ expiresBefore }: Pick<Asked, 'expiresBefore'>) =>
+const instantOf = ({ expiresBefore }: Pick<Criteria, 'expiresBefore'>) =>
   expiresBefore === undefined ? undefined : (parseInstant(expiresBefore) ?? undefined);

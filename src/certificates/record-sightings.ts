@@ -40,16 +40,16 @@ export class RecordSightings {
       const at = this.clock.now();
       await this.sightings.forgetGone(tx, scanned.host.id, plus(at, -LISTED_MS));
       const before = new Map((await this.sightings.onHost(tx, scanned.host.id)).map((row) => [keyOfRow(row), row]));
-      const news = seen.filter((one) => before.get(keyOf(one))?.goneAt !== null);
-      const known = await this.knownOf(tx, news);
-      for (const one of news)
+      const added = seen.filter((one) => before.get(keyOf(one))?.goneAt !== null);
+      const known = await this.knownOf(tx, added);
+      for (const one of added)
         await this.recordNew(tx, scanned, one, { row: before.get(keyOf(one)) ?? null, known, at });
       await this.updateKnown(tx, before, new Map(seen.map((one) => [keyOf(one), one])), at);
     });
   }
 
-  private async knownOf(tx: Transaction, news: readonly SeenCertificate[]): Promise<Known> {
-    const sha256s = news.map(({ description }) => description.sha256);
+  private async knownOf(tx: Transaction, added: readonly SeenCertificate[]): Promise<Known> {
+    const sha256s = added.map(({ description }) => description.sha256);
     const certificates = await this.certificates.withFingerprints(tx, EVERYTHING, sha256s);
     const authorities = await this.certificates.authoritiesWithFingerprints(tx, sha256s);
     return {
@@ -66,12 +66,15 @@ export class RecordSightings {
     seen: ReadonlyMap<string, SeenCertificate>,
     at: Instant,
   ): Promise<void> {
-    const [still, gone] = parted([...before.values()], (row) => seen.has(keyOfRow(row)));
-    await this.sightings.seenAgain(tx, idsOf(still), at);
-    await this.sightings.gone(tx, idsOf(gone.filter(({ goneAt }) => goneAt === null)), at);
+    const { still = [], gone = [] } = Object.groupBy(before.values(), (row) =>
+      seen.has(keyOfRow(row)) ? 'still' : 'gone',
+    );
+    const newlyGone = gone.filter(({ goneAt }) => goneAt === null);
+    await this.sightings.update(tx, still, { lastSeenAt: at, goneAt: null });
+    await this.sightings.update(tx, newlyGone, { goneAt: at });
     for (const row of still) {
       const trust = seen.get(keyOfRow(row))?.trust ?? row.trust;
-      if (trust !== row.trust) await this.sightings.trusted(tx, row.id, trust);
+      if (trust !== row.trust) await this.sightings.update(tx, [row], { trust });
     }
   }
 
@@ -89,20 +92,10 @@ export class RecordSightings {
     const isExpected = sighting.purpose === 'ca' || one.trust.startsWith('p');
     const movedFrom = isExpected ? [] : elsewhere.map((other) => placeFor(sighting.customerId, other));
     const { id: sightingId, certificateId, origin, host, nickname, subject, serial, sha256 } = sighting;
+    const { keySha256 } = one.description;
     await this.audit.record(tx, THE_SERVICE, sighting.customerId, {
       kind: 'certificate.seen',
-      data: {
-        sightingId,
-        certificateId,
-        origin,
-        host,
-        nickname,
-        subject,
-        serial,
-        sha256,
-        keySha256: one.description.keySha256,
-        movedFrom,
-      },
+      data: { sightingId, certificateId, origin, host, nickname, subject, serial, sha256, keySha256, movedFrom },
     });
   }
 }
@@ -113,12 +106,6 @@ const placeFor = (reader: string | null, { customerId, host, nickname }: Sighted
 
 const keyOf = ({ nickname, description }: SeenCertificate): string => `${nickname}\n${description.sha256}`;
 const keyOfRow = ({ nickname, sha256 }: SightedCertificate): string => `${nickname}\n${sha256}`;
-const idsOf = (rows: readonly SightedCertificate[]): string[] => rows.map(({ id }) => id);
-
-const parted = <T>(all: readonly T[], isFirst: (one: T) => boolean): readonly [T[], T[]] => [
-  all.filter(isFirst),
-  all.filter((one) => !isFirst(one)),
-];
 
 const rowOf = (
   { host, customerId, arbiterId, clusterId, nodeId }: ScannedHost,

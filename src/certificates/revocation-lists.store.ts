@@ -22,7 +22,7 @@ export class RevocationListsStore {
   }
 
   /** Updates a list, unless a newer one has replaced it. */
-  async keepList(
+  async updateList(
     tx: Transaction,
     { caId, number }: Pick<RevocationListRow, 'caId' | 'number'>,
     change: Partial<Pick<RevocationListRow, 'entries' | 'pem' | 'sha256' | 'publishedAt'>>,

@@ -5,11 +5,10 @@ import { nextThisUpdate, revocationTime, type RevocationListOrder, type Revocati
 import { parseSerialNumber } from './rules/serial.ts';
 import { instant, iso, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import type { Issuer } from './x509/issue.ts';
-import { Database, type Session, type Transaction } from '../platform/database/database.ts';
+import { Database, type Session } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Authorities, unwrap } from './authorities.ts';
-import type { Certificate, CertificateAuthority } from './certificate.entity.ts';
+import type { Certificate } from './certificate.entity.ts';
 import { CertificatesStore } from './certificates.store.ts';
 import { RevocationListsStore } from './revocation-lists.store.ts';
 
@@ -35,11 +34,14 @@ export class Revocations {
 
   /** Adds a certificate to all future lists of its CA. Repeating this has no effect. */
   async order(certificateId: string, reason: RevocationReason, jobId: string): Promise<void> {
-    await this.change(certificateId, jobId, (certificate) =>
-      certificate.revokedAt === null
-        ? { revokedAt: this.clock.now(), revocationReason: reason, kind: 'certificate.revocation-ordered', reason }
-        : null,
-    );
+    await this.database.write(async (tx) => {
+      const certificate = await this.certificates.find(tx, EVERYTHING, certificateId);
+      if (!certificate || certificate.revokedAt !== null) return;
+      await this.certificates.change(tx, certificateId, { revokedAt: this.clock.now(), revocationReason: reason });
+      const { serial, sha256, customerId } = certificate;
+      const data = { certificateId, serial, sha256, reason };
+      await this.audit.record(tx, theJob(jobId), customerId, { kind: 'certificate.revocation-ordered', data });
+    });
   }
 
   /** Whether the next list of its CA will contain this certificate. */
@@ -53,33 +55,14 @@ export class Revocations {
    * stays, because another job ordered it.
    */
   async withdraw(certificateId: string, jobId: string): Promise<void> {
-    const certificate = await this.certificates.find(this.database.read, EVERYTHING, certificateId);
-    if (certificate && (await this.lists.hasFound(this.database.read, certificate.caId, certificate.serial))) return;
-    await this.change(certificateId, jobId, ({ revokedAt, revocationReason }) =>
-      revokedAt === null
-        ? null
-        : {
-            revokedAt: null,
-            revocationReason: null,
-            kind: 'certificate.revocation-withdrawn',
-            reason: revocationReason ?? 'unspecified',
-          },
-    );
-  }
-
-  private async change(
-    certificateId: string,
-    jobId: string,
-    changeOf: (certificate: Certificate) => RevocationChange | null,
-  ): Promise<void> {
     await this.database.write(async (tx) => {
       const certificate = await this.certificates.find(tx, EVERYTHING, certificateId);
-      const changed = certificate && changeOf(certificate);
-      if (!certificate || !changed) return;
-      const { kind, reason, ...change } = changed;
-      await this.certificates.change(tx, certificateId, change);
-      const { serial, sha256, customerId } = certificate;
-      await this.audit.record(tx, theJob(jobId), customerId, { kind, data: { certificateId, serial, sha256, reason } });
+      if (!certificate || certificate.revokedAt === null) return;
+      const { caId, serial, sha256, customerId, revocationReason } = certificate;
+      if (await this.lists.hasFound(tx, caId, serial)) return;
+      await this.certificates.change(tx, certificateId, { revokedAt: null, revocationReason: null });
+      const data = { certificateId, serial, sha256, reason: revocationReason ?? 'unspecified' };
+      await this.audit.record(tx, theJob(jobId), customerId, { kind: 'certificate.revocation-withdrawn', data });
     });
   }
 
@@ -88,14 +71,16 @@ export class Revocations {
    * @throws HostRefusal when it cannot be signed
    */
   async sign(caId: string, jobId: string): Promise<PublishableList> {
-    const authority = await this.certificates.findAuthority(this.database.read, caId);
-    if (!authority) throw new Error(`CA ${caId} is gone`);
-    const issuer = await this.authorities.issuerOf(authority);
-    const order = await this.reserve(authority, issuer.validity.notAfter);
-    const signed = unwrap(await issuer.signList(order));
-    await this.keep(caId, order, signed, jobId);
-    const { number, entries } = order;
-    return { number, serials: entries.map(({ serial }) => serial), base64: Buffer.from(signed.der).toString('base64') };
+    const issuer = await this.authorities.issuerOf(await this.authorities.get(caId));
+    const order = await this.reserve(caId, issuer.validity.notAfter);
+    const { der, pem, sha256 } = unwrap(await issuer.signList(order));
+    const { number, entries, nextUpdate } = order;
+    await this.database.write(async (tx) => {
+      await this.lists.updateList(tx, { caId, number }, { pem, sha256 });
+      const data = { caId, number, entries: entries.length, sha256, nextUpdate: iso(nextUpdate) };
+      await this.audit.record(tx, theJob(jobId), null, { kind: 'revocation-list.signed', data });
+    });
+    return { number, serials: entries.map(({ serial }) => serial), base64: Buffer.from(der).toString('base64') };
   }
 
   /** Whether a CA has revoked any certificate that has not expired. */
@@ -111,36 +96,31 @@ export class Revocations {
   /** Called when an empty list was removed from the arbiter's database. Its number is not used again. */
   async withdrawn(caId: string, number: number): Promise<void> {
     const nothing = { entries: 0, pem: null, sha256: null, publishedAt: null };
-    await this.database.write((tx) => this.lists.keepList(tx, { caId, number }, nothing));
+    await this.database.write((tx) => this.lists.updateList(tx, { caId, number }, nothing));
   }
 
   /** Called when the list was installed in the arbiter's database. */
   async published(caId: string, number: number): Promise<void> {
     const publishedAt = this.clock.now();
-    await this.database.write((tx) => this.lists.keepList(tx, { caId, number }, { publishedAt }));
+    await this.database.write((tx) => this.lists.updateList(tx, { caId, number }, { publishedAt }));
   }
 
   /** Reserves a number and reads the entries in one transaction, so that a higher number never has fewer revocations. */
-  private reserve({ id: caId }: CertificateAuthority, nextUpdate: Instant): Promise<RevocationListOrder> {
+  private reserve(caId: string, nextUpdate: Instant): Promise<RevocationListOrder> {
     return this.database.write(async (tx) => {
       await this.certificates.lockAuthority(tx, caId);
       const now = this.clock.now();
       const before = await this.lists.listOf(tx, caId);
       const thisUpdate = nextThisUpdate(now, before?.thisUpdate ?? null);
-      const order: RevocationListOrder = {
-        number: (before?.number ?? 0) + 1,
-        thisUpdate,
-        nextUpdate,
-        entries: (await this.revokedBy(tx, caId, now)).map((revoked) => entryOf(revoked, thisUpdate)),
-      };
-      const { number, entries } = order;
+      const number = (before?.number ?? 0) + 1;
+      const entries = (await this.revokedBy(tx, caId, now)).map((revoked) => entryOf(revoked, thisUpdate));
       const row = { caId, number, thisUpdate, nextUpdate, entries: entries.length, createdAt: now };
       await this.lists.reserveList(tx, { ...row, pem: null, sha256: null, publishedAt: null });
-      return order;
+      return { number, thisUpdate, nextUpdate, entries };
     });
   }
 
-  /** The unexpired certificates that a CA has revoked, and those of which only the serial is known, so that they may have expired. */
+  /** The unexpired certificates that a CA has revoked, and those known only by their serial, whose expiry is unknown. */
   private async revokedBy(session: Session, caId: string, now: Instant): Promise<Revoked[]> {
     const listed = await this.certificates.listedOf(session, EVERYTHING, caId, now);
     const serials = new Set(listed.map(({ serial }) => serial));
@@ -151,32 +131,9 @@ export class Revocations {
       ...unknown.map(({ serial, revokedAt, reason }) => ({ serial, revokedAt, revocationReason: reason })),
     ];
   }
-
-  private async keep(
-    caId: string,
-    { number, entries, nextUpdate }: RevocationListOrder,
-    { pem, sha256 }: SignedList,
-    jobId: string,
-  ): Promise<void> {
-    await this.database.write(async (tx: Transaction) => {
-      await this.lists.keepList(tx, { caId, number }, { pem, sha256 });
-      await this.audit.record(tx, theJob(jobId), null, {
-        kind: 'revocation-list.signed',
-        data: { caId, number, entries: entries.length, sha256, nextUpdate: iso(nextUpdate) },
-      });
-    });
-  }
 }
 
 type Revoked = Pick<Certificate, 'serial' | 'revokedAt' | 'revocationReason'>;
-
-/** The change of a certificate's row, with its audit event. */
-interface RevocationChange extends Pick<Certificate, 'revokedAt' | 'revocationReason'> {
-  readonly kind: 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn';
-  readonly reason: string;
-}
-
-type SignedList = Extract<Awaited<ReturnType<Issuer['signList']>>, { ok: true }>['value'];
 
 /** If the clock was set back, a revocation must still not be later than its list. */
 const entryOf = ({ serial, revokedAt, revocationReason }: Revoked, thisUpdate: Instant) => ({

@@ -20,7 +20,7 @@ export class ScanHost {
     private readonly database: Database,
     private readonly sightings: SightingsStore,
     private readonly reach: ReachHosts,
-    private readonly note: RecordSightings,
+    private readonly record: RecordSightings,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -28,7 +28,7 @@ export class ScanHost {
   async run(scanned: ScannedHost, signal: AbortSignal): Promise<void> {
     const found = await this.scan(scanned, signal);
     const isSeen = !('code' in found);
-    if (isSeen) await this.note.run(scanned, found);
+    if (isSeen) await this.record.run(scanned, found);
     await this.database.write(async (tx) => {
       const { id: hostId } = scanned.host;
       const before = await this.sightings.findScan(tx, hostId);

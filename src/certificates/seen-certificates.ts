@@ -14,7 +14,7 @@ export interface SeenCertificate {
   readonly description: CertificateDescription;
 }
 
-const LOOK_MS = 30_000;
+const READ_MS = 30_000;
 
 /**
  * The certificates in all NSS databases of a host, or in one of them.
@@ -27,7 +27,7 @@ export const lookAtCertificates = async (
   database?: string,
 ): Promise<readonly SeenCertificate[] | null> => {
   const args = database === undefined ? [] : [database];
-  return seenCertificates(await session.look(SCRIPTS.gatherCertificates, { args, timeoutMs: LOOK_MS }), side);
+  return seenCertificates(await session.look(SCRIPTS.gatherCertificates, { args, timeoutMs: READ_MS }), side);
 };
 
 /** Reads the output of `SCRIPTS.gatherCertificates`: each certificate once per nickname, or null when the database could not be read. */

@@ -1,21 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, LessThan, type FindOptionsWhere } from 'typeorm';
+import { In, IsNull, LessThan, type EntityTarget } from 'typeorm';
 import { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { Cluster, Node } from '../inventory/clusters/cluster.entity.ts';
-import type { CertificateOrigin, SightedPurpose } from './rules/origin.ts';
+import { type Filter, pageInScope } from '../inventory/filters.store.ts';
+import type { CertificateOrigin } from './rules/origin.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import { insertRows, updateRow } from '../platform/database/rows.ts';
 import { covers, ownedBy, type Scope } from '../kernel/scope.ts';
 import { CertificateScan, SightedCertificate } from './sighted-certificate.entity.ts';
 
-export interface SightingFilter {
-  readonly clusterId?: string | undefined;
-  readonly arbiterId?: string | undefined;
-  readonly expiresBefore?: Instant | undefined;
-  readonly origin?: CertificateOrigin | undefined;
-  readonly purpose?: SightedPurpose | undefined;
+interface SightingFilter extends Filter<SightedCertificate, 'clusterId' | 'arbiterId' | 'origin' | 'purpose'> {
+  readonly expiresBefore?: Instant;
 }
 
 /** A host with an NSS database, and its owner. */
@@ -33,19 +30,12 @@ export class SightingsStore {
   foreignPage(
     session: Session,
     scope: Scope,
-    filter: SightingFilter,
+    { expiresBefore, ...columns }: SightingFilter,
     request: PageRequest,
   ): Promise<Page<SightedCertificate>> {
-    const where: FindOptionsWhere<SightedCertificate> = {
-      goneAt: IsNull(),
-      origin: filter.origin ?? In(['stock', 'foreign'] satisfies CertificateOrigin[]),
-      ...(filter.clusterId === undefined ? {} : { clusterId: filter.clusterId }),
-      ...(filter.arbiterId === undefined ? {} : { arbiterId: filter.arbiterId }),
-      ...(filter.purpose === undefined ? {} : { purpose: filter.purpose }),
-      ...(filter.expiresBefore === undefined ? {} : { notAfter: LessThan(filter.expiresBefore) }),
-      ...ownedBy(scope),
-    };
-    return findPage(session.manager, SightedCertificate, where, request);
+    const origin = columns.origin ?? In<CertificateOrigin>(['stock', 'foreign']);
+    const notAfter = expiresBefore === undefined ? undefined : LessThan(expiresBefore);
+    return pageInScope(session, SightedCertificate, scope, { ...columns, origin, notAfter, goneAt: IsNull() }, request);
   }
 
   /** Where these certificates of this service are or were. */
@@ -88,16 +78,8 @@ export class SightingsStore {
     await insertRows(tx, SightedCertificate, ...rows);
   }
 
-  async seenAgain(tx: Transaction, ids: readonly string[], at: Instant): Promise<void> {
-    await updateRow(tx, SightedCertificate, { id: In([...ids]) }, { lastSeenAt: at, goneAt: null });
-  }
-
-  async trusted(tx: Transaction, id: string, trust: string): Promise<void> {
-    await updateRow(tx, SightedCertificate, { id }, { trust });
-  }
-
-  async gone(tx: Transaction, ids: readonly string[], at: Instant): Promise<void> {
-    await updateRow(tx, SightedCertificate, { id: In([...ids]) }, { goneAt: at });
+  update(tx: Transaction, rows: readonly SightedCertificate[], change: Partial<SightedCertificate>): Promise<void> {
+    return updateRow(tx, SightedCertificate, { id: In(rows.map(({ id }) => id)) }, change);
   }
 
   /** Deletes the sightings of certificates that were removed from the host before then. */
@@ -116,28 +98,22 @@ export class SightingsStore {
 
   /** Nodes of onboarded clusters and prepared arbiters whose scan is due: new ones first, then the longest overdue. */
   async due(session: Session, now: Instant, limit: number): Promise<ScannedHost[]> {
-    const { manager } = session;
-    const isDue = '(scan.hostId IS NULL OR scan.nextAt <= :now)';
-    const nodes = await manager
-      .createQueryBuilder(Node, 'node')
+    const dueOf = <Host extends Node | Arbiter>(entity: EntityTarget<Host>, alias: string) =>
+      session.manager
+        .createQueryBuilder(entity, alias)
+        .leftJoin(CertificateScan, 'scan', `scan.hostId = ${alias}.id`)
+        .where('(scan.hostId IS NULL OR scan.nextAt <= :now)', { now })
+        .orderBy('COALESCE(scan.nextAt, 0)')
+        .addOrderBy(`${alias}.id`)
+        .limit(limit);
+    const nodes = await dueOf(Node, 'node')
       .innerJoin(Cluster, 'cluster', "cluster.id = node.clusterId AND cluster.state = 'onboarded'")
-      .leftJoin(CertificateScan, 'scan', 'scan.hostId = node.id')
-      .where(isDue, { now })
-      .orderBy('COALESCE(scan.nextAt, 0)')
-      .addOrderBy('node.id')
-      .limit(limit)
       .getMany();
-    const arbiters = await manager
-      .createQueryBuilder(Arbiter, 'arbiter')
-      .leftJoin(CertificateScan, 'scan', 'scan.hostId = arbiter.id')
-      .where(isDue, { now })
+    const arbiters = await dueOf(Arbiter, 'arbiter')
       .andWhere((query) => {
         const serving = query.subQuery().select('instance.id').from(QnetdInstance, 'instance');
         return `EXISTS ${serving.where("instance.arbiterId = arbiter.id AND instance.state = 'prepared'").getQuery()}`;
       })
-      .orderBy('COALESCE(scan.nextAt, 0)')
-      .addOrderBy('arbiter.id')
-      .limit(limit)
       .getMany();
     return [...arbiters.map(ofArbiter), ...(await this.ofNodes(session, nodes))].slice(0, limit);
   }

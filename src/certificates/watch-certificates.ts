@@ -47,7 +47,7 @@ export class WatchCertificates implements OnApplicationBootstrap, BeforeApplicat
     await this.repeat.stop();
   }
 
-  /** Has the hosts that a job changed scanned in the next run. */
+  /** Queues the hosts that a job changed for the next scan. */
   async afterJob(about: { readonly clusterId: string | null; readonly arbiterId: string }): Promise<void> {
     for (const scanned of await this.sightings.hostsOf(this.database.read, about))
       this.changed.set(scanned.host.id, scanned);

@@ -101,7 +101,7 @@ export const readName = (reader: DerReader): NameReading => {
 const attribute = (pair: DerReader): { oid: string; text: string } => {
   const oid = pair.oid();
   const tag = pair.nextTag;
-  if (tag === null || !TEXTS.has(tag)) throw new DerError('a name that is no text');
+  if (tag === null || !TEXTS.has(tag)) throw new DerError('a name that is not text');
   const text = tag === Tag.utf8String ? utf8Text(pair.content(tag)) : asciiText(pair.content(tag));
   pair.end();
   return { oid, text };
@@ -116,12 +116,12 @@ const utf8Text = (content: Uint8Array): string => {
   try {
     return utf8.decode(content);
   } catch {
-    throw new DerError('a name that is no UTF-8');
+    throw new DerError('a name that is not UTF-8');
   }
 };
 
 const asciiText = (content: Uint8Array): string => {
-  if (content.some((byte) => byte >= 0x80)) throw new DerError('a name that is no ASCII');
+  if (content.some((byte) => byte >= 0x80)) throw new DerError('a name that is not ASCII');
   return utf8Text(content);
 };
 

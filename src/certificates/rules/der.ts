@@ -1,12 +1,13 @@
 import { hex } from './bytes.ts';
 
-/** Tags of ITU-T X.690 that certificates use, as they stand in DER: class, form and number in one byte. */
+/** Tags of ITU-T X.690 that certificates use, as encoded in DER: class, form and number in one byte. */
 export const Tag = {
   boolean: 0x01,
   integer: 0x02,
   bitString: 0x03,
   octetString: 0x04,
   oid: 0x06,
+  enumerated: 0x0a,
   utf8String: 0x0c,
   printableString: 0x13,
   ia5String: 0x16,
@@ -93,7 +94,7 @@ export class DerReader {
       const byte = this.#bytes[i] ?? 0;
       if (arc === 0 && byte === 0x80) throw new DerError('an object identifier with a leading zero');
       arc = arc * 128 + (byte & 0x7f);
-      if (arc > 0xffff_ffff) throw new DerError('an object identifier with a monstrous arc');
+      if (arc > 0xffff_ffff) throw new DerError('an object identifier with an oversized arc');
       if (byte >= 0x80) continue;
       text += text === '' ? firstArcs(arc) : `.${arc}`;
       arc = 0;
@@ -109,7 +110,7 @@ export class DerReader {
     const first = this.#bytes[start] ?? 0;
     const secondIsHigh = (this.#bytes[start + 1] ?? 0) >= 0x80;
     const isPadded = length > 1 && ((first === 0 && !secondIsHigh) || (first === 0xff && secondIsHigh));
-    if (length === 0 || isPadded) throw new DerError('a number in too many or no octets');
+    if (length === 0 || isPadded) throw new DerError('an empty or padded integer');
     return hex(this.#bytes, first === 0 && length > 1 ? start + 1 : start, this.#at);
   }
 
@@ -136,12 +137,12 @@ export class DerReader {
     return byte;
   }
 
-  /** X.690, 10.1: the definite form, in the fewest octets. Nothing here is longer than 24 bits of length can say. */
+  /** X.690, 10.1: the definite form, in the fewest octets. No length here needs more than 24 bits. */
   #length(): number {
     const first = this.#byte();
     if (first < 0x80) return first;
     const octets = first & 0x7f;
-    if (octets === 0 || octets > 3) throw new DerError('an indefinite or monstrous length');
+    if (octets === 0 || octets > 3) throw new DerError('an indefinite or oversized length');
     let length = 0;
     for (let i = 0; i < octets; i += 1) length = length * 256 + this.#byte();
     if (length < 0x80 || length < 256 ** (octets - 1)) throw new DerError('a length in too many octets');

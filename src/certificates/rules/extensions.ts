@@ -101,7 +101,7 @@ const read = <T extends object>(
 const boolean = (content: Uint8Array | null): boolean => {
   if (content === null) return false;
   const [value] = content;
-  if (content.length !== 1 || (value !== 0 && value !== 0xff)) throw new DerError('a malformed truth value');
+  if (content.length !== 1 || (value !== 0 && value !== 0xff)) throw new DerError('a malformed boolean');
   return value === 0xff;
 };
 

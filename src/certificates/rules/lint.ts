@@ -131,16 +131,10 @@ const lints: readonly Lint[] = [
  * Compares a certificate with its order and its profile.
  * @returns one finding for each difference
  */
-export const lintCertificate = (certificate: LintCase): readonly Finding[] =>
-  lints
-    .filter(({ holds }) => !holds(certificate))
-    .map(({ code, broken }) =>
-      error(
-        code,
-        certificate.order.commonName,
-        `The certificate does not match its order and was discarded. ${broken}`,
-        {
-          serial: certificate.order.serial,
-        },
-      ),
-    );
+export const lintCertificate = (certificate: LintCase): readonly Finding[] => {
+  const { commonName, serial } = certificate.order;
+  const failed = lints.filter(({ holds }) => !holds(certificate));
+  return failed.map(({ code, broken }) =>
+    error(code, commonName, `The certificate does not match its order and was discarded. ${broken}`, { serial }),
+  );
+};

@@ -17,9 +17,9 @@ export interface PresentedRequest {
 /** A request for an RSA-4096 key is about 1.7 kB. The limit applies before parsing, because the parser could be attacked. */
 export const MAX_REQUEST_BYTES = 16 * 1_024;
 
-interface Rule<T> {
+interface KeyRule {
   readonly code: string;
-  readonly keptBy: (subject: T) => boolean;
+  readonly allows: (key: PublicKeyReading) => boolean;
   readonly refusal: string;
 }
 
@@ -28,79 +28,64 @@ const MIN_EXPONENT = 65_537n;
 const MAX_EXPONENT = 0xffff_ffffn;
 
 /** Rules for public keys, in the order of checking. NSS only supports RSA and ECDSA here; it refuses Ed25519 (NSS 3.87). */
-const keyRules: readonly Rule<PublicKeyReading>[] = [
+const keyRules: readonly KeyRule[] = [
   {
     code: 'key_kind_refused',
-    keptBy: (key) => key.kind !== 'other',
+    allows: (key) => key.kind !== 'other',
     refusal: 'The key is neither RSA nor ECDSA. Create it with `certutil -R`, or with `certutil -R -k ec -q nistp256`.',
   },
   {
     code: 'curve_refused',
-    keptBy: (key) => key.kind !== 'ec' || CURVES.includes(key.curve),
+    allows: (key) => key.kind !== 'ec' || CURVES.includes(key.curve),
     refusal: 'The elliptic curve is neither P-256 nor P-384.',
   },
   {
     // RFC 5480, 2.2: the form that every implementation must support, and that NSS writes.
     code: 'point_compressed',
-    keptBy: (key) => key.kind !== 'ec' || key.pointIsUncompressed,
+    allows: (key) => key.kind !== 'ec' || key.pointIsUncompressed,
     refusal: 'The elliptic-curve point is compressed. It must be uncompressed.',
   },
   {
     code: 'rsa_key_too_short',
-    keptBy: (key) => key.kind !== 'rsa' || key.modulusBits >= 2_048,
+    allows: (key) => key.kind !== 'rsa' || key.modulusBits >= 2_048,
     refusal: 'The RSA key has fewer than 2048 bits.',
   },
   {
     code: 'rsa_key_too_long',
-    keptBy: (key) => key.kind !== 'rsa' || key.modulusBits <= 4_096,
+    allows: (key) => key.kind !== 'rsa' || key.modulusBits <= 4_096,
     refusal: 'The RSA key has more than 4096 bits.',
   },
   {
     code: 'rsa_modulus_even',
-    keptBy: (key) => key.kind !== 'rsa' || key.modulusIsOdd,
+    allows: (key) => key.kind !== 'rsa' || key.modulusIsOdd,
     refusal: 'The RSA modulus is even, so it cannot be the product of two large primes.',
   },
   {
     // NIST SP 800-89, 5.3.3: odd and at least 2^16 + 1. More than 32 bits would only make verification slower.
     code: 'rsa_exponent_refused',
-    keptBy: (key) =>
+    allows: (key) =>
       key.kind !== 'rsa' || (key.exponent % 2n === 1n && key.exponent >= MIN_EXPONENT && key.exponent <= MAX_EXPONENT),
     refusal: 'The RSA public exponent is not an odd number from 65537 to 4294967295.',
   },
 ];
-
-/** Rules for requests, in the order of checking. */
-const requestRules: readonly Rule<PresentedRequest>[] = [
-  {
-    code: 'request_too_large',
-    keptBy: (request) => request.sizeBytes <= MAX_REQUEST_BYTES,
-    refusal: `The certificate request is larger than ${MAX_REQUEST_BYTES} bytes.`,
-  },
-  ...keyRules.map(({ code, keptBy, refusal }) => ({
-    code,
-    keptBy: (request: PresentedRequest) => keptBy(request.key),
-    refusal,
-  })),
-  {
-    code: 'possession_not_proven',
-    keptBy: (request) => request.provesPossession(),
-    refusal: 'The request is not signed with the private key that belongs to its public key.',
-  },
-];
-
-const firstBroken = <T>(rules: readonly Rule<T>[], asked: T, subject: string): Finding | null => {
-  const broken = rules.find((rule) => !rule.keptBy(asked));
-  return broken === undefined ? null : error(broken.code, subject, broken.refusal);
-};
 
 /**
  * Decides whether a certificate may be issued for the key of a request.
  * @param subject the subject of the finding
  * @returns a finding for the first broken rule, or null
  */
-export const judgeRequest = (request: PresentedRequest, subject: string): Finding | null =>
-  firstBroken(requestRules, request, subject);
+export const judgeRequest = (request: PresentedRequest, subject: string): Finding | null => {
+  if (request.sizeBytes > MAX_REQUEST_BYTES)
+    return error('request_too_large', subject, `The certificate request is larger than ${MAX_REQUEST_BYTES} bytes.`);
+  const refusal = judgePublicKey(request.key, subject);
+  if (refusal !== null) return refusal;
+  if (request.provesPossession()) return null;
+  const message = 'The request is not signed with the private key that belongs to its public key.';
+  return error('possession_not_proven', subject, message);
+};
 
 /** Applies the same rules to a public key without a request, for example one that this service generated or recorded earlier. */
-export const judgePublicKey = (key: PublicKeyReading, subject: string): Finding | null =>
-  firstBroken(keyRules, key, subject);
+export const judgePublicKey = (key: PublicKeyReading, subject: string): Finding | null => {
+  const broken = keyRules.find((rule) => !rule.allows(key));
+  return broken === undefined ? null : error(broken.code, subject, broken.refusal);
+};

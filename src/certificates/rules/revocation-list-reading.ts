@@ -57,7 +57,7 @@ const list = (der: Uint8Array): RevocationListReading => {
 };
 
 const signedPart = (tbs: DerReader) => {
-  if (tbs.integer() !== '01') throw new DerError('a list of another version than 2');
+  if (tbs.integer() !== '01') throw new DerError('a version other than 2');
   const head = {
     signatureAlgorithm: readAlgorithm(tbs),
     issuer: readName(tbs),
@@ -66,11 +66,13 @@ const signedPart = (tbs: DerReader) => {
     // RFC 5280, 5.1.2.6: without entries, the whole field is absent.
     entries: entriesIn(tbs.insideOptional(Tag.sequence)),
   };
-  const extensions = extensionsIn(tbs.inside(0xa0));
+  const explicit = tbs.inside(0xa0);
+  const extensions = extensionsIn(explicit.inside(Tag.sequence));
+  explicit.end();
   tbs.end();
   const number = extensions.get(ListExtension.number);
   const keyId = extensions.get(ListExtension.authorityKeyId);
-  if (!number || !keyId || extensions.size !== 2) throw new DerError('other extensions than number and key id');
+  if (!number || !keyId || extensions.size !== 2) throw new DerError('extensions other than number and key id');
   return { ...head, number: small(number.integer()), authorityKeyId: keyId.inside(Tag.sequence).hex(0x80) };
 };
 
@@ -87,20 +89,12 @@ const entriesIn = (entries: DerReader | null): RevokedReading[] => {
 };
 
 const reasonIn = (entry: DerReader): number => {
-  const reason = listed(entry.inside(Tag.sequence)).get(ListExtension.reason);
-  if (!reason) throw new DerError('an entry with another extension than its reason');
-  return Number.parseInt(reason.hex(ENUMERATED), 16);
+  const reason = extensionsIn(entry.inside(Tag.sequence)).get(ListExtension.reason);
+  if (!reason) throw new DerError('an entry with an extension other than its reason');
+  return Number.parseInt(reason.hex(Tag.enumerated), 16);
 };
 
-const ENUMERATED = 0x0a;
-
-const extensionsIn = (explicit: DerReader): Map<string, DerReader> => {
-  const extensions = explicit.inside(Tag.sequence);
-  explicit.end();
-  return listed(extensions);
-};
-
-const listed = (extensions: DerReader): Map<string, DerReader> => {
+const extensionsIn = (extensions: DerReader): Map<string, DerReader> => {
   const found = new Map<string, DerReader>();
   while (!extensions.isAtEnd) {
     const extension = extensions.inside(Tag.sequence);
@@ -114,11 +108,11 @@ const listed = (extensions: DerReader): Map<string, DerReader> => {
 
 /** At most 52 bits, which no CA will ever reach. */
 const small = (digits: string): number => {
-  if (digits.length > 13) throw new DerError('a monstrous number');
+  if (digits.length > 13) throw new DerError('an oversized number');
   return Number.parseInt(digits, 16);
 };
 
 const wholeBytes = (bits: Uint8Array): Uint8Array => {
-  if (bits[0] !== 0) throw new DerError('a signature that is not of whole bytes');
+  if (bits[0] !== 0) throw new DerError('a signature with unused bits');
   return bits.subarray(1);
 };

@@ -1,7 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
-import { instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { SerialNumber } from './serial.ts';
-import type { Validity } from './validity.ts';
+import { type Validity, wholeSecond } from './validity.ts';
 
 /**
  * The reasons for a revocation, with their codes in RFC 5280, 5.3.1. As the RFC recommends, `unspecified` has no code. Reasons for CAs and
@@ -39,8 +39,6 @@ export interface RevocationListOrder {
 
 /** Jobs only run if the clocks of service and arbiter differ by at most 30 s, so no list or entry is in the arbiter's future. */
 const BACKDATE_MS = MINUTE_MS;
-
-const wholeSecond = (at: Instant): Instant => instant(Math.floor(at / SECOND_MS) * SECOND_MS);
 
 /** The time to write for a list or an entry that is made now. */
 export const revocationTime = (now: Instant): Instant => wholeSecond(plus(now, -BACKDATE_MS));

@@ -22,49 +22,33 @@ export interface CaStanding {
 /** Why the hosts of this instance must not trust a CA. */
 export const trustObstacles = (ca: Authority | null, instanceId: string, subject: string): Finding[] => {
   if (ca?.instanceId !== instanceId) return [notOfInstance(subject)];
-  return ca.distrustedAt === null
-    ? []
-    : [
-        error(
-          'ca_distrusted',
-          subject,
-          `${ca.subject} was distrusted, which cannot be undone. Create the next generation with a campaign of kind "ca-rollover".`,
-        ),
-      ];
+  if (ca.distrustedAt === null) return [];
+  const message = `${ca.subject} was distrusted, which cannot be undone. Create the next generation with a campaign of kind "ca-rollover".`;
+  return [error('ca_distrusted', subject, message)];
 };
 
-/**
- * Why the hosts of this instance must not distrust a CA.
- * @param issuerId the generation that issues now
- * @param users the names of clusters and arbiters that still use one of its certificates
- */
+interface CaUsage {
+  readonly instanceId: string;
+  /** The generation that issues now. */
+  readonly issuerId: string | null;
+  /** The names of clusters and arbiters that still use a certificate from the CA. */
+  readonly users: readonly string[];
+}
+
+/** Why the hosts of this instance must not distrust a CA. */
 export const distrustObstacles = (
   ca: Authority | null,
-  {
-    instanceId,
-    issuerId,
-    users,
-  }: { readonly instanceId: string; readonly issuerId: string | null; readonly users: readonly string[] },
+  { instanceId, issuerId, users }: CaUsage,
   subject: string,
 ): Finding[] => {
   if (ca?.instanceId !== instanceId) return [notOfInstance(subject)];
-  if (ca.id === issuerId)
-    return [
-      error(
-        'ca_issues',
-        subject,
-        `${ca.subject} is the CA that issues certificates now. Replace it first, with a campaign of kind "ca-rollover".`,
-      ),
-    ];
+  if (ca.id === issuerId) {
+    const message = `${ca.subject} is the CA that issues certificates now. Replace it first, with a campaign of kind "ca-rollover".`;
+    return [error('ca_issues', subject, message)];
+  }
   if (users.length === 0) return [];
-  return [
-    error(
-      'ca_in_use',
-      subject,
-      `${users.join(', ')} still use certificates from ${ca.subject}, and would be refused at the next connection. Rotate these certificates first.`,
-      { users: users.length },
-    ),
-  ];
+  const message = `${users.join(', ')} still use certificates from ${ca.subject}, and would be refused at the next connection. Rotate these certificates first.`;
+  return [error('ca_in_use', subject, message, { users: users.length })];
 };
 
 const notOfInstance = (subject: string): Finding =>

@@ -8,7 +8,7 @@ export interface Validity {
   readonly notAfter: Instant;
 }
 
-const wholeSecond = (at: Instant): Instant => instant(Math.floor(at / SECOND_MS) * SECOND_MS);
+export const wholeSecond = (at: Instant): Instant => instant(Math.floor(at / SECOND_MS) * SECOND_MS);
 
 /**
  * The validity of a certificate issued now: slightly backdated, and for the profile's lifetime. It ends with its issuer at the latest.

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { Pkcs11Config } from '../../platform/config/pkcs11-config.ts';
 import { Secret } from '../../platform/crypto/secret.ts';
-import { isWrongPin, pinRefused, pinUnreadable, tokenFinding } from './token-findings.ts';
+import { isWrongPin, pinRefused, pinUnreadable, tokenFinding, type ToolFailure } from './token-findings.ts';
 
 const TOOL = 'pkcs11-tool';
 /** The failover of a network HSM takes seconds. A step of a job has far more time than this. */
@@ -46,10 +46,7 @@ export class Pkcs11Tool {
    * @returns its standard output, or a finding from `tokenFinding`
    */
   runWithoutPin(command: readonly string[]): Promise<Result<Buffer>> {
-    return this.#inTurn(async () => {
-      const answer = await started([...this.#place(), ...command], null, new Uint8Array());
-      return answer.failure === null ? succeed(answer.output) : fail(tokenFinding(answer.failure, this.token));
-    });
+    return this.#inTurn(() => this.#execute(command, null, NOTHING));
   }
 
   #inTurn(work: () => Promise<Result<Buffer>>): Promise<Result<Buffer>> {
@@ -58,21 +55,19 @@ export class Pkcs11Tool {
     return answer;
   }
 
-  #place(): readonly string[] {
+  async #execute(command: readonly string[], pin: Secret | null, input: Uint8Array): Promise<Result<Buffer>> {
     const { module, token } = this.#config;
-    return ['--module', module, '--token-label', token];
+    const { output, failure } = await spawnTool(['--module', module, '--token-label', token, ...command], pin, input);
+    return failure === null ? succeed(output) : fail(tokenFinding(failure, token));
   }
 
   async #runNow(command: readonly string[], input: Uint8Array): Promise<Result<Buffer>> {
     const pin = this.#pin();
     if (pin === null) return fail(pinUnreadable(this.token));
     if (pin.reveal() === this.#refusedPin?.reveal()) return fail(pinRefused(this.token, 'CKR_PIN_INCORRECT'));
-    const login = ['--login', '--pin', `env:${PIN_VARIABLE}`];
-    const answer = await started([...this.#place(), ...login, ...command], pin, input);
-    if (answer.failure === null) return succeed(answer.output);
-    const finding = tokenFinding(answer.failure, this.token);
-    if (isWrongPin(finding)) this.#refusedPin = pin;
-    return fail(finding);
+    const answer = await this.#execute(['--login', '--pin', `env:${PIN_VARIABLE}`, ...command], pin, input);
+    if (answer.findings.some(isWrongPin)) this.#refusedPin = pin;
+    return answer;
   }
 
   /** Not cached, so that the PIN can be changed while the service runs. */
@@ -90,10 +85,10 @@ const NOTHING = Buffer.alloc(0);
 
 interface Ended {
   readonly output: Buffer;
-  readonly failure: Parameters<typeof tokenFinding>[0] | null;
+  readonly failure: ToolFailure | null;
 }
 
-const started = (options: readonly string[], pin: Secret | null, input: Uint8Array): Promise<Ended> =>
+const spawnTool = (options: readonly string[], pin: Secret | null, input: Uint8Array): Promise<Ended> =>
   new Promise((resolve) => {
     const limits = { timeout: DEADLINE_MS, killSignal: 'SIGKILL', maxBuffer: MAX_ANSWER_BYTES } as const;
     const env = { ...withoutOurs(process.env), LC_ALL: 'C', ...(pin === null ? {} : { [PIN_VARIABLE]: pin.reveal() }) };
@@ -101,11 +96,11 @@ const started = (options: readonly string[], pin: Secret | null, input: Uint8Arr
       resolve({ output, failure: error === null ? null : failureOf(error, stderr.toString('utf8')) });
     try {
       const child = execFile(TOOL, options, { ...limits, env, encoding: 'buffer' }, end);
-      // A tool that ends before it has read everything is told of by its exit, not by a broken pipe.
+      // If the tool exits before it has read its input, report its exit code and not the broken pipe.
       child.stdin?.on('error', () => undefined);
       child.stdin?.end(input);
     } catch (thrown) {
-      // Of some failures to start a process (E2BIG, ENOMEM) Node does not tell the callback.
+      // Node throws some spawn errors (E2BIG, ENOMEM) instead of passing them to the callback.
       end(thrown as ExecFileException, NOTHING, NOTHING);
     }
   });

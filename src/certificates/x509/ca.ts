@@ -5,7 +5,7 @@ import { caCommonName } from '../rules/subject.ts';
 import { validityAt } from '../rules/validity.ts';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { issueSelfSigned, type IssuedCertificate } from './issue.ts';
+import { issueSelfSigned } from './issue.ts';
 import { acceptPublicKey } from './public-key.ts';
 import type { Signer } from './signer.ts';
 
@@ -38,8 +38,4 @@ export const orderCa = (
 };
 
 /** Creates the ordered self-signed certificate. Fails as `Issuer.issue` does. */
-export const createCa = (
-  order: CertificateOrder,
-  profile: Profile,
-  signer: Signer,
-): Promise<Result<IssuedCertificate>> => issueSelfSigned(order, profile, signer);
+export const createCa = issueSelfSigned;

@@ -149,7 +149,15 @@ const signAndReread = async (
   if (!signature.ok) return signature;
   const der = template.certificate(tbs, signature.value);
   const problems = reread(der, order, profile, signing);
-  return problems.length === 0 ? succeed(issuedCertificate(der, order)) : fail(...problems);
+  if (problems.length > 0) return fail(...problems);
+  const { serial, validity } = order;
+  return succeed({
+    der,
+    pem: encodePem('CERTIFICATE', der),
+    serial,
+    fingerprint: hash('sha256', der, 'hex'),
+    validity,
+  });
 };
 
 const signatureOf = async (tbs: Uint8Array, signer: Signer, order: CertificateOrder): Promise<Result<Uint8Array>> => {
@@ -180,14 +188,6 @@ const reread = (
   };
   return lintCertificate({ reading, witness, issuer, order, profile });
 };
-
-const issuedCertificate = (der: Buffer, { serial, validity }: CertificateOrder): IssuedCertificate => ({
-  der,
-  pem: encodePem('CERTIFICATE', der),
-  serial,
-  fingerprint: hash('sha256', der, 'hex'),
-  validity,
-});
 
 const signerFailed = ({ commonName, serial }: CertificateOrder, why: string): Finding =>
   error('signer_failed', commonName, `The certificate could not be issued. ${why}`, { serial });

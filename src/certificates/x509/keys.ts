@@ -19,24 +19,17 @@ const generate = promisify(generateKeyPair);
  * Creates a key pair in the thread pool, which blocks the event loop only for milliseconds. In JavaScript it would take seconds.
  */
 export const generateKeys = async (kind: KeyKind): Promise<KeyPair> => {
-  const { publicKey, privateKey } = await generated(kind);
+  const { publicKey, privateKey } = await GENERATORS[kind]();
   const accepted = acceptPublicKey(publicKey.export({ type: 'spki', format: 'der' }), kind);
   if (!accepted.ok) throw new Error(`a new ${kind} key breaks the rules for keys`);
   const pem = privateKey.export({ type: 'pkcs8', format: 'pem' });
   return { privateKeyPem: new Secret(pem.toString()), publicKey: accepted.value };
 };
 
-const generated = (kind: KeyKind): Promise<KeyPairKeyObjectResult> => {
-  switch (kind) {
-    case 'p256':
-      return generate('ec', { namedCurve: 'prime256v1' });
-    case 'p384':
-      return generate('ec', { namedCurve: 'secp384r1' });
-    case 'rsa2048':
-      return generate('rsa', { modulusLength: 2_048 });
-    case 'rsa3072':
-      return generate('rsa', { modulusLength: 3_072 });
-    case 'rsa4096':
-      return generate('rsa', { modulusLength: 4_096 });
-  }
+const GENERATORS: Readonly<Record<KeyKind, () => Promise<KeyPairKeyObjectResult>>> = {
+  p256: () => generate('ec', { namedCurve: 'prime256v1' }),
+  p384: () => generate('ec', { namedCurve: 'secp384r1' }),
+  rsa2048: () => generate('rsa', { modulusLength: 2_048 }),
+  rsa3072: () => generate('rsa', { modulusLength: 3_072 }),
+  rsa4096: () => generate('rsa', { modulusLength: 4_096 }),
 };

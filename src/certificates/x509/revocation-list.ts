@@ -52,37 +52,23 @@ export const signRevocationList = async (
 };
 
 const VERSION_2 = derNumber(1);
-const ENUMERATED = 0x0a;
 /** `[0] EXPLICIT Extensions` */
 const EXTENSIONS = 0xa0;
 
-const tbsOf = (
-  { number, thisUpdate, nextUpdate, entries }: RevocationListOrder,
-  { nameDer, keyId }: ListIssuer,
-  algorithm: Buffer,
-): Buffer =>
-  der(
-    Tag.sequence,
-    ...[VERSION_2, algorithm, nameDer, derTime(thisUpdate), derTime(nextUpdate)],
-    ...(entries.length === 0 ? [] : [der(Tag.sequence, ...entries.map(entryDer))]),
-    der(
-      EXTENSIONS,
-      der(
-        Tag.sequence,
-        extension(ListExtension.authorityKeyId, der(Tag.sequence, der(0x80, Buffer.from(keyId, 'hex')))),
-        extension(ListExtension.number, derNumber(number)),
-      ),
-    ),
-  );
+const tbsOf = (order: RevocationListOrder, { nameDer, keyId }: ListIssuer, algorithm: Buffer): Buffer => {
+  const head = [VERSION_2, algorithm, nameDer, derTime(order.thisUpdate), derTime(order.nextUpdate)];
+  const entries = order.entries.length === 0 ? [] : [der(Tag.sequence, ...order.entries.map(entryDer))];
+  const authority = extension(ListExtension.authorityKeyId, der(Tag.sequence, der(0x80, Buffer.from(keyId, 'hex'))));
+  const number = extension(ListExtension.number, derNumber(order.number));
+  return der(Tag.sequence, ...head, ...entries, der(EXTENSIONS, der(Tag.sequence, authority, number)));
+};
 
 const entryDer = ({ serial, revokedAt, reason }: RevokedEntry): Buffer => {
   const code = REVOCATION_REASONS[reason];
-  return der(
-    Tag.sequence,
-    der(Tag.integer, Buffer.from(serial, 'hex')),
-    derTime(revokedAt),
-    ...(code === null ? [] : [der(Tag.sequence, extension(ListExtension.reason, der(ENUMERATED, Buffer.of(code))))]),
-  );
+  const parts = [der(Tag.integer, Buffer.from(serial, 'hex')), derTime(revokedAt)];
+  if (code !== null)
+    parts.push(der(Tag.sequence, extension(ListExtension.reason, der(Tag.enumerated, Buffer.of(code)))));
+  return der(Tag.sequence, ...parts);
 };
 
 /** None of the extensions is critical (RFC 5280, 5.2.1, 5.2.3, 5.3.1). */

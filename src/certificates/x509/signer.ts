@@ -34,27 +34,16 @@ const signInThreadPool = promisify(sign);
  * directly, because they take only 0.03 and 0.3 ms. Another thread would cost more than a P-256 signature itself (measured: a third of the
  * whole cost of a certificate, and an eighth with RSA-2048).
  */
-class LocalSigner implements Signer {
-  readonly publicKeySpki: Uint8Array;
-  readonly algorithm: SignatureAlgorithm;
-  readonly #key: KeyObject;
-  readonly #digest: string;
-  readonly #isQuick: boolean;
-
-  constructor(key: KeyObject, publicKeySpki: Uint8Array) {
-    this.#key = key;
-    this.publicKeySpki = publicKeySpki;
-    this.algorithm = algorithmOf(key);
-    this.#digest = this.algorithm === 'ecdsa-sha384' ? 'sha384' : 'sha256';
-    this.#isQuick = this.algorithm === 'ecdsa-sha256' || (key.asymmetricKeyDetails?.modulusLength ?? Infinity) <= 2_048;
-  }
-
-  sign(tbs: Uint8Array): Promise<Uint8Array> {
-    return this.#isQuick
-      ? Promise.resolve(sign(this.#digest, tbs, this.#key))
-      : signInThreadPool(this.#digest, tbs, this.#key);
-  }
-}
+const signerWith = (key: KeyObject, publicKeySpki: Uint8Array): Signer => {
+  const algorithm = algorithmOf(key);
+  const digest = algorithm === 'ecdsa-sha384' ? 'sha384' : 'sha256';
+  const isQuick = algorithm === 'ecdsa-sha256' || (key.asymmetricKeyDetails?.modulusLength ?? Infinity) <= 2_048;
+  return {
+    publicKeySpki,
+    algorithm,
+    sign: (tbs) => (isQuick ? Promise.resolve(sign(digest, tbs, key)) : signInThreadPool(digest, tbs, key)),
+  };
+};
 
 /** Each curve uses the digest that matches its strength (RFC 5480, 4). */
 const algorithmOf = (key: KeyObject): SignatureAlgorithm => {
@@ -72,7 +61,7 @@ export const localSigner = (privateKeyPem: Secret): Result<Signer> => {
     return fail(error('signing_key_unreadable', 'signingKey', 'The signing key is not a private key in PEM.'));
   }
   const accepted = acceptPublicKey(createPublicKey(key).export({ type: 'spki', format: 'der' }), 'signingKey');
-  return accepted.ok ? succeed(new LocalSigner(key, accepted.value.spki)) : accepted;
+  return accepted.ok ? succeed(signerWith(key, accepted.value.spki)) : accepted;
 };
 
 const readPrivateKey = (pem: Secret): KeyObject | null => {
