@@ -13,7 +13,7 @@ import { Renewal } from './renewal.entity.ts';
 export const ROTATE = 'rotate' satisfies JobKindName;
 
 /** All other certificates are, or were last, in a live NSS database. */
-const NOT_IN_USE: readonly string[] = ['reserved', 'issued', 'discarded', 'superseded'];
+const NOT_IN_USE: readonly CertificateState[] = ['reserved', 'issued', 'discarded', 'superseded'];
 
 /** A cluster, or a qnetd instance. */
 export type HeldTarget = Pick<Renewal, 'id' | 'arbiterId'>;
@@ -29,10 +29,7 @@ export class CertificatesInUseStore {
         ? { clusterId: id, purpose: 'client' as const }
         : { caId: In(await this.generationsOf(session, id)), purpose: 'server' as const };
     const certificates = await session.manager.find(Certificate, {
-      where: {
-        state: Not(In(NOT_IN_USE)) as never as CertificateState,
-        ...shownBy,
-      },
+      where: { state: Not(In<CertificateState>(NOT_IN_USE)), ...shownBy },
       order: { id: 'ASC' },
     });
     // Only the newest of each node: an older one may not be marked as replaced.
@@ -45,9 +42,8 @@ export class CertificatesInUseStore {
     return rows.map(({ id }) => id);
   }
 
-  async authorities(session: Session, ids: readonly string[]): Promise<ReadonlyMap<string, CertificateAuthority>> {
-    const rows = await session.manager.findBy(CertificateAuthority, { id: In([...new Set(ids)]) });
-    return new Map(rows.map((row) => [row.id, row]));
+  issuersOf(session: Session, certificates: readonly Certificate[]): Promise<CertificateAuthority[]> {
+    return session.manager.findBy(CertificateAuthority, { id: In(certificates.map(({ caId }) => caId)) });
   }
 
   async voteOf(session: Session, clusterId: string): Promise<string> {

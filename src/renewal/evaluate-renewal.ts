@@ -14,7 +14,7 @@ import type { Renewal } from './renewal.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';
 
 /** Only the process that ran a job reports its end. If that process died, this check finds out. */
-const JOB_CHECK_MS = 5 * MINUTE_MS;
+export const JOB_CHECK_MS = 5 * MINUTE_MS;
 
 /** `judged` is null while a job for the target is under way. */
 export interface Evaluated {

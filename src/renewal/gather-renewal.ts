@@ -4,6 +4,7 @@ import { RolloversStore } from './campaigns/rollovers.store.ts';
 import type { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { SERVER_COMMON_NAME } from '../certificates/rules/subject.ts';
+import { RotationSchedules } from './rotation-schedules.ts';
 import type { Hours } from './rules/begin.ts';
 import type { CaState, OnRecord, RenewalInput } from './rules/reasons.ts';
 import { keyOfCertificate } from '../certificates/x509/certificate-key.ts';
@@ -13,7 +14,6 @@ import { CertificatesInUseStore } from './certificates-in-use.store.ts';
 import { ConnectedNodes } from './connected-nodes.ts';
 import { RenewalPolicies } from './renewal-policies.ts';
 import type { Renewal } from './renewal.entity.ts';
-import { RotationCalendar } from './rotation-calendar.ts';
 
 /** Everything that the decision about one target is based on. */
 export interface Gathered {
@@ -39,7 +39,7 @@ export class GatherRenewal {
     private readonly clusters: ClustersStore,
     private readonly arbiters: ArbitersStore,
     private readonly policies: RenewalPolicies,
-    private readonly calendar: RotationCalendar,
+    private readonly schedules: RotationSchedules,
     private readonly connections: ConnectedNodes,
     private readonly rollovers: RolloversStore,
   ) {}
@@ -59,12 +59,9 @@ export class GatherRenewal {
       connected: await this.connections.of(cluster),
     };
     const { customerId, arbiterId } = cluster;
-    const hours = await this.calendar.of(session, { clusterId: id, customerId, arbiterId });
-    return {
-      ...(await this.inputs(session, 'cluster', id, target)),
-      hours,
-      vote: await this.inUse.voteOf(session, id),
-    };
+    const hours = await this.schedules.hoursOf(session, { clusterId: id, customerId, arbiterId });
+    const inputs = await this.inputs(session, 'cluster', id, target);
+    return { inputs, hours, vote: await this.inUse.voteOf(session, id) };
   }
 
   private async ofInstance(session: Session, id: string): Promise<Gathered | null> {
@@ -77,31 +74,27 @@ export class GatherRenewal {
       hosts: new Map([[arbiter.id, arbiter.name]]),
       connected: new Map<string, null>(),
     };
-    const hours = await this.calendar.of(session, { arbiterId: arbiter.id });
-    return { ...(await this.inputs(session, 'instance', id, target)), hours, vote: '' };
+    const hours = await this.schedules.hoursOf(session, { arbiterId: arbiter.id });
+    return { inputs: await this.inputs(session, 'instance', id, target), hours, vote: '' };
   }
 
   private async inputs(session: Session, kind: Renewal['kind'], id: string, target: TargetHosts) {
     const certificates = await this.inUse.of(session, { kind, id });
-    const authorities = await this.inUse.authorities(
-      session,
-      certificates.map(({ caId }) => caId),
-    );
-    const inCampaign = await this.casInCampaigns(session, [...authorities.values()]);
+    const authorities = await this.inUse.issuersOf(session, certificates);
+    const inCampaign = await this.casInCampaigns(session, authorities);
     const { customerId, expectedSubject, hosts, connected } = target;
     const key = { kind: kind === 'cluster' ? 'client' : 'server', customerId } as const;
     const { policy, since: policySince } = await this.policies.inForce(session, key);
-    const inputs = certificates.flatMap((certificate): RenewalInput[] => {
+    return certificates.flatMap((certificate): RenewalInput[] => {
       const hostId = certificate.nodeId ?? '';
       const host = hosts.get(hostId);
-      const authority = authorities.get(certificate.caId);
+      const authority = authorities.find((one) => one.id === certificate.caId);
       const onRecord = host === undefined ? null : recordOf(certificate, host);
       if (!onRecord || !authority) return [];
       const ca = caStateOf(authority, inCampaign);
       const isConnected = connected.get(hostId) ?? null;
       return [{ certificate: onRecord, policy, policySince, ca, expectedSubject, connected: isConnected }];
     });
-    return { inputs };
   }
 
   /** CAs whose certificates a campaign replaces in waves. Automatic renewal must not get ahead of those waves. */
@@ -116,7 +109,7 @@ export class GatherRenewal {
 }
 
 /**
- * Whoever revokes a certificate because its key leaked, or because its node should not have one, does not want the service to issue
+ * A user who revokes a certificate because its key leaked, or because its node should not have one, does not want the service to issue
  * another to that node. Only the reason `superseded` asks for a replacement.
  */
 const isWithdrawn = ({ state, revocationReason }: Certificate): boolean =>

@@ -25,9 +25,7 @@ export class RenewalMetrics implements OnModuleInit {
   private async read(scope: Scope): Promise<readonly Buffer[]> {
     const due = new GaugeFamily('umpire_certificates_due', 'Certificates that have to be replaced, by reason.');
     try {
-      const counts = new Map(
-        (await this.renewals.dueByReason(this.database.read, scope)).map((one) => [one.reason, one.count]),
-      );
+      const counts = await this.renewals.dueByReason(this.database.read, scope);
       for (const reason of RENEWAL_REASONS) due.set(labelText({ reason }), counts.get(reason) ?? 0);
     } catch (thrown) {
       this.log.warn(thrown);

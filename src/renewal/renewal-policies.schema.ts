@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { RENEWED_KINDS, type RenewalSettings, type RenewedKind } from './rules/policy.ts';
+import { RENEWED_KINDS, type RenewalSettings } from './rules/policy.ts';
 import type { PolicyInForce } from './rules/settings.ts';
 import { iso, MINUTE_MS, type Instant } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 
-const certificates = z.enum(RENEWED_KINDS as readonly [RenewedKind, ...RenewedKind[]]);
+const certificates = z.enum(RENEWED_KINDS);
 
 export const policyParam = z.strictObject({
   certificates: certificates.describe('client: certificates of nodes; server: certificates of arbiters.'),
@@ -29,10 +29,7 @@ const renewBeforeMinutes = z
   );
 
 export const newPolicy = z.strictObject({ validityMinutes, renewBeforeMinutes: renewBeforeMinutes.default(null) });
-export const policyChange = z.strictObject({
-  validityMinutes: validityMinutes.optional(),
-  renewBeforeMinutes: renewBeforeMinutes.optional(),
-});
+export const policyChange = z.strictObject({ validityMinutes, renewBeforeMinutes }).partial();
 export type PolicyChange = z.output<typeof policyChange>;
 
 const settingsSchema = z.object({ validityMinutes, renewBeforeMinutes });

@@ -15,7 +15,6 @@ import { EvaluateRenewal } from './evaluate-renewal.ts';
 import { RenewalMetrics } from './renewal-metrics.ts';
 import { RenewalPoliciesModule } from './renewal-policies.module.ts';
 import { RenewalsController } from './renewals.controller.ts';
-import { RotationCalendar } from './rotation-calendar.ts';
 import { RotationSchedulesController } from './rotation-schedules.controller.ts';
 import { RotationSchedules } from './rotation-schedules.ts';
 import { RotationSchedulesStore } from './rotation-schedules.store.ts';
@@ -28,7 +27,7 @@ import { WatchRenewals } from './watch-renewals.ts';
   ],
   controllers: [RenewalsController, RotationSchedulesController],
   providers: [
-    ...[RotationSchedulesStore, RotationSchedules, RotationCalendar],
+    ...[RotationSchedulesStore, RotationSchedules],
     ...[CertificatesInUseStore, ConnectedNodes, GatherRenewal, EvaluateRenewal, RequestRotation],
     ...[WatchRenewals, RenewalMetrics],
   ],

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { RENEWAL_REASONS, type RenewalReason } from './rules/reasons.ts';
-import { iso, type Instant } from '../kernel/time.ts';
+import { withIsoTimes } from '../inventory/iso-times.ts';
+import { RENEWAL_REASONS } from './rules/reasons.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { Renewal } from './renewal.entity.ts';
 
-const reason = z.enum(RENEWAL_REASONS as readonly [RenewalReason, ...RenewalReason[]]);
+const reason = z.enum(RENEWAL_REASONS);
 const state = z.enum(['resting', 'due', 'asked']);
 
 export const renewalQuery = pageQuery.extend({
@@ -45,25 +45,7 @@ export const renewalSchema = z.object({
 });
 export const renewalPageSchema = pageOf(renewalSchema);
 
-const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
-
 export const presentRenewal = (row: Renewal) => ({
-  id: row.id,
+  ...withIsoTimes(row, 'since', 'dueAt', 'endsAt', 'lastCallAt', 'readyAt', 'updatedAt'),
   subject: { kind: row.kind, id: row.id },
-  customerId: row.customerId,
-  arbiterId: row.arbiterId,
-  state: row.state,
-  reason: row.reason,
-  message: row.message,
-  since: isoOrNull(row.since),
-  dueAt: isoOrNull(row.dueAt),
-  serials: [...row.serials],
-  endsAt: isoOrNull(row.endsAt),
-  lastCallAt: isoOrNull(row.lastCallAt),
-  waitsFor: row.waitsFor,
-  readyAt: isoOrNull(row.readyAt),
-  failures: row.failures,
-  finding: row.finding,
-  jobId: row.jobId,
-  updatedAt: iso(row.updatedAt),
 });

@@ -1,24 +1,19 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThanOrEqual, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
 import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import { type Filter, pageInScope } from '../inventory/filters.store.ts';
 import type { Subject } from '../inventory/maintenance/find-subject.ts';
 import { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import type { RenewedKind } from './rules/policy.ts';
 import type { RenewalReason } from './rules/reasons.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { insertRows, updateRow } from '../platform/database/rows.ts';
-import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
-import { Renewal, type RenewalState } from './renewal.entity.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
+import { insertRows } from '../platform/database/rows.ts';
+import { ownedBy, type Scope } from '../kernel/scope.ts';
+import { Renewal } from './renewal.entity.ts';
 
-export interface RenewalFilter {
-  readonly customerId?: string | undefined;
-  readonly clusterId?: string | undefined;
-  readonly arbiterId?: string | undefined;
-  readonly reason?: RenewalReason | undefined;
-  readonly state?: RenewalState | undefined;
-}
+type RenewalFilter = Filter<Renewal, 'customerId' | 'arbiterId' | 'reason' | 'state'> & { readonly clusterId?: string };
 
 @Injectable()
 export class RenewalsStore {
@@ -26,25 +21,11 @@ export class RenewalsStore {
     return session.manager.findOneBy(Renewal, { id, ...ownedBy(scope) });
   }
 
-  instance(session: Session, id: string): Promise<QnetdInstance | null> {
-    return session.manager.findOneBy(QnetdInstance, { id });
-  }
-
-  async page(
-    session: Session,
-    scope: Scope,
-    { customerId, clusterId, ...filter }: RenewalFilter,
-    request: PageRequest,
-  ): Promise<Page<Renewal>> {
-    const visible = narrowed(scope, customerId);
-    if (visible === null) return { items: [], next: null };
-    const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
-    // `findPage` adds its own condition on the id.
-    if (clusterId !== undefined) {
-      const one = await session.manager.findOneBy(Renewal, { ...given, ...ownedBy(visible), id: clusterId });
-      return { items: one ? [one] : [], next: null };
-    }
-    return findPage(session.manager, Renewal, { ...given, ...ownedBy(visible) }, request);
+  page(session: Session, scope: Scope, filter: RenewalFilter, request: PageRequest): Promise<Page<Renewal>> {
+    const { clusterId: id, ...columns } = filter;
+    // A cursor would replace the condition on the id, and one row needs no cursor.
+    const after = id === undefined ? request.after : null;
+    return pageInScope(session, Renewal, scope, { ...columns, id }, { ...request, after });
   }
 
   /** The targets to evaluate now, the longest overdue first. */
@@ -89,10 +70,7 @@ export class RenewalsStore {
   }
 
   /** How many certificates are due, by reason. */
-  async dueByReason(
-    session: Session,
-    scope: Scope,
-  ): Promise<readonly { readonly reason: RenewalReason; readonly count: number }[]> {
+  async dueByReason(session: Session, scope: Scope): Promise<ReadonlyMap<RenewalReason, number>> {
     const rows = await session.manager
       .createQueryBuilder(Renewal, 'renewal')
       .select('renewal.reason', 'reason')
@@ -100,7 +78,7 @@ export class RenewalsStore {
       .where({ state: Not('resting'), ...ownedBy(scope) })
       .groupBy('renewal.reason')
       .getRawMany<{ reason: RenewalReason; count: string | number }>();
-    return rows.map(({ reason, count }) => ({ reason, count: Number(count) }));
+    return new Map(rows.map(({ reason, count }) => [reason, Number(count)]));
   }
 
   async insert(tx: Transaction, ...rows: readonly Renewal[]): Promise<void> {
@@ -118,31 +96,25 @@ export class RenewalsStore {
     await tx.manager.delete(Renewal, { id });
   }
 
-  /** Has one target evaluated again, because a job has changed it. */
+  /** Schedules a new evaluation of one target, because a job has changed it. */
   async recheck(tx: Transaction, id: string, now: Instant): Promise<void> {
     await this.recheckAll(tx, { id }, now);
   }
 
-  /** Has all targets evaluated again that a changed policy applies to. */
+  /** Schedules a new evaluation of all targets that a changed policy applies to. */
   async recheckPolicy(tx: Transaction, kind: RenewedKind, customerId: string | null, now: Instant): Promise<void> {
     const whose = customerId === null ? {} : { customerId };
     await this.recheckAll(tx, { kind: kind === 'client' ? 'cluster' : 'instance', ...whose }, now);
   }
 
-  /** Has all due targets evaluated again that a new or deleted schedule applies to. */
+  /** Schedules a new evaluation of all due targets that a new or deleted schedule applies to. */
   async recheckSchedule(tx: Transaction, { clusterId, arbiterId, customerId }: Subject, now: Instant): Promise<void> {
-    const of: FindOptionsWhere<Renewal> =
-      clusterId !== null
-        ? { id: clusterId }
-        : arbiterId !== null
-          ? { kind: 'instance', arbiterId }
-          : customerId === null
-            ? {}
-            : { customerId };
-    await this.recheckAll(tx, { state: 'due', ...of }, now);
+    if (clusterId !== null) return this.recheckAll(tx, { state: 'due', id: clusterId }, now);
+    if (arbiterId !== null) return this.recheckAll(tx, { state: 'due', kind: 'instance', arbiterId }, now);
+    return this.recheckAll(tx, customerId === null ? { state: 'due' } : { state: 'due', customerId }, now);
   }
 
-  /** Has all targets evaluated again that do not yet know of a certificate revoked since then. */
+  /** Schedules a new evaluation of all targets that do not yet know of a certificate revoked since then. */
   async recheckRevoked(tx: Transaction, since: Instant, now: Instant): Promise<void> {
     const revoked = await tx.manager.find(Certificate, {
       select: { clusterId: true },
@@ -157,24 +129,19 @@ export class RenewalsStore {
     }
   }
 
-  /** Has all targets of an arbiter evaluated again if one of its CAs began to retire since then. */
+  /** Schedules a new evaluation of all targets of an arbiter if one of its CAs began to retire since then. */
   async recheckRetiring(tx: Transaction, since: Instant, now: Instant): Promise<void> {
     const authorities = await tx.manager.find(CertificateAuthority, {
       where: [{ retiringAt: MoreThan(since) }, { distrustedAt: MoreThan(since) }],
     });
-    for (const { instanceId } of authorities)
-      await tx.manager
-        .createQueryBuilder()
-        .update(Renewal)
-        .set({ lookAt: now, version: () => 'version + 1' })
-        .where('arbiter_id IN (SELECT arbiter_id FROM qnetd_instances WHERE id = :instanceId)', { instanceId })
-        .execute();
+    for (const { instanceId } of authorities) {
+      const instance = await tx.manager.findOneBy(QnetdInstance, { id: instanceId });
+      if (instance) await this.recheckAll(tx, { arbiterId: instance.arbiterId }, now);
+    }
   }
 
   /** The new version invalidates an evaluation under way, which does not know of the change. */
   private async recheckAll(tx: Transaction, which: FindOptionsWhere<Renewal>, now: Instant): Promise<void> {
-    const where = { id: Not(IsNull()), ...which };
-    await updateRow(tx, Renewal, where, { lookAt: now });
-    await tx.manager.increment(Renewal, where, 'version', 1);
+    await tx.manager.update(Renewal, which, { lookAt: now, version: () => 'version + 1' });
   }
 }

@@ -1,5 +1,6 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { error, type Finding } from '../kernel/finding.ts';
 import { afterFailure, type Due } from './rules/progress.ts';
@@ -13,14 +14,13 @@ import { Database } from '../platform/database/database.ts';
 import { theServiceAsCaller } from '../kernel/caller.ts';
 import { Refusal } from '../kernel/refusal.ts';
 import { ROTATE } from './certificates-in-use.store.ts';
-import { EvaluateRenewal } from './evaluate-renewal.ts';
+import { EvaluateRenewal, JOB_CHECK_MS } from './evaluate-renewal.ts';
 import type { Renewal } from './renewal.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';
 
 /** These refusals say nothing about the target itself: they are retried soon, and do not count as failures. */
 const TEMPORARY: readonly string[] = ['change_in_progress', 'service_frozen'];
 const RETRY_MS = 2 * MINUTE_MS;
-const JOB_CHECK_MS = 5 * MINUTE_MS;
 
 /** Requests the rotation of one target on behalf of the service itself. */
 @Injectable()
@@ -30,6 +30,7 @@ export class RequestRotation {
   constructor(
     private readonly database: Database,
     private readonly renewals: RenewalsStore,
+    private readonly arbiters: ArbitersStore,
     private readonly evaluate: EvaluateRenewal,
     private readonly requestJob: RequestJob,
     private readonly audit: AuditStore,
@@ -102,7 +103,7 @@ export class RequestRotation {
   private async jobFor({ kind, id, arbiterId }: Renewal): Promise<NewJob> {
     const asked = { kind: ROTATE, options: {}, dryRun: false } as const;
     if (kind === 'cluster') return { ...asked, clusterId: id };
-    const instance = await this.renewals.instance(this.database.read, id);
+    const instance = await this.arbiters.findInstance(this.database.read, id);
     return { ...asked, arbiterId, options: instance ? { ...instanceOptions(instance) } : {} };
   }
 

@@ -8,13 +8,12 @@ import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
-import { type Caller } from '../kernel/caller.ts';
+import type { Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
-import type { RotationSchedule } from './rotation-schedule.entity.ts';
 import { RotationSchedules } from './rotation-schedules.ts';
 import { RotationSchedulesStore } from './rotation-schedules.store.ts';
 import {
@@ -50,17 +49,16 @@ export class RotationSchedulesController {
   ) {
     const schedule = await this.schedules.create(caller, body);
     response.setHeader('Location', `/v1/rotation-schedules/${schedule.id}`);
-    return withEtag(response, this.shown(schedule));
+    return withEtag(response, presentSchedule(schedule, this.clock.now()));
   }
 
   @Get()
   @Requires('read')
   @Answers(200, 'The schedules, newest first.', schedulePageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: scheduleQuery }) query: z.output<typeof scheduleQuery>) {
-    const { customerId, clusterId, arbiterId } = query;
-    const filter = { customerId, clusterId, arbiterId };
-    const page = await this.store.page(this.database.read, scope, filter, pageRequest(query));
-    return presentPage(mapPage(page, (schedule) => this.shown(schedule)));
+    const { limit, cursor, ...filter } = query;
+    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+    return presentPage(mapPage(page, (schedule) => presentSchedule(schedule, this.clock.now())));
   }
 
   @Get(':id')
@@ -73,7 +71,7 @@ export class RotationSchedulesController {
   ) {
     const schedule = await this.store.find(this.database.read, scope, id);
     if (!schedule) throw notFound('rotation schedule');
-    return withEtag(response, this.shown(schedule));
+    return withEtag(response, presentSchedule(schedule, this.clock.now()));
   }
 
   @Delete(':id')
@@ -85,9 +83,5 @@ export class RotationSchedulesController {
     @Headers('if-match') ifMatch: string | undefined,
   ): Promise<void> {
     await this.schedules.delete(caller, id, ifMatch);
-  }
-
-  private shown(schedule: RotationSchedule) {
-    return presentSchedule(schedule, this.clock.now());
   }
 }

@@ -1,19 +1,11 @@
 import { z } from 'zod';
+import { subjects, countSubjects } from '../inventory/maintenance/maintenance.schema.ts';
 import { nextOpening } from '../kernel/schedule.ts';
 import { iso, type Instant } from '../kernel/time.ts';
 import { readSchedule } from '../platform/clock/cron.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { RotationSchedule } from './rotation-schedule.entity.ts';
-
-const subjects = { customerId: uuid.optional(), clusterId: uuid.optional(), arbiterId: uuid.optional() };
-
-const namesAtMostOne = ({
-  customerId,
-  clusterId,
-  arbiterId,
-}: Partial<Record<keyof typeof subjects, string | undefined>>) =>
-  [customerId, clusterId, arbiterId].filter((id) => id !== undefined).length <= 1;
 
 const fields = {
   cron: z
@@ -33,7 +25,7 @@ const fields = {
 export const newSchedule = z
   .strictObject({ ...subjects, ...fields })
   .refine(
-    namesAtMostOne,
+    (body) => countSubjects(body) <= 1,
     'must name at most one of customerId, clusterId and arbiterId; without any it applies to everything',
   );
 export type NewSchedule = z.output<typeof newSchedule>;

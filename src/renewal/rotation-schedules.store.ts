@@ -1,16 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import { IsNull } from 'typeorm';
+import { type Filter, pageInScope } from '../inventory/filters.store.ts';
+import type { WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import { insertRows } from '../platform/database/rows.ts';
-import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
+import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { RotationSchedule } from './rotation-schedule.entity.ts';
 
-export interface ScheduleFilter {
-  readonly customerId?: string | undefined;
-  readonly clusterId?: string | undefined;
-  readonly arbiterId?: string | undefined;
-}
+type ScheduleFilter = Filter<RotationSchedule, 'customerId' | 'clusterId' | 'arbiterId'>;
 
 const FOR_EVERYBODY = { customerId: IsNull(), clusterId: IsNull(), arbiterId: IsNull() };
 
@@ -20,40 +18,23 @@ export class RotationSchedulesStore {
     return session.manager.findOneBy(RotationSchedule, { id, ...ownedBy(scope) });
   }
 
-  async page(
-    session: Session,
-    scope: Scope,
-    { customerId, ...filter }: ScheduleFilter,
-    request: PageRequest,
-  ): Promise<Page<RotationSchedule>> {
-    const visible = narrowed(scope, customerId);
-    if (visible === null) return { items: [], next: null };
-    const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
-    return findPage(session.manager, RotationSchedule, { ...given, ...ownedBy(visible) }, request);
+  page(session: Session, scope: Scope, filter: ScheduleFilter, request: PageRequest): Promise<Page<RotationSchedule>> {
+    return pageInScope(session, RotationSchedule, scope, filter, request);
   }
 
-  /** The cluster’s own schedules; if it has none, its customer’s; if there are none either, the general ones. */
-  async ofCluster(
-    session: Session,
-    { id: clusterId, customerId }: { readonly id: string; readonly customerId: string },
-  ): Promise<RotationSchedule[]> {
+  /** The most specific schedules that exist: the cluster’s or arbiter’s own, then those of the cluster’s customer, then the general ones. */
+  async inForce(session: Session, subject: WindowSubject): Promise<RotationSchedule[]> {
+    const specific =
+      'clusterId' in subject
+        ? [{ clusterId: subject.clusterId }, { customerId: subject.customerId, clusterId: IsNull() }]
+        : [{ arbiterId: subject.arbiterId }];
     const all = await session.manager.find(RotationSchedule, {
-      where: [{ clusterId }, { customerId, clusterId: IsNull() }, FOR_EVERYBODY],
+      where: [...specific, FOR_EVERYBODY],
       order: { id: 'ASC' },
     });
-    const own = all.filter((schedule) => schedule.clusterId === clusterId);
-    const customers = all.filter((schedule) => schedule.clusterId === null && schedule.customerId === customerId);
-    return [own, customers, all].find((some) => some.length > 0) ?? [];
-  }
-
-  /** The arbiter’s own schedules; if it has none, the general ones. */
-  async ofArbiter(session: Session, arbiterId: string): Promise<RotationSchedule[]> {
-    const all = await session.manager.find(RotationSchedule, {
-      where: [{ arbiterId }, FOR_EVERYBODY],
-      order: { id: 'ASC' },
-    });
-    const own = all.filter((schedule) => schedule.arbiterId === arbiterId);
-    return own.length > 0 ? own : all;
+    const own = all.filter(({ clusterId, arbiterId }) => clusterId !== null || arbiterId !== null);
+    const customers = all.filter(({ customerId }) => customerId !== null);
+    return [own, customers].find((some) => some.length > 0) ?? all;
   }
 
   async insert(tx: Transaction, schedule: RotationSchedule): Promise<void> {

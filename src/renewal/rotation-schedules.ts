@@ -1,19 +1,24 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { FindSubject } from '../inventory/maintenance/find-subject.ts';
+import { MaintenanceStore, type WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
 import { invalid, notFound } from '../kernel/refusal.ts';
-import { opensWithinAYear } from '../kernel/schedule.ts';
-import type { Clock } from '../kernel/time.ts';
+import { opensWithinAYear, type OpenHours } from '../kernel/schedule.ts';
+import { type Clock, DAY_MS, plus } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { readSchedule } from '../platform/clock/cron.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import { Database } from '../platform/database/database.ts';
+import { Database, type Session } from '../platform/database/database.ts';
 import { RenewalsStore } from './renewals.store.ts';
 import type { RotationSchedule } from './rotation-schedule.entity.ts';
 import type { NewSchedule } from './rotation-schedules.schema.ts';
 import { RotationSchedulesStore } from './rotation-schedules.store.ts';
+import type { Hours } from './rules/begin.ts';
+
+/** Nothing is planned further ahead. */
+const AHEAD_MS = 400 * DAY_MS;
 
 /** When automatic rotations may begin. */
 @Injectable()
@@ -22,6 +27,7 @@ export class RotationSchedules {
     private readonly database: Database,
     private readonly schedules: RotationSchedulesStore,
     private readonly renewals: RenewalsStore,
+    private readonly windows: MaintenanceStore,
     private readonly findSubject: FindSubject,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -66,6 +72,18 @@ export class RotationSchedules {
     });
   }
 
+  /** Schedules and maintenance windows together. For a cluster, its own and its customer's windows count, but not its arbiter's. */
+  async hoursOf(session: Session, subject: WindowSubject): Promise<Hours> {
+    const now = this.clock.now();
+    const isCluster = 'clusterId' in subject;
+    const schedules = await this.schedules.inForce(session, subject);
+    const windows = await this.windows.over(session, subject, { from: now, to: plus(now, AHEAD_MS) });
+    return {
+      schedules: schedules.flatMap(openHours),
+      windows: windows.filter(({ arbiterId }) => (arbiterId === null) === isCluster),
+    };
+  }
+
   private demandOpening(asked: NewSchedule): void {
     const read = readSchedule(asked);
     const opens = read.ok ? opensWithinAYear(read.value, this.clock.now()) : read;
@@ -74,6 +92,11 @@ export class RotationSchedules {
     throw invalid(first?.code ?? 'invalid_request', first?.message ?? '', opens.findings);
   }
 }
+
+const openHours = (schedule: RotationSchedule): OpenHours[] => {
+  const read = readSchedule(schedule);
+  return read.ok ? [{ recurrence: read.value, durationMinutes: schedule.durationMinutes }] : [];
+};
 
 const auditData = (schedule: RotationSchedule) => {
   const { id: scheduleId, clusterId, arbiterId, cron, timeZone, durationMinutes } = schedule;

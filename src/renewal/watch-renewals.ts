@@ -9,7 +9,7 @@ import { JobEnds } from '../changes/job-ends.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
-import { WorkQueue, type WorkContext, type WorkOutcome } from '../platform/queue/queue.ts';
+import { WorkQueue } from '../platform/queue/queue.ts';
 import { EventLoopYielder } from '../votes/event-loop-yielder.ts';
 import { RequestRotation } from './request-rotation.ts';
 import { CertificatesInUseStore, type NewTarget } from './certificates-in-use.store.ts';
@@ -20,15 +20,15 @@ import { RenewalsStore } from './renewals.store.ts';
 const WATCH = 'watch-renewals';
 const FLEET = 'fleet';
 /**
- * Evaluating a target takes about 1.3 ms of the one thread. Five batches a pass leave most of each minute to others, and still get
+ * Evaluating a target blocks the event loop for about 1.3 ms. Five batches a pass leave most of each minute to others, and still get
  * through ten thousand clusters whose CA is retiring within ten minutes. The rest stays due and comes first in the next pass.
  */
 const BATCH = 200;
 const BATCHES = 5;
-/** Each commit holds the one thread, so new targets are added in small groups. */
+/** Each commit blocks the event loop, so new targets are added in small groups. */
 const ADDED_AT_ONCE = 20;
 const ADDED_PER_PASS = 1000;
-/** Rows are committed a little after the time that stands in them, so the last pass's final minutes are read again. */
+/** Rows are committed a little after their timestamps, so the last pass's final minutes are read again. */
 const COMMIT_DELAY_MS = 2 * MINUTE_MS;
 /** On SQLite, targets that are evaluated side by side share a commit. */
 const EVALUATED_AT_ONCE = 4;
@@ -66,17 +66,16 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
 
   onModuleInit(): void {
     this.flights.countAlso((session) => this.renewals.claims(session));
-    this.queue.register({ name: WATCH, concurrency: 1, process: (_, context) => this.process(context) });
+    this.queue.register({
+      name: WATCH,
+      concurrency: 1,
+      process: (_, { signal }) => this.pass(signal).then(() => 'done'),
+    });
     this.ends.listen((job) => void this.afterJob(job.clusterId ?? job.instanceId ?? ''));
   }
 
   async onApplicationBootstrap(): Promise<void> {
     if (this.config.role !== 'api') await this.queue.every(WATCH, FLEET, MINUTE_MS);
-  }
-
-  private async process({ signal }: WorkContext): Promise<WorkOutcome> {
-    await this.pass(signal);
-    return 'done';
   }
 
   /** Runs one pass, or waits for the one that is under way. */
@@ -111,7 +110,7 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
     }
   }
 
-  /** Nobody who revokes a certificate or replaces a CA reports it here. */
+  /** Polls for revoked certificates and replaced CAs, because nothing reports them here. */
   private async recheckChanged(): Promise<void> {
     const now = this.clock.now();
     await this.database.write(async (tx) => {
@@ -146,7 +145,8 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
     const flights = new Flights(this.config.rotations, { inFlight, troubled });
     const heldIds = held.map(({ id }) => id);
     const ready = await this.renewals.ready(session, this.clock.now(), flights.full, heldIds, BATCH);
-    const chosen = chooseNow(ready.map(candidateOf), flights);
+    const candidates = ready.map((row) => ({ ...row, endsAt: row.endsAt ?? row.updatedAt, row }));
+    const chosen = chooseNow(candidates, flights);
     for (let from = 0; from < chosen.length && !signal.aborted; from += REQUESTED_AT_ONCE) {
       const some = chosen.slice(from, from + REQUESTED_AT_ONCE).map(({ row }) => this.requestRotation.run(row));
       this.logFailures(await Promise.allSettled(some));
@@ -171,16 +171,8 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
   }
 }
 
-const candidateOf = (row: Renewal) => {
-  const { id, kind, customerId, arbiterId, rank } = row;
-  return { id, kind, customerId, arbiterId, rank, endsAt: row.endsAt ?? row.updatedAt, row };
-};
-
-const newRow = ({ id, kind, customerId, arbiterId }: NewTarget, now: Instant): Renewal => ({
-  id,
-  kind,
-  customerId,
-  arbiterId,
+const newRow = (target: NewTarget, now: Instant): Renewal => ({
+  ...target,
   state: 'resting',
   reason: null,
   since: null,

@@ -10,7 +10,6 @@ import { Database, type Transaction } from '../../platform/database/database.ts'
 import type { Campaign, CampaignMember } from './campaign.entity.ts';
 import { CampaignsStore } from './campaigns.store.ts';
 import { membersOf } from './members.ts';
-import { MoveCampaign } from './move-campaign.ts';
 import type { Rollover } from './rollover.entity.ts';
 import { RolloversStore } from './rollovers.store.ts';
 
@@ -22,21 +21,23 @@ export class AdvanceRollover {
     private readonly campaigns: CampaignsStore,
     private readonly rollovers: RolloversStore,
     private readonly generations: Generations,
-    private readonly move: MoveCampaign,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @param all the members of all phases; new waves are numbered after theirs */
-  async run(campaign: Campaign, rollover: Rollover, all: readonly CampaignMember[]): Promise<void> {
+  /**
+   * @param all the members of all phases; new waves are numbered after theirs
+   * @returns whether the last phase is complete
+   */
+  async run(campaign: Campaign, rollover: Rollover, all: readonly CampaignMember[]): Promise<boolean> {
     const move = await this.decide(rollover, all);
-    if (move.kind === 'complete') return this.move.run(campaign, { kind: 'complete' });
-    if (move.kind === 'wait' && JSON.stringify(move.waitsFor) === JSON.stringify(rollover.waitsFor)) return;
+    if (move.kind === 'complete') return true;
+    if (move.kind === 'wait' && JSON.stringify(move.waitsFor) === JSON.stringify(rollover.waitsFor)) return false;
     await this.database.write(async (tx) => {
       // Another process or a user may have changed the campaign in the meantime.
-      if (!(await this.campaigns.update(tx, { ...campaign, version: campaign.version + 1 }))) return;
-      await this.carryOut(tx, { campaign, rollover, all }, move);
+      if (await this.campaigns.update(tx, campaign, {})) await this.carryOut(tx, { campaign, rollover, all }, move);
     });
+    return false;
   }
 
   private async decide(rollover: Rollover, all: readonly CampaignMember[]): Promise<PhaseMove> {
@@ -56,7 +57,7 @@ export class AdvanceRollover {
         await this.campaigns.insertMembers(tx, membersOf(campaign, rollover.phase, move.targets, all));
         return this.rollovers.update(tx, open);
       case 'again':
-        for (const member of move.members) await this.campaigns.giveOneAnotherTurn(tx, member.id);
+        for (const member of move.members) await this.campaigns.retryMember(tx, member.id);
         return this.rollovers.update(tx, open);
       case 'wait':
         return this.rollovers.update(tx, { ...rollover, waitsFor: move.waitsFor });

@@ -18,7 +18,7 @@ import type { Rollover } from './rollover.entity.ts';
 import { RolloversStore } from './rollovers.store.ts';
 import type { RolloverPhase } from './rules/campaign.ts';
 
-/** These refusals pass by themselves, so the target is postponed. */
+/** These refusals are temporary, so the target is postponed. */
 const TEMPORARY = ['change_in_progress', 'service_frozen'];
 const POSTPONED_MS = MINUTE_MS;
 

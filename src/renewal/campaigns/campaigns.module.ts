@@ -14,7 +14,6 @@ import { ChangeCampaign } from './change-campaign.ts';
 import { DecideMove } from './decide-move.ts';
 import { DriveCampaigns } from './drive-campaigns.ts';
 import { FlightsStore } from './flights.store.ts';
-import { MoveCampaign } from './move-campaign.ts';
 import { RecordOutcomes } from './record-outcomes.ts';
 import { RolloversStore } from './rollovers.store.ts';
 import { StartCampaign } from './start-campaign.ts';
@@ -25,7 +24,7 @@ import { StartRollover } from './start-rollover.ts';
   controllers: [CampaignsController],
   providers: [
     ...[CampaignsStore, StartCampaign, RequestCampaign, ChangeCampaign, RolloversStore, StartRollover, AdvanceRollover],
-    ...[FlightsStore, DecideMove, BeginMember, RecordOutcomes, MoveCampaign, DriveCampaigns],
+    ...[FlightsStore, DecideMove, BeginMember, RecordOutcomes, DriveCampaigns],
   ],
   exports: [RolloversStore, FlightsStore],
 })

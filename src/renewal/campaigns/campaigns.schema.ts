@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { withIsoTimes } from '../../inventory/iso-times.ts';
 import {
   CAMPAIGN_KINDS,
   CAMPAIGN_STATES,
@@ -10,7 +11,7 @@ import {
 } from './rules/campaign.ts';
 import { progressOf } from './rules/progress.ts';
 import { CLIENT_MODES } from './rules/rollover.ts';
-import { iso, MINUTE_MS, type Instant } from '../../kernel/time.ts';
+import { MINUTE_MS } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { Campaign, CampaignMember } from './campaign.entity.ts';
@@ -33,33 +34,20 @@ const selector = z
 /** Three months. */
 const MOST_REST_MINUTES = 90 * 24 * 60;
 
+const upTo = (most: number, usual: number) => z.int().min(1).max(most).default(usual);
+
 const pace = z
   .strictObject({
-    canaries: z
-      .int()
-      .min(1)
-      .max(10)
-      .default(USUAL_PACE.canaries)
-      .describe('How many targets are changed first, as a test.'),
+    canaries: upTo(10, USUAL_PACE.canaries).describe('How many targets are changed first, as a test.'),
     growth: z
       .number()
       .min(1)
       .max(10)
       .default(USUAL_PACE.growth)
       .describe('How much larger each wave is than the one before.'),
-    largestWave: z.int().min(1).max(1_000).default(USUAL_PACE.largestWave),
-    perArbiter: z
-      .int()
-      .min(1)
-      .max(20)
-      .default(USUAL_PACE.perArbiter)
-      .describe('How many changes run at once on one arbiter.'),
-    perCustomer: z
-      .int()
-      .min(1)
-      .max(20)
-      .default(USUAL_PACE.perCustomer)
-      .describe('How many changes run at once for one customer.'),
+    largestWave: upTo(1_000, USUAL_PACE.largestWave),
+    perArbiter: upTo(20, USUAL_PACE.perArbiter).describe('How many changes run at once on one arbiter.'),
+    perCustomer: upTo(20, USUAL_PACE.perCustomer).describe('How many changes run at once for one customer.'),
   })
   .prefault({});
 
@@ -160,7 +148,7 @@ export const campaignSchema = z.object({
   progress: z.object({
     members: z.record(memberState, z.int()).describe('For a rollover, the members of the current phase.'),
     waves: z.int(),
-    wave: z.int().nullable().describe('The current wave. Wave 0 are the canaries; null when all waves are over.'),
+    wave: z.int().nullable().describe('The current wave. Wave 0 holds the canaries; null when all waves are over.'),
     remainingMs: z.number().nullable().describe('An estimate; null until the first target is done.'),
   }),
   version: z.int(),
@@ -185,19 +173,10 @@ export const memberSchema = z.object({
 });
 export const memberPageSchema = pageOf(memberSchema);
 
-const isoOrNull = (at: Instant | null): string | null => (at === null ? null : iso(at));
+export const presentListed = ({ lossesSince: _, askedBy: __, ...campaign }: Campaign) =>
+  withIsoTimes(campaign, 'createdAt', 'endedAt');
 
-export const presentListed = ({ lossesSince: _, askedBy: __, ...campaign }: Campaign) => ({
-  ...campaign,
-  createdAt: iso(campaign.createdAt),
-  endedAt: isoOrNull(campaign.endedAt),
-});
-
-export const presentCampaign = (
-  campaign: Campaign,
-  members: readonly CampaignMember[],
-  rollover: Rollover | null = null,
-) => ({
+export const presentCampaign = (campaign: Campaign, members: readonly CampaignMember[], rollover: Rollover | null) => ({
   ...presentListed(campaign),
   rollover: rollover && presentRollover(campaign, members, rollover),
   progress: progressOf(ofPhase(members, rollover?.phase ?? 'rotation'), campaign.pace),
@@ -214,11 +193,9 @@ const presentRollover = (
   const current = state === 'done' ? ROLLOVER_PHASES.length : ROLLOVER_PHASES.indexOf(rollover.phase);
   const postponed = ofPhase(members, rollover.phase).filter((member) => member.state === 'waiting');
   return {
-    ...rollover,
+    ...withIsoTimes(rollover, 'phaseSince', 'overSince'),
     waitsFor: [...rollover.waitsFor, ...postponed.flatMap(({ finding }) => finding ?? [])],
     restMinutes: restMs / MINUTE_MS,
-    phaseSince: iso(rollover.phaseSince),
-    overSince: isoOrNull(rollover.overSince),
     phases: ROLLOVER_PHASES.map((phase, index) => ({
       phase,
       state: index < current ? ('done' as const) : index === current ? ('current' as const) : ('ahead' as const),
@@ -228,12 +205,9 @@ const presentRollover = (
 };
 
 export const presentMember = ({ campaignId: _, ...member }: CampaignMember) => ({
-  ...member,
+  ...withIsoTimes(member, 'notBefore', 'begunAt', 'endedAt'),
   // A postponed member already has the id of its job, but no job yet.
   jobId: member.state === 'waiting' ? null : member.jobId,
-  notBefore: isoOrNull(member.notBefore),
-  begunAt: isoOrNull(member.begunAt),
-  endedAt: isoOrNull(member.endedAt),
 });
 
 export const presentWaves = (turns: readonly Turn[]) => ({

@@ -1,7 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { In, type FindOptionsWhere } from 'typeorm';
 import { Cluster } from '../../inventory/clusters/cluster.entity.ts';
-import type { CampaignState, MemberPhase, MemberState } from './rules/campaign.ts';
+import { type Filter, pageInScope, definedOnly } from '../../inventory/filters.store.ts';
+import type { NewRotation } from './campaigns.schema.ts';
+import { NOT_BEGUN } from './members.ts';
+import type { MemberState } from './rules/campaign.ts';
 import type { VoteChange } from './rules/losses.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
@@ -13,17 +16,12 @@ import { insertRows, updateRow } from '../../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { Campaign, CampaignMember } from './campaign.entity.ts';
 
-export interface CampaignFilter {
-  readonly customerId?: string | undefined;
-  readonly state?: CampaignState | undefined;
-}
+type CampaignFilter = Filter<Campaign, 'customerId' | 'state'>;
+type MemberFilter = Filter<CampaignMember, 'state' | 'phase'>;
+type CampaignChange = Partial<Pick<Campaign, 'state' | 'stoppedBecause' | 'lossesSince' | 'endedAt'>>;
 
 /** Which clusters a campaign changes: those that match every given condition. */
-export interface Selector {
-  readonly customerId?: string | undefined;
-  readonly arbiterId?: string | undefined;
-  readonly clusterIds?: readonly string[] | undefined;
-}
+type Selector = NewRotation['selector'];
 
 interface ChangeRow extends PlainRow {
   readonly cluster_id: string;
@@ -41,20 +39,8 @@ export class CampaignsStore {
     return session.manager.findOneBy(Campaign, { id, ...ownedBy(scope) });
   }
 
-  async page(
-    session: Session,
-    scope: Scope,
-    { customerId, state }: CampaignFilter,
-    request: PageRequest,
-  ): Promise<Page<Campaign>> {
-    const visible = narrowed(scope, customerId);
-    if (visible === null) return { items: [], next: null };
-    return findPage(
-      session.manager,
-      Campaign,
-      { ...(state === undefined ? {} : { state }), ...ownedBy(visible) },
-      request,
-    );
+  page(session: Session, scope: Scope, filter: CampaignFilter, request: PageRequest): Promise<Page<Campaign>> {
+    return pageInScope(session, Campaign, scope, filter, request);
   }
 
   /** Running campaigns, and those with changes still under way. */
@@ -74,18 +60,8 @@ export class CampaignsStore {
     return entityRows(session, CampaignMember, 'WHERE campaign_id = ? ORDER BY wave, id', [campaignId]);
   }
 
-  memberPage(
-    session: Session,
-    campaignId: string,
-    { state, phase }: { readonly state?: MemberState | undefined; readonly phase?: MemberPhase | undefined },
-    request: PageRequest,
-  ): Promise<Page<CampaignMember>> {
-    const where: FindOptionsWhere<CampaignMember> = {
-      campaignId,
-      ...(state === undefined ? {} : { state }),
-      ...(phase === undefined ? {} : { phase }),
-    };
-    return findPage(session.manager, CampaignMember, where, request);
+  memberPage(session: Session, id: string, filter: MemberFilter, request: PageRequest): Promise<Page<CampaignMember>> {
+    return findPage(session.manager, CampaignMember, { ...definedOnly(filter), campaignId: id }, request);
   }
 
   /** The onboarded clusters that match the selector, in order of registration. */
@@ -95,8 +71,7 @@ export class CampaignsStore {
     return session.manager.find(Cluster, {
       where: {
         state: 'onboarded',
-        ...(arbiterId === undefined ? {} : { arbiterId }),
-        ...(clusterIds === undefined ? {} : { id: In(clusterIds) }),
+        ...definedOnly({ arbiterId, id: clusterIds && In(clusterIds) }),
         ...ownedBy(visible),
       },
       order: { id: 'ASC' },
@@ -134,16 +109,12 @@ export class CampaignsStore {
   }
 
   async insertMembers(tx: Transaction, members: readonly CampaignMember[]): Promise<void> {
-    if (members.length > 0) await insertRows(tx, CampaignMember, ...members);
+    await insertRows(tx, CampaignMember, ...members);
   }
 
   /** @returns false when it was changed since it was read */
-  async update(
-    tx: Transaction,
-    { id, state, stoppedBecause, lossesSince, endedAt, version }: Campaign,
-  ): Promise<boolean> {
-    const change = { state, stoppedBecause, lossesSince, endedAt, version };
-    const result = await tx.manager.update(Campaign, { id, version: version - 1 }, change);
+  async update(tx: Transaction, { id, version }: Campaign, change: CampaignChange): Promise<boolean> {
+    const result = await tx.manager.update(Campaign, { id, version }, { ...change, version: version + 1 });
     return result.affected === 1;
   }
 
@@ -161,21 +132,11 @@ export class CampaignsStore {
     return result.affected === 1;
   }
 
-  /** Has all members in these states tried again. */
-  async giveAnotherTurn(tx: Transaction, campaignId: string, states: readonly MemberState[]): Promise<void> {
-    await updateRow(tx, CampaignMember, { campaignId, state: In([...states]) }, AGAIN);
+  async retryMembers(tx: Transaction, campaignId: string, states: readonly MemberState[]): Promise<void> {
+    await updateRow(tx, CampaignMember, { campaignId, state: In([...states]) }, NOT_BEGUN);
   }
 
-  async giveOneAnotherTurn(tx: Transaction, id: string): Promise<void> {
-    await updateRow(tx, CampaignMember, { id }, AGAIN);
+  async retryMember(tx: Transaction, id: string): Promise<void> {
+    await updateRow(tx, CampaignMember, { id }, NOT_BEGUN);
   }
 }
-
-const AGAIN = {
-  state: 'waiting' as const,
-  jobId: null,
-  finding: null,
-  notBefore: null,
-  begunAt: null,
-  endedAt: null,
-};

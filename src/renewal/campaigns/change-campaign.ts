@@ -49,18 +49,16 @@ export class ChangeCampaign {
       if (!(from as readonly CampaignState[]).includes(campaign.state)) throw notPossible(order, campaign);
       const now = this.clock.now();
       const isReviewed = order === 'resume' && campaign.state === 'stopped';
-      const changed = {
-        ...campaign,
+      const change = {
         state: to,
-        version: campaign.version + 1,
         ...(isReviewed ? { stoppedBecause: null, lossesSince: now } : {}),
         ...(order === 'abort' ? { endedAt: now } : {}),
       };
-      if (!(await this.campaigns.update(tx, changed)))
+      if (!(await this.campaigns.update(tx, campaign, change)))
         throw conflict('changed_meanwhile', 'The campaign has just changed. Read it again, then retry.');
       if (order === 'abort') await this.abortRollover(tx, id, caller.actor);
       if (order === 'resume')
-        await this.campaigns.giveAnotherTurn(tx, id, isReviewed ? ['failed', 'refused'] : ['refused']);
+        await this.campaigns.retryMembers(tx, id, isReviewed ? ['failed', 'refused'] : ['refused']);
       await this.audit.record(tx, caller.actor, campaign.customerId, {
         kind: event,
         data: { campaignId: id, campaignKind: campaign.kind },

@@ -5,8 +5,12 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
+import { AuditStore } from '../../audit/audit.store.ts';
 import { JobEnds } from '../../changes/job-ends.ts';
-import { SECOND_MS } from '../../kernel/time.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import { SECOND_MS, type Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
 import { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -15,7 +19,6 @@ import { BeginMember } from './begin-member.ts';
 import type { Campaign, CampaignMember } from './campaign.entity.ts';
 import { CampaignsStore } from './campaigns.store.ts';
 import { DecideMove } from './decide-move.ts';
-import { MoveCampaign } from './move-campaign.ts';
 import { RecordOutcomes } from './record-outcomes.ts';
 import { RolloversStore } from './rollovers.store.ts';
 
@@ -38,10 +41,11 @@ export class DriveCampaigns implements OnApplicationBootstrap, BeforeApplication
     private readonly outcomes: RecordOutcomes,
     private readonly decide: DecideMove,
     private readonly beginMember: BeginMember,
-    private readonly move: MoveCampaign,
     private readonly rollovers: RolloversStore,
     private readonly advance: AdvanceRollover,
     private readonly ends: JobEnds,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -70,17 +74,33 @@ export class DriveCampaigns implements OnApplicationBootstrap, BeforeApplication
   }
 
   private async drive(campaign: Campaign): Promise<void> {
-    const rollover =
-      campaign.kind === 'ca-rollover' ? await this.rollovers.find(this.database.read, campaign.id) : null;
+    const rollover = await this.rollovers.find(this.database.read, campaign.id);
     const all = await this.outcomes.run(campaign);
     const members = rollover ? all.filter(({ phase }) => phase === rollover.phase) : all;
     const next = await this.decide.run(campaign, members);
     if (next.kind === 'begin') {
       await Promise.all(next.members.map((member) => this.beginMember.run(campaign, member as CampaignMember)));
-    } else if (next.kind === 'complete' && rollover) {
-      await this.advance.run(campaign, rollover, all);
-    } else {
-      await this.move.run(campaign, next);
+    } else if (next.kind === 'stop') {
+      await this.stop(campaign, next.because);
+    } else if (next.kind === 'complete') {
+      const isComplete = !rollover || (await this.advance.run(campaign, rollover, all));
+      if (isComplete) await this.complete(campaign);
     }
+  }
+
+  private stop(campaign: Campaign, because: Finding): Promise<void> {
+    return this.database.write(async (tx) => {
+      if (!(await this.campaigns.update(tx, campaign, { state: 'stopped', stoppedBecause: because }))) return;
+      const data = { campaignId: campaign.id, campaignKind: campaign.kind, finding: because.code };
+      await this.audit.record(tx, THE_SERVICE, campaign.customerId, { kind: 'campaign.stopped', data });
+    });
+  }
+
+  private complete(campaign: Campaign): Promise<void> {
+    return this.database.write(async (tx) => {
+      if (!(await this.campaigns.update(tx, campaign, { state: 'done', endedAt: this.clock.now() }))) return;
+      const data = { campaignId: campaign.id, campaignKind: campaign.kind };
+      await this.audit.record(tx, THE_SERVICE, campaign.customerId, { kind: 'campaign.done', data });
+    });
   }
 }

@@ -5,6 +5,16 @@ import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import type { Campaign, CampaignMember } from './campaign.entity.ts';
 
+/** The state of a member that is new, or is to be tried again. */
+export const NOT_BEGUN = {
+  state: 'waiting',
+  jobId: null,
+  finding: null,
+  notBefore: null,
+  begunAt: null,
+  endedAt: null,
+} as const;
+
 /** A cluster with its wave. */
 export interface Turn {
   readonly target: Cluster;
@@ -35,11 +45,6 @@ export const membersOf = (
     arbiterId,
     phase,
     wave: first + wave,
-    state: 'waiting',
-    jobId: null,
-    finding: null,
-    notBefore: null,
-    begunAt: null,
-    endedAt: null,
+    ...NOT_BEGUN,
   }));
 };

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { In, LessThan } from 'typeorm';
+import type { Succession } from '../../certificates/generations.ts';
 import { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { Certificate, CertificateAuthority } from '../../certificates/certificate.entity.ts';
 import type { RolloverPhase } from './rules/campaign.ts';
@@ -17,12 +18,6 @@ const NOT_OVER = ['running', 'paused', 'stopped'] as const;
 /** Jobs of these kinds install the certificates and CAs that are current when their steps run. */
 const INSTALLING: readonly JobKindName[] = ['onboard', 'rotate', 'prepare-arbiter'];
 
-interface ServedRow extends PlainRow {
-  readonly id: string;
-  readonly arbiter_id: string;
-  readonly customer_id: string;
-}
-
 interface ShownRow extends PlainRow {
   readonly cluster_id: string;
   readonly node_id: string;
@@ -31,7 +26,8 @@ interface ShownRow extends PlainRow {
   readonly created_at: number | string;
 }
 
-const SERVED = `SELECT id, arbiter_id, customer_id FROM clusters WHERE instance_id = ? AND state = 'onboarded' ORDER BY id`;
+const SERVED = `SELECT id AS "clusterId", arbiter_id AS "arbiterId", customer_id AS "customerId"
+  FROM clusters WHERE instance_id = ? AND state = 'onboarded' ORDER BY id`;
 /** Certificates in other states are no longer, or not yet, in a live database. */
 const SHOWN = `SELECT s.cluster_id, s.node_id, s.ca_id, s.created_at
   FROM clusters c JOIN nodes n ON n.cluster_id = c.id JOIN certificates s ON s.cluster_id = c.id AND s.node_id = n.id
@@ -42,10 +38,6 @@ const SHOWN = `SELECT s.cluster_id, s.node_id, s.ca_id, s.created_at
 export class RolloversStore {
   find(session: Session, id: string): Promise<Rollover | null> {
     return session.manager.findOneBy(Rollover, { id });
-  }
-
-  findAll(session: Session, ids: readonly string[]): Promise<Rollover[]> {
-    return session.manager.findBy(Rollover, { id: In([...ids]) });
   }
 
   /** The rollover of this instance that is not over, or null. */
@@ -71,43 +63,26 @@ export class RolloversStore {
     return session.manager.findOneBy(QnetdInstance, { id });
   }
 
-  async authorities(
-    session: Session,
-    { fromCaId, toCaId }: Rollover,
-  ): Promise<{ from: CertificateAuthority; to: CertificateAuthority }> {
-    const [from, to] = await Promise.all(
-      [fromCaId, toCaId].map((id) => session.manager.findOneByOrFail(CertificateAuthority, { id })),
-    );
-    if (!from || !to) throw new Error('a CA of the rollover no longer exists');
+  async authorities({ manager }: Session, { fromCaId, toCaId }: Rollover): Promise<Succession> {
+    const from = await manager.findOneByOrFail(CertificateAuthority, { id: fromCaId });
+    const to = await manager.findOneByOrFail(CertificateAuthority, { id: toCaId });
     return { from, to };
   }
 
   /** Everything that a phase has to reach, the arbiter first. */
-  async targets(
-    session: Session,
-    rollover: Pick<Rollover, 'instanceId' | 'arbiterId'>,
-    phase: RolloverPhase,
-  ): Promise<PhaseTarget[]> {
+  async targets(session: Session, rollover: Rollover, phase: RolloverPhase): Promise<PhaseTarget[]> {
     const arbiter = { clusterId: null, arbiterId: rollover.arbiterId, customerId: null };
     if (phase === 'server') return [arbiter];
-    const clusters = await this.clusters(session, rollover.instanceId);
-    const theirs = clusters.map(({ id: clusterId, arbiter_id: arbiterId, customer_id: customerId }) => ({
-      clusterId,
-      arbiterId,
-      customerId,
-    }));
-    return phase === 'clients' ? theirs : [arbiter, ...theirs];
+    // Plain SQL, because this is read every few seconds during a rollover.
+    const clusters = await plainRows<PhaseTarget>(session, SERVED, [rollover.instanceId]);
+    return phase === 'clients' ? clusters : [arbiter, ...clusters];
   }
 
   /**
    * The targets that the phase has not reached yet, according to their certificates and to the campaign's jobs.
    * @param members the members of this phase
    */
-  async unreached(
-    session: Session,
-    rollover: Rollover,
-    members: readonly Pick<CampaignMember, 'clusterId' | 'state'>[],
-  ): Promise<PhaseTarget[]> {
+  async unreached(session: Session, rollover: Rollover, members: readonly CampaignMember[]): Promise<PhaseTarget[]> {
     const { phase } = rollover;
     const targets = await this.targets(session, rollover, phase);
     if (phase === 'server') return (await this.isServerNew(session, rollover)) ? [] : targets;
@@ -142,15 +117,9 @@ export class RolloversStore {
     return jobs.map(({ id }) => id);
   }
 
-  /** Plain SQL, because this is read every few seconds during a rollover. */
-  private clusters(session: Session, instanceId: string): Promise<ServedRow[]> {
-    return plainRows(session, SERVED, [instanceId]);
-  }
-
   private async isServerNew(session: Session, { instanceId, toCaId }: Rollover): Promise<boolean> {
-    const { serverCertificateId } = (await this.instance(session, instanceId)) ?? { serverCertificateId: null };
-    const shown = serverCertificateId && (await session.manager.findOneBy(Certificate, { id: serverCertificateId }));
-    return shown ? shown.caId === toCaId : false;
+    const id = (await this.instance(session, instanceId))?.serverCertificateId;
+    return id ? session.manager.existsBy(Certificate, { id, caId: toCaId }) : false;
   }
 
   /** The newest certificate of each node, by cluster. An older one may not be marked as replaced. */

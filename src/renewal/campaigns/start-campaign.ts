@@ -1,11 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
+import type { AuditEvent } from '../../audit/rules/event.ts';
 import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
+import { customerOf } from '../../kernel/scope.ts';
 import { intoWaves } from './rules/waves.ts';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
-import { Database, type Transaction } from '../../platform/database/database.ts';
+import { Database, type Session } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
 import type { Campaign } from './campaign.entity.ts';
@@ -22,7 +24,7 @@ export const newCampaignOf = (
   const id = newResourceId ?? randomUUIDv7();
   return {
     id,
-    customerId: scope.kind === 'customer' ? scope.customerId : null,
+    customerId: customerOf(scope),
     askedBy: { ...actor, campaignId: id },
     kind,
     reason,
@@ -36,6 +38,11 @@ export const newCampaignOf = (
     endedAt: null,
   };
 };
+
+export const startedEvent = ({ id, kind, reason }: Campaign, clusters: number): AuditEvent => ({
+  kind: 'campaign.started',
+  data: { campaignId: id, campaignKind: kind, reason, clusters },
+});
 
 @Injectable()
 export class StartCampaign {
@@ -57,45 +64,33 @@ export class StartCampaign {
 
   /** Stores the campaign; `DriveCampaigns` begins it. @throws as `waves` does */
   async run(caller: Caller, asked: NewRotation): Promise<Campaign> {
-    const campaign = await this.database.write((tx) => this.insert(tx, caller, asked));
-    this.driver.wake();
-    return campaign;
-  }
-
-  private async insert(tx: Transaction, caller: Caller, asked: NewRotation): Promise<Campaign> {
-    const targets = await this.targets(tx, caller, asked);
-    const campaign = newCampaignOf(caller, asked, this.clock.now());
-    const members = membersOf(
-      campaign,
-      'rotation',
-      targets.map(({ id: clusterId, customerId, arbiterId }) => ({ clusterId, customerId, arbiterId })),
-      [],
-    );
-    await this.campaigns.insert(tx, campaign, members);
-    await this.audit.record(tx, caller.actor, campaign.customerId, {
-      kind: 'campaign.started',
-      data: { campaignId: campaign.id, campaignKind: campaign.kind, reason: campaign.reason, clusters: members.length },
+    const started = await this.database.write(async (tx) => {
+      const clusters = await this.targets(tx, caller, asked);
+      const targets = clusters.map(({ id: clusterId, customerId, arbiterId }) => ({
+        clusterId,
+        customerId,
+        arbiterId,
+      }));
+      const campaign = newCampaignOf(caller, asked, this.clock.now());
+      await this.campaigns.insert(tx, campaign, membersOf(campaign, 'rotation', targets, []));
+      await this.audit.record(tx, caller.actor, campaign.customerId, startedEvent(campaign, targets.length));
+      return campaign;
     });
-    return campaign;
+    this.driver.wake();
+    return started;
   }
 
-  private async targets(
-    session: Parameters<CampaignsStore['selected']>[0],
-    { scope }: Caller,
-    { selector }: NewRotation,
-  ): Promise<readonly Cluster[]> {
+  private async targets(session: Session, { scope }: Caller, { selector }: NewRotation): Promise<readonly Cluster[]> {
     const found = await this.campaigns.selected(session, scope, selector);
     const { clusterIds } = selector;
     if (clusterIds === undefined) return demandSome(found);
     const byId = new Map(found.map((cluster) => [cluster.id, cluster]));
     // In the order of the request, because the first ones are the canaries.
-    return demandSome(
-      [...new Set(clusterIds)].map((id) => {
-        const cluster = byId.get(id);
-        if (!cluster) throw notFound(`onboarded cluster ${id}`);
-        return cluster;
-      }),
-    );
+    return [...new Set(clusterIds)].map((id) => {
+      const cluster = byId.get(id);
+      if (!cluster) throw notFound(`onboarded cluster ${id}`);
+      return cluster;
+    });
   }
 }
 

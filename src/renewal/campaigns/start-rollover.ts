@@ -5,7 +5,6 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import { Authorities } from '../../certificates/authorities.ts';
 import type { CertificateAuthority } from '../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
-import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
 import { intoWaves } from './rules/waves.ts';
 import { MINUTE_MS, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -20,7 +19,7 @@ import { CampaignsStore } from './campaigns.store.ts';
 import { membersOf, type Turn } from './members.ts';
 import type { Rollover } from './rollover.entity.ts';
 import { RolloversStore } from './rollovers.store.ts';
-import { newCampaignOf } from './start-campaign.ts';
+import { newCampaignOf, startedEvent } from './start-campaign.ts';
 
 const FIRST = 'trust';
 
@@ -44,10 +43,8 @@ export class StartRollover {
     const session = this.database.read;
     const { instance } = await this.demand(session, caller, asked);
     const clusters = await this.campaigns.selected(session, EVERYTHING, { arbiterId: asked.arbiterId });
-    return intoWaves(
-      clusters.filter((cluster: Cluster) => cluster.instanceId === instance.id),
-      asked.pace,
-    );
+    const served = clusters.filter(({ instanceId }) => instanceId === instance.id);
+    return intoWaves(served, asked.pace);
   }
 
   /**
@@ -79,15 +76,7 @@ export class StartRollover {
       const members = membersOf(campaign, FIRST, await this.rollovers.targets(tx, rollover, FIRST), []);
       await this.campaigns.insert(tx, campaign, members);
       await this.rollovers.insert(tx, rollover);
-      await this.audit.record(tx, caller.actor, null, {
-        kind: 'campaign.started',
-        data: {
-          campaignId: campaign.id,
-          campaignKind: campaign.kind,
-          reason: campaign.reason,
-          clusters: members.length - 1,
-        },
-      });
+      await this.audit.record(tx, caller.actor, null, startedEvent(campaign, members.length - 1));
     });
     this.driver.wake();
     return campaign;

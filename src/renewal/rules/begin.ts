@@ -1,5 +1,5 @@
 import { coversAt, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
-import type { Instant } from '../../kernel/time.ts';
+import { type Instant, instant } from '../../kernel/time.ts';
 import { isUrgent, type RenewalReason } from './reasons.ts';
 import { isOpenAt, nextOpening, type OpenHours } from '../../kernel/schedule.ts';
 
@@ -30,11 +30,6 @@ export const mayBegin = (
   if (windows.some((window) => coversAt(window, now))) return { mayBegin: true, because: 'maintenance' };
   if (isUrgent(reason)) return { mayBegin: true, because: 'urgent' };
   if (now >= lastCallAt) return { mayBegin: true, because: 'last_call' };
-  const opens = [nextOpening(schedules, now), ...windows.map(({ from }) => from)].filter(
-    (at) => at !== null && at > now,
-  );
-  return {
-    mayBegin: false,
-    until: opens.reduce((first: Instant, at) => (at !== null && at < first ? at : first), lastCallAt),
-  };
+  const openings = [nextOpening(schedules, now) ?? lastCallAt, ...windows.map(({ from }) => from)];
+  return { mayBegin: false, until: instant(Math.min(lastCallAt, ...openings.filter((at) => at > now))) };
 };

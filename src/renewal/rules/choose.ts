@@ -25,7 +25,7 @@ export interface FlightLimits {
   readonly perCustomer: number;
 }
 
-export interface FlightNews {
+export interface FlightState {
   readonly inFlight: readonly InFlight[];
   /** Arbiters with a target whose last rotation was refused or undone. They get one rotation at a time until one succeeds. */
   readonly troubled: ReadonlySet<string>;
@@ -40,7 +40,7 @@ export class Flights {
   /** Arbiters with an instance whose own rotation is under way or next. None of their clusters may begin. */
   readonly #reserved = new Set<string>();
 
-  constructor(limits: FlightLimits, { inFlight, troubled }: FlightNews) {
+  constructor(limits: FlightLimits, { inFlight, troubled }: FlightState) {
     this.#limits = limits;
     this.#troubled = troubled;
     for (const flight of inFlight) this.#add(flight);

@@ -2,7 +2,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import { DAY_MS, instant, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import { pauseAfter } from './back-off.ts';
 import { mayBegin, type Hours, type Permission } from './begin.ts';
-import type { RenewalReason } from './reasons.ts';
+import type { RenewalReason, RenewalNeed } from './reasons.ts';
 import type { TargetNeed } from './target.ts';
 
 /** What is remembered about a target from one evaluation to the next. */
@@ -25,12 +25,8 @@ export interface Resting extends Remembered {
   readonly lookAt: Instant;
 }
 
-export interface Due extends Remembered {
+export interface Due extends Remembered, RenewalNeed {
   readonly state: 'due';
-  readonly reason: RenewalReason;
-  readonly since: Instant;
-  readonly dueAt: Instant;
-  readonly message: string;
   readonly waitsFor: 'schedule' | 'back_off' | 'turn';
   /** When a rotation may be requested. */
   readonly readyAt: Instant;
@@ -59,7 +55,7 @@ export const judgeRenewal = (
   now: Instant,
 ): Resting | Due => {
   if (!target?.need) return resting(target, now);
-  const { reason, since, dueAt, message } = target.need;
+  const { reason } = target.need;
   const essence = JSON.stringify([reason, target.serials, vote]);
   const kept = remembered.essence === essence ? remembered : { ...NOTHING_REMEMBERED, essence };
   const permission = mayBegin({ reason, lastCallAt: target.lastCallAt }, hours, now);
@@ -67,11 +63,8 @@ export const judgeRenewal = (
   const opensAt = permission.mayBegin ? now : permission.until;
   return {
     ...kept,
+    ...target.need,
     state: 'due',
-    reason,
-    since,
-    dueAt,
-    message,
     permission,
     waitsFor: isHeld ? 'back_off' : permission.mayBegin ? 'turn' : 'schedule',
     readyAt: later(opensAt, kept.heldUntil),

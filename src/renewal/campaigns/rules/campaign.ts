@@ -37,7 +37,7 @@ export interface Member {
   readonly arbiterId: string;
   /** null for an arbiter, which is the MSP's own. */
   readonly customerId: string | null;
-  /** Wave 0 are the canaries. */
+  /** Wave 0 holds the canaries. */
   readonly wave: number;
   readonly state: MemberState;
   readonly begunAt: Instant | null;

@@ -18,7 +18,7 @@ export const progressOf = (members: readonly Member[], pace: Pace): Progress => 
     members: Object.fromEntries(MEMBER_STATES.map((state) => [state, count(state)])) as Progress['members'],
     waves: Math.max(-1, ...members.map(({ wave }) => wave)) + 1,
     wave: left.length === 0 ? null : Math.min(...left.map(({ wave }) => wave)),
-    remainingMs: usualMs === null ? null : roundsLeft(members, pace) * usualMs,
+    remainingMs: usualMs === null ? null : roundsLeft(left, pace) * usualMs,
   };
 };
 
@@ -29,22 +29,13 @@ const median = (values: readonly number[]): number | null =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? null;
 
 /** How many rounds are left at least. In each wave, the busiest arbiter or customer determines that. */
-const roundsLeft = (members: readonly Member[], pace: Pace): number => {
-  const waves = Map.groupBy(
-    members.filter((member) => !isOver(member)),
-    ({ wave }) => wave,
-  );
-  const longest = (left: readonly Member[], of: (member: Member) => string | null, atOnce: number): number =>
-    Math.max(
-      ...[...Map.groupBy(left, of)].map(([id, theirs]) => (id === null ? 0 : Math.ceil(theirs.length / atOnce))),
-    );
-  return [...waves.values()].reduce(
-    (rounds, left) =>
-      rounds +
-      Math.max(
-        longest(left, ({ arbiterId }) => arbiterId, pace.perArbiter),
-        longest(left, ({ customerId }) => customerId, pace.perCustomer),
-      ),
-    0,
-  );
+const roundsLeft = (left: readonly Member[], { perArbiter, perCustomer }: Pace): number =>
+  [...Map.groupBy(left, ({ wave }) => wave).values()]
+    .map((wave) => Math.max(busiest(wave, 'arbiterId') / perArbiter, busiest(wave, 'customerId') / perCustomer))
+    .reduce((sum, rounds) => sum + Math.ceil(rounds), 0);
+
+/** The most members that one arbiter or customer has in this wave. */
+const busiest = (wave: readonly Member[], owner: 'arbiterId' | 'customerId'): number => {
+  const groups = [...Map.groupBy(wave, (member) => member[owner])];
+  return Math.max(...groups.map(([id, members]) => (id === null ? 0 : members.length)));
 };
