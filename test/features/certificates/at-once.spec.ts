@@ -16,8 +16,8 @@ import { clientOrder } from './host-orders.ts';
 
 const COUNT = 6;
 
-/** Only there do writers not wait for each other. */
-describe('what is written of certificates at the same moment, on PostgreSQL', () => {
+/** Only PostgreSQL runs writers in parallel. */
+describe('concurrent writes of certificates on PostgreSQL', () => {
   onPostgres(() => {
     const server = PostgresServer.running(inject('postgresFolder') ?? '');
     let app: TestApp;
@@ -35,7 +35,7 @@ describe('what is written of certificates at the same moment, on PostgreSQL', ()
       await app.close();
     });
 
-    it('is one list of revoked certificates after the other, and the last one tells of all', async () => {
+    it('produce revocation lists one at a time, and the last list is complete', async () => {
       const revocations = app.umpire.app.get(Revocations);
       const { id: caId } = await app.database.read.manager.findOneByOrFail(CertificateAuthority, {});
       const lists = await Promise.all(
@@ -49,13 +49,13 @@ describe('what is written of certificates at the same moment, on PostgreSQL', ()
       expect(byNumber.at(-1)?.serials).toHaveLength(COUNT);
     });
 
-    it('is all kept when an end is noticed beside it, and that is told once', async () => {
+    it('are all kept when an expiry is recorded at the same time, and the expiry is logged once', async () => {
       app.clock.advance(400 * DAY_MS);
       const store = app.umpire.app.get(CertificatesStore, { strict: false });
       const newlyExpired = store.newlyExpired.bind(store);
       vi.spyOn(store, 'newlyExpired').mockImplementation(async (...given) => {
         const found = await newlyExpired(...given);
-        // A connection of its own, as another process has.
+        // A separate connection, as another process would have.
         await app.database.read.manager.update(Certificate, { id: issued[0] ?? '' }, { state: 'superseded' });
         return found;
       });

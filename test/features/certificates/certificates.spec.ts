@@ -27,7 +27,7 @@ describe('the certificates of an onboarded cluster', () => {
   const found = async (query: string) =>
     ((await app.admin.get(`/v1/certificates${query}`).expect(200)).body.items as Shown[]).map(({ id }) => id);
 
-  it('are one for each node, bound to its key and named after the cluster, from the CA of the instance (invariant 16)', async () => {
+  it('are issued per node by the instance’s CA, bound to the node’s key and named after the cluster (invariant 16)', async () => {
     const [authority] = await app.database.read.manager.find(CertificateAuthority);
     const ca = new X509Certificate(authority?.pem ?? '');
     expect(new Set(shown.map(({ nodeId }) => nodeId)).size).toBe(2);
@@ -40,7 +40,7 @@ describe('the certificates of an onboarded cluster', () => {
     }
   });
 
-  it('are shown as they are on record, and never with a private key', async () => {
+  it('are returned as stored, and never with a private key', async () => {
     const rows = await app.database.read.manager.find(Certificate);
     expect(shown.map(({ id }) => id).toSorted()).toEqual(rows.map(({ id }) => id).toSorted());
     expect(JSON.stringify(shown)).not.toMatch(/PRIVATE|sealed/i);
@@ -54,7 +54,7 @@ describe('the certificates of an onboarded cluster', () => {
     }
   });
 
-  it('are found by cluster, by state and by the day on which they expire', async () => {
+  it('can be filtered by cluster, state and expiry date', async () => {
     const all = shown.map(({ id }) => id);
     const [first] = shown;
     const after = encodeURIComponent(new Date(Date.parse(first?.notAfter ?? '') + 1_000).toISOString());
@@ -66,7 +66,7 @@ describe('the certificates of an onboarded cluster', () => {
     await app.admin.get('/v1/certificates?state=lost').expect(400);
   });
 
-  it('do not exist for another customer', async () => {
+  it('are invisible to other customers', async () => {
     const { agent } = await app.tokenFor({ scopes: ['admin'], customerId: await app.customer('Another') });
     expect((await agent.get('/v1/certificates').expect(200)).body.items).toEqual([]);
     expect((await agent.get(`/v1/certificates?clusterId=${app.clusterId}`).expect(200)).body.items).toEqual([]);

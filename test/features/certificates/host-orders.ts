@@ -1,7 +1,7 @@
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import type { HostOrder } from '../../../src/certificates/issue-certificate.ts';
 
-/** An order as a job makes it for one node; each is for a job and a node of its own. */
+/** A job's order for one node. Each call uses a new job and a new node. */
 export const clientOrder = (instanceId: string, commonName = 'lab1'): HostOrder => ({
   purpose: 'client',
   instanceId,

@@ -42,13 +42,13 @@ const line = (nickname: string, trust: string, pem: string): string =>
 
 const shown = async (query = '', agent = app.admin): Promise<Shown[]> =>
   (await agent.get(`/v1/certificates${query}`).expect(200)).body.items as Shown[];
-const look = () => app.umpire.app.get(WatchCertificates, { strict: false }).look();
+const scan = () => app.umpire.app.get(WatchCertificates, { strict: false }).look();
 const events = async (kind: string): Promise<Record<string, unknown>[]> =>
   (await app.database.read.manager.find(AuditEventRow, { where: { kind }, order: { id: 'ASC' } })).map(
     ({ data }) => data as Record<string, unknown>,
   );
 
-/** An onboarded cluster whose hosts show what a real one's would. */
+/** An onboarded cluster whose hosts report the same certificates as real ones would. */
 const onboarded = async (start?: Start): Promise<readonly Shown[]> => {
   app = await startJobsApp(start ? { start } : {});
   expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
@@ -62,11 +62,11 @@ const onboarded = async (start?: Start): Promise<readonly Shown[]> => {
 };
 
 onEachDatabase('the inventory of certificates', (start) => {
-  it('has seen ours where they stand, each in the audit log once', async () => {
+  it('records where our certificates are installed, and logs each sighting once', async () => {
     const issued = await onboarded(start);
     expect(issued.map(({ issuer, key }) => [issuer, key])).toEqual(issued.map(() => [ISSUER, 'EC prime256v1']));
-    await look();
-    await look();
+    await scan();
+    await scan();
     const items = await shown('?origin=ours');
     expect(items.map(({ id }) => id).toSorted()).toEqual(issued.map(({ id }) => id).toSorted());
     for (const { sightings } of items)
@@ -77,7 +77,7 @@ onEachDatabase('the inventory of certificates', (start) => {
     );
   });
 
-  it('looks at new hosts first, then at those that wait longest, so that none of a large fleet is left out', async () => {
+  it('scans new hosts first, then the longest overdue, so that no host of a large fleet is skipped', async () => {
     await onboarded(start);
     const store = app.umpire.app.get(SightingsStore, { strict: false });
     const now = app.clock.now();
@@ -105,13 +105,13 @@ onEachDatabase('the inventory of certificates', (start) => {
     expect(await due(3)).toEqual([other.address, one.address]);
   });
 
-  it('shows what is stock and what is foreign, and where', async () => {
+  it('lists stock and foreign certificates with their locations', async () => {
     await onboarded(start);
     app.hosts.cluster.databases.set(
       ARBITER_ADDRESS,
       line('QNet CA', 'CT,,', STOCK_CA) + line('QNetd Cert', 'u,u,u', STOCK_SERVER) + line('x', ',,', FOREIGN),
     );
-    await look();
+    await scan();
     const found = (await shown('?state=found')).map(({ origin, purpose, sightings }) => [
       ...[origin, purpose, sightings[0]?.host, sightings[0]?.nickname],
     ]);
@@ -130,10 +130,10 @@ onEachDatabase('the inventory of certificates', (start) => {
 });
 
 describe('the inventory of certificates', () => {
-  it('is one list, page by page, of what is ours and what is found', async () => {
+  it('merges issued and found certificates into one paged list', async () => {
     await onboarded();
     app.hosts.cluster.databases.set(ARBITER_ADDRESS, line('QNet CA', 'CT,,', STOCK_CA) + line('x', ',,', FOREIGN));
-    await look();
+    await scan();
     const ids: string[] = [];
     for (let cursor = ''; ;) {
       const { body } = await app.admin.get(`/v1/certificates?limit=1${cursor && `&cursor=${cursor}`}`).expect(200);
@@ -146,11 +146,11 @@ describe('the inventory of certificates', () => {
     expect(new Set(ids).size).toBe(4);
   });
 
-  it('shows a customer what stands on its own nodes, and nothing of the arbiter or of others', async () => {
+  it('shows a customer the certificates on its own nodes, but not those of the arbiter or other customers', async () => {
     await onboarded();
     app.hosts.cluster.databases.set(ARBITER_ADDRESS, line('QNet CA', 'CT,,', STOCK_CA));
     app.hosts.cluster.databases.set(FIRST, line('x', ',,', FOREIGN));
-    await look();
+    await scan();
     const owner = (await app.tokenFor({ scopes: ['read'], customerId: app.customerId })).agent;
     expect((await shown('?state=found', owner)).map(({ origin }) => origin)).toEqual(['foreign']);
     const other = (await app.tokenFor({ scopes: ['read'], customerId: await app.customer('Another') })).agent;
@@ -171,14 +171,14 @@ describe('the inventory of certificates', () => {
     ]);
   });
 
-  it('tells when a certificate moves: gone from one node, seen on another', async () => {
+  it('reports a certificate that moves from one node to another', async () => {
     await onboarded();
-    await look();
+    await scan();
     const moved = app.hosts.cluster.databases.get(FIRST) ?? '';
     app.hosts.cluster.databases.set(SECOND, moved);
     app.hosts.cluster.databases.set(FIRST, '');
     app.clock.advance(DAY_MS + MINUTE_MS);
-    await look();
+    await scan();
     const last = (await events('certificate.seen')).at(-1);
     expect(last).toMatchObject({ host: SECOND, movedFrom: [`${FIRST} Cluster Cert`] });
     const places = (await shown('?origin=ours')).flatMap(({ sightings }) => sightings);
@@ -186,44 +186,44 @@ describe('the inventory of certificates', () => {
     expect(places.filter(({ goneAt }) => goneAt !== null)).toHaveLength(2);
   });
 
-  it('says nothing of a host that does not tell, and asks it again after an hour', async () => {
+  it('draws no conclusions from a failed scan, and retries after an hour', async () => {
     await onboarded();
-    await look();
+    await scan();
     app.clock.advance(DAY_MS + MINUTE_MS);
     app.hosts.before('gather-certificates.sh', () => {
       throw new SshFailure('ssh_connect_timeout', FIRST as never);
     });
-    await look();
+    await scan();
     const places = (await shown('?origin=ours')).flatMap(({ sightings }) => sightings);
     expect(places.map(({ goneAt }) => goneAt)).toEqual([null, null]);
     const asked = () => app.hosts.calls.filter(({ script }) => script === 'gather-certificates.sh').length;
     const before = asked();
-    await look();
+    await scan();
     expect(asked()).toBe(before);
     app.clock.advance(61 * MINUTE_MS);
-    await look();
+    await scan();
     expect(asked()).toBe(before + 3);
   });
 
-  it('takes from a node no more certificates than an honest one has, and from an arbiter many more', async () => {
+  it('limits how many certificates it accepts from a node, and allows an arbiter many more', async () => {
     await onboarded();
     const invented = Array.from({ length: 60 }, (_, i) => `${base64(`x${i}`)} ,, ${base64('x'.repeat(60 + i))}\n`).join(
       '',
     );
     app.hosts.cluster.databases.set(FIRST, invented);
     app.hosts.cluster.databases.set(ARBITER_ADDRESS, invented);
-    await look();
+    await scan();
     const found = (await shown('?state=found&limit=200')).flatMap(({ sightings }) => sightings);
     expect(found.map(({ host }) => host)).toEqual(Array.from({ length: 60 }, () => ARBITER_ADDRESS));
   });
 
-  it('forgets what is gone from a host since a month', async () => {
+  it('forgets a certificate a month after it was removed from its host', async () => {
     await onboarded();
-    await look();
+    await scan();
     app.hosts.cluster.databases.set(FIRST, '');
     const places = async (days: number) => {
       app.clock.advance(days * DAY_MS + MINUTE_MS);
-      await look();
+      await scan();
       return (await shown('?origin=ours')).flatMap(({ sightings }) => sightings.map(({ host }) => host)).toSorted();
     };
     expect(await places(1)).toEqual([FIRST, SECOND]);
@@ -234,19 +234,19 @@ describe('the inventory of certificates', () => {
   it('changes nothing on any host', async () => {
     await onboarded();
     const before = app.hosts.changes.length;
-    await look();
+    await scan();
     expect(app.hosts.changes).toHaveLength(before);
   });
 });
 
-onEachDatabase('the end of a certificate', (start) => {
-  it('is noticed once, in the audit log, and shown (invariant 17)', async () => {
+onEachDatabase('the expiry of a certificate', (start) => {
+  it('is recorded once in the audit log, and shown in the API (invariant 17)', async () => {
     const issued = await onboarded(start);
-    await look();
+    await scan();
     expect(await events('certificate.expired')).toEqual([]);
     app.clock.advance(366 * DAY_MS);
-    await look();
-    await look();
+    await scan();
+    await scan();
     const expired = await events('certificate.expired');
     const fingerprints = ({ sha256, keySha256 }: { sha256?: unknown; keySha256?: unknown }) => [sha256, keySha256];
     expect(expired.map(fingerprints).toSorted()).toEqual(issued.map(fingerprints).toSorted());

@@ -26,7 +26,7 @@ import { isNssSkipped, whyNssSkipped } from '../../machine/nss-tools.ts';
 const run = promisify(execFile);
 const MANY = 1_000;
 const MAX_MS = 100;
-/** All by which a certificate can be recognised elsewhere. */
+/** Everything that identifies a certificate elsewhere. */
 const recognised = ({ id: certificateId, serial, sha256, keySha256 }: Certificate) => ({
   certificateId,
   serial,
@@ -69,18 +69,18 @@ onEachDatabase('issuing certificates', (start) => {
       issued = await rows(instanceId);
     }, 240_000);
 
-    it('have a thousand serials of 16 to 19 bytes, in the database and in the certificates (invariant 16)', () => {
+    it('have distinct serials of 16 to 19 bytes, in the database and in the certificates (invariant 16)', () => {
       expect(issued).toHaveLength(MANY);
       expect(new Set(issued.map(({ serial }) => serial)).size).toBe(MANY);
       const certificates = issued.map(({ pem }) => new X509Certificate(pem ?? ''));
       expect(new Set(certificates.map(({ serialNumber }) => serialNumber)).size).toBe(MANY);
       issued.forEach(({ serial }, i) => expect(certificates[i]?.serialNumber.toLowerCase()).toBe(serial));
       for (const { serial } of issued) expect(serial).toMatch(/^[0-7][0-9a-f](?:[0-9a-f]{2}){15,18}$/);
-      // Of a random byte, each of its values stands in a thousand serials a few times: the last is as random as any other.
+      // In a thousand serials, each value of a random byte occurs a few times. The last byte is as random as any other.
       expect(new Set(issued.map(({ serial }) => serial.slice(-2))).size).toBeGreaterThan(200);
     });
 
-    it('begin one hour before they were made', () => {
+    it('are backdated by one hour', () => {
       for (const { notBefore } of issued) expect(notBefore).toBe(app.clock.now() - HOUR_MS);
     });
 
@@ -108,7 +108,7 @@ onEachDatabase('issuing certificates', (start) => {
       }
     });
 
-    it('were each on record, and in the audit log, before they were signed (invariant 16)', async () => {
+    it('were each stored and logged before they were signed (invariant 16)', async () => {
       const events = await app.database.read.manager.find(AuditEventRow, { order: { id: 'ASC' } });
       const orderOf = new Map<string, string[]>();
       for (const { kind, data } of events) {
@@ -120,7 +120,7 @@ onEachDatabase('issuing certificates', (start) => {
     });
   });
 
-  it('signs only what stands in the database already, under that very serial (invariant 16)', async () => {
+  it('signs only certificates that are already in the database, with the stored serial (invariant 16)', async () => {
     const instanceId = randomUUIDv7();
     const authority = await app.umpire.app.get(Authorities).ensure(instanceId, theJob(randomUUIDv7()));
     const issuer = await app.umpire.app.get(Authorities).issuerOf(authority);
@@ -134,7 +134,7 @@ onEachDatabase('issuing certificates', (start) => {
     expect(seen).toEqual([[['reserved', true]]]);
   });
 
-  it('signs what was reserved under a CA of before anew, under the one that issues now', async () => {
+  it('uses the current CA for a certificate that was reserved under the previous one', async () => {
     const instanceId = randomUUIDv7();
     const authorities = app.umpire.app.get(Authorities);
     const from = await authorities.ensure(instanceId, theJob(randomUUIDv7()));
@@ -155,7 +155,7 @@ onEachDatabase('issuing certificates', (start) => {
     expect(discarded.map(({ caId }) => caId)).toEqual([from.id]);
   });
 
-  it('holds the key of a CA for an hour at most, so that no process keeps that of one that is gone', async () => {
+  it('caches a CA’s key for at most an hour, so that no process keeps the key of a retired CA', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout'] });
     const authorities = app.umpire.app.get(Authorities);
     const authority = await authorities.ensure(randomUUIDv7(), theJob(randomUUIDv7()));
@@ -167,7 +167,7 @@ onEachDatabase('issuing certificates', (start) => {
     vi.useRealTimers();
   });
 
-  it('makes one CA, however many ask for the first certificate at once', async () => {
+  it('creates only one CA when many callers request the first certificate at once', async () => {
     const instanceId = randomUUIDv7();
     const asked = base64Of(request(honest));
     await Promise.all(Array.from({ length: 20 }, () => issuing().issue(clientOrder(instanceId), asked)));
@@ -175,7 +175,7 @@ onEachDatabase('issuing certificates', (start) => {
     expect(await rows(instanceId)).toHaveLength(20);
   });
 
-  it('takes no serial of a CA a second time, whoever asks the database for it (invariant 16)', async () => {
+  it('has the database reject a duplicate serial for the same CA (invariant 16)', async () => {
     const instanceId = randomUUIDv7();
     await issuing().issue(clientOrder(instanceId), base64Of(request(honest)));
     const [row] = await rows(instanceId);
@@ -192,7 +192,7 @@ onEachDatabase('issuing certificates', (start) => {
     const instanceId = randomUUIDv7();
     beforeEach(() => app.umpire.app.get(Authorities).ensure(instanceId, theJob(randomUUIDv7())));
 
-    /** The best of three, as a busy machine can only make it longer. */
+    /** The best of three runs, because a busy machine can only slow it down. */
     const fastestMs = async (work: () => Promise<unknown>): Promise<number> => {
       let best = Number.POSITIVE_INFINITY;
       for (let i = 0; i < 3; i += 1) {
@@ -209,7 +209,7 @@ onEachDatabase('issuing certificates', (start) => {
       async () => {
         for (const [name, code, make] of REFUSED) {
           const hostile = make();
-          // A host hands over bytes, in base64: a text in PEM is to it but other bytes that are no request.
+          // A host sends DER in base64, so PEM text counts as just another invalid request.
           const asked = base64Of(typeof hostile === 'string' ? Buffer.from(hostile) : hostile);
           const codes: unknown[] = [];
           const answer = () =>
@@ -225,7 +225,7 @@ onEachDatabase('issuing certificates', (start) => {
     );
 
     it(
-      'that lie issues the profile for their key and nothing else, each within 100 ms (invariant 16)',
+      'ignores false claims and issues only the profile for the key, each within 100 ms (invariant 16)',
       { timeout: 240_000 },
       async () => {
         for (const [name, make] of LIES) {

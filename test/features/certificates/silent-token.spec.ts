@@ -4,7 +4,7 @@ import { startApp } from '../app.ts';
 import { eventually } from '../changes/jobs-app.ts';
 
 onSoftToken(() => {
-  it('A token that does not answer is told of by the start of the service, and not by the first job that needs it', async () => {
+  it('An unresponsive token is reported at startup, before any job needs it', async () => {
     const soft = new SoftToken();
     const app = await startApp({ config: { pkcs11: { ...soft.config, module: '/etc/hostname' } } });
     try {

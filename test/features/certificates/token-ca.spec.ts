@@ -16,7 +16,7 @@ import { onSoftToken, PIN, SoftToken } from '../../unit/certificates/x509/soft-t
 import { startApp, type TestApp, type TestOptions } from '../app.ts';
 import { clientOrder } from './host-orders.ts';
 
-describe('A CA whose key lies in a token', () => {
+describe('A CA whose key is in a token', () => {
   onSoftToken(() => {
     let soft: SoftToken;
     let app: TestApp;
@@ -46,7 +46,7 @@ describe('A CA whose key lies in a token', () => {
       return new X509Certificate(pem).verify(new X509Certificate(caPem).publicKey);
     };
 
-    it('says in its row and in the audit log where that is', async () => {
+    it('records the key’s location in its row and in the audit log', async () => {
       const { id, keyUri, sealedPrivateKey } = await made(randomUUIDv7());
       const keyId = id.replaceAll('-', '').replace(/../g, '%$&');
       expect([keyUri, sealedPrivateKey]).toEqual([`pkcs11:token=umpire%20ca;id=${keyId};type=private`, null]);
@@ -54,7 +54,7 @@ describe('A CA whose key lies in a token', () => {
       expect(event.data).toMatchObject({ caId: id, keyUri });
     });
 
-    it('issues, also after a restart, and its key is nowhere in the service (invariant 16)', async () => {
+    it('issues certificates, even after a restart, without the service ever holding its key (invariant 16)', async () => {
       const instanceId = randomUUIDv7();
       expect(await issues(instanceId)).toBe(true);
       await restart({ pkcs11: soft.config });
@@ -68,7 +68,7 @@ describe('A CA whose key lies in a token', () => {
       }
     });
 
-    it('is beside one of before, whose sealed key goes on', async () => {
+    it('coexists with an older CA, whose sealed key still works', async () => {
       await restart({ pkcs11: null });
       const [before, after] = [randomUUIDv7(), randomUUIDv7()];
       expect((await made(before)).keyUri).toBeNull();
@@ -78,7 +78,7 @@ describe('A CA whose key lies in a token', () => {
       expect(await issues(after)).toBe(true);
     });
 
-    it('signs nothing while the token is not configured, and the service says so and goes on', async () => {
+    it('signs nothing while no token is configured; the service reports this and keeps running', async () => {
       const instanceId = randomUUIDv7();
       await made(instanceId);
       await restart({ pkcs11: null });
@@ -87,7 +87,7 @@ describe('A CA whose key lies in a token', () => {
       expect(await issues(randomUUIDv7())).toBe(true);
     });
 
-    it('signs nothing while the token is away, and signs again once it is back', async () => {
+    it('signs nothing while the token is unavailable, and signs again once it is back', async () => {
       const instanceId = randomUUIDv7();
       await made(instanceId);
       await restart({ pkcs11: { ...soft.config, module: '/etc/hostname' } });
@@ -96,7 +96,7 @@ describe('A CA whose key lies in a token', () => {
       expect(await issues(instanceId)).toBe(true);
     });
 
-    it('issues no more once its instance is retired, and the audit log says which key is left in the token', async () => {
+    it('stops issuing when its instance is retired, and logs which key remains in the token', async () => {
       const instanceId = randomUUIDv7();
       const { id: caId, keyUri } = await made(instanceId);
       const retire = app.umpire.app.get(Generations);
@@ -111,7 +111,7 @@ describe('A CA whose key lies in a token', () => {
       expect(event.data).toMatchObject({ caId, instanceId, keyUri });
     });
 
-    it('is not made while the token refuses: no row stands for it', async () => {
+    it('is not created or stored if the token refuses', async () => {
       soft.writePin('0000');
       expect(await refusal(randomUUIDv7())).toBe('token_pin_refused');
       soft.writePin(PIN);

@@ -8,7 +8,7 @@ import { epoch, type ShownRenewal } from './renewal-app.ts';
 let app: JobsApp;
 afterEach(() => app.close());
 
-it('a cluster’s certificates are replaced by themselves when they are due: new keys, new serials, and then they rest (invariant 17)', async () => {
+it('a cluster’s certificates are replaced automatically when due, with new keys and serials, and are then no longer due (invariant 17)', async () => {
   app = await startJobsApp();
   expect((await app.ended(await app.onboard())).state).toBe('done');
   const watch = app.umpire.app.get(WatchRenewals, { strict: false });

@@ -11,14 +11,14 @@ interface ShownCertificate {
   readonly pem: string;
 }
 
-onEachDatabase('what is issued', (start) => {
+onEachDatabase('an issued certificate', (start) => {
   let app: JobsApp;
   afterEach(async () => {
     vi.restoreAllMocks();
     await app.close();
   });
 
-  it('lives as long as the customer’s policy says, and is of its profile in everything else (invariant 16)', async () => {
+  it('takes its validity from the customer’s policy, and everything else from its profile (invariant 16)', async () => {
     app = await startJobsApp({ start });
     const policy = { validityMinutes: 14 * 24 * 60 };
     await app.admin.put(`/v1/renewal-policies/client?customerId=${app.customerId}`).send(policy).expect(200);
@@ -33,7 +33,7 @@ onEachDatabase('what is issued', (start) => {
     }
   });
 
-  it('under a longer policy than the one of today is replaced within a day', async () => {
+  it('is replaced within a day if the policy is shortened', async () => {
     const renewing: RenewalApp = await startRenewalApp(start);
     app = renewing;
     await renewing.pass();

@@ -6,7 +6,7 @@ const PATH = '/v1/renewal-policies';
 const DAY = 24 * 60;
 const FORTNIGHT = { validityMinutes: 14 * DAY, renewBeforeMinutes: 4 * DAY };
 
-onEachDatabase('the policies of renewal', (start) => {
+onEachDatabase('renewal policies', (start) => {
   let app: TestApp;
   let customerId: string;
   let owner: Agent;
@@ -31,7 +31,7 @@ onEachDatabase('the policies of renewal', (start) => {
     await app.admin.delete(`${PATH}/server`).set('If-Match', '*').expect(204);
   };
 
-  it('are a year for nodes and 825 days for qnetd, renewed at two thirds, unless somebody chooses otherwise', async () => {
+  it('default to a year for nodes and 825 days for qnetd, with renewal at two thirds', async () => {
     const { body } = await app.admin.get(PATH).expect(200);
     expect(body).toMatchObject({
       items: [
@@ -46,7 +46,7 @@ onEachDatabase('the policies of renewal', (start) => {
     expect(rest).toMatchObject({ items: [{ certificates: 'server' }], nextCursor: null });
   });
 
-  it('of a customer come before everybody’s, and nobody else has them', async () => {
+  it('of a customer override the general ones, for that customer only', async () => {
     await put(app.admin, { validityMinutes: 90 * DAY }).expect(200);
     const set = await put(owner, FORTNIGHT).expect(200);
     expect(set.body).toMatchObject({
@@ -65,7 +65,7 @@ onEachDatabase('the policies of renewal', (start) => {
     expect(await shown(owner)).toMatchObject({ source: 'default' });
   });
 
-  it('are refused where the window is as long as the life, with the bounds that hold', async () => {
+  it('are refused with the allowed bounds if the window is as long as the validity', async () => {
     const refused = await put(app.admin, { validityMinutes: 30 * DAY, renewBeforeMinutes: 30 * DAY }).expect(400);
     expect(refused.body).toMatchObject({
       code: 'renewal_window_too_long',
@@ -80,7 +80,7 @@ onEachDatabase('the policies of renewal', (start) => {
     expect(await shown(app.admin)).toMatchObject({ source: 'default', version: 0 });
   });
 
-  it('change in part, on the version that was read', async () => {
+  it('can be changed in part, given the current version', async () => {
     const patch = (body: object, ifMatch?: string) => {
       const request = app.admin.patch(`${PATH}/server`);
       return (ifMatch === undefined ? request : request.set('If-Match', ifMatch)).send(body);
@@ -91,7 +91,7 @@ onEachDatabase('the policies of renewal', (start) => {
     await patch({ renewBeforeMinutes: 20 * DAY }, '"0"').expect(412);
     const second = await patch({ renewBeforeMinutes: 20 * DAY }, '"1"').expect(200);
     expect(second.body).toMatchObject({ validityMinutes: 90 * DAY, renewBeforeMinutes: 20 * DAY, version: 2 });
-    // What stays must still fit to what changes.
+    // The unchanged setting must still fit the changed one.
     expect((await patch({ validityMinutes: 21 * DAY }, '"2"').expect(400)).body).toMatchObject({
       code: 'renewal_window_too_long',
     });
@@ -99,12 +99,12 @@ onEachDatabase('the policies of renewal', (start) => {
     await clear();
   });
 
-  it('of servers are everybody’s: an arbiter is no customer’s', async () => {
+  it('for servers cannot be set per customer, because arbiters belong to the provider', async () => {
     expect(await codeOf(put(owner, FORTNIGHT, 'server').expect(422))).toBe('policy_of_arbiters');
     await put(app.admin, FORTNIGHT, 'ca').expect(400);
   });
 
-  it('are in the audit log, set and reset', async () => {
+  it('are logged when they are set and reset', async () => {
     await put(owner, FORTNIGHT).expect(200);
     await owner.delete(`${PATH}/client`).expect(428);
     await clear();

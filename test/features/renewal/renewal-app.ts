@@ -34,24 +34,24 @@ export interface ShownRenewal {
 export interface RenewalApp extends JobsApp {
   /** What the rotations of this test do: replace the certificates, change nothing, or refuse with this finding. */
   rotations: 'replace' | 'change-nothing' | Finding;
-  /** What the rotations of this test are about: one kind of job is about one of them. */
+  /** The target of this test's rotations. A kind of job has only one kind of target. */
   about: 'cluster' | 'arbiter';
-  /** A whole pass of the watch from now on. */
+  /** Runs one complete renewal pass that starts after this call. */
   pass(): Promise<void>;
-  /** From now on the vote is no news: the service looks at it by itself, at moments of its own. */
+  /** Keeps the vote's state constant, because the service reads it in the background at unpredictable times. */
   holdVote(): void;
   renewal(id?: string): Promise<ShownRenewal>;
-  /** Every rotation on record. */
+  /** All stored rotations. */
   jobs(): Promise<Job[]>;
   certificates(): Promise<Certificate[]>;
-  /** Changes the certificates of the cluster on record. */
+  /** Changes the cluster's certificates in the database. */
   change(change: Partial<Certificate>): Promise<void>;
   changeAuthority(change: Partial<CertificateAuthority>): Promise<void>;
 }
 
 const options = z.strictObject({ proof: z.enum(['auto', 'handshake', 'restart']).optional() });
 
-/** The service with one onboarded cluster of two nodes, and a kind `rotate` that only writes down what a real one would leave. */
+/** The service with one onboarded two-node cluster, and a fake `rotate` job that only stores what a real one would. */
 export const startRenewalApp = async (start: (options: TestOptions) => Promise<TestApp>): Promise<RenewalApp> => {
   const jobsApp = await startJobsApp({ start });
   const { database, clusterId } = jobsApp;
@@ -65,7 +65,7 @@ export const startRenewalApp = async (start: (options: TestOptions) => Promise<T
     certificates,
     pass: async () => {
       const watch = jobsApp.umpire.app.get(WatchRenewals, { strict: false });
-      // The first may be one that had begun before, of itself.
+      // The first call may only join a background pass that had already begun.
       await watch.pass();
       await watch.pass();
     },
@@ -98,7 +98,7 @@ const planOf = async (app: RenewalApp, { jobId, target }: PlanRequest<unknown>) 
   return { steps: [], findings: [], quorum: null };
 };
 
-/** As a rotation leaves it on record: each node has a certificate with a new key and serial, of the same life. */
+/** Stores what a rotation would: for each node, a certificate with a new key and serial and the same lifetime. */
 const replace = async (app: RenewalApp, jobId: string, clusterId: string): Promise<void> => {
   const now = app.clock.now();
   await app.database.write(async (tx) => {

@@ -6,7 +6,7 @@ import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 const PATH = '/v1/rotation-schedules';
 const SATURDAYS = { cron: '30 2 * * 6', timeZone: 'Europe/Paris', durationMinutes: 120, reason: 'As agreed' };
 
-onEachDatabase('a schedule of rotations', (start) => {
+onEachDatabase('a rotation schedule', (start) => {
   let app: JobsApp;
   let owner: Agent;
   let another: Agent;
@@ -20,10 +20,10 @@ onEachDatabase('a schedule of rotations', (start) => {
   const create = (agent: Agent, body: object = {}) => agent.post(PATH).send({ ...SATURDAYS, ...body });
   const codeOf = async (answer: ReturnType<typeof create>) => ((await answer).body as { code: string }).code;
 
-  it('is for a cluster, an arbiter, a customer or everybody, and says whose it is and when it opens next', async () => {
+  it('applies to a cluster, an arbiter, a customer or everybody, and shows its owner and next opening', async () => {
     const { clusterId, arbiterId, customerId } = app;
     const ofCluster = await create(app.admin, { clusterId }).expect(201);
-    // The clock of these tests stands at Sunday, 22 November 2026.
+    // The test clock is set to Sunday, 22 November 2026.
     expect(ofCluster.body).toMatchObject({ ...SATURDAYS, clusterId, customerId, nextAt: '2026-11-28T01:30:00.000Z' });
     expect((await app.admin.get(ofCluster.headers['location'] ?? '').expect(200)).body).toEqual(ofCluster.body);
     expect((await create(app.admin, { arbiterId }).expect(201)).body).toMatchObject({ arbiterId, customerId: null });
@@ -38,7 +38,7 @@ onEachDatabase('a schedule of rotations', (start) => {
     expect(body.items).toMatchObject([{ clusterId }]);
   });
 
-  it('that a customer makes is for its own things alone, and nobody else sees it', async () => {
+  it('created by a customer applies only to that customer, and is invisible to others', async () => {
     const { body, headers } = await create(owner).expect(201);
     expect(body).toMatchObject({ customerId: app.customerId });
     await create(owner, { arbiterId: app.arbiterId }).expect(404);
@@ -51,14 +51,14 @@ onEachDatabase('a schedule of rotations', (start) => {
     expect(((await another.get(PATH).expect(200)).body as { items: object[] }).items).toEqual([]);
   });
 
-  it('is refused when it cannot be or never opens, with the field that is wrong', async () => {
+  it('is refused if it is invalid or never opens, naming the wrong field', async () => {
     expect(await codeOf(create(app.admin, { cron: '@daily' }).expect(400))).toBe('invalid_cron');
     expect(await codeOf(create(app.admin, { timeZone: 'Mars/Olympus' }).expect(400))).toBe('unknown_time_zone');
     expect(await codeOf(create(app.admin, { durationMinutes: 5 }).expect(400))).toBe('invalid_duration');
     expect(await codeOf(create(app.admin, { cron: '0 2 30 2 *' }).expect(400))).toBe('schedule_never_opens');
   });
 
-  it('goes on the version that was read, and both ends are in the audit log', async () => {
+  it('is deleted only with its current version; creation and deletion are logged', async () => {
     const { body, headers } = await create(owner).expect(201);
     const path = headers['location'] ?? '';
     await owner.delete(path).expect(428);
@@ -74,7 +74,7 @@ onEachDatabase('a schedule of rotations', (start) => {
     }
   });
 
-  it('is made once under one Idempotency-Key', async () => {
+  it('is created only once per Idempotency-Key', async () => {
     const once = () => create(app.admin).set('Idempotency-Key', 'schedule-1').expect(201);
     expect((await once()).body.id).toBe((await once()).body.id);
   });

@@ -17,7 +17,7 @@ import { epoch, startRenewalApp, type RenewalApp } from './renewal-app.ts';
 
 const DEGRADED = error('membership_differs', 'c1', 'A node is away.');
 
-onEachDatabase('what is due', (start) => {
+onEachDatabase('automatic renewal', (start) => {
   let app: RenewalApp;
   beforeEach(async () => {
     app = await startRenewalApp(start);
@@ -27,7 +27,7 @@ onEachDatabase('what is due', (start) => {
     await app.close();
   });
 
-  /** Some moments after the certificates of the cluster are due. */
+  /** Shortly after the cluster's certificates become due. */
   const untilDue = async () => {
     await app.pass();
     const { dueAt } = await app.renewal();
@@ -42,7 +42,7 @@ onEachDatabase('what is due', (start) => {
       (jobs) => jobs.every(({ state }) => state === 'done'),
     );
 
-  it('is nothing while the certificates are young; it is said when it will be', async () => {
+  it('does nothing while the certificates are new, and shows when they will be due', async () => {
     await app.pass();
     const renewal = await app.renewal();
     expect(renewal).toMatchObject({
@@ -59,7 +59,7 @@ onEachDatabase('what is due', (start) => {
     expect(await asked()).toBe(0);
   });
 
-  it('is asked for by the service, once, with its reason in the audit log (invariant 17)', async () => {
+  it('requests one rotation, and logs the reason (invariant 17)', async () => {
     await untilDue();
     await app.pass();
     await app.pass();
@@ -83,14 +83,14 @@ onEachDatabase('what is due', (start) => {
     expect(epoch(after.dueAt)).toBeGreaterThan(plus(app.clock.now(), 100 * DAY_MS));
   });
 
-  it('is found within a pass when it was revoked, or its CA goes out of use', async () => {
+  it('detects a revoked certificate or a retiring CA within one pass', async () => {
     await app.pass();
     app.rotations = DEGRADED;
     app.clock.advance(MINUTE_MS);
     await app.changeAuthority({ retiringAt: app.clock.now() });
     await app.pass();
     expect(await app.renewal()).toMatchObject({ reason: 'ca_retiring' });
-    // What concerns all at once is spread over a day.
+    // Renewals that affect all clusters at once are spread over a day.
     app.clock.advance(DAY_MS);
     await app.pass();
     expect(await app.renewal()).toMatchObject({ reason: 'ca_retiring', state: 'due', waitsFor: 'back_off' });
@@ -101,7 +101,7 @@ onEachDatabase('what is due', (start) => {
     expect(await app.renewal()).toMatchObject({ reason: 'revoked', failures: 1 });
   });
 
-  it('that was refused is tried again after a pause that grows, and at once when something has changed', async () => {
+  it('retries a refused rotation with a growing pause, and immediately when something changes', async () => {
     app.holdVote();
     await untilDue();
     app.rotations = DEGRADED;
@@ -122,7 +122,7 @@ onEachDatabase('what is due', (start) => {
     expect(second.failures).toBe(2);
     expect(epoch(second.readyAt) - app.clock.now()).toBe(30 * MINUTE_MS);
     expect(await asked()).toBe(0);
-    // Another reason, another try.
+    // A new reason allows a new attempt.
     app.rotations = 'replace';
     app.clock.advance(11 * MINUTE_MS);
     await app.change({ state: 'revoked', revokedAt: app.clock.now(), revocationReason: 'superseded' });
@@ -131,7 +131,7 @@ onEachDatabase('what is due', (start) => {
     expect(await asked()).toBe(1);
   });
 
-  it('and is due still after its job counts as a failure, so that nothing is asked for again and again', async () => {
+  it('counts a job that leaves the target due as a failure, so that it does not loop', async () => {
     app.holdVote();
     await untilDue();
     app.rotations = 'change-nothing';
@@ -149,13 +149,13 @@ onEachDatabase('what is due', (start) => {
     expect(await asked()).toBe(1);
   });
 
-  it('is not asked for of a node whose certificate was taken away for good: a thief would be given another one', async () => {
+  it('does not replace a certificate that was revoked for good, which would give a thief a new one', async () => {
     await app.change({ state: 'revoked', revokedAt: app.clock.now(), revocationReason: 'keyCompromise' });
     await app.pass();
     expect(await asked()).toBe(0);
   });
 
-  it('waits while all is frozen, and goes on by itself (invariant 29)', async () => {
+  it('waits during a freeze, and continues afterwards (invariant 29)', async () => {
     await untilDue();
     await app.admin.post('/v1/freeze').send({ reason: 'A bad day' }).expect(200);
     await app.pass();
@@ -189,7 +189,7 @@ onEachDatabase('what is due', (start) => {
     expect(body.items[0].data.because).toBe('last_call');
   });
 
-  it('begins in its schedule, and a missed wake costs nothing: it begins at the next pass that is in time', async () => {
+  it('begins within its schedule, at the next pass if it missed the opening', async () => {
     const { clock } = app;
     const schedule = {
       clusterId: app.clusterId,
@@ -206,13 +206,13 @@ onEachDatabase('what is due', (start) => {
     await app.pass();
     const { readyAt, waitsFor } = await app.renewal();
     expect([waitsFor, await asked()]).toEqual(['schedule', 0]);
-    // The service was away as it opened, and comes back an hour and a half later.
+    // The service was down when the window opened, and returns an hour and a half later.
     clock.advance(epoch(readyAt) - clock.now() + 90 * MINUTE_MS);
     await app.pass();
     expect(await asked()).toBe(1);
   });
 
-  it('does not begin outside its schedule because it slept through it', async () => {
+  it('does not begin outside its schedule after missing the whole window', async () => {
     const { clock } = app;
     const schedule = { clusterId: app.clusterId, cron: '0 3 * * *', timeZone: 'UTC', durationMinutes: 60 };
     await app.admin
@@ -229,7 +229,7 @@ onEachDatabase('what is due', (start) => {
     expect(await app.renewal()).toMatchObject({ waitsFor: 'schedule', readyAt: iso(plus(clock.now(), 20 * HOUR_MS)) });
   });
 
-  it('begins in a maintenance window over it', async () => {
+  it('begins during a maintenance window for the target', async () => {
     const schedule = { cron: '0 3 1 1 *', timeZone: 'UTC', durationMinutes: 60, reason: 'New year' };
     await app.admin.post('/v1/rotation-schedules').send(schedule).expect(201);
     await untilDue();
@@ -253,7 +253,7 @@ onEachDatabase('what is due', (start) => {
     expect(await asked()).toBe(1);
   });
 
-  it('waits for its turn while as many rotations are under way as may be', async () => {
+  it('waits while the limit of concurrent rotations is reached', async () => {
     await untilDue();
     const { database, customerId } = app;
     const [model] = await database.read.manager.findBy(Job, { kind: 'onboard' });
@@ -279,7 +279,7 @@ onEachDatabase('what is due', (start) => {
     expect(await asked()).toBe(3);
   });
 
-  it('does not wait for a job that is frozen, unless that has its own cluster or arbiter (invariant 17)', async () => {
+  it('waits for a frozen job only if that job holds the same cluster or arbiter (invariant 17)', async () => {
     await untilDue();
     const { database, customerId, clusterId } = app;
     const [model] = await database.read.manager.findBy(Job, { kind: 'onboard' });
@@ -301,7 +301,7 @@ onEachDatabase('what is due', (start) => {
     expect(await asked()).toBe(ids.length + 1);
   });
 
-  it('is asked for by one of three processes that find it at the same moment', async () => {
+  it('requests only one rotation when three processes find the target at the same time', async () => {
     await untilDue();
     const { read } = app.database;
     const get = <T>(type: new (...parts: never[]) => T): T => app.umpire.app.get(type, { strict: false });
@@ -314,7 +314,7 @@ onEachDatabase('what is due', (start) => {
     expect(body.items).toHaveLength(1);
   });
 
-  it('is looked after no more once the cluster is off-boarded', async () => {
+  it('stops watching a cluster once it is off-boarded', async () => {
     await app.pass();
     await app.renewal();
     const ended = await app.ended(await app.offboard());
@@ -328,7 +328,7 @@ onEachDatabase('what is due', (start) => {
     );
   });
 
-  it('of a qnetd is asked for as its arbiter’s, while none of its clusters is under way', async () => {
+  it('rotates a qnetd certificate with an arbiter job, when none of its clusters is rotating', async () => {
     await app.pass();
     const [certificate] = await app.certificates();
     if (!certificate) throw new Error('no certificate');
@@ -349,7 +349,7 @@ onEachDatabase('what is due', (start) => {
     expect((await owner.get('/v1/renewals').expect(200)).body.items).toMatchObject([{ id: app.clusterId }]);
   });
 
-  it('is counted by reason in the metrics', async () => {
+  it('exports the number of due certificates by reason', async () => {
     const due = async () =>
       Object.fromEntries(
         [

@@ -29,7 +29,7 @@ describe('arbiters', () => {
       .post('/v1/arbiters')
       .send({ name: 'north', address: '192.0.2.1', credentialId, hostKeyFingerprint: FINGERPRINT, ...more });
 
-  it('are taken in with one shared instance that is not prepared yet, and nothing is run on them', async () => {
+  it('are registered with one unprepared shared instance, without running any command on them', async () => {
     const shared = { address: 'ARBITER.example.net', isolation: 'shared' };
     const { body, headers } = await register(shared).expect(201);
     expect(body).toMatchObject({
@@ -57,37 +57,37 @@ describe('arbiters', () => {
     expect(app.ssh.looks).toEqual([]);
   });
 
-  it('isolate customers unless told otherwise: they have no instance before a customer needs one', async () => {
+  it('isolate customers by default, and have no instance until a customer needs one', async () => {
     const { body } = await register({ name: 'east', address: '192.0.2.3' }).expect(201);
     expect(body).toMatchObject({ isolation: 'per-customer', instances: [] });
   });
 
-  it('are not trusted by the key that they show: it waits for a person', async () => {
+  it('are not trusted until a user confirms their host key', async () => {
     const { body } = await register({ name: 'south', address: '192.0.2.9', hostKeyFingerprint: undefined }).expect(201);
     const key = (await app.admin.get(`/v1/host-keys/${body.hostKeyId}`).expect(200)).body;
     expect(key).toMatchObject({ status: 'unconfirmed', fingerprint: FINGERPRINT, address: '192.0.2.9' });
     expect(app.ssh.looks).toEqual(['192.0.2.9']);
   });
 
-  it('have each a name of their own', async () => {
+  it('have unique names', async () => {
     await register({ name: 'twice' }).expect(201);
     expect((await register({ name: 'twice' }).expect(409)).body).toMatchObject({ code: 'name_taken' });
   });
 
   it.each([
-    ['a credential of a customer', () => ({ credentialId: foreignCredential }), 'credential_not_found'],
-    ['a credential that is not there', () => ({ credentialId: ABSENT }), 'credential_not_found'],
-    ['isolation that does not exist', () => ({ isolation: 'per-cluster' }), 'invalid_field'],
-    ['an address that is none', () => ({ address: '1.2.3' }), 'invalid_field'],
+    ['a customer’s credential', () => ({ credentialId: foreignCredential }), 'credential_not_found'],
+    ['an unknown credential', () => ({ credentialId: ABSENT }), 'credential_not_found'],
+    ['an unknown isolation mode', () => ({ isolation: 'per-cluster' }), 'invalid_field'],
+    ['an invalid address', () => ({ address: '1.2.3' }), 'invalid_field'],
     ['a fingerprint of another kind', () => ({ hostKeyFingerprint: 'MD5:aa' }), 'invalid_field'],
-    ['a port that is none', () => ({ sshPort: 0 }), 'invalid_field'],
-    ['a field that nobody knows', () => ({ adress: 'x' }), 'unknown_field'],
-  ])('are not taken in with %s', async (_, wrong, code) => {
+    ['an invalid port', () => ({ sshPort: 0 }), 'invalid_field'],
+    ['an unknown field', () => ({ adress: 'x' }), 'unknown_field'],
+  ])('cannot be registered with %s', async (_, wrong, code) => {
     const { body } = await register({ name: 'wrong', ...wrong() }).expect(400);
     expect(body.findings.map((finding: { code: string }) => finding.code)).toContain(code);
   });
 
-  it('are the provider’s own: a customer’s token sees none and takes none in', async () => {
+  it('belong to the provider: a customer’s token can neither see nor register them', async () => {
     const { body } = await register({ name: 'hidden' }).expect(201);
     expect((await customer.get('/v1/arbiters').expect(200)).body).toEqual({ items: [], nextCursor: null });
     await customer.get(`/v1/arbiters/${body.id}`).expect(404);
@@ -97,7 +97,7 @@ describe('arbiters', () => {
       .expect(403);
   });
 
-  it('need a token that may do everything', async () => {
+  it('require an admin token', async () => {
     const { agent } = await app.tokenFor({ scopes: ['operate'] });
     await agent.post('/v1/arbiters').send({ name: 'n', address: '192.0.2.1', credentialId }).expect(403);
   });

@@ -41,7 +41,7 @@ onEachDatabase('the qnetd instances of an arbiter', (start) => {
   const prepare = (arbiterId: string, more: object) =>
     app.admin.post('/v1/jobs').send({ kind: 'prepare-arbiter', arbiterId, ...more });
 
-  it('are one for each customer, with the first cluster; names have to differ within one only', async () => {
+  it('are created per customer with the first cluster; cluster names must be unique only within an instance', async () => {
     const arbiterId = await arbiter();
     const [acme, globex] = [await app.customer('ACME'), await app.customer('Globex')];
     for (const customerId of [acme, globex]) await cluster(arbiterId, customerId, 'pve').expect(201);
@@ -58,7 +58,7 @@ onEachDatabase('the qnetd instances of an arbiter', (start) => {
     ]);
   });
 
-  it('have each a port of their own, also when they are made at once', async () => {
+  it('get distinct ports, even when created concurrently', async () => {
     const arbiterId = await arbiter();
     const customers = await Promise.all(['c1', 'c2', 'c3'].map((name) => app.customer(name)));
     const answers = await Promise.all(customers.map((customerId) => cluster(arbiterId, customerId, 'one')));
@@ -68,19 +68,19 @@ onEachDatabase('the qnetd instances of an arbiter', (start) => {
     expect(body.code).toBe('no_port_left');
   });
 
-  it('are one for all on an arbiter that customers share, beside which each may be given its own', async () => {
+  it('are shared on a shared arbiter, where a customer can also get a dedicated one', async () => {
     const arbiterId = await arbiter({ isolation: 'shared' });
     const customerId = await app.customer('sharing');
     await cluster(arbiterId, customerId, 'one').expect(201);
     expect(await instances(arbiterId)).toMatchObject([{ customerId: null, port: 5403 }]);
-    // Nobody can be looked at here, so nothing comes of it; but a dry run gives no port away, and the other does.
+    // No host is reachable here, so no job starts. Still, a real request reserves a port and a dry run does not.
     await prepare(arbiterId, { options: { customerId }, dryRun: true }).expect(200);
     expect(await instances(arbiterId)).toHaveLength(1);
     await prepare(arbiterId, { options: { customerId } }).expect(409);
     expect(await instances(arbiterId)).toMatchObject([{ port: 5403 }, { customerId, port: 5410 }]);
   });
 
-  it('are given to new clusters on a shared arbiter once the customer’s own runs: a name that the shared one has is free there', async () => {
+  it('receive a customer’s new clusters on a shared arbiter once they run, even with a name that is taken on the shared instance', async () => {
     const arbiterId = await arbiter({ isolation: 'shared' });
     const customerId = await app.customer('on its way');
     await cluster(arbiterId, customerId, 'one').expect(201);
@@ -90,7 +90,7 @@ onEachDatabase('the qnetd instances of an arbiter', (start) => {
     await cluster(arbiterId, await app.customer('staying'), 'one').expect(409);
   });
 
-  it('are named by their customer in a job about the arbiter', async () => {
+  it('are selected by customer in an arbiter job', async () => {
     const arbiterId = await arbiter();
     const customerId = await app.customer('without one');
     const unnamed = await prepare(arbiterId, {}).expect(400);
@@ -100,12 +100,12 @@ onEachDatabase('the qnetd instances of an arbiter', (start) => {
     });
     const absent = '01900000-0000-7000-8000-000000000000';
     await prepare(arbiterId, { options: { customerId: absent } }).expect(404);
-    // Only a preparation makes one.
+    // Only `prepare-arbiter` creates an instance.
     await app.admin.post('/v1/jobs').send({ kind: 'rotate', arbiterId, options: { customerId } }).expect(404);
     expect(await instances(arbiterId)).toEqual([]);
   });
 
-  it('hold their customer: it is not deleted while one may run', async () => {
+  it('prevent the deletion of their customer while they may be running', async () => {
     const arbiterId = await arbiter();
     const customerId = await app.customer('held');
     const { body, headers } = await cluster(arbiterId, customerId, 'one').expect(201);

@@ -27,7 +27,7 @@ describe('clusters', () => {
     ...(answer.body.findings ?? []).map(({ code }) => code),
   ];
 
-  it('are taken in with their nodes in the given order, and nothing is run on them', async () => {
+  it('are registered with their nodes in the given order, without running any command on them', async () => {
     const { body: cluster, headers } = await register({ nodes: nodes('192.0.2.9', 'NODE.example') }).expect(201);
     expect(cluster).toMatchObject({ state: 'registered', device: null, version: 1 });
     expect(cluster.nodes.map(({ address, nodeId }: { address: string; nodeId: null }) => [address, nodeId])).toEqual([
@@ -39,7 +39,7 @@ describe('clusters', () => {
   });
 
   it.each(['taken', 'TAKEN', 'Taken'])(
-    'have a name that no other has at the same arbiter: "%s" beside "taken"',
+    'need a name that is unique on their arbiter: "%s" conflicts with "taken"',
     async (name) => {
       await register({ name: 'taken' });
       expect(codesOf(await register({ name }).expect(409))).toContain('name_taken');
@@ -47,10 +47,10 @@ describe('clusters', () => {
   );
 
   it.each([
-    ['another arbiter than there is', () => ({ arbiterId: ABSENT }), 'reference_not_found'],
-    ['another customer than there is', () => ({ customerId: ABSENT }), 'reference_not_found'],
+    ['an unknown arbiter', () => ({ arbiterId: ABSENT }), 'reference_not_found'],
+    ['an unknown customer', () => ({ customerId: ABSENT }), 'reference_not_found'],
     [
-      'a credential that is not there',
+      'an unknown credential',
       () => ({ nodes: nodes('192.0.2.1', '192.0.2.2').map((node) => ({ ...node, credentialId: ABSENT })) }),
       'reference_not_found',
     ],
@@ -61,18 +61,18 @@ describe('clusters', () => {
       () => ({ nodes: nodes(...Array.from({ length: 33 }, (_, index) => `192.0.2.${index + 1}`)) }),
       'invalid_field',
     ],
-    ['a name that NSS would take for a pattern', () => ({ name: '*.example' }), 'invalid_field'],
-    ['a kind that nobody knows', () => ({ kind: 'pacemaker' }), 'invalid_field'],
+    ['a name that NSS would treat as a pattern', () => ({ name: '*.example' }), 'invalid_field'],
+    ['an unknown kind', () => ({ kind: 'pacemaker' }), 'invalid_field'],
     [
-      'a field that nobody knows in a node',
+      'an unknown field in a node',
       () => ({ nodes: nodes('192.0.2.1', '192.0.2.2').map((node) => ({ ...node, user: 'root' })) }),
       'unknown_field',
     ],
-  ])('are not taken in with %s', async (_, wrong, code) => {
+  ])('cannot be registered with %s', async (_, wrong, code) => {
     expect(codesOf(await register(wrong()).expect(400))).toContain(code);
   });
 
-  it('do not take a credential of another customer', async () => {
+  it('cannot use another customer’s credential', async () => {
     const customerId = await app.customer('Another');
     const credentialId = await created(app.admin, '/v1/ssh-credentials', {
       name: 'x',
@@ -85,7 +85,7 @@ describe('clusters', () => {
     await register({ nodes: foreign, customerId }).expect(201);
   });
 
-  it('are found by customer and arbiter', async () => {
+  it('can be filtered by customer and arbiter', async () => {
     const customerId = await app.customer('With one cluster');
     const { body: cluster } = await register({ customerId }).expect(201);
     const found = (await app.admin.get(`/v1/clusters?customerId=${customerId}`).expect(200)).body.items;
@@ -93,7 +93,7 @@ describe('clusters', () => {
     expect((await app.admin.get(`/v1/clusters?arbiterId=${ABSENT}`).expect(200)).body.items).toEqual([]);
   });
 
-  it('are renamed and forgotten only by whoever has seen their newest version', async () => {
+  it('can be renamed or deleted only with their current version', async () => {
     const { body: cluster, headers } = await register().expect(201);
     const path = `/v1/clusters/${cluster.id}`;
     const name = `renamed-${serial}`;
@@ -118,7 +118,7 @@ describe('clusters', () => {
     await app.admin.get(`/v1/host-keys/${cluster.nodes[0].hostKeyId}`).expect(404);
   });
 
-  it('keep their name while a job changes them, and once they are onboarded', async () => {
+  it('cannot be renamed during a job or after onboarding', async () => {
     const path = `/v1/clusters/${app.clusterId}`;
     let begin = () => {};
     const begun = new Promise<void>((resolve) => (begin = resolve));
@@ -163,7 +163,7 @@ describe('clusters', () => {
     ).toBe('cluster_onboarded');
   });
 
-  it('do not exist for another customer, whose own token may take in its own', async () => {
+  it('are invisible to another customer, who can still register its own', async () => {
     const customerId = await app.customer('A third');
     const { agent } = await app.tokenFor({ scopes: ['admin'], customerId });
     for (const path of ['', '/vote', '/certificates', '/vote-history'])

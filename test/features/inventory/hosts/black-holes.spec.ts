@@ -13,9 +13,9 @@ import { flood, HostileServer, StrangeListener, type Malice } from '../../../uni
 import { standingClock } from '../../../unit/platform/ssh/recording.ts';
 import { LOOPBACK } from '../../../unit/platform/ssh/sshd.ts';
 
-/** What invariant 28 leaves a host that swallows everything. */
+/** The time that invariant 28 allows for a host that never answers. */
 const BOUND_MS = 60_000;
-/** Of all of these together, in one process, with the hostile servers. */
+/** For all cases together, in one process that also runs the hostile servers. */
 const MOST_BYTES = 200 * 1024 * 1024;
 
 const ssh = new Ssh2Connector(standingClock);
@@ -24,7 +24,7 @@ interface Hole extends AsyncDisposable {
   readonly target: SshTarget;
 }
 
-/** Something that accepts TCP, and is no SSH server. */
+/** A server that accepts TCP connections but does not speak SSH. */
 const strange =
   (onSocket: (socket: Socket) => void): (() => Promise<Hole>) =>
   async () => {
@@ -39,7 +39,7 @@ const knownTarget = async () => {
   return { target: server.target, end: () => server[Symbol.asyncDispose]() };
 };
 
-/** An SSH server that misbehaves; told itself, so that it may fall silent. */
+/** An SSH server that misbehaves. The behaviour receives the server, so that it can silence it. */
 const hostile =
   (malice: (fallSilent: () => void) => Malice): (() => Promise<Hole>) =>
   async () => {
@@ -52,17 +52,17 @@ const every = (ms: number, stream: NodeJS.WritableStream, work: () => void): voi
   stream.on('close', () => clearInterval(timer));
 };
 
-/** How a host can swallow what it is sent, from the first packet on: at which stage, and what may be found then. */
+/** The ways in which a host can stall, stage by stage, and the findings allowed for each. */
 type Stages = Readonly<Record<string, readonly [open: () => Promise<Hole>, ...codes: string[]]>>;
 
 const BEFORE_THE_LOGIN: Stages = {
   'accepts TCP and says nothing': [strange(() => undefined), 'ssh_connect_timeout'],
-  'talks for ever before it says who it is': [
+  'sends endless text before its version banner': [
     strange((socket) => every(200, socket, () => socket.write('not yet\r\n'))),
     'ssh_connect_timeout',
   ],
-  'floods before it says who it is': [strange((socket) => flood(socket)), 'ssh_protocol_error'],
-  'says who it is, and no more': [
+  'floods before its version banner': [strange((socket) => flood(socket)), 'ssh_protocol_error'],
+  'sends its version banner and nothing more': [
     strange((socket) => void socket.write('SSH-2.0-OpenSSH_9.2p1\r\n')),
     'ssh_connect_timeout',
   ],
@@ -70,7 +70,7 @@ const BEFORE_THE_LOGIN: Stages = {
 const AT_THE_LOGIN: Stages = {
   'says nothing after the key exchange': [hostile(() => ({ leavesWaiting: 'login' })), 'ssh_connect_timeout'],
 };
-/** What a dead connection is found by, whichever comes first: its silence, or the deadline of a look, which is as long. */
+/** A dead connection is detected by its silence or by the read deadline, which is equally long, whichever comes first. */
 const DEAD = ['ssh_connection_lost', 'ssh_command_timeout'] as const;
 
 const SILENT_LATER: Stages = {
@@ -80,12 +80,12 @@ const SILENT_LATER: Stages = {
     hostile((fallSilent) => ({ onCommand: (channel) => void channel.write('Quor', () => setTimeout(fallSilent, 50)) })),
     ...DEAD,
   ],
-  'prints without end': [hostile(() => ({ onCommand: (channel) => flood(channel) })), 'ssh_output_too_large'],
+  'prints endlessly': [hostile(() => ({ onCommand: (channel) => flood(channel) })), 'ssh_output_too_large'],
 };
-/** The connection lives, and is known to: the command's own deadline is what ends it. */
+/** The connection is known to be alive, so only the command's own deadline ends it. */
 const ALIVE_BUT_HANGING: Stages = {
   'never answers the command': [hostile(() => ({ leavesWaiting: 'command' })), 'ssh_command_timeout'],
-  'takes the command and says nothing': [hostile(() => ({})), 'ssh_command_timeout'],
+  'accepts the command and says nothing': [hostile(() => ({})), 'ssh_command_timeout'],
   'drips a byte now and then': [
     hostile(() => ({ onCommand: (channel) => every(100, channel, () => channel.write('.')) })),
     'ssh_command_timeout',
@@ -94,18 +94,18 @@ const ALIVE_BUT_HANGING: Stages = {
 
 const PERMIT = { subject: 'cluster-test', fence: 1, demand: () => Promise.resolve() };
 
-/** As a job's session is made (`reach-hosts.ts`), with its own deadline for the login. */
+/** Built like a job's session (`reach-hosts.ts`), with the same login deadline. */
 const sessionOn = ({ target }: Hole): HostSession => {
   const connections = new HostConnections<string>((_, signal) => ssh.connect(target, { deadlineMs: 10_000, signal }));
   return new HostSession('host', target.address, connections, PERMIT, new AbortController().signal);
 };
 
-const look = (hole: Hole): Promise<unknown> => sessionOn(hole).look(SCRIPTS.lookNode);
+const readNode = (hole: Hole): Promise<unknown> => sessionOn(hole).look(SCRIPTS.lookNode);
 
-/** Every way in which the service speaks to a host, under the deadlines that it uses. */
+/** Every way in which the service contacts a host, with the real deadlines. */
 const WORK = {
-  'a look': look,
-  'a wait for something to become true': (hole: Hole) => sessionOn(hole).wait(SCRIPTS.awaitConfig, [], 15_000),
+  'a read': readNode,
+  'a wait for a condition': (hole: Hole) => sessionOn(hole).wait(SCRIPTS.awaitConfig, [], 15_000),
   'a change': (hole: Hole) => sessionOn(hole).change(SCRIPTS.reload),
 };
 const LONG_WORK = {
@@ -113,7 +113,7 @@ const LONG_WORK = {
     sessionOn(hole).change(SCRIPTS.installPackages, { args: ['record'], timeoutMs: 300_000 }),
 };
 
-/** How it ended: the finding's code, about whom, and when. */
+/** The outcome: the finding's code and subject, and the elapsed time. */
 interface Outcome {
   readonly cause: unknown;
   readonly address: string;
@@ -148,7 +148,7 @@ const CASES: readonly Case[] = [
   ...casesOf(ALIVE_BUT_HANGING, WORK),
   ...casesOf({ ...BEFORE_THE_LOGIN, ...AT_THE_LOGIN }, { 'a login': (hole) => sessionOn(hole).open() }),
   ...casesOf(BEFORE_THE_LOGIN, {
-    'the reading of its key': ({ target: { address, port } }) => ssh.readHostKey(address, port, { deadlineMs: 5_000 }),
+    'reading its host key': ({ target: { address, port } }) => ssh.readHostKey(address, port, { deadlineMs: 5_000 }),
   }),
 ];
 
@@ -179,14 +179,14 @@ describe('a host that swallows what it is sent (invariant 28)', () => {
     },
   );
 
-  it('fills no memory, however much comes from however many', async () => {
+  it('cannot exhaust memory, however much data arrives from however many hosts', async () => {
     const before = held();
     let most = before;
     const timer = setInterval(() => (most = Math.max(most, held())), 20);
     const floods = [SILENT_LATER['prints without end'], BEFORE_THE_LOGIN['floods before it says who it is']];
     const sources = floods.flatMap((stage) => (stage ? [stage[0]] : []));
-    const looks = Array.from({ length: 20 }, () => sources.map((open) => outcomeOf(open, look)));
-    await Promise.all(looks.flat());
+    const reads = Array.from({ length: 20 }, () => sources.map((open) => outcomeOf(open, readNode)));
+    await Promise.all(reads.flat());
     clearInterval(timer);
     expect(sources).toHaveLength(2);
     expect(most - before).toBeLessThan(MOST_BYTES);
@@ -198,12 +198,12 @@ const held = (): number => {
   return heapUsed + external + arrayBuffers;
 };
 
-describe('what leaves the house', () => {
+describe('outgoing connections', () => {
   const root = join(import.meta.dirname, '../../../../src');
   const DIALS =
     /\bssh\.connect\(|\.readHostKey\(|\bprobeQnetd\(|\bsocket\.connect\(|\bfetch\(|new ssh2\.Client\(|connectTls\(/;
 
-  it('goes by these ways only, each of which has its deadline above', () => {
+  it('are opened only in these files, whose deadlines are tested above', () => {
     const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'));
     const dialling = files.filter((path) => DIALS.test(withoutComments(readFileSync(join(root, path), 'utf8'))));
     expect(dialling.toSorted()).toEqual([
@@ -211,10 +211,10 @@ describe('what leaves the house', () => {
       'corosync/probe/qnetd-probe.ts',
       'inventory/hosts/host-keys.ts',
       'inventory/hosts/reach-hosts.ts',
-      // To one address of the configuration, with a deadline of its own: test/features/access/oidc.spec.ts.
+      // Connects to one configured address, with its own deadline: test/features/access/oidc.spec.ts.
       'platform/oidc/issuer-keys.ts',
       'platform/ssh/handshake.ts',
-      // Only passes on, and counts.
+      // Only forwards and counts.
       'platform/ssh/measured-ssh.ts',
     ]);
   });

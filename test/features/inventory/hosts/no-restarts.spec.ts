@@ -3,15 +3,15 @@ import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 
 describe('what the scripts do to daemons', () => {
   /**
-   * Those that run on an arbiter: the first and the third count its clients first, those of the database compare them with those
-   * that were judged, the last four touch the firewall, or what has ended already.
+   * Scripts that run on an arbiter. The first and the third count its clients first, the database scripts compare the clients with
+   * those that were checked, and the last four touch only the firewall or something that has already stopped.
    */
   const ON_THE_ARBITER = [
     ...['start-qnetd.sh', 'stop-qnetd.sh', 'start-instance.sh', 'stop-instance.sh'],
     ...['replace-qnetd-database.sh', 'restore-qnetd-database.sh'],
     ...['put-firewall.sh', 'admit-nodes.sh', 'drop-firewall.sh', 'delete-instance.sh'],
   ];
-  /** Those that restart a device, where quorum does not need its vote: to prove a certificate, and to end the connection of a revoked one. */
+  /** Scripts that restart a device when quorum does not need its vote: to test a certificate, or to disconnect a revoked one. */
   const RESTARTS = ['restart-qdevice.sh', 'end-connection.sh'];
   /** Units that our scripts may start and stop there: the device, and our own agent. */
   const UNITS = ['corosync-qdevice.service', 'umpire-agent.service'];
@@ -28,7 +28,7 @@ describe('what the scripts do to daemons', () => {
     },
   );
 
-  it.each(RESTARTS)('but %s the device, and never before its votes were counted (invariant 4)', (script) => {
+  it.each(RESTARTS)('%s restarts only the device, and only after counting the votes (invariant 4)', (script) => {
     const { text } = Object.values(SCRIPTS).find(({ name }) => name === script) ?? { text: '' };
     const restarts = [...text.matchAll(/\bsystemctl restart ([^\s;]+)/g)].filter(
       ([, unit]) => unit !== 'corosync-qdevice',
@@ -40,7 +40,7 @@ describe('what the scripts do to daemons', () => {
     expect(text.indexOf('demand_votes "$1"')).toBeLessThan(restarts[0]?.index ?? 0);
   });
 
-  it('those that do anything to the device are seen by this', () => {
+  it('this check covers the scripts that touch the device', () => {
     expect(onNodes.filter(({ text }) => text.includes('unit=corosync-qdevice.service')).length).toBeGreaterThan(1);
   });
 });

@@ -17,7 +17,7 @@ describe('a maintenance window', () => {
     agent.post(PATH).send({ from: inHours(1), to: inHours(2), reason: 'New disks', ...body });
   const codeOf = async (answer: ReturnType<typeof plan>) => ((await answer).body as { code: string }).code;
 
-  it('is over a cluster, a customer or an arbiter, and says whose it is', async () => {
+  it('covers a cluster, a customer or an arbiter, and names its owner', async () => {
     const { clusterId, customerId, arbiterId } = app;
     const ofCluster = await plan(app.admin, { clusterId }).expect(201);
     expect(ofCluster.body).toMatchObject({ clusterId, customerId, arbiterId: null, reason: 'New disks', version: 1 });
@@ -27,7 +27,7 @@ describe('a maintenance window', () => {
     expect((await app.admin.get(ofCluster.headers['location'] ?? '').expect(200)).body).toEqual(ofCluster.body);
   });
 
-  it('is over one thing, not none and not two', async () => {
+  it('must have exactly one subject', async () => {
     await plan(app.admin, {}).expect(400);
     await plan(app.admin, { clusterId: app.clusterId, customerId: app.customerId }).expect(400);
   });
@@ -40,7 +40,7 @@ describe('a maintenance window', () => {
     await plan(app.admin, { clusterId, from: inHours(-1), to: inHours(719) }).expect(201);
   });
 
-  it('is made once under one Idempotency-Key', async () => {
+  it('is created only once per Idempotency-Key', async () => {
     const body = { clusterId: app.clusterId, from: inHours(1), to: inHours(2), reason: 'Once' };
     const once = () => app.admin.post(PATH).set('Idempotency-Key', 'window-1').send(body).expect(201);
     expect((await once()).body.id).toBe((await once()).body.id);
@@ -57,7 +57,7 @@ describe('a maintenance window', () => {
     expect(body.items).toMatchObject([{ customerId: app.customerId, data: { windowId: id } }]);
   });
 
-  it('that has not begun is gone', async () => {
+  it('that has not begun is deleted', async () => {
     const { id } = (await plan(app.admin, { clusterId: app.clusterId })).body;
     await app.admin.delete(`${PATH}/${id}`).set('If-Match', '"1"').expect(204);
     await app.admin.get(`${PATH}/${id}`).expect(404);
@@ -70,7 +70,7 @@ describe('a maintenance window', () => {
     expect(refused.body).toMatchObject({ code: 'window_over' });
   });
 
-  it('is found by what it is over, page by page', async () => {
+  it('can be filtered by subject, page by page', async () => {
     const { body } = await app.admin.get(`${PATH}?arbiterId=${app.arbiterId}`).expect(200);
     expect(body.items).toMatchObject([{ arbiterId: app.arbiterId }]);
     const first = await app.admin.get(`${PATH}?limit=1`).expect(200);
@@ -86,7 +86,7 @@ describe('a maintenance window', () => {
       owner = (await app.tokenFor({ scopes: ['operate'], customerId: app.customerId })).agent;
     });
 
-    it('can be neither made, read nor ended, and is in no list', async () => {
+    it('cannot be created, read, ended or listed', async () => {
       const { id } = (await plan(owner, { clusterId: app.clusterId }).expect(201)).body;
       await plan(stranger, { clusterId: app.clusterId }).expect(404);
       await plan(stranger, { customerId: app.customerId }).expect(404);
@@ -97,13 +97,13 @@ describe('a maintenance window', () => {
       await owner.get(`${PATH}/${id}`).expect(200);
     });
 
-    it('nor is one over an arbiter, which is the provider’s own', async () => {
+    it('is just as inaccessible if it covers an arbiter, which belongs to the provider', async () => {
       await plan(owner, { arbiterId: app.arbiterId }).expect(404);
       expect((await owner.get(`${PATH}?arbiterId=${app.arbiterId}`).expect(200)).body.items).toEqual([]);
     });
   });
 
-  it('may be read with the scope "read" and made with "operate" alone', async () => {
+  it('needs the scope "read" to be read and "operate" to be created', async () => {
     const reader = (await app.tokenFor({ scopes: ['read'] })).agent;
     await reader.get(PATH).expect(200);
     await plan(reader, { clusterId: app.clusterId }).expect(403);

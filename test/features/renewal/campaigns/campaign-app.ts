@@ -20,18 +20,18 @@ export interface ShownCampaign {
   readonly progress: { members: Readonly<Record<string, number>>; wave: number | null };
 }
 
-/** The service with six onboarded clusters of three customers on two arbiters, whose jobs are in the test's hand. */
+/** The service with six onboarded clusters of three customers on two arbiters. The test controls their jobs. */
 export interface CampaignApp extends TestApp {
   readonly customerIds: readonly string[];
   readonly arbiterIds: readonly string[];
   readonly clusterIds: readonly string[];
-  /** What was asked for, in order. */
+  /** The requested jobs, in order. */
   readonly asked: readonly string[];
-  /** What the next question for this cluster is answered with, instead of a job. */
+  /** The refusal that the next job request for this cluster gets. */
   readonly refuse: Map<string, Refusal | Error>;
   start(body?: object): Promise<string>;
   campaign(id: string): Promise<ShownCampaign>;
-  /** The campaign once it is so. */
+  /** Waits until the campaign meets the condition, and returns it. */
   until(id: string, isGood: (campaign: ShownCampaign) => boolean): Promise<ShownCampaign>;
   /** Waits until the job of a cluster runs, and ends it. */
   end(index: number, state?: JobState): Promise<void>;

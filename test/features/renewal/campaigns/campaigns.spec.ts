@@ -27,7 +27,7 @@ const idOf = (index: number): string => app.clusterIds[index] ?? '';
 const indexes = (): number[] => app.asked.map((id) => app.clusterIds.indexOf(id));
 const drive = () => app.umpire.app.get(DriveCampaigns, { strict: false });
 const isState = (state: string) => (campaign: { state: string }) => campaign.state === state;
-/** So many were asked for, and in the time of two looks no more. */
+/** Expects exactly this many job requests, and no more during the next two passes. */
 const expectAsked = async (...expected: readonly number[]): Promise<void> => {
   await eventually(
     () => Promise.resolve(indexes()),
@@ -80,7 +80,7 @@ const eventsOf = async (id: string): Promise<string[]> => {
 };
 
 describe('a campaign', () => {
-  it('shows its waves without changing anything, when asked for a dry run', async () => {
+  it('shows its waves in a dry run without changing anything', async () => {
     const body = { kind: 'rotation', reason: 'r', selector: { everything: true }, dryRun: true };
     const answer = await app.admin.post('/v1/campaigns').send(body).expect(200);
     const { waves } = answer.body as { waves: { wave: number; clusters: { name: string }[] }[] };
@@ -92,7 +92,7 @@ describe('a campaign', () => {
     expect((await app.admin.get('/v1/campaigns').expect(200)).body.items).toEqual([]);
   });
 
-  it('is begun once, also when the answer was lost with the process that began it', async () => {
+  it('starts only once, even if the process died before it could answer', async () => {
     const body = { kind: 'rotation', reason: 'r', selector: { clusterIds: [idOf(0)] } };
     const start = () => app.admin.post('/v1/campaigns').set('Idempotency-Key', 'once').send(body).expect(202);
     const first = await start();
@@ -104,16 +104,16 @@ describe('a campaign', () => {
     expect((await app.admin.get('/v1/campaigns').expect(200)).body.items).toHaveLength(1);
   });
 
-  it('goes canary, then waves, one at a time of a customer and two on an arbiter (invariant 20)', async () => {
+  it('runs the canary, then waves, with one job at a time per customer and two per arbiter (invariant 20)', async () => {
     const id = await app.start();
     await expectAsked(0);
     await app.end(0);
-    // c1 and c2 are of one customer.
+    // c1 and c2 belong to the same customer.
     await expectAsked(0, 1);
     await app.end(1);
     await expectAsked(0, 1, 2);
     await app.end(2);
-    // c3 and c4 are of one customer, c5 of another.
+    // c3 and c4 belong to one customer, c5 to another.
     await expectAsked(0, 1, 2, 3, 5);
     await app.end(5);
     await app.end(3);
@@ -128,7 +128,7 @@ describe('a campaign', () => {
     ]);
   });
 
-  it('stops at the first failure: nothing after it is begun, and it says why', async () => {
+  it('stops at the first failure, starts nothing more, and reports why', async () => {
     const id = await app.start({ selector: { clusterIds: [5, 3, 4, 0].map(idOf) } });
     await app.end(5);
     await app.end(3, 'undone');
@@ -138,7 +138,7 @@ describe('a campaign', () => {
     expect(await eventsOf(id)).toContain('campaign.stopped');
   });
 
-  it('goes on with what has failed, once a person lets it', async () => {
+  it('retries failed targets when a user resumes it', async () => {
     const id = await app.start({ selector: { clusterIds: [0, 3].map(idOf) } });
     await app.end(0, 'frozen');
     await app.until(id, isState('stopped'));
@@ -149,7 +149,7 @@ describe('a campaign', () => {
     expect(indexes()).toEqual([0, 0, 3]);
   });
 
-  it('stops when a vote goes on the arbiter where it is at work, though its own jobs are well', async () => {
+  it('stops when a vote is lost on an arbiter that it is working on, even if its own jobs succeed', async () => {
     const id = await app.start();
     await expectAsked(0);
     const lost = { clusterId: idOf(5), customerId: app.customerIds[2] ?? '', from: 'ok', to: 'at-risk' } as const;
@@ -160,13 +160,13 @@ describe('a campaign', () => {
     app.clock.advance(10_000);
     const { stoppedBecause } = await app.until(id, isState('stopped'));
     expect(stoppedBecause).toMatchObject({ code: 'vote_lost_during_campaign' });
-    // What is known to whoever lets it go on does not stop it again.
+    // A loss from before the user resumed it does not stop it again.
     await app.admin.post(`/v1/campaigns/${id}/resume`).expect(200);
     await app.end(0);
     await expectAsked(0, 1);
   });
 
-  it('leaves out what the gates refuse, says why, and goes on one by one until something is proven', async () => {
+  it('skips targets that the gates refuse, reports why, and continues one at a time until one succeeds', async () => {
     app.refuse.set(idOf(0), refused([error('node_offline', 'c0', 'A node is away.')]));
     const id = await app.start({ selector: { clusterIds: [0, 3, 5].map(idOf) } });
     await expectAsked(0, 3);
@@ -181,7 +181,7 @@ describe('a campaign', () => {
     });
   });
 
-  it('puts off what is being changed by somebody else, says why, and tells of its turn once; what is gone is dropped', async () => {
+  it('postpones a busy target, reports why and logs its turn once; drops a deleted target', async () => {
     app.refuse.set(idOf(0), conflict('change_in_progress', 'Another job.'));
     app.refuse.set(idOf(3), notFound('cluster'));
     const id = await app.start({ selector: { clusterIds: [0, 3].map(idOf) } });
@@ -204,7 +204,7 @@ describe('a campaign', () => {
     expect((await eventsOf(id)).filter((kind) => kind === 'campaign.member-begun')).toHaveLength(2);
   });
 
-  it('begins nothing while all is frozen, and goes on by itself (invariant 29)', async () => {
+  it('starts nothing during a freeze, and continues automatically afterwards (invariant 29)', async () => {
     await app.admin.post('/v1/freeze').send({ reason: 'A bad day' }).expect(200);
     const id = await app.start({ selector: { clusterIds: [idOf(0)] } });
     await drive().now();
@@ -215,7 +215,7 @@ describe('a campaign', () => {
     await app.until(id, isState('done'));
   });
 
-  it('shares the places on an arbiter with other campaigns, and with the renewal (invariant 20)', async () => {
+  it('shares the limit per arbiter with other campaigns and with automatic renewal (invariant 20)', async () => {
     const pace = { canaries: 5, perArbiter: 2, perCustomer: 5 };
     const [renewed] = await app.database.read.manager.findBy(Cluster, { id: idOf(2) });
     await app.database.write((tx) => insertRows(tx, Renewal, askedFor(renewed, app.clock.now())));
@@ -229,7 +229,7 @@ describe('a campaign', () => {
     expect(indexes()).toHaveLength(2);
   });
 
-  it('reads the changes of the votes once, however long it takes', async () => {
+  it('does not reread old vote changes, however long it runs', async () => {
     const read = vi.spyOn(app.umpire.app.get(CampaignsStore, { strict: false }), 'voteChanges');
     await app.start();
     await expectAsked(0);
@@ -239,7 +239,7 @@ describe('a campaign', () => {
     expect(read.mock.lastCall?.[3]).toBe(app.clock.now() - 2 * MINUTE_MS);
   });
 
-  it('asks for the same job again when the service died before it could (invariant 20)', async () => {
+  it('requests the job with the same id if the service died before requesting it (invariant 20)', async () => {
     app.refuse.set(idOf(0), new Error('the service dies'));
     const id = await app.start({ selector: { clusterIds: [idOf(0)] } });
     await eventually(
@@ -253,7 +253,7 @@ describe('a campaign', () => {
     expect((await members(id))[0]?.jobId).toBe(before?.jobId);
   });
 
-  it('leaves a job to the process that plans it, until that must be dead', async () => {
+  it('leaves a job to the process that is planning it, until that process must be dead', async () => {
     vi.spyOn(app.database, 'isShared', 'get').mockReturnValue(true);
     app.refuse.set(idOf(0), new Error('another process plans it'));
     const id = await app.start({ selector: { clusterIds: [idOf(0)] } });
@@ -265,7 +265,7 @@ describe('a campaign', () => {
     await app.until(id, isState('done'));
   });
 
-  it('stops for what went wrong while it was paused, as soon as it goes on (invariant 20)', async () => {
+  it('stops as soon as it is resumed if something failed while it was paused (invariant 20)', async () => {
     const id = await app.start({ selector: { clusterIds: [0, 3].map(idOf) } });
     await expectAsked(0);
     await app.admin.post(`/v1/campaigns/${id}/pause`).expect(200);
@@ -277,7 +277,7 @@ describe('a campaign', () => {
     await expectAsked(0);
   });
 
-  it('begins nothing that was chosen just before it was paused', async () => {
+  it('does not start a target that was chosen just before the pause', async () => {
     const campaigns = app.umpire.app.get(CampaignsStore, { strict: false });
     const id = await app.start({ selector: { clusterIds: [0, 3].map(idOf) } });
     await expectAsked(0);
@@ -289,7 +289,7 @@ describe('a campaign', () => {
     expect(indexes()).toEqual([0]);
   });
 
-  it('begins nothing more while it is paused, and goes on afterwards', async () => {
+  it('starts nothing while paused, and continues when resumed', async () => {
     const id = await app.start({ selector: { clusterIds: [0, 3].map(idOf) } });
     await expectAsked(0);
     await app.admin.post(`/v1/campaigns/${id}/pause`).expect(200);
@@ -302,7 +302,7 @@ describe('a campaign', () => {
     expect(await eventsOf(id)).toEqual(expect.arrayContaining(['campaign.paused', 'campaign.resumed']));
   });
 
-  it('is over when it is aborted; what is under way ends by itself', async () => {
+  it('ends when it is aborted, and lets running jobs finish', async () => {
     const id = await app.start({ selector: { clusterIds: [0, 3].map(idOf) } });
     await expectAsked(0);
     await app.admin.post(`/v1/campaigns/${id}/abort`).expect(200);
@@ -314,26 +314,26 @@ describe('a campaign', () => {
   });
 });
 
-describe('what a campaign may be asked for', () => {
+describe('a request for a campaign', () => {
   const post = (body: object) =>
     app.admin.post('/v1/campaigns').send({ kind: 'rotation', reason: 'r', selector: { everything: true }, ...body });
 
   it.each([
     ['nothing selected', { selector: {} }, 400],
-    ['a pace of nothing', { pace: { canaries: 0 } }, 400],
-    ['a field that there is none', { wave: 3 }, 400],
-    ['a cluster that is not there', { selector: { clusterIds: ['019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17'] } }, 404],
-  ])('is not %s', async (_, body, status) => {
+    ['a pace of zero', { pace: { canaries: 0 } }, 400],
+    ['an unknown field', { wave: 3 }, 400],
+    ['an unknown cluster', { selector: { clusterIds: ['019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17'] } }, 404],
+  ])('is rejected with %s', async (_, body, status) => {
     await post(body).expect(status);
   });
 
-  it('is 409 when no onboarded cluster is selected', async () => {
+  it('gets 409 when no onboarded cluster is selected', async () => {
     const customerId = await app.customer('without clusters');
     const answer = await post({ selector: { customerId } }).expect(409);
     expect(answer.body).toMatchObject({ code: 'nothing_selected' });
   });
 
-  it('is, of a customer’s token, only that customer’s; others’ campaigns are not there', async () => {
+  it('with a customer’s token covers only that customer, who cannot see other campaigns', async () => {
     const [one = '', two = ''] = app.customerIds;
     const { agent } = await app.tokenFor({ scopes: ['read', 'operate'], customerId: two });
     const body = { kind: 'rotation', reason: 'r', selector: { everything: true } };

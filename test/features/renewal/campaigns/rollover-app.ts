@@ -32,21 +32,21 @@ export interface ShownRollover {
   };
 }
 
-/** The service with a prepared arbiter and four onboarded clusters on it, whose jobs do at once what real ones leave on record. */
+/** The service with a prepared arbiter and four onboarded clusters. Their fake jobs immediately store what real ones would. */
 export interface RolloverApp extends CampaignApp {
   readonly arbiterId: string;
   readonly instanceId: string;
   /** The clusters of that arbiter, by name. */
   readonly ids: ReadonlyMap<string, string>;
-  /** What was asked for: `rotate c0`, `trust-ca arbiter`. */
+  /** The requested jobs: `rotate c0`, `trust-ca arbiter`. */
   readonly did: readonly string[];
-  /** Problems that the next questions of this kind are answered with: by `rotate c0`. */
+  /** The refusals that the next job requests get, by keys such as `rotate c0`. */
   readonly refusals: Map<string, Refusal>;
   begin(changes?: object): Promise<string>;
-  /** Looks at the campaigns so often that nothing more is due. */
+  /** Drives the campaigns until nothing is left to do. */
   settle(id: string): Promise<ShownRollover>;
   authorities(): Promise<CertificateAuthority[]>;
-  /** Gives the nodes of a cluster certificates of the CA that issues now, as an onboarding or a rotation does. */
+  /** Gives a cluster's nodes certificates from the current CA, as an onboarding or a rotation does. */
   equip(clusterId: string): Promise<void>;
 }
 
@@ -126,7 +126,7 @@ const doneJob = (
   endedAt: app.clock.now(),
 });
 
-/** On record only: of the nodes of a cluster, or of the arbiter. */
+/** Certificates for a cluster's nodes or for the arbiter, in the database only. */
 const giveCertificates = async (
   { database, clock, umpire }: TestApp,
   { id: instanceId, arbiterId }: QnetdInstance,
@@ -135,7 +135,7 @@ const giveCertificates = async (
   const certificates = umpire.app.get(CertificatesStore, { strict: false });
   const nodes = clusterId === null ? [] : await database.read.manager.findBy(Node, { clusterId });
   const cluster = clusterId === null ? null : await database.read.manager.findOneByOrFail(Cluster, { id: clusterId });
-  // The renewal looks at them as well: none is due.
+  // Automatic renewal evaluates them too, so none must be due.
   const commonName = cluster?.name ?? SERVER_COMMON_NAME;
   const hostIds = clusterId === null ? [arbiterId] : nodes.map(({ id }) => id);
   await database.write(async (tx) => {

@@ -3,7 +3,7 @@ import { onEachDatabase } from '../../each-database.ts';
 import { startRolloverApp } from './rollover-app.ts';
 
 onEachDatabase('a rollover', (start) => {
-  it('is led from its first phase to its last by what is on record', async () => {
+  it('runs from its first phase to its last on stored state alone', async () => {
     const app = await startRolloverApp(start);
     try {
       const { state, rollover } = await app.settle(await app.begin());

@@ -22,12 +22,12 @@ const setState = (name: string, state: Cluster['state']) =>
   app.database.write((tx) => tx.manager.update(Cluster, { id: idOf(name) }, { state }));
 const away = error('node_offline', 'a node', 'It is off.');
 
-describe('a rollover of a CA', () => {
-  it('has both trusted, then the nodes changed, then the arbiter, and the old one distrusted last (invariant 18)', async () => {
+describe('a CA rollover', () => {
+  it('trusts both CAs, rotates the nodes, then the arbiter, and distrusts the old CA last (invariant 18)', async () => {
     const id = await app.begin();
     const done = await app.settle(id);
     expect(done.state).toBe('done');
-    // Within a phase the waves and the customers say who goes when.
+    // Within a phase, waves and customers determine the order.
     const did = [
       app.did.slice(0, 1),
       app.did.slice(1, 5),
@@ -59,7 +59,7 @@ describe('a rollover of a CA', () => {
     ).toEqual(['ca.created', 'ca.created', 'ca.issuing', 'clients', 'server', 'ca.distrusted', 'distrust']);
   });
 
-  it('shows its waves without making a CA, when asked for a dry run', async () => {
+  it('shows its waves in a dry run without creating a CA', async () => {
     const asked = { kind: 'ca-rollover', arbiterId: app.arbiterId, reason: 'r', dryRun: true };
     const { body } = await app.admin.post('/v1/campaigns').send(asked).expect(200);
     const { waves } = body as { waves: { clusters: { name: string }[] }[] };
@@ -67,7 +67,7 @@ describe('a rollover of a CA', () => {
     expect(await app.authorities()).toHaveLength(1);
   });
 
-  it('rests between its phases, and takes those in who were onboarded meanwhile under the old CA (invariant 18)', async () => {
+  it('waits between phases, and adds clusters that were onboarded under the old CA in the meantime (invariant 18)', async () => {
     await setState('c5', 'registered');
     const id = await app.begin({ restMinutes: 60 });
     const resting = await app.settle(id);
@@ -83,7 +83,7 @@ describe('a rollover of a CA', () => {
     expect(app.did).toContain('rotate c5');
   });
 
-  it('needs no turn of a cluster that was equipped after the new CA was made', async () => {
+  it('needs no trust job for a cluster that got its certificates after the new CA was created', async () => {
     await setState('c5', 'registered');
     const id = await app.begin({ restMinutes: 60 });
     await app.settle(id);
@@ -94,7 +94,7 @@ describe('a rollover of a CA', () => {
     expect(app.did).not.toContain('trust-ca c5');
   });
 
-  it('goes on to no phase while somebody is refused, says for whom it waits, and tries again (invariant 18)', async () => {
+  it('does not advance while a target is refused, reports which one, and retries (invariant 18)', async () => {
     app.refusals.set('rotate c1', refused([away]));
     const id = await app.begin();
     const waiting = await app.settle(id);
@@ -110,7 +110,7 @@ describe('a rollover of a CA', () => {
     expect(app.did.filter((what) => what === 'rotate c1')).toHaveLength(2);
   });
 
-  it('says for which job of somebody else it waits, as for a frozen one', async () => {
+  it('reports which other job it is waiting for, such as a frozen one', async () => {
     app.refusals.set('trust-ca c1', conflict('change_in_progress', 'Job 7 is changing c1.'));
     const id = await app.begin();
     const { rollover } = await app.settle(id);
@@ -128,7 +128,7 @@ describe('a rollover of a CA', () => {
     expect((await app.settle(id)).state).toBe('done');
   });
 
-  it('waits for a job that began before the phase, for it may bring a certificate of before', async () => {
+  it('waits for a job that began before the phase, because it may install a certificate from the old CA', async () => {
     const older: Job = {
       id: randomUUIDv7(),
       kind: 'onboard',
@@ -160,7 +160,7 @@ describe('a rollover of a CA', () => {
     expect((await app.settle(id)).state).toBe('done');
   });
 
-  it('leaves the nodes to the renewal, when asked to, and goes on when that has changed them', async () => {
+  it('can leave the nodes to automatic renewal, and continues once they are renewed', async () => {
     const id = await app.begin({ clients: 'renewal' });
     const waiting = await app.settle(id);
     expect(waiting.rollover.phase).toBe('clients');
@@ -170,7 +170,7 @@ describe('a rollover of a CA', () => {
     expect(app.did.filter((what) => what.startsWith('rotate'))).toEqual(['rotate arbiter']);
   });
 
-  it('that is aborted has the old CA issue again, and the next one goes on with the generation that was begun', async () => {
+  it('lets the old CA issue again when aborted; the next rollover reuses the new generation', async () => {
     app.refusals.set('rotate c1', refused([away]));
     const id = await app.begin();
     const { rollover } = await app.settle(id);
@@ -184,7 +184,7 @@ describe('a rollover of a CA', () => {
     expect(await app.authorities()).toHaveLength(2);
   });
 
-  it('is one at a time for an arbiter, and only for one that is prepared and that the token may see', async () => {
+  it('runs one at a time per arbiter, which must be prepared and visible to the token', async () => {
     const asked = { kind: 'ca-rollover', arbiterId: app.arbiterId, reason: 'r' };
     const { agent } = await app.tokenFor({ scopes: ['operate'], customerId: app.customerIds[0] ?? '' });
     await agent.post('/v1/campaigns').send(asked).expect(404);

@@ -15,7 +15,7 @@ const read = (der: Uint8Array): CertificateReading => {
   return result.value;
 };
 
-/** Replaces the one place with these bytes, given as hexadecimal digits, by as many others. */
+/** Replaces the only occurrence of these bytes with others of the same length, both in hexadecimal. */
 const replaced = (der: Uint8Array, from: string, to: string): Uint8Array => {
   const text = Buffer.from(der).toString('hex');
   if (text.split(from).length !== 2 || from.length !== to.length) throw new Error('not exactly one such place');
@@ -60,7 +60,7 @@ describe('readCertificate', () => {
     expect(Object.values(server.extensions).flat().filter(Boolean)).toEqual([]);
   });
 
-  it('reads years below 50 as of this century and the others as of the last (RFC 5280, 4.1.2.5.1)', () => {
+  it('reads years below 50 as 20xx and the others as 19xx (RFC 5280, 4.1.2.5.1)', () => {
     const in1950 = replaced(stockServer(), BEGINNING, utcTime('501123013315Z'));
     expect(iso(read(in1950).validity.notBefore)).toBe('1950-11-23T01:33:15.000Z');
   });
@@ -83,11 +83,11 @@ describe('readCertificate', () => {
     ['second 60', BEGINNING, utcTime('261123013360Z')],
     ['a version that does not exist', 'a003020102', 'a003020103'],
     ['a negative version', 'a003020102', 'a0030201ff'],
-    ['a name that is longer than its place', '0603550403130c', '0603550403130d'],
+    ['a name that is longer than its container', '0603550403130c', '0603550403130d'],
     ['a name that is a list of values', '0603550403130c', '0603550403300c'],
     ['a name in wide characters', '0603550403130c', '06035504031e0c'],
-    ['a name that is no ASCII', '0603550403130c51', '0603550403130cd1'],
-    ['a name that is no UTF-8', '0603550403130c51', '06035504030c0cff'],
+    ['a name that is not ASCII', '0603550403130c51', '0603550403130cd1'],
+    ['a name that is not UTF-8', '0603550403130c51', '06035504030c0cff'],
     ['a name without an attribute type', '0603550403130c', '0403550403130c'],
   ])('refuses %s', (_, from, to) => {
     const broken = readCertificate(replaced(stockServer(), from, to), 'lab1');
@@ -99,11 +99,11 @@ describe('readCertificate', () => {
     for (let end = 0; end < whole.length; end += 7) expect(readCertificate(whole.subarray(0, end), 'x').ok).toBe(false);
   });
 
-  it('refuses bytes behind the certificate', () => {
+  it('refuses trailing bytes after the certificate', () => {
     expect(readCertificate(Uint8Array.from([...stockServer(), 0]), 'x').ok).toBe(false);
   });
 
-  it('refuses what is larger than any certificate, unread', () => {
+  it('refuses oversized input without parsing it', () => {
     expect(readCertificate(new Uint8Array(70_000), 'x').ok).toBe(false);
   });
 

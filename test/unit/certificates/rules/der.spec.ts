@@ -15,11 +15,11 @@ describe('DerReader', () => {
     expect(values.isAtEnd).toBe(true);
   });
 
-  it('gives the whole of a value with its tag and length', () => {
+  it('returns a whole value with its tag and length', () => {
     expect(hex(reader('3003020107ff').whole(Tag.sequence))).toBe('3003020107');
   });
 
-  it('leaves a value alone that is not the optional one', () => {
+  it('does not consume a value whose tag differs from the optional one', () => {
     const values = reader('020105');
     expect(values.optional(Tag.boolean)).toBeNull();
     expect(values.insideOptional(Tag.sequence)).toBeNull();
@@ -49,13 +49,13 @@ describe('DerReader', () => {
     expect(() => reader(text).inside(Tag.sequence)).toThrow(DerError);
   });
 
-  it('lets nothing inside a value reach beyond its end', () => {
+  it('does not let a nested value extend beyond its parent', () => {
     const values = reader('3003 0405aabb ccddee'.replaceAll(' ', ''));
     const inside = values.inside(Tag.sequence);
     expect(() => inside.content(Tag.octetString)).toThrow(DerError);
   });
 
-  it('refuses what was not read', () => {
+  it('refuses unread trailing bytes', () => {
     expect(() => reader('00').end()).toThrow('1 bytes too many');
   });
 
@@ -113,7 +113,7 @@ describe('DerReader', () => {
 });
 
 describe('bytes', () => {
-  it('are written as Node writes them', () => {
+  it('are formatted in hexadecimal as Node formats them', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(hex(bytes)).toBe(Buffer.from(bytes).toString('hex'));
@@ -121,7 +121,7 @@ describe('bytes', () => {
     );
   });
 
-  it('are the same only when all are', () => {
+  it('are equal only if every byte is equal', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1 }), fc.nat(), (bytes, at) => {
         const changed = bytes.with(at % bytes.length, (bytes[at % bytes.length] ?? 0) ^ 1);

@@ -26,7 +26,7 @@ const ID = {
 const CRITICAL = '0101ff';
 const NOT_CRITICAL = '010100';
 
-/** One extension; `between` stands between its identifier and its value. */
+/** One extension. `between` goes between its identifier and its value. */
 const extension = (id: string, value: string, between = ''): string => seq(id, between, octets(value));
 
 const read = (...extensions: readonly string[]): ExtensionsReading =>
@@ -46,7 +46,7 @@ describe('readExtensions', () => {
     expect(read()).toEqual(none);
   });
 
-  it('reads whether an extension is critical, also where FALSE is spelled out', () => {
+  it('reads whether an extension is critical, even with an explicit FALSE', () => {
     const usage = der('03', '0780');
     expect(read(extension(ID.keyUsage, usage, CRITICAL)).keyUsage?.critical).toBe(true);
     expect(read(extension(ID.keyUsage, usage, NOT_CRITICAL)).keyUsage?.critical).toBe(false);
@@ -105,7 +105,7 @@ describe('readExtensions', () => {
     expect(read(extension(ID.authorityKeyId, named)).authorityKeyId).toEqual({ critical: false, keyId: null });
   });
 
-  it('tells of everything else by its identifier, alternative names among it', () => {
+  it('lists all other extensions by identifier, including alternative names', () => {
     const others = read(
       extension(ID.subjectAltName, seq(der('82', '6c61'))),
       extension('06032a0304', '0500', CRITICAL),
@@ -117,21 +117,18 @@ describe('readExtensions', () => {
   });
 
   it.each([
-    ['an extension that stands there twice', [extension(ID.keyUsage, '03020780'), extension(ID.keyUsage, '03020780')]],
-    [
-      'an unknown extension that stands there twice',
-      [extension('06032a0304', '0500'), extension('06032a0304', '0500')],
-    ],
-    ['a truth value that is neither', [extension(ID.keyUsage, '03020780', '010101')]],
-    ['a truth value of two bytes', [extension(ID.keyUsage, '03020780', '0102ffff')]],
+    ['a duplicate extension', [extension(ID.keyUsage, '03020780'), extension(ID.keyUsage, '03020780')]],
+    ['a duplicate unknown extension', [extension('06032a0304', '0500'), extension('06032a0304', '0500')]],
+    ['a boolean that is neither true nor false', [extension(ID.keyUsage, '03020780', '010101')]],
+    ['a boolean of two bytes', [extension(ID.keyUsage, '03020780', '0102ffff')]],
     ['a key usage without bits', [extension(ID.keyUsage, '0300')]],
     ['a key usage with more unused bits than a byte has', [extension(ID.keyUsage, '03020880')]],
     ['a key usage of three bytes', [extension(ID.keyUsage, '030400808080')]],
-    ['a key usage that is no bit string', [extension(ID.keyUsage, '04020780')]],
-    ['bytes behind a key usage', [extension(ID.keyUsage, '0302078000')]],
+    ['a key usage that is not a bit string', [extension(ID.keyUsage, '04020780')]],
+    ['bytes after a key usage', [extension(ID.keyUsage, '0302078000')]],
     ['a path length below zero', [extension(ID.basicConstraints, '30060101ff0201ff')]],
     ['a path length that is padded', [extension(ID.basicConstraints, '30070101ff02020001')]],
-    ['something behind a path length', [extension(ID.basicConstraints, '30080101ff0201000500')]],
+    ['a value after a path length', [extension(ID.basicConstraints, '30080101ff0201000500')]],
     ['an extended key usage that is a number', [extension(ID.extendedKeyUsage, '3003020101')]],
     ['a key identifier without its own octet string', [extension(ID.subjectKeyId, '0a0b')]],
     ['an extension without a value', [seq(ID.keyUsage)]],

@@ -16,7 +16,7 @@ describe('a certificate may be revoked', () => {
     ['certificate_not_revocable', { ...good, state: 'discarded' }],
     ['certificate_not_revocable', { ...good, notAfter: NOW }],
     ['already_revoked', { ...good, state: 'revoked' }],
-  ])('and else is told why not: %s for %o', (code, certificate) => {
+  ])('but otherwise gets a finding: %s for %o', (code, certificate) => {
     expect(judgeRevocation(certificate, NOW)?.code).toBe(code);
   });
 });

@@ -61,7 +61,7 @@ const later = { ...validity, notAfter: plus(validity.notAfter, 1_000) };
 const cn = (text: string, oid = '2.5.4.3') => ({ oid, text });
 
 describe('lintCertificate', () => {
-  it('finds nothing in a certificate that is as ordered', () => {
+  it('finds nothing in a certificate that matches its order', () => {
     expect(codes(good)).toEqual([]);
   });
 
@@ -70,7 +70,7 @@ describe('lintCertificate', () => {
     ['another serial number', 'lint_serial', reading({ serial: '01' })],
     ['another algorithm', 'lint_signature_algorithm', reading({ signatureAlgorithm: '1.2.840.113549.1.1.5' })],
     [
-      'another algorithm beside the signature',
+      'a different outer signature algorithm',
       'lint_signature_algorithm',
       reading({ outerSignatureAlgorithm: '1.2.3' }),
     ],
@@ -85,12 +85,16 @@ describe('lintCertificate', () => {
     ],
     ['no name', 'lint_subject', reading({ subject: { der: CA_NAME, attributes: [] } })],
     [
-      'another CN in the eyes of OpenSSL',
+      'a CN that OpenSSL reads differently',
       'lint_subject',
       { ...good, witness: { ...good.witness, subject: 'CN=lab1\nCN=x' } },
     ],
     ['another end', 'lint_validity', reading({ validity: later })],
-    ['another end in the eyes of OpenSSL', 'lint_validity', { ...good, witness: { ...good.witness, validity: later } }],
+    [
+      'an expiry that OpenSSL reads differently',
+      'lint_validity',
+      { ...good, witness: { ...good.witness, validity: later } },
+    ],
     ['another key', 'lint_public_key', reading({ spki: spki.with(90, 6) })],
     ['no key usage', 'lint_key_usage', withExtensions({ keyUsage: null })],
     [
@@ -99,7 +103,7 @@ describe('lintCertificate', () => {
       withExtensions({ keyUsage: { critical: false, usages: ['digitalSignature'] } }),
     ],
     [
-      'a key usage too many',
+      'an extra key usage',
       'lint_key_usage',
       withExtensions({ keyUsage: { critical: true, usages: ['digitalSignature', 'keyCertSign'] } }),
     ],
@@ -165,7 +169,7 @@ describe('lintCertificate', () => {
       reading: { ...ca.reading, extensions: { ...ca.reading.extensions, ...changed } },
     });
 
-    it('finds nothing when it is as ordered', () => {
+    it('finds nothing if it matches its order', () => {
       expect(codes(ca)).toEqual([]);
     });
 
@@ -174,18 +178,18 @@ describe('lintCertificate', () => {
       ['not critical', { critical: false, isCa: true, pathLength: 0 }],
       ['CA:FALSE', { critical: true, isCa: false, pathLength: null }],
       ['no path length', { critical: true, isCa: true, pathLength: null }],
-      ['room for a subordinate', { critical: true, isCa: true, pathLength: 1 }],
-    ])('finds basic constraints that are wrong: %s', (_, basicConstraints) => {
+      ['a path length that allows a subordinate CA', { critical: true, isCa: true, pathLength: 1 }],
+    ])('finds wrong basic constraints: %s', (_, basicConstraints) => {
       expect(codes(caWith({ basicConstraints }))).toEqual(['lint_basic_constraints']);
     });
 
-    it('finds an extended key usage, which would bind what it signs', () => {
+    it('finds an extended key usage, which would restrict the certificates that it signs', () => {
       const extendedKeyUsage = { critical: false, purposes: ['1.3.6.1.5.5.7.3.1'] };
       expect(codes(caWith({ extendedKeyUsage }))).toEqual(['lint_extended_key_usage']);
     });
   });
 
-  it('says everything that differs at once, and names the certificate', () => {
+  it('reports all differences at once, and names the certificate', () => {
     const findings = lintCertificate({ ...reading({ version: 1, serial: '02', spki: new Uint8Array() }) });
     expect(findings.map(({ code }) => code)).toEqual(['lint_version', 'lint_serial', 'lint_public_key']);
     expect(findings.every(({ subject, params }) => subject === 'lab1' && params['serial'] === serial.value)).toBe(true);

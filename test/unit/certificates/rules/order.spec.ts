@@ -26,11 +26,11 @@ const codes = (changed: Partial<CertificateOrder>, profile = client): readonly s
   judgeOrder({ ...order, ...changed }, profile, issuer).map(({ code }) => code);
 
 describe('judgeOrder', () => {
-  it('lets an order within its profile be signed', () => {
+  it('accepts an order that fits its profile', () => {
     expect(codes({})).toEqual([]);
   });
 
-  it('refuses a life longer than the profile, by a second (invariant 16)', () => {
+  it('refuses a validity one second longer than the profile allows (invariant 16)', () => {
     const { notBefore } = order.validity;
     const longest = { notBefore, notAfter: plus(notBefore, client.lifetimeMs) };
     expect(codes({ validity: longest })).toEqual([]);
@@ -39,12 +39,12 @@ describe('judgeOrder', () => {
     ]);
   });
 
-  it('refuses a life that ends before it begins', () => {
+  it('refuses a validity that ends before it begins', () => {
     const { notBefore, notAfter } = order.validity;
     expect(codes({ validity: { notBefore: notAfter, notAfter: notBefore } })).toContain('order_validity_empty');
   });
 
-  it('refuses a life outside that of the CA, on either side (invariant 18)', () => {
+  it('refuses a validity that exceeds the CA’s at either end (invariant 18)', () => {
     const { notBefore, notAfter } = issuer;
     const early = { notBefore: plus(notBefore, -1_000), notAfter: plus(notBefore, DAY_MS) };
     const late = { notBefore: plus(notAfter, -DAY_MS), notAfter: plus(notAfter, 1_000) };
@@ -52,13 +52,13 @@ describe('judgeOrder', () => {
     expect(codes({ validity: late })).toEqual(['order_outlives_issuer']);
   });
 
-  it('refuses a client that is named as the server, and a server that is not', () => {
+  it('refuses a client with the server’s name, and a server with any other', () => {
     expect(codes({ commonName: SERVER_COMMON_NAME })).toEqual(['order_name_refused']);
     expect(codes({}, usualProfile('server'))).toEqual(['order_name_refused']);
     expect(codes({ commonName: SERVER_COMMON_NAME }, usualProfile('server'))).toEqual([]);
   });
 
-  it('says everything that is wrong at once', () => {
+  it('reports all problems at once', () => {
     const validity = { notBefore: plus(issuer.notBefore, -DAY_MS), notAfter: plus(issuer.notAfter, DAY_MS) };
     expect(codes({ validity, commonName: SERVER_COMMON_NAME })).toEqual([
       'order_validity_too_long',
@@ -67,7 +67,7 @@ describe('judgeOrder', () => {
     ]);
   });
 
-  it('measures a CA by its profile alone, as it is its own issuer', () => {
+  it('checks a self-signed CA against its profile only', () => {
     const ca = usualProfile('ca');
     const validity = must(validityAt(ca, NOW, null));
     expect(judgeOrder({ ...order, validity }, ca, null)).toEqual([]);

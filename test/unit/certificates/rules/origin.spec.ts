@@ -5,7 +5,7 @@ import { instant } from '../../../../src/kernel/time.ts';
 const YEAR_MS = 365.25 * 86_400_000;
 const lives = (years: number) => ({ notBefore: instant(0), notAfter: instant(Math.round(years * YEAR_MS)) });
 
-describe('whose a certificate is', () => {
+describe('the origin of a certificate', () => {
   it.each([
     ['ours', { isKnown: true, issuer: 'CN=QNet CA', validity: lives(100) }],
     ['stock', { isKnown: false, issuer: 'CN=QNet CA', validity: lives(100) }],
@@ -16,7 +16,7 @@ describe('whose a certificate is', () => {
     expect(originOf(traits)).toBe(origin);
   });
 
-  it('and what for, is told by its nickname, and by itself of a CA', () => {
+  it('comes with a purpose, which follows from the nickname unless it is a CA', () => {
     expect(purposeOf('QNetd Cert', false)).toBe('server');
     expect(purposeOf('Cluster Cert', false)).toBe('client');
     expect(purposeOf('Cluster Cert', true)).toBe('ca');

@@ -13,7 +13,7 @@ const DAY = 24 * 60;
 const bounds = { ca: [365 * DAY, 7_300 * DAY], server: [60, 825 * DAY], client: [60, 825 * DAY] } as const;
 
 describe('certificateProfile', () => {
-  it.each(KINDS)('takes the shortest and the longest life of a %s', (kind) => {
+  it.each(KINDS)('accepts the shortest and the longest validity for a %s', (kind) => {
     for (const validityMinutes of bounds[kind]) {
       expect(certificateProfile({ kind, validityMinutes })).toMatchObject({
         ok: true,
@@ -22,7 +22,7 @@ describe('certificateProfile', () => {
     }
   });
 
-  it.each(KINDS)('refuses a life of a %s outside its bounds, and says the bounds', (kind) => {
+  it.each(KINDS)('refuses a %s validity that is out of bounds, and reports the bounds', (kind) => {
     const [min, max] = bounds[kind];
     const outside = fc.oneof(fc.integer({ max: min - 1 }), fc.integer({ min: max + 1 }));
     fc.assert(
@@ -40,7 +40,7 @@ describe('certificateProfile', () => {
     expect(certificateProfile({ kind: 'client', validityMinutes }).ok).toBe(false);
   });
 
-  it('begins an hour before it was made, and a short life no more than a twelfth of it', () => {
+  it('backdates by an hour, but by at most a twelfth of the validity', () => {
     const backdated = (validityMinutes: number) => {
       const made = certificateProfile({ kind: 'client', validityMinutes });
       return made.ok && made.value.backdateMs;
@@ -73,7 +73,7 @@ describe('keyUsages', () => {
     expect(keyUsages('client', 'ec')).toEqual(['digitalSignature']);
   });
 
-  it('lets an RSA server also encipher keys, and an EC server not', () => {
+  it('allows key encipherment for an RSA server, but not for an EC server', () => {
     expect(keyUsages('server', 'rsa')).toEqual(['digitalSignature', 'keyEncipherment']);
     expect(keyUsages('server', 'ec')).toEqual(['digitalSignature']);
   });

@@ -22,7 +22,7 @@ describe('judgeRequest', () => {
     ['RSA-4096', { ...rsa, modulusBits: 4_096 }],
     ['P-256', ec],
     ['P-384', { ...ec, curve: 'secp384r1' }],
-  ])('takes a request of %s that is signed by its own key', (_, key) => {
+  ])('accepts a request for %s that is signed with its own key', (_, key) => {
     expect(judgeRequest({ ...good, key }, 'lab1')).toBeNull();
   });
 
@@ -31,12 +31,12 @@ describe('judgeRequest', () => {
     expect(refusal({ ...good, key: ec, provesPossession: () => false })).toBe('possession_not_proven');
   });
 
-  it('refuses one byte more than the cap and takes the cap', () => {
+  it('accepts a request at the size limit, and refuses one byte more', () => {
     expect(refusal({ ...good, sizeBytes: MAX_REQUEST_BYTES })).toBeUndefined();
     expect(refusal({ ...good, sizeBytes: MAX_REQUEST_BYTES + 1 })).toBe('request_too_large');
   });
 
-  it('never checks a signature with a key that is refused, as that is the slow part', () => {
+  it('skips the slow signature check if the key is refused', () => {
     const mustNotBeAsked = (): boolean => {
       throw new Error('asked for possession');
     };
@@ -45,7 +45,7 @@ describe('judgeRequest', () => {
     expect(refusal({ sizeBytes: 99_999, key: rsa, provesPossession: mustNotBeAsked })).toBe('request_too_large');
   });
 
-  it('names whom it concerns, and why', () => {
+  it('names the subject and the reason', () => {
     const finding = judgeRequest({ ...good, key: { kind: 'other', name: 'ed25519' } }, 'lab1');
     expect(finding).toMatchObject({ subject: 'lab1', severity: 'error', code: 'key_kind_refused' });
     expect(finding?.message).toContain('certutil -R');
@@ -90,7 +90,7 @@ describe('judgePublicKey', () => {
     },
   );
 
-  it.each([65_537n, 65_539n, 0xffff_ffffn])('takes the exponent %d', (exponent) => {
+  it.each([65_537n, 65_539n, 0xffff_ffffn])('accepts the exponent %d', (exponent) => {
     expect(keyRefusal({ ...rsa, exponent })).toBeUndefined();
   });
 });

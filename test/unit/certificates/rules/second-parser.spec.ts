@@ -20,7 +20,7 @@ describe('two parsers of certificates', () => {
   it.each([
     ["Debian's CA", stockCa()],
     ["Debian's server certificate", stockServer()],
-  ])('never tell different stories of %s, however it is damaged', (_, whole) => {
+  ])('never disagree about %s, however it is damaged', (_, whole) => {
     let bothRead = 0;
     fc.assert(
       fc.property(fc.nat(whole.length - 1), fc.integer({ min: 0, max: 255 }), (at, byte) => {
@@ -33,12 +33,12 @@ describe('two parsers of certificates', () => {
         expect(ours.value.validity.notBefore).toBe(theirs.validFromDate.getTime());
         expect(ours.value.validity.notAfter).toBe(theirs.validToDate.getTime());
         const name = commonNameOf(ours.value.subject) ?? '';
-        // OpenSSL escapes a blank at either end.
+        // OpenSSL escapes leading and trailing spaces.
         if (/^[A-Za-z]+( [A-Za-z]+)*$/.test(name)) expect(theirs.subject).toContain(`CN=${name}`);
       }),
       { numRuns: repeats(4_000) },
     );
-    // Most damage hits the key and the signature, which both pass over: the comparison did take place.
+    // Most damage hits the key or the signature, which both parsers skip. Make sure that comparisons took place.
     expect(bothRead).toBeGreaterThan(repeats(500));
   });
 });

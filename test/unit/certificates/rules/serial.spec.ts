@@ -11,7 +11,7 @@ describe('serialNumber', () => {
     expect(made).toMatchObject({ ok: true, value: `0102ab${'00'.repeat(13)}` });
   });
 
-  it.each([16, 17, 18, 19])('takes %i bytes', (length) => {
+  it.each([16, 17, 18, 19])('accepts %i bytes', (length) => {
     expect(serialNumber(bytes(length, 0x7f)).ok).toBe(true);
   });
 

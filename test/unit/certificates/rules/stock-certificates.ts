@@ -1,5 +1,5 @@
 /*
- * Certificates as Debian's own tools leave them: made with NSS 3.87 by the commands of `corosync-qnetd-certutil.sh -i`
+ * Certificates from Debian's own tools: created with NSS 3.87 by the commands of `corosync-qnetd-certutil.sh -i`
  * (corosync-qnetd 3.0.3). Their private keys were thrown away.
  */
 

@@ -5,16 +5,16 @@ import { clusterName } from '../../../../src/kernel/names.ts';
 const INSTANCE = '0199f0c2-6d1a-7c3e-8b1f-0123456789ab';
 
 describe('the fixed names', () => {
-  it('calls the server what corosync-qdevice expects', () => {
+  it('give the server the name that corosync-qdevice expects', () => {
     expect(SERVER_COMMON_NAME).toBe('Qnetd Server');
   });
 
-  it('calls a client exactly as its cluster, letter case included', () => {
+  it('give a client exactly its cluster’s name, including case', () => {
     const name = clusterName('Berlin_01');
     expect(name.ok && clientCommonName(name.value)).toBe('Berlin_01');
   });
 
-  it('lets no cluster be called as the server', () => {
+  it('do not allow a cluster to have the server’s name', () => {
     expect(clusterName(SERVER_COMMON_NAME).ok).toBe(false);
   });
 });

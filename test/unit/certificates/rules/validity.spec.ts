@@ -39,7 +39,7 @@ describe('validityAt', () => {
     );
   });
 
-  it('lasts the days of its profile, the last second included (RFC 5280, 4.1.2.5)', () => {
+  it('lasts as long as its profile says, including the last second (RFC 5280, 4.1.2.5)', () => {
     const { notBefore, notAfter } = valid(days('client', 30), NOW, null);
     expect(notAfter + SECOND_MS - notBefore).toBe(30 * DAY_MS);
   });
@@ -57,13 +57,13 @@ describe('validityAt', () => {
     );
   });
 
-  it('warns when the issuer cuts the life short (invariant 17)', () => {
+  it('warns when the issuer’s expiry shortens the validity (invariant 17)', () => {
     const issuer = valid(days('ca', 365), NOW, null);
     const late = validityAt(days('client', 200), plus(NOW, 300 * DAY_MS), issuer);
     expect(late).toMatchObject({ ok: true, findings: [{ code: 'shortened_to_issuer', severity: 'warning' }] });
   });
 
-  it('says nothing while the issuer outlives the certificate', () => {
+  it('does not warn if the issuer outlives the certificate', () => {
     const issuer = valid(days('ca', 365), NOW, null);
     expect(validityAt(days('client', 200), NOW, issuer)).toMatchObject({ ok: true, findings: [] });
   });
@@ -79,12 +79,12 @@ describe('validityAt', () => {
 });
 
 describe('renewal', () => {
-  it('is due at two thirds of the life (invariant 17)', () => {
+  it('is due at two thirds of the validity (invariant 17)', () => {
     const notBefore = instant(Date.UTC(2026, 0, 1));
     expect(renewalTime({ notBefore, notAfter: plus(notBefore, 90 * DAY_MS) })).toBe(plus(notBefore, 60 * DAY_MS));
   });
 
-  it('is due at two thirds of the real life when the issuer has cut it short', () => {
+  it('is due at two thirds of the actual validity if the issuer shortened it', () => {
     const issuer = valid(days('ca', 365), NOW, null);
     const cut = valid(days('client', 200), plus(NOW, 300 * DAY_MS), issuer);
     expect(renewalTime(cut)).toBeLessThan(issuer.notAfter);

@@ -12,7 +12,7 @@ import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';
 import { localSigner, type Signer } from '../../../../src/certificates/x509/signer.ts';
 
-/** The value, or an error that tells the findings. */
+/** Returns the value, or throws an error that lists the findings. */
 export const must = <T>(result: Result<T>): T => {
   if (!result.ok) throw new Error(result.findings.map(({ code, message }) => `${code}: ${message}`).join('; '));
   return result.value;
@@ -26,7 +26,7 @@ export interface TestAuthority {
   profile(kind: CertificateKind): Profile;
 }
 
-/** A CA with a fresh key, made as the service makes it. The real hour, as openssl and certutil look at the real clock. */
+/** A CA with a new key, created as the service does it. Uses the real time, because openssl and certutil do. */
 export const makeAuthority = async (kind: KeyKind, now: Instant = instant(Date.now())): Promise<TestAuthority> => {
   const signer = must(localSigner((await generateKeys(kind)).privateKeyPem));
   const profile = usualProfile('ca');
@@ -36,7 +36,7 @@ export const makeAuthority = async (kind: KeyKind, now: Instant = instant(Date.n
   return { now, signer, ca, issuer: must(openIssuer(ca.der, signer)), profile: usualProfile };
 };
 
-/** An order of a certificate for the cluster `lab1`, or for the server. */
+/** A certificate order for the cluster `lab1`, or for the server. */
 export const orderFor = (authority: TestAuthority, kind: 'server' | 'client', key: SubjectKey): CertificateOrder => ({
   serial: randomSerialNumber(),
   commonName: kind === 'server' ? SERVER_COMMON_NAME : clientCommonName(must(clusterName('lab1'))),

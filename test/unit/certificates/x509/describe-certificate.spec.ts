@@ -4,13 +4,13 @@ import { describeCertificate } from '../../../../src/certificates/x509/describe-
 import { makeAuthority, type TestAuthority } from './authority.ts';
 import { bits, der, oid, parsed, seq, type Asn1 } from './request-builder.ts';
 
-describe('what is told of a certificate that stands on a host', () => {
+describe('the description of a certificate found on a host', () => {
   let authority: TestAuthority;
   beforeAll(async () => {
     authority = await makeAuthority('p256');
   });
 
-  /** This CA's certificate with another public key in it: its signature is wrong then, which nobody asks here. */
+  /** This CA's certificate with a different public key. That breaks its signature, which is not checked here. */
   const withKey = (point: string): Buffer => {
     const certificate = parsed(Buffer.from(authority.ca.der));
     const tbs = (certificate.value as Asn1[])[0]?.value as Asn1[];
@@ -25,7 +25,7 @@ describe('what is told of a certificate that stands on a host', () => {
     expect(describeCertificate(withKey(key.subarray(-65).toString('hex')))).toMatchObject({ key: 'EC prime256v1' });
   });
 
-  it('leaves out a key that is the point at infinity, which ends some versions of Node when they are asked about it', () => {
+  it('omits a key that is the point at infinity, which crashes some versions of Node when inspected', () => {
     const { subject } = describeCertificate(authority.ca.der);
     expect(describeCertificate(withKey('00'))).toMatchObject({ subject, key: '', keySha256: null });
   });

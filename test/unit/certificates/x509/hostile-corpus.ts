@@ -3,7 +3,7 @@ import { refusedKeys } from './hostile-keys.ts';
 import { lyingRequests, refusedRequests } from './hostile-requests.ts';
 import { moreLies } from './lying-requests.ts';
 
-/** Requests that lie about everything but the key: they are taken, and nothing they say comes true. */
+/** Requests that lie about everything but the key. They are accepted, and their claims are ignored. */
 export const LIES: readonly (readonly [string, () => Buffer])[] = [...lyingRequests, ...moreLies];
 
 /** Requests that are refused: what is wrong, the code of the finding, and the request. */

@@ -14,7 +14,7 @@ const ecKey = (curve: string, point: string): Asn1 =>
   seq(seq(oid('1.2.840.10045.2.1'), oid(curve)), bits(Buffer.from(point, 'hex')));
 const [P256, P384] = ['1.2.840.10045.3.1.7', '1.3.132.0.34'];
 
-/** A curve that OpenSSL has and the profile has not; the request is signed by its key, rightly. */
+/** A curve that OpenSSL supports but the profile does not. The request is signed correctly. */
 const onCurve = (namedCurve: string): Refused => [
   `the curve ${namedCurve}`,
   'curve_refused',
@@ -23,7 +23,7 @@ const onCurve = (namedCurve: string): Refused => [
     return rawRequest(pair, { spki: spkiOf(pair) });
   },
 ];
-/** A key of another kind, for which an honest one signs. */
+/** A key of another kind, in a request signed with a valid key. */
 const ofKind = (kind: string, make: () => { publicKey: KeyObject }): Refused => [
   kind,
   'key_kind_refused',
@@ -41,8 +41,8 @@ const keys: readonly Refused[] = [
   ofKind('ML-DSA-44', () => generateKeyPairSync('ml-dsa-44')),
   ofKind('ML-KEM-768', () => generateKeyPairSync('ml-kem-768')),
   ofKind('SLH-DSA', () => generateKeyPairSync('slh-dsa-sha2-128f')),
-  ['a point of P-384 under the name of P-256', 'key_unreadable', withKey(ecKey(P256, p384))],
-  ['a point of P-256 under the name of P-384', 'key_unreadable', withKey(ecKey(P384, p256))],
+  ['a P-384 point labelled as P-256', 'key_unreadable', withKey(ecKey(P256, p384))],
+  ['a P-256 point labelled as P-384', 'key_unreadable', withKey(ecKey(P384, p256))],
   ['the point (0, 0)', 'key_unreadable', withKey(ecKey(P256, `04${'00'.repeat(64)}`))],
   ['a coordinate as large as the field', 'key_unreadable', withKey(ecKey(P256, `04${FIELD}${p256.slice(66)}`))],
   ['coordinates of ones', 'key_unreadable', withKey(ecKey(P256, `04${'ff'.repeat(64)}`))],
@@ -58,11 +58,7 @@ const keys: readonly Refused[] = [
   ['RSA-768', 'rsa_key_too_short', withKey(rsaKey(odd(768), '010001'))],
   ['RSA-2047', 'rsa_key_too_short', withKey(rsaKey(`7f${'c5'.repeat(255)}`, '010001'))],
   ['RSA-8192', 'rsa_key_too_long', withKey(rsaKey(odd(8_192), '010001'))],
-  [
-    'an RSA modulus that is zeros but for one bit',
-    'rsa_modulus_even',
-    withKey(rsaKey(`0080${'00'.repeat(255)}`, '010001')),
-  ],
+  ['an RSA modulus with only one bit set', 'rsa_modulus_even', withKey(rsaKey(`0080${'00'.repeat(255)}`, '010001'))],
   ['an RSA key that nobody has', 'possession_not_proven', withKey(rsaKey(odd(2_048), '010001'))],
   [
     'an RSA key of one number',
@@ -82,17 +78,17 @@ const keys: readonly Refused[] = [
     ),
   ],
   [
-    'an RSA key for encryption alone',
+    'an encryption-only RSA key',
     'key_unreadable',
     withKey(seq(seq(oid('1.2.840.113549.1.1.7'), nothing()), bits(der(seq(int(odd(2_048)), int('010001')))))),
   ],
   [
-    'an EC key under the name of RSA',
+    'an EC key labelled as RSA',
     'key_unreadable',
     withKey(seq(seq(oid(RSA), nothing()), bits(Buffer.from(p256, 'hex')))),
   ],
   [
-    'an RSA key under the name of EC',
+    'an RSA key labelled as EC',
     'key_unreadable',
     withKey(seq(seq(oid('1.2.840.10045.2.1'), oid(P256)), bits(der(seq(int(odd(2_048)), int('010001')))))),
   ],
@@ -109,7 +105,7 @@ const keys: readonly Refused[] = [
 ];
 
 const algorithm = (dotted: string, ...parameters: Asn1[]): Buffer => der(seq(oid(dotted), ...parameters));
-/** The request is signed as ours are; only what it says of that is another algorithm. */
+/** The request is signed as usual, but declares a different algorithm. */
 const says = (name: string, dotted: string, ...parameters: Asn1[]): Refused => [
   `the algorithm ${name}`,
   'possession_not_proven',
@@ -164,5 +160,5 @@ const signatures: readonly Refused[] = [
   signedWith('a signature of three numbers', () => tlv(0x30, Buffer.concat([one, one, one]))),
 ];
 
-/** As `refusedRequests`: keys that the profile has not, and signatures that prove nothing. */
+/** Like `refusedRequests`: keys that the profile does not allow, and signatures that prove nothing. */
 export const refusedKeys: readonly Refused[] = [...keys, ...signatures];

@@ -37,7 +37,7 @@ export const honest = ec('prime256v1');
 export const honestRsa = rsa(2_048);
 const other = ec('prime256v1');
 
-/* ---- Requests that lie about everything but the key: they are taken, and nothing they say comes true. ---- */
+/* ---- Requests that lie about everything but the key. They are accepted, and their claims are ignored. ---- */
 
 const subject = (value: Asn1) => (): Buffer => request(honest, { subject: value });
 const asking =
@@ -57,21 +57,21 @@ export const lyingRequests: readonly (readonly [string, () => Buffer])[] = [
   ['a NUL inside the name', subject(named('lab1\0.example.lab'))],
   ['a newline inside the name', subject(named('lab1\nCN=lab2'))],
   ['a name with escapes', subject(named('lab1,CN=lab2+OU=x\\2c"'))],
-  ['a name for a shell', subject(named('$(reboot);`id`|x'))],
+  ['a name with shell metacharacters', subject(named('$(reboot);`id`|x'))],
   ['two names', subject(named('lab1', 'lab2'))],
   ['two names in one RDN', subject(seq(set(seq(oid(CN), utf8('lab1')), seq(oid(CN), utf8('lab2')))))],
   ['no name', subject(seq())],
   ['a name of 10,000 characters', subject(named('a'.repeat(10_000)))],
   ['500 names', subject(named(...Array.from({ length: 500 }, (_, i) => `lab${i}`)))],
-  ['a name of other letters', subject(named('lаb1 \u202e1bal'))],
-  ['a name that is no UTF-8', subject(seq(rdn(CN, text(Type.UTF8, '\u00ff'))))],
+  ['a name with non-ASCII letters', subject(named('lаb1 \u202e1bal'))],
+  ['a name that is not UTF-8', subject(seq(rdn(CN, text(Type.UTF8, '\u00ff'))))],
   [
     'a name as BMPString',
     subject(seq(rdn(CN, forge.asn1.create(forge.asn1.Class.UNIVERSAL, Type.BMPSTRING, false, 'lab2')))),
   ],
   ['a number for a name', subject(seq(rdn(CN, int('0102'))))],
   ['a mail address', subject(seq(rdn('1.2.840.113549.1.9.1', text(Type.IA5STRING, 'root@lab1'))))],
-  ['a subject that is no name at all', subject(seq(int('01'), truth(), seq(nothing())))],
+  ['a subject that is not a name', subject(seq(int('01'), truth(), seq(nothing())))],
   ['a SAN of another cluster', asking(names(contextText(2, 'lab2')))],
   ['a SAN of the server', asking(names(contextText(2, 'Qnetd Server')))],
   ['a SAN with a wildcard', asking(names(contextText(2, '*')))],
@@ -92,7 +92,7 @@ export const lyingRequests: readonly (readonly [string, () => Buffer])[] = [
     'a challenge password',
     () => request(honest, { attributes: [context(0, seq(oid('1.2.840.113549.1.9.7'), set(utf8('x'))))] }),
   ],
-  ['attributes that are none', () => request(honest, { attributes: [context(0, int('01'), nothing())] })],
+  ['malformed attributes', () => request(honest, { attributes: [context(0, int('01'), nothing())] })],
   ['no attributes', () => request(honest, { attributes: [] })],
 ];
 
@@ -110,7 +110,7 @@ const point = spkiOf(honest).subarray(-65).toString('hex');
 const [x, y] = [point.slice(2, 66), point.slice(66)];
 const yIsOdd = Number.parseInt(y.slice(-1), 16) % 2 === 1;
 
-/** P-256 with its parameters spelled out (RFC 3279, 2.3.5), but for a cofactor of 2. */
+/** P-256 with explicit parameters (RFC 3279, 2.3.5), except that the cofactor is 2. */
 const spelledOut = (): Asn1 =>
   seq(
     int('01'),
@@ -124,7 +124,7 @@ const spelledOut = (): Asn1 =>
 const nest = (levels: number, open: string, close = ''): Buffer =>
   Buffer.from(open.repeat(levels) + close.repeat(levels), 'hex');
 
-/** Sequences in sequences with correct lengths, as deep as 16 kB can hold. */
+/** Nested sequences with correct lengths, as deep as fits into 16 kB. */
 const deepest = (): Buffer => {
   const parts: Buffer[] = [];
   let length = 0;
@@ -158,13 +158,13 @@ export const refusedRequests: readonly (readonly [string, string, () => Buffer |
   ['nothing', 'request_unreadable', () => Buffer.alloc(0)],
   ['one byte', 'request_unreadable', () => Buffer.of(0x30)],
   ['rubbish', 'request_unreadable', () => Buffer.from('GET / HTTP/1.1\r\n\r\n')],
-  ['a text that is no PEM', 'pem_unreadable', () => 'rubbish'],
+  ['text that is not PEM', 'pem_unreadable', () => 'rubbish'],
   ['one byte more than the cap', 'request_too_large', () => Buffer.alloc(16_385, 0x30)],
   ['a megabyte', 'request_too_large', () => Buffer.alloc(1 << 20, 0x30)],
   ['a megabyte of text', 'request_too_large', () => '-----BEGIN CERTIFICATE REQUEST-----\n'.repeat(30_000)],
   ['a valid request above the cap', 'request_too_large', () => request(honest, { subject: named('a'.repeat(17_000)) })],
   ['PEM above the cap', 'request_too_large', () => pem('CERTIFICATE REQUEST', Buffer.alloc(20_000))],
-  ['thousands of sequences in each other', 'request_unreadable', deepest],
+  ['thousands of nested sequences', 'request_unreadable', deepest],
   ['thousands of sequences without a length', 'request_unreadable', () => nest(4_000, '3080', '0000')],
   ['thousands of sequences that never end', 'request_unreadable', () => nest(8_000, '3080')],
   ['8,000 empty values', 'request_unreadable', () => Buffer.from(`30823e80${'0500'.repeat(8_000)}`, 'hex')],
@@ -172,17 +172,17 @@ export const refusedRequests: readonly (readonly [string, string, () => Buffer |
   ['a length of 126 octets', 'request_unreadable', () => Buffer.from(`30fe${'ff'.repeat(126)}`, 'hex')],
   ['a length in too many octets', 'request_unreadable', () => Buffer.from('308400000003020100', 'hex')],
   [
-    'the whole in a longer form than DER has',
+    'an outer length in a longer form than DER allows',
     'request_unreadable',
     () => Buffer.concat([Buffer.from('3083', 'hex'), Buffer.of(0, good().length >> 8), good().subarray(2)]),
   ],
   ['a tag of several bytes', 'request_unreadable', () => Buffer.from('3f8181810100', 'hex')],
   [
-    'an object identifier without end',
+    'an unterminated object identifier',
     'request_unreadable',
     () => request(honest, { algorithm: seq(text(Type.OID, '')) }),
   ],
-  ['a byte behind the request', 'request_unreadable', () => Buffer.concat([good(), Buffer.of(0)])],
+  ['a byte after the request', 'request_unreadable', () => Buffer.concat([good(), Buffer.of(0)])],
   ['two requests', 'request_unreadable', () => Buffer.concat([good(), good()])],
   ['two requests in PEM', 'pem_unreadable', () => pem('CERTIFICATE REQUEST', good()).repeat(2)],
   ['a request that is cut off', 'request_unreadable', () => good().subarray(0, -1)],
@@ -192,8 +192,8 @@ export const refusedRequests: readonly (readonly [string, string, () => Buffer |
   ['version 1, which does not exist', 'request_unreadable', () => request(honest, { version: int('01') })],
   ['version -1', 'request_unreadable', () => request(honest, { version: int('ff') })],
   ['no version', 'request_unreadable', () => request(honest, { version: nothing() })],
-  ['a subject that is no sequence', 'request_unreadable', () => request(honest, { subject: utf8('lab1') })],
-  ['a key that is no sequence', 'request_unreadable', withKey(bits(Buffer.alloc(65)))],
+  ['a subject that is not a sequence', 'request_unreadable', () => request(honest, { subject: utf8('lab1') })],
+  ['a key that is not a sequence', 'request_unreadable', withKey(bits(Buffer.alloc(65)))],
   ['two sets of attributes', 'request_unreadable', () => request(honest, { attributes: [context(0), context(0)] })],
   ['attributes with another tag', 'request_unreadable', () => request(honest, { attributes: [context(1)] })],
   ['a fourth part', 'request_unreadable', () => der(seq(...(parsed(good()).value as Asn1[]), nothing()))],
@@ -203,7 +203,7 @@ export const refusedRequests: readonly (readonly [string, string, () => Buffer |
     () => request(honest, { signature: () => bits(Buffer.of(0xf0), 4) }),
   ],
   [
-    'a signature that is no bit string',
+    'a signature that is not a bit string',
     'request_unreadable',
     () => request(honest, { signature: () => octets(Buffer.alloc(70)) }),
   ],
@@ -244,13 +244,9 @@ export const refusedRequests: readonly (readonly [string, string, () => Buffer |
     signedBy(seq(oid('1.2.840.113549.1.1.10')), 'sha256', honestRsa, constants.RSA_PKCS1_PSS_PADDING),
   ],
   ["the other family's algorithm", 'possession_not_proven', () => request(honest, { algorithm: SHA256_RSA() })],
-  [
-    'an EC algorithm beside an RSA key',
-    'possession_not_proven',
-    () => request(honestRsa, { algorithm: SHA256_ECDSA() }),
-  ],
+  ['an EC algorithm with an RSA key', 'possession_not_proven', () => request(honestRsa, { algorithm: SHA256_ECDSA() })],
   ['an unknown algorithm', 'possession_not_proven', () => request(honest, { algorithm: seq(oid('1.2.3.4')) })],
-  ['another digest than it says', 'possession_not_proven', signedBy(SHA256_ECDSA(), 'sha384', honest)],
+  ['a digest other than the declared one', 'possession_not_proven', signedBy(SHA256_ECDSA(), 'sha384', honest)],
   [
     'an RSA signature that is too short',
     'possession_not_proven',
@@ -286,12 +282,12 @@ export const refusedRequests: readonly (readonly [string, string, () => Buffer |
   ['P-224', 'curve_refused', foreign(ec('secp224r1'))],
   ['secp256k1', 'curve_refused', foreign(ec('secp256k1'))],
   ['brainpoolP256r1', 'curve_refused', foreign(ec('brainpoolP256r1'))],
-  ['a curve that is spelled out', 'key_unreadable', withKey(ecKey(point, spelledOut()))],
-  ['a curve of no name', 'key_unreadable', withKey(ecKey(point, oid('1.2.3')))],
+  ['explicit curve parameters', 'key_unreadable', withKey(ecKey(point, spelledOut()))],
+  ['an unknown curve', 'key_unreadable', withKey(ecKey(point, oid('1.2.3')))],
   ['no curve', 'key_unreadable', withKey(ecKey(point, nothing()))],
   ['a point off the curve', 'key_unreadable', withKey(ecKey(`04${x}${x}`))],
   ['the point at infinity', 'point_compressed', withKey(ecKey('00'))],
-  ['a point of one coordinate too few', 'key_unreadable', withKey(ecKey(`04${x}`))],
+  ['a point with a missing coordinate', 'key_unreadable', withKey(ecKey(`04${x}`))],
   ['no point', 'key_unreadable', withKey(ecKey(''))],
   ['a compressed point', 'point_compressed', withKey(ecKey(`${yIsOdd ? '03' : '02'}${x}`))],
   ['a hybrid point', 'point_compressed', withKey(ecKey(`${yIsOdd ? '07' : '06'}${x}${y}`))],

@@ -28,7 +28,7 @@ const issue = async (kind: 'server' | 'client', key: KeyPair, by = authority): P
 const reading = ({ der }: IssuedCertificate): CertificateReading => must(readCertificate(der, 'test'));
 
 describe('createCa', () => {
-  it.each(KINDS)('makes a CA with %s that signs for itself and may have no subordinate', async (kind) => {
+  it.each(KINDS)('creates a self-signed CA with %s that allows no subordinate CA', async (kind) => {
     const { ca, signer } = await makeAuthority(kind);
     const openssl = new X509Certificate(ca.der);
     expect(openssl.checkIssued(openssl)).toBe(true);
@@ -63,7 +63,7 @@ describe('createCa', () => {
     expect(new X509Certificate(ca.der).validToDate.getTime()).toBe(ca.validity.notAfter);
   });
 
-  it('takes no profile of another kind and no instance without an id', () => {
+  it('refuses a profile of another kind, and an instance without an id', () => {
     const at = { now: authority.now, serial: randomSerialNumber() };
     const ordered = (instanceId: string, kind: 'ca' | 'client') =>
       orderCa({ instanceId, generation: 1 }, usualProfile(kind), authority.signer, at);
@@ -106,7 +106,7 @@ describe('an issued certificate', () => {
     expect(issued.extensions.others).toEqual([]);
   });
 
-  it('says the same in DER, in PEM, in its fingerprint and in its validity', async () => {
+  it('has matching DER, PEM, fingerprint and validity', async () => {
     const issued = await issue('client', node);
     const openssl = new X509Certificate(issued.pem);
     expect(openssl.raw.equals(issued.der)).toBe(true);
@@ -115,7 +115,7 @@ describe('an issued certificate', () => {
     expect([openssl.validFromDate.getTime(), openssl.validToDate.getTime()]).toEqual(Object.values(issued.validity));
   });
 
-  it('was valid an hour ago already and never begins in the future', async () => {
+  it('is backdated by an hour and never begins in the future', async () => {
     const { validity } = await issue('client', await generateKeys('p256'));
     expect(authority.now - validity.notBefore).toBeGreaterThanOrEqual(0);
     expect(authority.now - validity.notBefore).toBeLessThanOrEqual(HOUR_MS + 1_000);
@@ -137,7 +137,7 @@ describe('an order outside its profile', () => {
 
   it.each<[string, string, () => CertificateOrder]>([
     [
-      'too long a life',
+      'too long a validity',
       'order_validity_too_long',
       () => {
         const { notBefore } = authority.issuer.validity;
@@ -145,7 +145,7 @@ describe('an order outside its profile', () => {
       },
     ],
     [
-      'an end after that of the CA',
+      'an expiry after the CA’s',
       'order_outlives_issuer',
       () => {
         const { notAfter } = authority.issuer.validity;
@@ -202,10 +202,10 @@ describe('a signer that fails', () => {
       },
     ],
     ['by signing something else', () => authority.signer.sign(Buffer.from('something else'))],
-    ['by giving rubbish', () => Promise.resolve(Buffer.from('rubbish'))],
-    ['by giving nothing', () => Promise.resolve(Buffer.alloc(0))],
-    ['by giving megabytes', () => Promise.resolve(Buffer.alloc(1 << 20))],
-  ])('%s makes a finding and no certificate', async (_, sign) => {
+    ['by returning rubbish', () => Promise.resolve(Buffer.from('rubbish'))],
+    ['by returning nothing', () => Promise.resolve(Buffer.alloc(0))],
+    ['by returning megabytes', () => Promise.resolve(Buffer.alloc(1 << 20))],
+  ])('%s produces a finding and no certificate', async (_, sign) => {
     const failed = await issueWith(sign);
     expect(failed.ok).toBe(false);
     expect(['signer_failed', 'certificate_unreadable']).toContain(failed.findings[0]?.code);
@@ -219,7 +219,7 @@ describe('openIssuer', () => {
     expect(openIssuer(authority.ca.der, signer)).toMatchObject({ ok: false, findings: [{ code: 'issuer_unusable' }] });
   });
 
-  it('refuses a certificate that is no CA, though its key is right', async () => {
+  it('refuses a non-CA certificate, even with the right key', async () => {
     const pair = await generateKeys('p256');
     const issued = await issue('client', pair);
     expect(openIssuer(issued.der, must(localSigner(pair.privateKeyPem)))).toMatchObject({
@@ -228,7 +228,7 @@ describe('openIssuer', () => {
     });
   });
 
-  it('refuses what is no certificate', () => {
+  it('refuses bytes that are not a certificate', () => {
     expect(openIssuer(Buffer.from('rubbish'), authority.signer)).toMatchObject({
       ok: false,
       findings: [{ code: 'certificate_unreadable' }],
@@ -242,7 +242,7 @@ describe('openIssuer', () => {
     expect(again.validity).toEqual(authority.ca.validity);
   });
 
-  it('is one of many: ids of instances never collide in names', () => {
+  it('gives the CAs of different instances distinct names', () => {
     const names = Array.from({ length: 500 }, () => must(caCommonName(randomUUIDv7(), 1)));
     expect(new Set(names).size).toBe(500);
   });

@@ -15,7 +15,7 @@ describe('generateKeys', () => {
     ['p384', 'ec', { namedCurve: 'secp384r1' }],
     ['rsa2048', 'rsa', { modulusLength: 2_048, publicExponent: 65_537n }],
     ['rsa3072', 'rsa', { modulusLength: 3_072, publicExponent: 65_537n }],
-  ])('makes %s, whose two halves belong together', async (kind, family, details) => {
+  ])('creates a matching %s key pair', async (kind, family, details) => {
     const { privateKeyPem, publicKey } = await generateKeys(kind);
     const key = createPrivateKey(privateKeyPem.reveal());
     expect(key.asymmetricKeyDetails).toMatchObject(details);
@@ -44,7 +44,7 @@ describe('localSigner', () => {
     ['p256', 'ecdsa-sha256', 'sha256'],
     ['p384', 'ecdsa-sha384', 'sha384'],
     ['rsa2048', 'rsa-sha256', 'sha256'],
-  ])('signs with %s by %s', async (kind, algorithm, digest) => {
+  ])('signs with %s using %s', async (kind, algorithm, digest) => {
     const { privateKeyPem, publicKey } = await generateKeys(kind);
     const signer = localSigner(privateKeyPem);
     if (!signer.ok) throw new Error(signer.findings[0]?.code);
@@ -67,14 +67,14 @@ describe('localSigner', () => {
       () => generateKeyPairSync('ed25519').publicKey.export({ type: 'spki', format: 'pem' }).toString(),
       'signing_key_unreadable',
     ],
-  ])('refuses %s, and repeats nothing of it', (_, make, code) => {
+  ])('refuses %s without echoing it', (_, make, code) => {
     const pem = make();
     const refused = localSigner(new Secret(pem));
     expect(refused).toMatchObject({ ok: false, findings: [{ code }] });
     expect(JSON.stringify(refused)).not.toContain(pem.split('\n')[1] ?? 'rubbish!');
   });
 
-  it('shows nothing of its key (invariant 16)', async () => {
+  it('never reveals its key (invariant 16)', async () => {
     const { privateKeyPem } = await generateKeys('p256');
     const signer = localSigner(privateKeyPem);
     const line = privateKeyPem.reveal().split('\n')[1] ?? '';

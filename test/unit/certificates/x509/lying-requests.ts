@@ -146,11 +146,11 @@ const extensions: readonly Lie[] = [
   asking("Netscape's CA bits", extension('2.16.840.1.113730.1.1', bits(Buffer.of(0x07), 0))),
   asking('a comment', extension('2.16.840.1.113730.1.13', text(Type.IA5STRING, 'x'.repeat(4_000)))),
   asking(
-    'a place of the CRL',
+    'a CRL location',
     extension('2.5.29.31', seq(seq(context(0, context(0, contextText(6, 'http://example.lab/')))))),
   ),
   asking(
-    'a place of the CA',
+    'a CA location',
     extension('1.3.6.1.5.5.7.1.1', seq(seq(oid('1.3.6.1.5.5.7.48.2'), contextText(6, 'ldap://example.lab/')))),
   ),
   asking('any policy', extension('2.5.29.32', seq(seq(oid('2.5.29.32.0'))))),
@@ -193,7 +193,7 @@ const extensions: readonly Lie[] = [
     ...Array.from({ length: 200 }, (_, i) => seq(oid(`1.3.6.1.4.1.99999.${i}`), set(nothing()))),
   ),
   [
-    'parameters of the algorithm that there are none of',
+    'parameters for an algorithm that takes none',
     () => rawRequest(honest, { algorithm: tlv(0x30, Buffer.concat([ECDSA_SHA256.subarray(2), bytes('0500')])) }),
   ],
   [
@@ -205,5 +205,5 @@ const extensions: readonly Lie[] = [
   ],
 ];
 
-/** As `lyingRequests`: what each asks for in vain. */
+/** Like `lyingRequests`: what each one asks for and does not get. */
 export const moreLies: readonly Lie[] = [...names, ...extensions];

@@ -7,7 +7,7 @@ import Sqlite from 'better-sqlite3';
 
 const run = promisify(execFile);
 
-/** An NSS database as the certutil scripts of corosync-qdevice make it: with an empty password. */
+/** An NSS database with an empty password, as the certutil scripts of corosync-qdevice create it. */
 export class NssDatabase {
   readonly path: string;
 
@@ -46,7 +46,7 @@ export const createNssDatabase = async (path: string): Promise<NssDatabase> => {
   return database;
 };
 
-/** A certificate database (cert9.db) with these lists of revoked certificates in it and nothing else, without NSS. */
+/** Builds a certificate database (cert9.db) that contains only these revocation lists, without using NSS. */
 export const certificateDatabaseWith = (...lists: readonly Uint8Array[]): Buffer => {
   const database = new Sqlite(':memory:');
   database.exec('CREATE TABLE nssPublic (id PRIMARY KEY, a0, a11)');

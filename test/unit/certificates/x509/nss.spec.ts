@@ -58,7 +58,7 @@ describe.skipIf(isNssSkipped)(`NSS${whyNssSkipped}`, () => {
   });
 
   it.each(['client', 'server'] as const)(
-    'judges a %s by more than the least trust, which is set afterwards',
+    'needs more than the minimal trust to verify a %s; the minimal trust is set afterwards',
     async (kind) => {
       const authority = await makeAuthority('p256');
       const database = await create(`least-trust-${kind}`);
@@ -73,7 +73,7 @@ describe.skipIf(isNssSkipped)(`NSS${whyNssSkipped}`, () => {
     },
   );
 
-  it('keeps the private key in the database, and all files are the ones we know', async () => {
+  it('keeps the private key in the database, and creates only the expected files', async () => {
     const authority = await makeAuthority('p256');
     const database = await create('files');
     await install(database, authority, 'client', await database.request('CN=x'));
@@ -81,7 +81,7 @@ describe.skipIf(isNssSkipped)(`NSS${whyNssSkipped}`, () => {
     expect((await database.certutil('-K')).stdout).toContain(Nickname.clusterCert);
   });
 
-  it('writes requests as text too, which are read as well (certutil -a)', async () => {
+  it('can write requests as text (certutil -a), which the service also reads', async () => {
     const authority = await makeAuthority('p256');
     const database = await create('ascii');
     const text = (await database.request('CN=x', '-a')).toString();
@@ -102,7 +102,7 @@ describe.skipIf(isNssSkipped)(`NSS${whyNssSkipped}`, () => {
     expect((await database.certutil('-V', '-u', 'C', '-n', Nickname.clusterCert)).stdout).toContain('is valid');
   });
 
-  it('holds two generations of a CA beside each other (invariant 18)', async () => {
+  it('holds two generations of a CA side by side (invariant 18)', async () => {
     const [first, second] = [await makeAuthority('p256'), await makeAuthority('p256')];
     const database = await create('generations');
     await database.add('QNet CA', TrustFlags.caWhileVerifying, first.ca.pem);

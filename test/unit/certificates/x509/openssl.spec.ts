@@ -24,7 +24,7 @@ const file = (name: string, content: string): string => {
 const CA_KINDS: readonly KeyKind[] = ['p256', 'p384', 'rsa2048', 'rsa4096'];
 
 describe('openssl verify -x509_strict', () => {
-  it.each(CA_KINDS)('is content with what a CA with %s signs', async (caKind) => {
+  it.each(CA_KINDS)('accepts certificates from a CA with %s', async (caKind) => {
     const authority = await makeAuthority(caKind);
     const caFile = file(`${caKind}.pem`, authority.ca.pem);
     const self = await run('openssl', ['verify', '-x509_strict', '-check_ss_sig', '-CAfile', caFile, caFile]);

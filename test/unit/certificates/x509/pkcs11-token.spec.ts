@@ -38,7 +38,7 @@ describe('A key in a token', () => {
     });
     afterAll(() => soft.remove());
 
-    it('is made there as one that nobody ever gets out of it', async () => {
+    it('is created as non-extractable', async () => {
       const id = randomUUIDv7();
       const { uri } = must(await token.make(id));
       expect(parseKeyUri(uri)).toEqual({ token: 'umpire ca', id: id.replaceAll('-', '') });
@@ -47,7 +47,7 @@ describe('A key in a token', () => {
       expect(listed).toMatch(/Access: +sensitive, always sensitive, never extractable, local/);
     });
 
-    it('signs through the same interface as one in this process: a whole CA stands on it', async () => {
+    it('signs through the same interface as a local key, and can back a CA', async () => {
       const { signer } = must(await token.make(randomUUIDv7()));
       const at = { now: instant(Date.now()), serial: randomSerialNumber() };
       const profile = usualProfile('ca');
@@ -68,7 +68,7 @@ describe('A key in a token', () => {
       expect(verify('sha256', text, createPublicKey(key), await again.sign(text))).toBe(true);
     });
 
-    it('signs for many at once', async () => {
+    it('handles concurrent signing requests', async () => {
       const { signer } = must(await token.make(randomUUIDv7()));
       const texts = Array.from({ length: 8 }, (_, i) => Buffer.from(`text ${i}`));
       const key = createPublicKey({ key: Buffer.from(signer.publicKeySpki), format: 'der', type: 'spki' });
@@ -82,35 +82,35 @@ describe('A key in a token', () => {
       expect(await refusalOf(must(token.signer(made.uri, other)))).toBe('token_key_missing');
     });
 
-    it('that was deleted is told as such', async () => {
+    it('is reported as missing after it was deleted', async () => {
       const { uri, signer } = must(await token.make(randomUUIDv7()));
       soft.tool('--delete-object', '--type', 'privkey', '--id', parseKeyUri(uri)?.id ?? '');
       expect(await refusalOf(signer)).toBe('token_key_missing');
     });
 
-    it('is asked whether it answers without its PIN, of which it takes few wrong ones', async () => {
+    it('is probed without the PIN, because a token allows only a few wrong attempts', async () => {
       const asked = (change: object) => new Pkcs11Token(new Pkcs11Tool({ ...soft.config, ...change })).trouble();
       expect(await asked({ pinFile: '/nowhere' })).toBeNull();
       expect((await asked({ token: 'other' }))?.code).toMatch(/^token_/);
       expect((await asked({ module: '/etc/hostname' }))?.code).toBe('token_unreachable');
     });
 
-    it('that lies in another token is told as such', async () => {
+    it('is reported if it is in a different token', async () => {
       const { uri, signer } = must(await token.make(randomUUIDv7()));
       const elsewhere = new Pkcs11Token(new Pkcs11Tool({ ...soft.config, token: 'other' }));
       expect(codeOf(elsewhere.signer(uri, signer.publicKeySpki))).toBe('token_other');
     });
 
     it.each([
-      ['the token is away', 'token_unreachable', { token: 'away' }],
-      ['the library is none', 'token_unreachable', { module: '/etc/hostname' }],
-      ['the file with the PIN is gone', 'token_pin_unreadable', { pinFile: '/nowhere/pin' }],
-    ])('is not made while %s: %s', async (_, code, change) => {
+      ['the token is unavailable', 'token_unreachable', { token: 'away' }],
+      ['the library is invalid', 'token_unreachable', { module: '/etc/hostname' }],
+      ['the PIN file is missing', 'token_pin_unreadable', { pinFile: '/nowhere/pin' }],
+    ])('is not created if %s: %s', async (_, code, change) => {
       const changed = new Pkcs11Token(new Pkcs11Tool({ ...soft.config, ...change }));
       expect(codeOf(await changed.make(randomUUIDv7()))).toBe(code);
     });
 
-    it('a wrong PIN is shown to the token once, so that it does not lock itself; a corrected one is taken at once', async () => {
+    it('a wrong PIN is sent only once, so that the token does not lock; a corrected PIN works immediately', async () => {
       const { signer } = must(await token.make(randomUUIDv7()));
       soft.writePin('0000');
       const codes: string[] = [];
@@ -122,7 +122,7 @@ describe('A key in a token', () => {
   });
 });
 
-/** A tool in the place of OpenSC's, to see what it is given and to let it do what a broken library does. */
+/** A fake `pkcs11-tool` that records its input and simulates a broken library. */
 describe('The token’s tool', () => {
   let folder: string;
   const path = process.env['PATH'] ?? '';
@@ -144,7 +144,7 @@ describe('The token’s tool', () => {
     return new Pkcs11Tool(config());
   };
 
-  it('gets the PIN neither in its arguments nor beside what the service knows from its environment', async () => {
+  it('gets neither the PIN in its arguments nor the service’s settings in its environment', async () => {
     process.env['UMPIRE_ADMIN_TOKEN'] = 'a-token-that-is-no-business-of-a-library';
     const seen = join(folder, 'seen');
     must(await does(`tr '\\0' '\\n' </proc/$$/cmdline >${seen}; env >${seen}.env`).run(['--sign']));
@@ -159,13 +159,13 @@ describe('The token’s tool', () => {
     ['out of order', 'echo "error: rv = CKR_DEVICE_ERROR (0x30)" >&2; exit 1', 'token_failed'],
     ['crashing', 'kill -SEGV $$', 'token_failed'],
     ['endless', 'yes', 'token_failed'],
-  ])('of a token that is %s makes a finding, and repeats nothing that it says', async (_, script, code) => {
+  ])('produces a finding for a token that is %s, without echoing its output', async (_, script, code) => {
     const failed = await does(`echo "PIN was $TOKEN_PIN" >&2; ${script}`).run(['--sign']);
     expect(codeOf(failed)).toBe(code);
     expect(JSON.stringify(failed)).not.toContain(PIN);
   });
 
-  it('is shown a PIN that was refused once, and no second time before the file changes', async () => {
+  it('does not get a refused PIN again until the file changes', async () => {
     const tool = does(`echo >>${folder}/tries; echo "error: rv = CKR_PIN_INCORRECT (0xa0)" >&2; exit 1`);
     const tries = () => readFileSync(join(folder, 'tries'), 'utf8').length;
     for (let i = 0; i < 5; i += 1) expect(codeOf(await tool.run([]))).toBe('token_pin_refused');
@@ -175,41 +175,41 @@ describe('The token’s tool', () => {
     expect(tries()).toBe(2);
   });
 
-  it('is shown the same PIN again once its token was unlocked', async () => {
+  it('gets the same PIN again after the token is unlocked', async () => {
     const tool = does(`[ -e ${folder}/unlocked ] || { echo "error: rv = CKR_PIN_LOCKED (0xa4)" >&2; exit 1; }`);
     expect(codeOf(await tool.run([]))).toBe('token_pin_refused');
     writeFileSync(join(folder, 'unlocked'), '');
     expect(codeOf(await tool.run([]))).toBeUndefined();
   });
 
-  it('that cannot be started once is started the next time', async () => {
+  it('is tried again after it failed to start', async () => {
     const tool = does('exit 0');
     const longerThanAnyArgument = 'x'.repeat(1 << 20);
     expect(codeOf(await tool.run([longerThanAnyArgument]))).toBe('token_failed');
     expect((await tool.run(['--sign'])).ok).toBe(true);
   });
 
-  it('is asked one thing at a time, and one that fails holds up nobody', async () => {
+  it('runs one command at a time, and a failure does not block the next', async () => {
     const tool = does(`mkdir ${folder}/busy || exit 1; sleep 0.05; rmdir ${folder}/busy; [ "$8" != --bad ]`);
     const answers = await Promise.all(['--a', '--bad', '--c', '--d'].map((option) => tool.run([option])));
     expect(answers.map(({ ok }) => ok)).toEqual([true, false, true, true]);
   });
 
-  it('that is missing is asked for by the name of its package', async () => {
+  it('is reported with its package name if it is missing', async () => {
     process.env['PATH'] = folder;
     const failed = await new Pkcs11Tool(config()).run(['--sign']);
     expect(failed.findings[0]).toMatchObject({ code: 'token_tool_missing' });
     expect(failed.findings[0]?.message).toContain('opensc');
   });
 
-  it('is not asked without a PIN', async () => {
+  it('is not run without a PIN', async () => {
     unlinkSync(join(folder, 'pin'));
     expect(codeOf(await does('exit 0').run([]))).toBe('token_pin_unreadable');
     writeFileSync(join(folder, 'pin'), '\n');
     expect(codeOf(await does('exit 0').run([]))).toBe('token_pin_unreadable');
   });
 
-  it('that lets a fresh key be read out is not trusted with it', async () => {
+  it('is not trusted with a new key that it reports as extractable', async () => {
     const lax = 'case "$*" in *--list-objects*) echo "  Access:     sensitive, local";; esac';
     const made = await new Pkcs11Token(does(lax)).make(randomUUIDv7());
     expect(codeOf(made)).toBe('token_key_extractable');

@@ -2,8 +2,8 @@ import { sign } from 'node:crypto';
 import { spkiOf, type KeyPair } from './request-builder.ts';
 
 /*
- * Certificate requests byte by byte, for encodings that no library writes. What is malformed is signed as it stands, so that
- * a lenient reader would find the signature right.
+ * Builds certificate requests byte by byte, for encodings that no library writes. Malformed bytes are signed as they are, so that
+ * a lenient parser would accept the signature.
  */
 
 export const bytes = (hex: string): Buffer => Buffer.from(hex.replaceAll(' ', ''), 'hex');
@@ -36,7 +36,7 @@ export interface RawPieces {
   readonly subject: Buffer;
   readonly spki: Buffer;
   readonly attributes: Buffer;
-  /** Behind the attributes, within the signed part. */
+  /** After the attributes, within the signed part. */
   readonly more: Buffer;
   readonly algorithm: Buffer;
   readonly signed: (content: Buffer) => Buffer;
@@ -47,7 +47,7 @@ export interface RawPieces {
 export const ECDSA_SHA256 = bytes('300a 0608 2a8648ce3d040302');
 export const SUBJECT = bytes('300f 310d 300b 0603 550403 0c04 6c616231');
 
-/** A request of this key, signed over the very bytes, but for the pieces given. */
+/** A request for this key with the given pieces replaced, signed over exactly those bytes. */
 export const rawRequest = (pair: KeyPair, pieces: Partial<RawPieces> = {}): Buffer => {
   const all: RawPieces = {
     version: bytes('020100'),

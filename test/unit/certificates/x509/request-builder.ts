@@ -64,7 +64,7 @@ export interface KeyPair {
 
 export const spkiOf = ({ publicKey }: KeyPair): Buffer => publicKey.export({ type: 'spki', format: 'der' });
 
-/** An honest request of this key, but for the pieces given. */
+/** A valid request for this key, with the given pieces replaced. */
 export const request = (pair: KeyPair, pieces: Partial<RequestPieces> = {}): Buffer => {
   const isRsa = pair.privateKey.asymmetricKeyType === 'rsa';
   const all: RequestPieces = {

@@ -9,7 +9,7 @@ import { honest, honestRsa } from './hostile-requests.ts';
 import { request, spkiOf } from './request-builder.ts';
 import { repeats } from '../../../runner/selection.ts';
 
-/** The best of three, as a busy machine can only make it longer. */
+/** The best of three runs, because a busy machine can only slow it down. */
 const fastestMs = (work: () => unknown): number => {
   const once = (): number => {
     const start = performance.now();
@@ -21,7 +21,7 @@ const fastestMs = (work: () => unknown): number => {
 
 const MAX_MS = 100;
 
-describe('an honest request', () => {
+describe('a valid request', () => {
   it.each([
     ['P-256', honest],
     ['RSA-2048', honestRsa],
@@ -38,7 +38,7 @@ describe('an honest request', () => {
 });
 
 describe('a hostile request', () => {
-  it('comes in more than 300 kinds, no two of them the same', () => {
+  it('comes in more than 300 distinct variants', () => {
     const kinds = [...LIES, ...REFUSED];
     expect(new Set(kinds.map(([name]) => name)).size).toBe(kinds.length);
     expect(kinds.length).toBeGreaterThan(300);

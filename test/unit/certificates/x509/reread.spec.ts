@@ -8,8 +8,8 @@ import { generateKeys, type KeyPair } from '../../../../src/certificates/x509/ke
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';
 import { makeAuthority, must, orderFor, type TestAuthority } from './authority.ts';
 
-/** Whatever goes wrong between an order and its certificate, here by another certificate of the same CA in its place. */
-describe('A certificate that is not the one that was ordered', () => {
+/** Simulates a fault between order and certificate by substituting another certificate from the same CA. */
+describe('A certificate that does not match its order', () => {
   let authority: TestAuthority;
   let node: KeyPair;
   let other: KeyPair;
@@ -48,14 +48,14 @@ describe('A certificate that is not the one that was ordered', () => {
       ['lint_subject', 'lint_extended_key_usage'],
       () => issued({ ...orderFor(authority, 'server', node.publicKey), serial: order.serial }, 'server'),
     ],
-    ['that of the CA itself', ['lint_basic_constraints'], () => Promise.resolve(Buffer.from(authority.ca.der))],
+    ['the CA’s own certificate', ['lint_basic_constraints'], () => Promise.resolve(Buffer.from(authority.ca.der))],
     ['half of it', ['certificate_unreadable'], async () => (await issued(order)).subarray(0, 200)],
     ['a byte too many', ['certificate_unreadable'], async () => Buffer.concat([await issued(order), Buffer.of(0)])],
-  ])('never leaves: %s (%j) (invariant 16)', async (_, codes, make) => {
+  ])('is never returned: %s (%j) (invariant 16)', async (_, codes, make) => {
     expect(await codesOf(await make())).toEqual(expect.arrayContaining([...codes]));
   });
 
-  it('never leaves where the second parser cannot read it, though the first one does', async () => {
+  it('is never returned if only the first parser can read it', async () => {
     const rubbish = { ...node.publicKey, spki: Buffer.from('3000', 'hex') };
     const answer = await authority.issuer.issue({ ...order, key: rubbish }, authority.profile('client'));
     expect(answer).toMatchObject({ ok: false, findings: [{ code: 'signer_failed' }] });

@@ -53,7 +53,7 @@ const orderOf = (authority: TestAuthority, number: number, count: number): Revoc
 const serialsIn = (text: string): string[] =>
   [...text.matchAll(/Serial Number: ([0-9A-F]+)/g)].map(([, serial]) => (serial ?? '').toLowerCase());
 
-describe('a list of revoked certificates', () => {
+describe('a revocation list', () => {
   it.each<KeyKind>(['p256', 'p384', 'rsa2048'])('of a CA with %s is what openssl reads and verifies', async (kind) => {
     const authority = await makeAuthority(kind);
     const order = orderOf(authority, 7, 8);
@@ -73,7 +73,7 @@ describe('a list of revoked certificates', () => {
       expect(stdout).toContain(words);
   });
 
-  it.each([0, 1, 2, 3, 5, 120, 1_700])('of %i serials is read as it was ordered, by both parsers', async (count) => {
+  it.each([0, 1, 2, 3, 5, 120, 1_700])('with %i serials matches its order in both parsers', async (count) => {
     const authority = await makeAuthority('p256');
     const order = orderOf(authority, 200 + count, count);
     const { der, pem } = must(await authority.issuer.signList(order));
@@ -92,7 +92,7 @@ describe('a list of revoked certificates', () => {
     expect(serialsIn(stdout)).toEqual(order.entries.map(({ serial }) => serial));
   });
 
-  it('has openssl refuse the certificate that stands on it, and no other', async () => {
+  it('makes openssl refuse the listed certificate, and no other', async () => {
     const authority = await makeAuthority('p256');
     const issued = await Promise.all(
       ['out', 'in'].map(async () => {
@@ -114,7 +114,7 @@ describe('a list of revoked certificates', () => {
     expect((await verified[1])?.stdout).toContain(': OK');
   });
 
-  it('is refused where a serial stands there twice, it ends after its CA, or its number is none', async () => {
+  it('is refused if it has a duplicate serial, outlives its CA, or has an invalid number', async () => {
     const authority = await makeAuthority('p256');
     const good = orderOf(authority, 1, 2);
     const [twice] = good.entries;
@@ -131,22 +131,19 @@ describe('a list of revoked certificates', () => {
       ]);
   });
 
-  it.each([3, 40, 90, 130])(
-    'with a byte changed at %i from its end is read as another or not at all',
-    async (fromEnd) => {
-      const authority = await makeAuthority('p256');
-      const { der } = must(await authority.issuer.signList(orderOf(authority, 1, 3)));
-      const broken = Buffer.from(der);
-      broken[broken.length - fromEnd] = (broken.at(-fromEnd) ?? 0) ^ 0x01;
-      const read = readRevocationList(broken, 'list');
-      const same = readRevocationList(der, 'list');
-      expect(read).not.toEqual(same);
-    },
-  );
+  it.each([3, 40, 90, 130])('reads differently or not at all if byte %i from its end is changed', async (fromEnd) => {
+    const authority = await makeAuthority('p256');
+    const { der } = must(await authority.issuer.signList(orderOf(authority, 1, 3)));
+    const broken = Buffer.from(der);
+    broken[broken.length - fromEnd] = (broken.at(-fromEnd) ?? 0) ^ 0x01;
+    const read = readRevocationList(broken, 'list');
+    const same = readRevocationList(der, 'list');
+    expect(read).not.toEqual(same);
+  });
 });
 
 describe('NSS', () => {
-  it('takes a later list in place of an earlier one, and no other: each list begins a second after the one before', async () => {
+  it('replaces a list only with a later one, so each list begins a second after the previous one', async () => {
     const authority = await makeAuthority('p256');
     const database = await createNssDatabase(join(directory, 'nssdb'));
     await database.add(Nickname.qnetCa, TrustFlags.caOnArbiter, authority.ca.pem);
@@ -167,7 +164,7 @@ describe('NSS', () => {
     await expect(importing(first)).rejects.toThrow(/OLD_CRL/);
   });
 
-  it('counts in whole seconds, of a clock that stands still as well', () => {
+  it('counts in whole seconds, even if the clock does not advance', () => {
     const now = instant(1_700_000_000_999);
     const one = nextThisUpdate(now, null);
     expect(nextThisUpdate(now, one)).toBe(one + 1_000);

@@ -18,7 +18,7 @@ const MODULE = MODULES.find((path) => path !== '' && existsSync(path)) ?? null;
 const runs = (program: string, option: string): boolean => spawnSync(program, [option]).error === undefined;
 const IS_INSTALLED = MODULE !== null && runs('softhsm2-util', '--version') && runs('pkcs11-tool', '--help');
 
-/** Tests that need a token; elsewhere one that is skipped says why. Where the project is judged it may not be missing. */
+/** Tests that need a token. Without one, a skipped test says why. In CI, the token must be present. */
 export const onSoftToken = (guarantees: () => void): void => {
   if (IS_INSTALLED || process.env['CI']) guarantees();
   else it.skip(SOFTHSM_MISSING);
@@ -27,7 +27,7 @@ export const onSoftToken = (guarantees: () => void): void => {
 /** A PIN that a test can search for. */
 export const PIN = '7391-5520-8846';
 
-/** A real SoftHSM 2 with one token in a directory of its own. It is found by `SOFTHSM2_CONF` in this process's environment. */
+/** A real SoftHSM 2 with one token in its own directory, located through `SOFTHSM2_CONF` in this process's environment. */
 export class SoftToken {
   readonly #directory = mkdtempSync(join(tmpdir(), 'umpire-softhsm-'));
   readonly config: Pkcs11Config;
@@ -54,7 +54,7 @@ export class SoftToken {
     return execFileSync('pkcs11-tool', [...login, ...options], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
   }
 
-  /** What is in its directory: a program that steals the token's files finds this. */
+  /** The contents of its directory, as a thief of the token's files would see them. */
   get directory(): string {
     return this.#directory;
   }

@@ -24,7 +24,7 @@ describe('a rotation may begin', () => {
     expect(mayBegin(due, { schedules, windows: [] }, NOW)).toEqual({ mayBegin: true, because: 'scheduled' });
   });
 
-  it('in a maintenance window over it', () => {
+  it('during a maintenance window for its target', () => {
     const windows = [{ from: NOW, to: later(1) }];
     expect(mayBegin(due, { schedules: [opening(later(5))], windows }, NOW)).toEqual({
       mayBegin: true,
@@ -32,14 +32,14 @@ describe('a rotation may begin', () => {
     });
   });
 
-  it('else when the first of them opens', () => {
+  it('otherwise when the first schedule or window opens', () => {
     const schedules = [opening(later(5)), opening(later(3))];
     expect(mayBegin(due, { schedules, windows: [] }, NOW)).toEqual({ mayBegin: false, until: later(3) });
     const windows = [{ from: later(2), to: later(4) }];
     expect(mayBegin(due, { schedules, windows }, NOW)).toEqual({ mayBegin: false, until: later(2) });
   });
 
-  it('at its last call, schedule or not: no certificate ends for a schedule (invariant 17)', () => {
+  it('at its last call regardless of schedules, so that no schedule lets a certificate expire (invariant 17)', () => {
     const schedules = [opening(later(500))];
     expect(mayBegin(due, { schedules, windows: [] }, NOW)).toEqual({ mayBegin: false, until: later(100) });
     expect(mayBegin(due, { schedules, windows: [] }, later(100))).toEqual({ mayBegin: true, because: 'last_call' });
@@ -69,12 +69,12 @@ describe('the pause after a failure', () => {
     },
   );
 
-  it('stays finite for ever', () => {
+  it('stays finite after any number of failures', () => {
     expect(pauseAfter(1e9, 120 * DAY_MS)).toBe(DAY_MS);
   });
 });
 
-describe('who is rotated now', () => {
+describe('choosing the next rotations', () => {
   const cluster = (id: string, arbiterId = 'north', customerId = id, endsAt = NOW): Candidate => ({
     id,
     kind: 'cluster',
@@ -95,7 +95,7 @@ describe('who is rotated now', () => {
   const chosen = (candidates: readonly Candidate[], inFlight: readonly InFlight[] = [], troubled: string[] = []) =>
     chooseNow(candidates, new Flights(limits, { inFlight, troubled: new Set(troubled) })).map(({ id }) => id);
 
-  it('is whoever ends first, at most so many of an arbiter', () => {
+  it('prefers the earliest expiry, up to the limit per arbiter', () => {
     const all = [
       cluster('a', 'north', 'a', later(3)),
       cluster('b', 'north', 'b', later(1)),
@@ -105,7 +105,7 @@ describe('who is rotated now', () => {
     expect(chosen([...all, cluster('d', 'south')])).toEqual(['d', 'b', 'c']);
   });
 
-  it('is first of all whoever may lose the vote at any moment, before an arbiter and before who ends sooner', () => {
+  it('puts urgent targets before arbiters and before earlier expiries', () => {
     const urgent = { ...cluster('u', 'north', 'u', later(99)), rank: rankOf('cluster', 'latent_expiry') };
     expect(chosen([cluster('a'), cluster('b'), cluster('c'), urgent])).toEqual(['u', 'a']);
     expect(chosen([arbiter('north'), urgent])).toEqual(['u']);
@@ -116,23 +116,23 @@ describe('who is rotated now', () => {
     expect(chosen([cluster('a', 'south', 'z')], [{ arbiterId: 'north', customerId: 'z' }])).toEqual([]);
   });
 
-  it('is at most so many of a customer, wherever they are', () => {
+  it('applies the limit per customer across arbiters', () => {
     expect(chosen([cluster('a', 'north', 'z'), cluster('b', 'south', 'z')])).toEqual(['a']);
   });
 
-  it('is an arbiter alone: of its clusters none begins meanwhile, nor while it waits for them', () => {
+  it('rotates an arbiter alone: none of its clusters starts while it runs or waits', () => {
     expect(chosen([cluster('a'), arbiter('north')])).toEqual(['north']);
     expect(chosen([cluster('a'), arbiter('north')], [{ arbiterId: 'north', customerId: 'z' }])).toEqual([]);
     expect(chosen([cluster('a'), cluster('b', 'south')], [{ arbiterId: 'north', customerId: null }])).toEqual(['b']);
   });
 
-  it('is one at a time where the last one failed', () => {
+  it('allows one at a time on an arbiter whose last rotation failed', () => {
     const all = [cluster('a'), cluster('b'), cluster('c', 'south'), cluster('d', 'south')];
     expect(chosen(all, [], ['north'])).toEqual(['a', 'c', 'd']);
     expect(chosen(all, [{ arbiterId: 'north', customerId: 'z' }], ['north'])).toEqual(['c', 'd']);
   });
 
-  it('need not be looked for where as many are under way as may be', () => {
+  it('reports which arbiters and customers are at their limit', () => {
     const inFlight = [
       { arbiterId: 'north', customerId: 'y' },
       { arbiterId: 'south', customerId: 'z' },
@@ -142,7 +142,7 @@ describe('who is rotated now', () => {
     expect(full(['south']).arbiterIds).toEqual(['south']);
   });
 
-  it('is never somebody twice', () => {
+  it('never picks a target twice', () => {
     const flights = new Flights({ perArbiter: 9, perCustomer: 9 }, { inFlight: [], troubled: new Set() });
     expect(chooseNow([arbiter('north')], flights)).toHaveLength(1);
     expect(chooseNow([arbiter('north')], flights)).toHaveLength(0);

@@ -5,8 +5,8 @@ import { lifeOf, windowFor } from '../../../../src/renewal/rules/policy.ts';
 import { DAY_MS, instant, plus } from '../../../../src/kernel/time.ts';
 import { issuedNow, moments, NOW, policies, policyOf, serials } from './worlds.ts';
 
-describe('the moment of renewal', () => {
-  it('lies before the window begins, and never later: the whole window is there for other tries (invariant 17)', () => {
+describe('the renewal time', () => {
+  it('is never after the start of the window, which leaves the whole window for retries (invariant 17)', () => {
     fc.assert(
       fc.property(policies, moments, serials, (policy, at, serial) => {
         const certificate = issuedNow(policy, at, serial);
@@ -18,7 +18,7 @@ describe('the moment of renewal', () => {
     );
   });
 
-  it('is spread by a tenth of the life at most, and never reaches back to the issuing', () => {
+  it('is spread over at most a tenth of the validity, and is always after the time of issue', () => {
     fc.assert(
       fc.property(policies, moments, serials, (policy, at, serial) => {
         const certificate = issuedNow(policy, at, serial);
@@ -26,7 +26,7 @@ describe('the moment of renewal', () => {
         expect(spread).toBeLessThanOrEqual(lifeOf(certificate) / 10 + 1);
         const due = renewalDueAt(policy, certificate);
         expect(certificate.notAfter - windowFor(policy, certificate) - due).toBeLessThanOrEqual(spread + 1);
-        // What was just issued is never due: renewing would not come to an end.
+        // A new certificate is never due; otherwise renewal would loop.
         expect(due).toBeGreaterThan(certificate.issuedAt);
       }),
     );
@@ -41,7 +41,7 @@ describe('the moment of renewal', () => {
     );
   });
 
-  it('is spread evenly over a fleet that was issued at once: each tenth of the spread has its tenth of a thousand', () => {
+  it('is spread evenly for a thousand certificates that were issued at once', () => {
     const policy = policyOf(365 * 24 * 60);
     const tenths = Array.from({ length: 10 }, () => 0);
     for (const serial of fc.sample(serials, { numRuns: 1_000, seed: 7 })) {
@@ -57,7 +57,7 @@ describe('the moment of renewal', () => {
     }
   });
 
-  it('for a reason that came to all at once is spread over a day, or an eighth of a short window', () => {
+  it('is spread over a day, or an eighth of a short window, if the reason affects all certificates at once', () => {
     fc.assert(
       fc.property(policies, moments, serials, (policy, since, serial) => {
         const certificate = issuedNow(policy, NOW, serial);
@@ -68,7 +68,7 @@ describe('the moment of renewal', () => {
     );
   });
 
-  it('has a lot from 0 to below 1, also for a serial that is none of ours', () => {
+  it('uses a fraction from 0 to below 1, even for a foreign serial', () => {
     fc.assert(
       fc.property(fc.oneof(serials, fc.string(), fc.constantFrom('0', 'f', 'ffffffffffffffff', '')), (serial) => {
         expect(fractionOf(serial)).toBeGreaterThanOrEqual(0);
@@ -77,7 +77,7 @@ describe('the moment of renewal', () => {
     );
   });
 
-  it('of a year is between 57 and 67 hundredths of it', () => {
+  it('of a one-year certificate is at 57 to 67 percent of its validity', () => {
     const policy = policyOf(365 * 24 * 60);
     fc.assert(
       fc.property(serials, (serial) => {
@@ -89,7 +89,7 @@ describe('the moment of renewal', () => {
     );
   });
 
-  it('under a policy with a longer window than the life that a certificate has is at two thirds of that life', () => {
+  it('is at two thirds of the validity if the policy’s window is too long for the certificate', () => {
     const short = issuedNow(policyOf(60), NOW, '0'.repeat(32));
     const due = renewalDueAt(policyOf(365 * 24 * 60), short);
     expect(due).toBeGreaterThan(NOW);

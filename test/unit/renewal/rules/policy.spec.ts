@@ -19,7 +19,7 @@ const codeOf = (validityMinutes: number, renewBeforeMinutes: number | null) => {
 };
 
 describe('a renewal policy', () => {
-  it('takes a life of an hour to 825 days, and renews at two thirds of it unless told otherwise', () => {
+  it('accepts a validity of an hour to 825 days, and renews at two thirds by default', () => {
     expect(policyOf(60)).toMatchObject({ profile: { lifetimeMs: HOUR_MS }, renewBeforeMs: 20 * MINUTE_MS });
     expect(policyOf(825 * DAY)).toMatchObject({ renewBeforeMs: 275 * DAY_MS });
     expect(codeOf(59, null)).toBe('invalid_validity');
@@ -28,7 +28,7 @@ describe('a renewal policy', () => {
   });
 
   it.each([30 * DAY, 30 * DAY + 1, 30 * DAY - 1, 1e12])(
-    'refuses a renewal window of %d minutes for a life of 30 days: nearly as long as the life, or longer',
+    'refuses a window of %d minutes as too long for a validity of 30 days',
     (renewBefore) => expect(codeOf(30 * DAY, renewBefore)).toBe('renewal_window_too_long'),
   );
 
@@ -39,16 +39,16 @@ describe('a renewal policy', () => {
     },
   );
 
-  it('asks for a window of a week at most', () => {
+  it('never requires a window longer than a week', () => {
     expect(windowBounds(365 * DAY).min).toBe(7 * DAY);
     expect(windowBounds(60)).toEqual({ min: 10, max: 45 });
   });
 
-  it('has usual values within its own bounds', () => {
+  it('has defaults within its own bounds', () => {
     expect(RENEWED_KINDS.map((kind) => usualPolicy(kind).renewBeforeMs / DAY_MS)).toEqual([365 / 3, 275]);
   });
 
-  it('has a window within the life of each certificate, whatever policy it was made under', () => {
+  it('keeps the window within each certificate’s validity, whichever policy it was issued under', () => {
     fc.assert(
       fc.property(policies, policies, moments, serials, (then, today, at, serial) => {
         const certificate = issuedNow(then, at, serial);
@@ -82,7 +82,7 @@ describe('the policy in force', () => {
     expect(policyInForce('client', [], 'a')).toMatchObject({ source: 'default' });
   });
 
-  it('is never one that breaks the bounds of today', () => {
+  it('never violates the current bounds', () => {
     expect(policyInForce('client', [set(null, 90 * DAY), set('a', 5)], 'a')).toMatchObject({ source: 'everybody' });
     expect(policyInForce('client', [set(null, 5)], null)).toMatchObject({ source: 'default' });
   });

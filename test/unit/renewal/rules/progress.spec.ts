@@ -24,8 +24,8 @@ const due = renewalDueAt(YEAR, certificate);
 const judge = (now: Instant, remembered: Remembered = NOTHING_REMEMBERED, around = ANY_TIME) =>
   judgeRenewal(needOfTarget([inputOf(certificate, YEAR)], now), remembered, around, now);
 
-describe('what is to be done about a target', () => {
-  it('is nothing until it is due, and it is looked at again when it is, or twice a day', () => {
+describe('a renewal target', () => {
+  it('rests until it is due, and is checked again then, or twice a day', () => {
     expect(judge(NOW)).toMatchObject({
       state: 'resting',
       reason: 'renewal_due',
@@ -36,11 +36,11 @@ describe('what is to be done about a target', () => {
     expect(judge(justBefore)).toMatchObject({ state: 'resting', since: null, readyAt: null, lookAt: due });
   });
 
-  it('is to ask for a rotation from the moment at which it is due', () => {
+  it('is ready for a rotation as soon as it is due', () => {
     expect(judge(due)).toMatchObject({ state: 'due', waitsFor: 'turn', readyAt: due, since: due, failures: 0 });
   });
 
-  it('is to wait out the pause after a failure', () => {
+  it('waits out the pause after a failure', () => {
     const first = judge(due);
     const remembered = afterFailure(first, REFUSED, 120 * DAY_MS, due);
     expect(remembered).toMatchObject({ failures: 1, heldUntil: plus(due, 15 * MINUTE_MS), finding: REFUSED });
@@ -49,7 +49,7 @@ describe('what is to be done about a target', () => {
     expect(judge(plus(due, 15 * MINUTE_MS), remembered)).toMatchObject({ waitsFor: 'turn', failures: 1 });
   });
 
-  it('begins anew when something of it has changed: its vote, its reason', () => {
+  it('starts over when its vote or its reason changes', () => {
     const remembered = afterFailure(judge(due), REFUSED, 120 * DAY_MS, due);
     const now = plus(due, MINUTE_MS);
     expect(judge(now, remembered, { ...ANY_TIME, vote: 'at-risk' })).toMatchObject({
@@ -62,12 +62,12 @@ describe('what is to be done about a target', () => {
     expect(urgent).toMatchObject({ reason: 'revoked', waitsFor: 'turn', failures: 0, readyAt: now });
   });
 
-  it('is forgotten once all of its certificates may stay', () => {
+  it('forgets its failures once no certificate is due', () => {
     const remembered = afterFailure(judge(due), REFUSED, 120 * DAY_MS, due);
     expect(judge(NOW, remembered)).toMatchObject({ state: 'resting', failures: 0, heldUntil: null, finding: null });
   });
 
-  it('waits for its schedule, or for the end of its pause where that is later', () => {
+  it('waits for its schedule or the end of its pause, whichever is later', () => {
     const opens = plus(due, 5 * HOUR_MS);
     const schedules = [
       { durationMinutes: 60, recurrence: { next: (after: Instant) => (after < opens ? opens : null) } },
@@ -79,7 +79,7 @@ describe('what is to be done about a target', () => {
     expect(judge(due, held, around)).toMatchObject({ waitsFor: 'back_off', readyAt: plus(due, 9 * HOUR_MS) });
   });
 
-  it('without a certificate is to be looked at later', () => {
+  it('without a certificate is checked again later', () => {
     expect(judgeRenewal(null, NOTHING_REMEMBERED, ANY_TIME, NOW)).toMatchObject({
       state: 'resting',
       reason: null,

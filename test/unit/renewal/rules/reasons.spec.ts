@@ -25,14 +25,24 @@ const worlds: readonly (readonly [string, Partial<OnRecord>, Parameters<typeof i
   ['it was revoked', { revokedAt: NOW }, {}, 'revoked'],
   ['it has expired, and its node is connected', { notAfter: plus(NOW, -HOUR_MS) }, {}, 'latent_expiry'],
   [
-    'it has expired, and nobody knows of its node',
+    'it has expired, and the state of its node is unknown',
     { notAfter: plus(NOW, -HOUR_MS) },
     { connected: null },
     'latent_expiry',
   ],
-  ['it has expired, and its node is away', { notAfter: plus(NOW, -HOUR_MS) }, { connected: false }, 'renewal_due'],
+  [
+    'it has expired, and its node is disconnected',
+    { notAfter: plus(NOW, -HOUR_MS) },
+    { connected: false },
+    'renewal_due',
+  ],
   ['the arbiter no longer trusts its CA', {}, { ca: ca('distrusted') }, 'latent_expiry'],
-  ['the arbiter no longer trusts its CA, its node away', {}, { ca: ca('distrusted'), connected: false }, 'ca_retiring'],
+  [
+    'the arbiter no longer trusts its CA, and its node is disconnected',
+    {},
+    { ca: ca('distrusted'), connected: false },
+    'ca_retiring',
+  ],
   ['its CA is retiring', {}, { ca: ca('retiring') }, 'ca_retiring'],
   ['its key is RSA-1024', { key: WEAK }, {}, 'key_too_weak'],
   ['its key cannot be read', { key: null }, {}, null],
@@ -46,12 +56,12 @@ const worlds: readonly (readonly [string, Partial<OnRecord>, Parameters<typeof i
   ],
 ];
 
-describe('why a certificate is renewed', () => {
+describe('the reason to renew a certificate', () => {
   it.each(worlds)('when %s', (_, certificate, rest, expected) => {
     expect(reasonOf(inputOf({ ...young, ...certificate }, YEAR, rest))).toBe(expected);
   });
 
-  it('is the first reason in order where there are several', () => {
+  it('is the one with the highest priority if several apply', () => {
     const all = { ...young, revokedAt: NOW, notAfter: plus(NOW, -HOUR_MS), key: WEAK };
     const world = { ca: ca('retiring'), expectedSubject: 'CN=c2' };
     const peeled = [
@@ -65,11 +75,11 @@ describe('why a certificate is renewed', () => {
     expect(peeled.map((input) => reasonOf(input))).toEqual(RENEWAL_REASONS);
   });
 
-  it('is urgent when the vote may be lost at any moment, and at no other time', () => {
+  it('is urgent only if the vote may be lost at any moment', () => {
     expect(RENEWAL_REASONS.filter(isUrgent)).toEqual(['revoked', 'latent_expiry']);
   });
 
-  it('is a policy that allows less life now, within a day after it was set', () => {
+  it('can be a shortened policy, within a day of the change', () => {
     const short = policyOf(30 * 24 * 60);
     const set = plus(NOW, -2 * DAY_MS);
     const old = issuedNow(YEAR, plus(NOW, -10 * DAY_MS), `01${'f'.repeat(30)}`);
@@ -80,11 +90,11 @@ describe('why a certificate is renewed', () => {
     expect(reasonOf(inputOf(issuedNow(short, NOW, SERIAL), short, { policySince: set }))).toBeNull();
   });
 
-  it('is never a policy that allows more: a shorter life ends by itself', () => {
+  it('is never a lengthened policy, because the shorter certificate simply runs out', () => {
     expect(reasonOf(inputOf(issuedNow(policyOf(60), NOW, SERIAL), YEAR, { policySince: NOW }))).toBeNull();
   });
 
-  it('is not its time where its CA ends with it, for a new one of that CA would end as well', () => {
+  it('is not its age if it expires with its CA, because a new one would not last longer', () => {
     const cut = {
       ...young,
       issuedAt: plus(NOW, -30 * DAY_MS),
@@ -96,7 +106,7 @@ describe('why a certificate is renewed', () => {
     expect(reasonOf(inputOf(cut, YEAR, { ca: { ...ca('retiring'), notAfter: cut.notAfter } }))).toBe('ca_retiring');
   });
 
-  it('says since when, and never in the future (invariant 17)', () => {
+  it('has a start time that is never in the future (invariant 17)', () => {
     fc.assert(
       fc.property(policies, moments, serials, fc.integer({ min: 0, max: 900 }), (policy, issued, serial, days) => {
         const now = plus(issued, days * DAY_MS);
@@ -109,7 +119,7 @@ describe('why a certificate is renewed', () => {
     );
   });
 
-  it('is none right after the issuing, whatever the policy: nothing is due twice', () => {
+  it('never applies right after issuing, whatever the policy', () => {
     fc.assert(
       fc.property(policies, moments, serials, (policy, issued, serial) => {
         const input = inputOf(issuedNow(policy, issued, serial), policy, { policySince: issued });
@@ -119,7 +129,7 @@ describe('why a certificate is renewed', () => {
     );
   });
 
-  it('changes by time alone at the moment that was foretold, and not before', () => {
+  it('changes with time exactly at the predicted moment', () => {
     fc.assert(
       fc.property(policies, moments, serials, (policy, issued, serial) => {
         const input = inputOf(issuedNow(policy, issued, serial), policy);
@@ -138,7 +148,7 @@ describe('why a certificate is renewed', () => {
 describe('what a cluster needs', () => {
   const later = issuedNow(YEAR, plus(NOW, -DAY_MS), `01${'8'.repeat(30)}`);
 
-  it('is the heaviest of what its nodes need, with the serials that are due', () => {
+  it('is the most important need among its nodes, with the serials that are due', () => {
     const due = issuedNow(YEAR, plus(NOW, -300 * DAY_MS), SERIAL);
     const refused = { ...later, revokedAt: NOW };
     const need = needOfTarget([inputOf(due, YEAR), inputOf(refused, YEAR)], NOW);
@@ -146,7 +156,7 @@ describe('what a cluster needs', () => {
     expect(need?.endsAt).toBe(due.notAfter);
   });
 
-  it('is nothing while all of them may stay; the next moment is the first of theirs', () => {
+  it('is nothing while no certificate is due; the next due time is the earliest of them', () => {
     const both = [inputOf(young, YEAR), inputOf(later, YEAR)];
     const need = needOfTarget(both, NOW);
     expect(need).toMatchObject({ need: null, serials: [] });

@@ -17,7 +17,7 @@ const LOOK_MS = 15 * MINUTE_MS;
 const CLUSTERS = 120;
 const ARBITERS = 6;
 
-/** A die that falls the same in each run. */
+/** A random number generator with a fixed seed. */
 const die = (...what: readonly (string | number)[]): number =>
   createHash('sha256').update(what.join(' ')).digest().readUInt32BE() / 2 ** 32;
 const serialOf = (...what: readonly (string | number)[]): string =>
@@ -28,7 +28,7 @@ const schedule = (cron: string, timeZone: string, durationMinutes: number): Open
   if (!read.ok) throw new Error(read.findings[0]?.message);
   return { recurrence: read.value, durationMinutes };
 };
-/** One in four has none, one works on any night, one on Sundays, one on the first of the month only: too seldom for fourteen days. */
+/** A quarter each: no schedule, every night, Sundays, and the first of the month, which is too rare for fourteen-day certificates. */
 const SCHEDULES = [
   [],
   [schedule('30 2 * * *', 'Europe/Paris', 120)],
@@ -58,7 +58,7 @@ const fleet = (): SimCluster[] =>
     return { id, arbiterId: `a${index % ARBITERS}`, hours, nodes, lookAt: START, readyAt: START, failures: 0 };
   });
 
-/** The service is down for a day each ten weeks. */
+/** The service is down for a day every ten weeks. */
 const isDown = (now: Instant): boolean => (now - START) % (70 * DAY_MS) > 70 * DAY_MS - 24 * HOUR_MS;
 
 interface Told {
@@ -68,7 +68,7 @@ interface Told {
   readonly lastCalls: number;
   readonly outside: number;
   readonly mostAtOnce: number;
-  /** How much of its life a certificate had left when it was replaced: the least. */
+  /** The least validity that any certificate had left when it was replaced. */
   readonly leastLeftMs: number;
 }
 
@@ -113,7 +113,7 @@ const live = (): Told => {
     );
     told.mostAtOnce = Math.max(told.mostAtOnce, chosen.length);
     for (const { cluster, target, permission } of chosen) {
-      // One in five is refused: a node is being rebooted, a package manager is at work.
+      // One in five is refused, for example because a node is rebooting or a package manager is running.
       if (die('refused', cluster.id, now) < 0.2) {
         told.refusals += 1;
         cluster.failures += 1;
@@ -140,14 +140,14 @@ describe('three years with certificates of fourteen days', () => {
     expect(told.leastLeftMs).toBeGreaterThan(12 * HOUR_MS);
   });
 
-  it('renew each about as often as its life demands: once in eight to thirteen days', () => {
+  it('renew each certificate about as often as needed: every eight to thirteen days', () => {
     const perCluster = told.rotations / CLUSTERS;
     expect(perCluster).toBeGreaterThan((3 * 365) / 13);
     expect(perCluster).toBeLessThan((3 * 365) / 8);
     expect(told.refusals).toBeGreaterThan(told.rotations / 10);
   });
 
-  it('leave a schedule only where it opens too seldom', () => {
+  it('override a schedule only if it opens too rarely', () => {
     expect(told.outside).toBe(told.lastCalls);
     expect(told.lastCalls).toBeLessThan(told.rotations / 3);
   });

@@ -21,7 +21,7 @@ export const member = (id: string, change: Partial<Member> = {}): Member => ({
   ...change,
 });
 
-/** What is under way by these members themselves. */
+/** The changes that these members have under way. */
 export const inFlightOf = (members: readonly Member[]): readonly InFlight[] =>
   members.filter(({ state }) => state === 'under-way');
 
@@ -33,7 +33,7 @@ export const anyPace: fc.Arbitrary<Pace> = fc.record({
   perCustomer: fc.integer({ min: 1, max: 3 }),
 });
 
-/** A fleet on up to three arbiters of up to five customers, in waves. */
+/** A fleet with up to three arbiters and five customers, in waves. */
 export const anyFleet = (pace: Pace = USUAL_PACE): fc.Arbitrary<readonly Member[]> =>
   fc
     .array(fc.record({ arbiter: fc.integer({ min: 1, max: 3 }), customer: fc.integer({ min: 1, max: 5 }) }), {

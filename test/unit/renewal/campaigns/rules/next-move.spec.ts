@@ -18,13 +18,13 @@ describe('the next move of a campaign (invariant 20)', () => {
     expect(begun(moveOf([member('a'), member('b', { wave: 1 }), member('c', { wave: 1 })]))).toEqual(['a']);
   });
 
-  it('begins no wave before the one before it is over', () => {
+  it('starts a wave only after the previous one is over', () => {
     const others = [member('b', { wave: 1 }), member('c', { wave: 1 })];
     expect(moveOf([member('a', { state: 'under-way', begunAt: NOON }), ...others])).toEqual({ kind: 'wait' });
     expect(begun(moveOf([member('a', { state: 'done' }), ...others]))).toEqual(['b', 'c']);
   });
 
-  it('tries one after the other while nothing is proven yet, where the canary was refused', () => {
+  it('tries one target at a time until one succeeds, if the canary was refused', () => {
     const others = [member('b', { wave: 1 }), member('c', { wave: 1 })];
     expect(begun(moveOf([member('a', { state: 'refused' }), ...others]))).toEqual(['b']);
     const [first, second] = others;
@@ -32,7 +32,7 @@ describe('the next move of a campaign (invariant 20)', () => {
     expect(moveOf(trying)).toEqual({ kind: 'wait' });
   });
 
-  it('takes a target that needs the change no more for no failure', () => {
+  it('does not count a dropped target as a failure', () => {
     expect(begun(moveOf([member('a', { state: 'dropped' }), member('b', { wave: 1 })]))).toEqual(['b']);
   });
 
@@ -45,7 +45,7 @@ describe('the next move of a campaign (invariant 20)', () => {
     expect(moveOf(members)).toEqual({ kind: 'stop', because: failure });
   });
 
-  it('stops at a vote that it may have cost, though nothing has failed', () => {
+  it('stops at a lost vote that it may have caused, even if no job failed', () => {
     const situation = { state: 'running', pace: USUAL_PACE, inFlight: [], losses: [failure], now: NOON } as const;
     expect(nextMove({ ...situation, members: [member('a')] })).toEqual({ kind: 'stop', because: failure });
   });
@@ -55,7 +55,7 @@ describe('the next move of a campaign (invariant 20)', () => {
     expect(nextMove({ ...situation, state })).toEqual({ kind: 'wait' });
   });
 
-  it('counts what others have under way on the same arbiter and of the same customer', () => {
+  it('counts other changes under way on the same arbiter or for the same customer', () => {
     const members = [member('a', { customerId: 'k' })];
     const situation = { state: 'running', members, pace: USUAL_PACE, losses: [], now: NOON } as const;
     const other = { arbiterId: 'arbiter', customerId: 'other' };
@@ -64,7 +64,7 @@ describe('the next move of a campaign (invariant 20)', () => {
     expect(nextMove({ ...situation, inFlight: [{ arbiterId: 'another', customerId: 'k' }] })).toEqual({ kind: 'wait' });
   });
 
-  it('lets a target be that was put off, until its time has come, and its wave with it', () => {
+  it('holds back a postponed target and its wave until the target is due', () => {
     const others = [member('b'), member('c', { wave: 1 })];
     const putOff = (ms: number) => [member('a', { notBefore: later(ms) }), ...others];
     expect(begun(moveOf(putOff(1)))).toEqual(['b']);
@@ -72,7 +72,7 @@ describe('the next move of a campaign (invariant 20)', () => {
     expect(moveOf([member('a', { notBefore: later(1) }), member('c', { wave: 1 })])).toEqual({ kind: 'wait' });
   });
 
-  it('is complete when everything is over, and also when there was nothing', () => {
+  it('is complete when all members are finished, or if there are none', () => {
     expect(moveOf([member('a', { state: 'done' }), member('b', { state: 'dropped' })])).toEqual({ kind: 'complete' });
     expect(moveOf([])).toEqual({ kind: 'complete' });
   });
@@ -83,7 +83,7 @@ interface Run {
   readonly end: Move;
 }
 
-/** Plays a campaign: each turn begins what may begin, and ends one of what is under way, well or badly. */
+/** Simulates a campaign: each turn starts what may start, and ends one running change with success or failure. */
 const play = (
   fleet: readonly Member[],
   pace: Pace,
@@ -135,7 +135,7 @@ describe('any campaign', () => {
     );
   });
 
-  it('begins nothing of a later wave than the one in which something failed', () => {
+  it('starts no later wave after a failure', () => {
     fc.assert(
       fc.property(games, ([pace, fleet, bad]) => {
         const badIds = new Set(bad.map((index) => `c${index}`).filter((id) => fleet.some((one) => one.id === id)));

@@ -40,14 +40,14 @@ describe('a rollover, when every member of a phase has had its turn', () => {
     expect(next('distrust')).toEqual({ kind: 'complete' });
   });
 
-  it('writes down first that a phase is over, and rests before the next', () => {
+  it('first records that a phase is over, then waits before the next', () => {
     expect(at()).toEqual({ kind: 'over' });
     expect(waitsFor(at({ overSince: NOW, restMs: HOUR_MS }))).toEqual(['rollover_rests trust']);
     expect(waitsFor(at({ overSince: plus(NOW, 1 - HOUR_MS), restMs: HOUR_MS }))).toEqual(['rollover_rests trust']);
     expect(at({ overSince: plus(NOW, -HOUR_MS), restMs: HOUR_MS })).toEqual({ kind: 'next', phase: 'clients' });
   });
 
-  it('gives those their turn who came while it was under way, also during the rest', () => {
+  it('adds targets that appeared during the phase or the wait after it', () => {
     const members = [member('c1', { state: 'done' })];
     const unreached = [target('c2')];
     expect(at({ members, unreached })).toEqual({ kind: 'add', targets: unreached });
@@ -55,7 +55,7 @@ describe('a rollover, when every member of a phase has had its turn', () => {
     expect(at({ unreached: [ARBITER] })).toEqual({ kind: 'add', targets: [ARBITER] });
   });
 
-  it('tries those again that the gates have refused, and says meanwhile for whom it waits', () => {
+  it('retries targets that the gates refused, and reports them while it waits', () => {
     const finding = error('node_offline', '10.1.1.2', 'away');
     const refused = (ago: number): Member => member('c1', { state: 'refused', endedAt: plus(NOW, -ago), finding });
     const unreached = [target('c1')];
@@ -66,23 +66,23 @@ describe('a rollover, when every member of a phase has had its turn', () => {
     });
   });
 
-  it('changes those once more that were changed and have not become what the phase is for', () => {
+  it('retries targets whose job finished without achieving the goal of the phase', () => {
     const members = [member('c1', { state: 'done' })];
     expect(at({ phase: 'clients', members, unreached: [target('c1')] })).toEqual({ kind: 'again', members });
   });
 
-  it('waits for jobs that are older than the phase: they may still bring what was before it', () => {
+  it('waits for jobs older than the phase, which may still install outdated certificates', () => {
     expect(waitsFor(at({ olderJobs: ['j1'] }))).toEqual(['older_job_under_way j1']);
     expect(waitsFor(at({ olderJobs: ['j1'], overSince: plus(NOW, -HOUR_MS) }))).toEqual(['older_job_under_way j1']);
   });
 
-  it('leaves the nodes to the renewal where that was asked for, and the arbiter to itself', () => {
+  it('leaves the nodes to automatic renewal if requested, but changes the arbiter itself', () => {
     const unreached = [target('c1')];
     expect(waitsFor(at({ phase: 'clients', clients: 'renewal', unreached }))).toEqual(['awaits_renewal c1']);
     expect(at({ phase: 'trust', clients: 'renewal', unreached })).toEqual({ kind: 'add', targets: unreached });
   });
 
-  it('never goes on while anything is unreached, whatever else is so', () => {
+  it('never advances while any target is unreached', () => {
     const states = ['done', 'refused', 'dropped', 'failed'] as const;
     for (const phase of ROLLOVER_PHASES)
       for (const clients of ['waves', 'renewal'] as const)

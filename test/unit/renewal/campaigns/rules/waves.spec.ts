@@ -15,7 +15,7 @@ describe('the waves of a campaign', () => {
     expect(waveSizes(count, USUAL_PACE)).toEqual(sizes);
   });
 
-  it('hold every target once, in the order given, and never shrink but at the end', () => {
+  it('contain every target once, in the given order, and only the last one can be smaller', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 500 }), anyPace, (count, pace) => {
         const targets = Array.from({ length: count }, (_, index) => index);
