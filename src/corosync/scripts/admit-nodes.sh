@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154
-# Has the firewall of a qnetd's port admit these as well, and this service; where it has none, there is nothing to do. It takes nobody
-# away, so that two jobs beside each other cannot shut out each other's nodes. Prints from where this service came.
-# Arguments: PORT. Payload: the addresses, one a line.
+# Adds these addresses and this service to the firewall of a qnetd port, if it has one. It never removes an address, so concurrent
+# jobs cannot block each other's nodes. Prints this service's source address.
+# Arguments: PORT. Payload: the addresses, one per line.
 firewall_of "$1"
 [ -e "$firewall_rules" ] || exit 0
 service=$(service_address)

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Puts the certificate and key of the database that was built aside into a node's live one. qdevice keeps the files open that it
-# found when it started, and reads them at each connection: behind a swapped link it would go on showing the old certificate until
-# it is restarted (tried with 3.0.3). Should it connect just now, and fail, quorum has to stand without it.
+# Copies the certificate and key from the staged database into a node's live one. qdevice keeps the files open from startup and
+# reads them on each connection, so after a link swap it would present the old certificate until restarted (tested with 3.0.3). A
+# connection attempt during the copy may fail, so quorum must hold without the device.
 # Arguments: STAGE LIVE VOTES NICKNAME SHA256
 stage=$1
 live=$2
@@ -22,8 +22,8 @@ if [ -d "$stage.kept" ] && adopted "$5"; then exit 0; fi
 [ -d "$stage.kept" ] || demand_unchanged "$stage" "$live"
 demand_votes "$3"
 keep_database "$stage" "$live"
-# Certificate and key come first, then the old certificate goes. `certutil -D` takes the newest of two under one nickname, so all go, and
-# the new one is added again by the same process; its key is there by then.
+# Add the new certificate and key first, then remove the old certificate. `certutil -D` deletes the newest of two under one
+# nickname, so delete them all and add the new one again in the same process; its key is already there.
 certutil --merge -d "sql:$live" -f "$live/pwdfile.txt" --source-dir "sql:$stage" -@ "$stage/pwdfile.txt" >&2 ||
   refuse certificate_not_installed 'certutil could not merge the new certificate and key'
 certutil -L -n "$nickname" -a -d "sql:$stage" -f "$stage/pwdfile.txt" >"$stage/own.pem"
@@ -32,12 +32,12 @@ certutil -L -n "$nickname" -a -d "sql:$stage" -f "$stage/pwdfile.txt" >"$stage/o
   printf -- '-A -n "%s" -t u,u,u -a -i %s\n' "$nickname" "$stage/own.pem"
 } >"$stage/batch"
 certutil -B -i "$stage/batch" -d "sql:$live" -f "$live/pwdfile.txt" >&2 ||
-  refuse certificate_not_installed 'certutil could not put the new certificate into the place of the old one'
-# The key of the old one goes as well.
+  refuse certificate_not_installed 'certutil could not replace the old certificate with the new one'
+# Delete the old key too.
 keys "$stage" >"$stage/own-keys"
 for key in $(keys "$live" | comm -23 - "$stage/own-keys"); do
   nss -F -k "$key" >&2 || refuse certificate_not_installed 'certutil could not delete the old key'
 done
-adopted "$5" || refuse certificate_not_valid 'the live database does not hold the new certificate, and it alone'
+adopted "$5" || refuse certificate_not_valid 'the live database does not hold exactly the new certificate'
 rm -f "$stage/own.pem" "$stage/own.der" "$stage/own-keys" "$stage/batch"
 sync "$live"/*

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Reports to Umpire what this node itself sees of the vote: when that changes, and about once a minute. It asks corosync's
-# tools and changes nothing. Whom it reports to, and with which token, curl reads from CONF. See docs/agent.md.
+# Reports this node's view of the vote to Umpire, on every change and about once a minute. It queries corosync's tools and changes
+# nothing. curl reads the URL and the token from CONF. See docs/agent.md.
 set -u
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 LC_ALL=C
@@ -13,13 +13,13 @@ glance_every=3
 most_bytes=16384
 tab=$(printf '\t')
 
-# Seconds since boot, a clock that nobody sets.
+# Seconds since boot, which setting the clock does not affect.
 now() {
   read -r up _ </proc/uptime
   now=${up%%.*}
 }
 
-# Runs a tool with a bound, since a daemon that hangs leaves its tool waiting for ever. Arguments: NAME COMMAND…
+# Runs a tool with a timeout, since a hung daemon leaves its tool waiting forever. Arguments: NAME COMMAND…
 ask() {
   name=$1
   shift
@@ -27,7 +27,7 @@ ask() {
   echo "$?" >"$run/$name.code"
 }
 
-# Adds a tool's exit code and output to `seen`, but for what differs from one second to the next. Arguments: NAME
+# Adds a tool's exit code and output to `seen`, except for what changes from one second to the next. Arguments: NAME
 add_to_seen() {
   read -r code <"$run/$1.code"
   seen="$seen $code"
@@ -36,8 +36,8 @@ add_to_seen() {
   done <"$run/$1.out"
 }
 
-# What can be had for a millisecond: qdevice tells of the membership, quorum and its own vote, and costs a tenth of a
-# question to corosync, which is asked only where there is no qdevice to ask.
+# A check that takes a millisecond: qdevice reports membership, quorum and its own vote at a tenth of the cost of querying corosync.
+# corosync is only queried if there is no qdevice.
 glance() {
   seen=
   ask device corosync-qdevice-tool -sv
@@ -47,7 +47,7 @@ glance() {
   add_to_seen quorum
 }
 
-# Text as the inside of a JSON string. What is not plain ASCII is not from these tools anyway.
+# Escapes text for a JSON string. These tools only print plain ASCII.
 as_json() {
   head -c "$most_bytes" "$1" | tr -c '\11\12\40-\176' '?' | sed "s/[\\\\\"]/\\\\&/g; s/$tab/\\\\t/g" |
     while IFS= read -r line || [ -n "$line" ]; do printf '%s\\n' "$line"; done
@@ -57,7 +57,7 @@ tool_as_json() {
   printf '"%s":{"exitCode":%s,"stdout":"' "$1" "$code"
   as_json "$run/$1.out"
   printf '","stderr":"'
-  # The service takes 4096 characters of it.
+  # The service accepts up to 4096 characters.
   head -c 2000 "$run/$1.err" >"$run/short.err"
   as_json "$run/short.err"
   printf '"}'
@@ -70,8 +70,8 @@ body() {
   printf '}}'
 }
 
-# The numbers of reports only rise: a restart skips as many as the disk may have lost with the power, and where the disk was
-# put back or is new, the clock is ahead of them: reports are three seconds apart and restarts ten, so it is not overtaken.
+# Sequence numbers only increase. A restart skips as many as a power failure may have lost. If the disk is new or restored, the
+# clock is ahead of them: reports are three seconds apart and restarts ten, so they never overtake it.
 begin_sequence() {
   sequence=0
   [ ! -e "$state" ] || read -r sequence <"$state" || sequence=0
@@ -81,7 +81,7 @@ begin_sequence() {
   [ "$sequence" -ge "$seconds" ] || sequence=$seconds
 }
 
-# Sends a report, and decides when the next one is due. What came of it stands in $run/answer, for whoever installed us.
+# Sends a report and schedules the next one. Writes the result to $run/answer for the installer.
 report() {
   ask quorum corosync-quorumtool -s
   sequence=$((sequence + 1))
@@ -92,17 +92,17 @@ report() {
   now
   case $answer in
     204)
-      [ "$pause" -eq 0 ] || echo 'reports are taken again'
+      [ "$pause" -eq 0 ] || echo 'reports are accepted again'
       told=$seen
       pause=0
       due=$((now + first))
       first=$every
       ;;
     *)
-      [ "$pause" -ne 0 ] || echo "reports are not taken: $answer $(head -c 300 "$run/curl.err")"
+      [ "$pause" -ne 0 ] || echo "reports are not accepted: $answer $(head -c 300 "$run/curl.err")"
       pause=$((pause * 2 + 5))
       [ "$pause" -le 60 ] || pause=60
-      # Nobody waits for the reports of a token that is not known, and a service that comes back meets all nodes at once.
+      # Back off: reports with an unknown token are useless, and a service that comes back would be hit by all nodes at once.
       case $answer in 401 | 403 | 404) [ "$pause" -lt 60 ] || pause=600 ;; esac
       due=$((now + pause))
       ;;
@@ -110,7 +110,7 @@ report() {
 }
 
 begin_sequence
-# The second report comes at a moment of this node's own within the minute, and the others a minute apart.
+# The second report is sent at a per-node offset within the minute, and later ones a minute apart.
 first=$(($(od -An -N2 -tu2 /dev/urandom) % every + 1))
 told=
 pause=0

@@ -1,11 +1,10 @@
 # shellcheck shell=sh
-# Stands after a script that has started qdevice: waits until it casts its vote in two looks. Arguments: SECONDS
-# A look at the device costs a tenth of one at corosync; whether corosync counts the vote is asked once all devices run.
+# Runs after a script that started qdevice: waits until two checks show that it casts its vote. Arguments: SECONDS
+# Querying the device costs a tenth of querying corosync. Whether corosync counts the vote is checked once all devices run.
 tries=$(($1 * 11))
 tab=$(printf '\t')
 looks=0
-# No device casts sooner than this; each look before would be one more process for nothing. Where it takes longer the host has
-# other work, and is asked less and less often.
+# No device casts its vote sooner, so an earlier check would waste a process. If it takes longer the host is busy, so back off.
 sleep 0.13
 pause=2
 while [ "$looks" -lt 2 ]; do
@@ -17,7 +16,7 @@ while [ "$looks" -lt 2 ]; do
     [ "$pause" -ge 8 ] || pause=$((pause + 2))
     ;;
   esac
-  # A try takes at least as long as its pause.
+  # An attempt takes at least as long as its pause.
   tries=$((tries - 1))
   [ "$tries" -gt 0 ] || refuse vote_not_cast "no vote of the device within $1 seconds"
 done

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034
-# Stands before every script that changes a host. Arguments: SUBJECT FENCE INSTALLATION, then the script's own.
+# Runs before every script that changes a host. Arguments: SUBJECT FENCE INSTALLATION, then the script's own.
 
 # Ends the script with a code for the service and a sentence for users.
 refuse() {
@@ -7,8 +7,8 @@ refuse() {
   exit 70
 }
 
-# Keeps a line as /run/umpire/NAME. It is written aside: a death or a full /run leaves what was there, never an empty file by
-# which each runner would be too late.
+# Saves a line as /run/umpire/NAME, through a temporary file. A crash or a full /run leaves the old content, never an empty file,
+# which would fence off every runner.
 remember() {
   if printf '%s\n' "$2" >/run/umpire/new && mv /run/umpire/new "/run/umpire/$1"; then return; fi
   refuse run_not_written "/run/umpire/$1 cannot be written: is /run full?"
@@ -19,8 +19,8 @@ remember() {
 exec 9>>/run/umpire/lock
 flock -w 20 9 || refuse change_in_progress 'another change has been running on this host for more than 20 seconds'
 
-# The highest fencing number that this host has seen wins: a runner that was paused and wakes up after its lease went
-# to another is refused here, whatever it believes.
+# The highest fencing number that this host has seen wins: a runner that was paused and wakes up after its lease was taken over is
+# refused here.
 seen=0
 [ ! -e "/run/umpire/$1.fence" ] || read -r seen <"/run/umpire/$1.fence"
 [ "$2" -ge "$seen" ] || refuse fenced "a newer runner ($seen) has taken over from this one ($2)"
@@ -39,16 +39,16 @@ remember change "$3 $1 $up"
 shift 3
 
 # The final check happens on the node: would it still be quorate without the votes of the device?
-# Arguments: the votes that must be online besides the device's, at least; the nodes that must be, where that counts.
+# Arguments: the minimum number of votes online, excluding the device's; optionally, the number of nodes that must be online.
 demand_votes() {
-  # A corosync that hangs leaves its tools waiting for ever.
+  # A hung corosync leaves its tools waiting forever.
   view=$(timeout -s KILL 5 corosync-quorumtool -s 2>/dev/null)
   [ $? -ne 137 ] || refuse corosync_hung 'corosync does not answer within 5 seconds'
   awk -v needed="$1" -v nodes="${2:-0}" '
     /^Nodes:/ { online = $2 }
     /^Quorate:/ { quorate = ($2 == "Yes") }
     /^Total votes:/ { total = $3 }
-    # "Activity blocked" stands behind the number while corosync itself would not act.
+    # "Activity blocked" follows the number while corosync blocks activity.
     /^Quorum:/ { quorum = $2; blocked = (NF > 2) }
     # The device row has node id 0, printed 0 or 0x00000000; its votes are those cast now.
     $1 ~ /^(0|0x0+)$/ { device = $2 }

@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154
-# Stands after complete-database.sh: asks whether the new database knows all that the live one knows. A revocation is never
-# forgotten, nor a CA that others still come with. Only the own certificate, and the trust of its CA, were set anew; and a certificate
-# that was distrusted and has ended is refused by itself.
+# Runs after complete-database.sh: checks that the new database has everything the live one has, so that no revocation or CA still
+# in use is lost. The exceptions are the host's own certificate and the trust of its CA, which were replaced, and expired distrusted
+# certificates, which are refused anyway.
 entries() {
   certutil -L -d "sql:$1" -f "$stage/pwdfile.txt" |
     awk -v own="$nickname" -v ca="$ca" 'NF > 1 { trust = $NF; sub(/ +[^ ]+ *$/, ""); if ($0 != own) print ($0 == ca ? $0 : $0 " " trust) }' |
@@ -9,8 +9,8 @@ entries() {
   crlutil -L -d "sql:$1" 2>/dev/null | sort
 }
 
-# The nicknames of what was distrusted and ended a day ago or earlier. certutil shows each together with all others of its subject, so
-# the serial tells the nickname; it stands on lines of its own.
+# The nicknames of distrusted certificates that expired at least a day ago. certutil lists all certificates of a subject together,
+# so the nickname is derived from the serial, which is printed on separate lines.
 ended() {
   certutil -L -d "sql:$1" | sed -n 's/^\(umpire-revoked-[0-9a-f]*\) .*/-L -n \1/p' | certutil -B -i /dev/stdin -d "sql:$1" |
     awk -v yesterday="$(date -u -d yesterday +%Y%m%d)" '
@@ -29,7 +29,7 @@ lost=$(comm -23 "$stage/was" "$stage/is" | head -n 3)
 rm -f "$stage/was" "$stage/is"
 [ -z "$lost" ] || refuse database_not_copied "the new database lacks what the live one has: $(echo "$lost" | tr '\n' ';')"
 
-# Else they would pile up for as long as the arbiter lives. What does not go within some seconds goes from the next copy.
+# Otherwise they would pile up forever. Any that are not deleted within a few seconds are deleted from the next copy.
 while read -r nickname; do
   read -r now _ </proc/uptime
   [ $((${now%%.*} - up)) -lt 20 ] || break

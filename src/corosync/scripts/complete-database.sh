@@ -1,8 +1,8 @@
 # shellcheck shell=sh
-# Completes the NSS database that request-key.sh began, and has NSS itself verify it. What comes after it in the same script puts it in place.
+# Completes the NSS database that request-key.sh began, and has NSS itself verify it. The next part of the script installs it.
 # Arguments: STAGE LIVE NICKNAME COMMON-NAME USAGE CA-TRUST GROUP SHA256 CA-NICKNAME
-# GROUP: who may read it besides root; `-` is the group of the directory it lies in.
-# Payload: the CA's and the own certificate, PEM.
+# GROUP: who may read it besides root; `-` is the group of its parent directory.
+# Payload: the CA certificate and the host's certificate, PEM.
 stage=$1
 live=$2
 nickname=$3
@@ -12,15 +12,15 @@ trust=$6
 group=$7
 sha256=$8
 ca=$9
-# A run before this one came as far as the swap, which follows on every check.
+# An earlier run reached the swap, which comes after all checks.
 [ "$(readlink "$live")" = "$(basename "$stage")" ] && exit 0
 [ -d "$stage" ] || refuse stage_missing "$stage no longer exists"
 printf '%s\n' "$PAYLOAD_CA" >"$stage/ca.pem"
 printf '%s\n' "$PAYLOAD_CERTIFICATE" >"$stage/own.pem"
-# One certutil for all of it: each process would open the database and test its ciphers anew. It stops at the first line that
-# fails. A certificate that stands there already is known by issuer and serial and not added twice.
-# `certutil -V` judges a client or server certificate only under a CA that is trusted for both; what stays is the least
-# that works. The list at the end shows "u" only for a certificate whose private key is there.
+# One certutil batch, because each process would reopen the database and test its ciphers again. It stops at the first failing line.
+# An existing certificate is recognised by issuer and serial and not added twice.
+# `certutil -V` only validates a client or server certificate under a CA trusted for both; afterwards the trust is reduced to the
+# minimum. The final list shows "u" only for a certificate whose private key is present.
 cat >"$stage/batch" <<BATCH
 -A -n "$ca" -t CT,, -a -i $stage/ca.pem
 -A -n "$nickname" -t u,u,u -a -i $stage/own.pem
@@ -38,7 +38,7 @@ case $said in
   *) refuse certificate_not_installed 'certutil refused the CA or the certificate' ;;
 esac
 case $said in *"$nickname "*u,u,u*) ;; *) refuse certificate_not_valid 'the private key of the certificate is missing' ;; esac
-# The very bytes that were issued, and with them the common name, which `certutil -V` does not look at.
+# Compare with the exact bytes issued. This covers the common name, which `certutil -V` does not check.
 [ "$(sha256sum <"$stage/own.der")" = "$sha256  -" ] || refuse certificate_not_valid "a certificate other than the one for $name has this nickname"
 rm -f "$stage/request.der" "$stage/ca.pem" "$stage/own.pem" "$stage/own.der" "$stage/batch"
 if [ "$group" = root ]; then

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154
-# Deletes whatever a customer's instance has left here, its key and its CA's trust among it. It does not come back. Arguments: PORT
+# Permanently deletes all that is left of a customer's instance, including its key and CA trust. Arguments: PORT
 qnetd_instance "$1"
 ! systemctl -q is-active "$qnetd_unit" || refuse qnetd_in_use "$qnetd_unit is still running"
 real=$(readlink -f "$qnetd_home")

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Deletes the NSS databases of ours beside the live one, with their keys, and the links to them. It does not come back.
+# Permanently deletes all our NSS databases but the live one, with their keys and the links to them.
 # Arguments: LIVE
 live=$1
 current=$(readlink "$live")
@@ -10,7 +10,7 @@ esac
 for path in "$live".umpire-*; do
   case $(basename "$path") in
   "$current") ;;
-  # What stood there before us, a directory, is not ours to delete.
+  # A directory was there before us and is not ours to delete.
   *.before) [ ! -L "$path" ] || rm -f "$path" ;;
   *) rm -rf "$path" ;;
   esac

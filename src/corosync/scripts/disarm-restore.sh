@@ -1,8 +1,8 @@
 # shellcheck shell=sh
-# Takes the timer of arm-restore.sh away, and every trace of it. Arguments: NAME CONFIG-PATH KEPT-SHA256 KEPT-VERSION RESTORED-SHA256
-# The configuration that is kept is the one that corosync runs: where the timer has only put the file in place that would
-# restore it, the file is put back. KEPT-SHA256 is - where there is nothing to keep.
-# Payload: the text that is kept, in base64 (empty where there is none).
+# Removes the timer of arm-restore.sh and every trace of it. Arguments: NAME CONFIG-PATH KEPT-SHA256 KEPT-VERSION RESTORED-SHA256
+# Keeps the configuration that corosync runs: if the timer has only replaced the file so far, that is reverted. KEPT-SHA256 is - if
+# there is nothing to keep.
+# Payload: the text to keep, in base64 (empty if there is none).
 name=$1
 path=$2
 home=/var/lib/umpire/$name
@@ -13,7 +13,7 @@ if [ "$3" != - ] && [ "$(sha256sum <"$path")" != "$3  -" ]; then
   *" = $4") ;;
   *) refuse config_restored 'the node has undone the change, because it was not confirmed in time' ;;
   esac
-  # pmxcfs gives modes and owners of its own; elsewhere the new file takes the old one's.
+  # pmxcfs sets its own modes and owners; elsewhere they are copied from the old file.
   aside=$path.new
   case $path in /etc/pve/*) : ;; *) aside=$path.umpire-new && cp -p "$path" "$aside" ;; esac
   printf '%s' "$PAYLOAD_KEPT" | base64 -d >"$aside" || refuse config_not_written "$aside cannot be written"

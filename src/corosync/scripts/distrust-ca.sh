@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154
-# Has a live NSS database trust a generation of the CA no more: from the next handshake on what it has signed is refused. On a node
-# quorum has to stand without the device, should its connection come now. Arguments: DATABASE NICKNAME SHA256 [VOTES STAGE], the last two
-# on a node, of whose database a copy is kept for the undo.
+# Removes the trust in one CA generation from a live NSS database, so its certificates are refused from the next handshake on. On a
+# node, quorum must hold without the device, in case it reconnects now.
+# Arguments: DATABASE NICKNAME SHA256 [VOTES STAGE]. The last two are for nodes, where a copy of the database is kept for the undo.
 database=$1
 look_at_ca "$2" "$3"
 case $trusted in '' | ,,) exit 0 ;; esac

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Functions for the firewall of a qnetd's port: nft rules that only admit the given addresses.
 
-# Where the firewall of a port stands. Sets `firewall_…`. Arguments: PORT
+# Sets `firewall_…` to the locations of a port's firewall. Arguments: PORT
 firewall_of() {
   firewall_port=$1
   firewall_unit=umpire-firewall@$1.service
@@ -15,7 +15,7 @@ firewall_admitted() {
   [ ! -e "$firewall_rules" ] || sed -n 's/^# //p' "$firewall_rules"
 }
 
-# Drops who comes by this protocol and is not admitted. Arguments: PROTOCOL FIELD ADDRESS…, the addresses with commas between them
+# Drops traffic of this protocol from addresses that are not admitted. Arguments: PROTOCOL FIELD ADDRESS… (comma-separated)
 firewall_refusal() {
   if [ -n "$3" ]; then
     echo "    iif != \"lo\" tcp dport $firewall_port $2 saddr != { $3 } drop"
@@ -25,7 +25,7 @@ firewall_refusal() {
 }
 
 # One table for each port, replaced atomically, so that the port is never open to all, nor closed to an admitted address.
-# Arguments: the addresses, one a line.
+# Arguments: the addresses, one per line.
 firewall_text() {
   table="table inet umpire_qnetd_$firewall_port"
   printf '%s\n' "$1" | sed 's/^/# /'
@@ -42,7 +42,7 @@ $(firewall_refusal ipv6 ip6 "$(printf '%s\n' "$1" | grep : | paste -sd, -)")
 RULES
 }
 
-# A restart of nftables.service throws every table away, and takes this unit along.
+# Restarting nftables.service flushes every table, so it restarts this unit too.
 firewall_template_text() {
   cat <<'UNIT'
 [Unit]
@@ -64,7 +64,7 @@ WantedBy=multi-user.target
 UNIT
 }
 
-# Admits only these addresses, now and after each boot. Arguments: the addresses, one a line.
+# Admits only these addresses, now and after each boot. Arguments: the addresses, one per line.
 put_firewall() {
   command -v nft >/dev/null || refuse nft_missing 'nft is missing on this host: install nftables'
   mkdir -p "${firewall_rules%/*}"
@@ -89,7 +89,7 @@ drop_firewall() {
   if [ -e "$firewall_template" ]; then systemctl stop "$firewall_unit" || refuse firewall_not_dropped "systemctl stop $firewall_unit failed"; fi
   rm -f "$firewall_wanted" "$firewall_rules" "$firewall_rules.umpire-new"
   rmdir "${firewall_rules%/*}" 2>/dev/null || true
-  # The template goes with the last of them.
+  # Remove the template along with the last firewall.
   for other in "${firewall_wanted%/*}"/umpire-firewall@*.service; do
     [ ! -L "$other" ] || return 0
   done

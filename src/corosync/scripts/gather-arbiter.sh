@@ -4,7 +4,7 @@
 qnetd_instance "${2:-stock}"
 units() {
   systemctl show -p Id,ActiveState,SubState corosync.service "$qnetd_unit"
-  # `show` would tell what systemd remembers of it, also after a link that it was not told of has come or gone; this reads the disk.
+  # `show` reports cached state and misses links that were added or removed without telling systemd; this reads the disk.
   printf 'UnitFileState=%s\n' "$(systemctl is-enabled "$qnetd_unit" 2>/dev/null)"
 }
 section user id -u

@@ -1,10 +1,10 @@
 # shellcheck shell=sh
-# Every certificate in the NSS databases of qnetd and qdevice, one a line: nickname in base64, trust, DER in base64. Changes
-# nothing. Arguments: NONCE INSTALLATION [DATABASE [NICKNAME]] (see report.sh), with them only what stands there, and under that name.
+# Every certificate in the NSS databases of qnetd and qdevice, one per line: nickname in base64, trust, DER in base64. Changes
+# nothing. Arguments: NONCE INSTALLATION [DATABASE [NICKNAME]] (see report.sh). The optional ones narrow the list.
 wanted=${2:-}
 only=${3:-}
 
-# Each certificate that certutil has shown in PEM as one line. Arguments: NICKNAME TRUST
+# Turns each PEM certificate from certutil into one line. Arguments: NICKNAME TRUST
 lines() {
   awk -v head="$(printf %s "$1" | base64 -w0) $2 " '
     /^-----BEGIN/ { der = ""; inside = 1; next }
@@ -12,9 +12,9 @@ lines() {
     inside { sub(/\r$/, ""); der = der $0 }'
 }
 
-# What this service has distrusted: there may be one for each node that was ever taken out, so one certutil shows them all, as each
-# opens the database anew. With each comes every other certificate of its cluster, for they have the same subject; their serials,
-# which are in the nicknames, tell them apart.
+# The certificates that this service has distrusted. There may be one per node ever removed, so a single certutil lists them all, to
+# open the database only once. Each comes with all other certificates of its cluster, which share its subject; the serials in the
+# nicknames tell them apart.
 distrusted='^p,, umpire-revoked-[0-9a-f]*$'
 show_distrusted() {
   asked=$(printf '%s\n' "$listed" | grep "$distrusted" | sed 's/^p,, \(.*\)/-L -n \1 -a/')
@@ -23,17 +23,17 @@ show_distrusted() {
   printf '%s\n' "$shown" | lines umpire-revoked- p,, | sort -u
 }
 
-# A database that cannot be read, wholly or in part, is none in which nothing stands: the first failure is the answer.
+# A fully or partly unreadable database must not look empty, so return the first failure.
 certificates() {
   for live in ${wanted:-/etc/corosync/qnetd/nssdb /var/lib/umpire-qnetd/*/nssdb /etc/corosync/qdevice/net/nssdb}; do
     [ -e "$live/cert9.db" ] || continue
     listed=$(certutil -L -d "sql:$live") || return
-    # Nicknames may hold spaces; what stands behind the last of them is the trust.
+    # Nicknames may contain spaces; the trust follows the last one.
     listed=$(printf '%s\n' "$listed" | sed -n 's/^\(.*[^ ]\)  *\([A-Za-z]*,[A-Za-z]*,[A-Za-z]*\) *$/\2 \1/p' | sort -u)
     [ -n "$only" ] || show_distrusted "$live" || return
     while read -r trust nickname; do
       if [ -z "$nickname" ] || [ "$nickname" != "${only:-$nickname}" ]; then continue; fi
-      # Under one nickname there may be several.
+      # One nickname may have several certificates.
       shown=$(certutil -L -n "$nickname" -a -d "sql:$live" </dev/null) || return
       printf '%s\n' "$shown" | lines "$nickname" "$trust"
     done <<OTHERS

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Stands after what is gathered of a node or an arbiter: whatever else speaks against changing this host. Changes nothing.
-# Arguments: NONCE INSTALLATION (see report.sh; the nonce is gone by now).
+# Runs after the facts of a node or arbiter are gathered: looks for other reasons not to change this host. Changes nothing.
+# Arguments: NONCE INSTALLATION (see report.sh, which has already consumed the nonce).
 installation=${1:-}
 # shellcheck disable=SC2329 # called by section
 signs() {

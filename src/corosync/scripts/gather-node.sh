@@ -12,7 +12,7 @@ files() {
 units() {
   systemctl show -p Id,ActiveState,SubState,UnitFileState corosync.service corosync-qdevice.service
 }
-# By which a node can show qnetd a certificate without the device (try-certificate.sh).
+# Needed to test a certificate against qnetd without the device (try-certificate.sh).
 means() { command -v tstclnt && command -v perl; }
 section user id -u
 section clock date +%s%3N

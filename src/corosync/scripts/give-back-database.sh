@@ -1,9 +1,9 @@
 # shellcheck shell=sh
-# Takes back what adopt-certificate.sh did, byte for byte, into the very files that a running qdevice has open. Arguments: STAGE LIVE
+# Undoes adopt-certificate.sh byte for byte, writing into the files that a running qdevice has open. Arguments: STAGE LIVE
 kept=$1.kept
 live=$2
 [ -d "$kept" ] || exit 0
-# What a certutil that was cut off has left would be rolled back into what comes now.
+# A journal left by an interrupted certutil would be rolled back into the restored file.
 rm -f "$live/cert9.db-journal" "$live/key4.db-journal"
 for file in cert9.db key4.db; do
   if ! { dd if="$kept/$file" of="$live/$file" conv=notrunc,fsync status=none &&

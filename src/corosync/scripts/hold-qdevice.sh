@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Has systemd leave qdevice alone once it has ended. When its section goes at a reload, qdevice ends by itself where the
-# algorithm is ffsplit; restarted, it registers with corosync before it finds its section gone, fails, and leaves a device
-# behind that corosync then shows for as long as it runs (tried with 3.0.3). In /run, so that no boot can find it.
+# Keeps systemd from restarting qdevice. With ffsplit, qdevice exits when a reload removes its section. If restarted, it registers
+# with corosync before noticing that the section is missing, fails, and leaves a device that corosync shows for as long as it runs
+# (tested with 3.0.3). The setting is in /run, so a reboot clears it.
 unit=corosync-qdevice.service
 dir=/run/systemd/system/$unit.d
 mkdir -p "$dir"

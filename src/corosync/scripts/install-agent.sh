@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# Puts the agent on this node, whole, and does not start it yet: its token counts for nothing before the service has it on
-# record. Arguments: URL. Payload: the agent, and its token, which stands in one file that only root reads and in no argument.
+# Installs the agent on this node without starting it: its token is not valid until the service has recorded it.
+# Arguments: URL. Payload: the agent and its token. The token is kept in one file that only root can read, never in an argument.
 home=/usr/local/lib/umpire-agent
 etc=/etc/umpire-agent
 unit=/etc/systemd/system/umpire-agent.service
@@ -8,7 +8,7 @@ command -v curl >/dev/null || refuse curl_missing 'curl is missing on this host:
 mkdir -p "$home" "$etc" || refuse agent_not_written "$home and $etc cannot be created"
 chmod 755 "$home"
 chmod 700 "$etc"
-# Each file stands whole under its name or not at all.
+# Each file is written atomically.
 put() {
   { cat >"$1.new" && chmod "$2" "$1.new" && sync "$1.new" && mv -f "$1.new" "$1"; } || {
     rm -f "$1.new"
@@ -19,7 +19,7 @@ umask 077
 printf '%s\n' "$PAYLOAD_AGENT" | put "$home/agent.sh" 755 || exit
 printf 'url = "%s"\nheader = "Authorization: Bearer %s"\nheader = "Content-Type: application/json"\n' "$1" "$PAYLOAD_TOKEN" |
   put "$etc/curl.conf" 600 || exit
-# It runs as root because corosync and corosync-qdevice answer root only, and keeps nothing else of what root may do.
+# It runs as root because corosync and corosync-qdevice answer root only, and drops all other root privileges.
 put "$unit" 644 <<UNIT
 [Unit]
 Description=Reports to Umpire what this node sees of the vote

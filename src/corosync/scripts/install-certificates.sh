@@ -1,7 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Runs after complete-database.sh: installs the new NSS database if this service has not installed one yet.
-# On a node nothing may stand there by now. On an arbiter Debian's package makes a CA of its own for qnetd: that is
-# kept, and put back by an undo.
+# Runs after complete-database.sh: installs the new NSS database if this service has not installed one yet. On a node the path must
+# still be free. On an arbiter Debian's package creates its own CA for qnetd: that is kept, and restored by an undo.
 if [ "$group" = root ] && { [ -e "$live" ] || [ -L "$live" ]; }; then
   refuse foreign_nss_database "$live was created in the meantime, but not by this service"
 fi

@@ -1,7 +1,6 @@
 # shellcheck shell=sh
-# Installs Debian packages and tells which ones came with them. Arguments: RECORD PACKAGE…
-# RECORD.brought keeps what apt said that it would bring, so that a repeated run and an undo know it: whatever else comes to this host
-# meanwhile is not ours.
+# Installs Debian packages and prints the ones that were added. Arguments: RECORD PACKAGE…
+# RECORD.brought records what apt planned to install, for a repeated run or an undo. Anything else installed meanwhile is not ours.
 record=$1.brought
 shift
 export DEBIAN_FRONTEND=noninteractive LC_ALL=C
@@ -9,7 +8,7 @@ apt-get -q -o DPkg::Lock::Timeout=30 update >&2 || refuse packages_unavailable '
 if [ ! -e "$record" ]; then
   would=$(apt-get -s --no-install-recommends install "$@") || refuse packages_unavailable 'apt-get cannot tell what it would install'
   mkdir -p "$(dirname "$record")"
-  # What is only upgraded was there before; apt puts its old version into brackets.
+  # Upgraded packages were already installed; apt shows their old version in brackets.
   printf '%s\n' "$would" | awk '$1 == "Inst" && $3 !~ /^\[/ { sub(/:.*/, "", $2); print $2 }' | sort -u >"$record.new" &&
     mv "$record.new" "$record"
   [ -e "$record" ] || refuse packages_unavailable "$record cannot be written"

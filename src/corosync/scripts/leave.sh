@@ -1,4 +1,4 @@
 # shellcheck shell=sh
-# The job has ended: another installation of the service may follow at once. Arguments: none of its own. A job that has followed
-# already and changed this host has shown a higher number, and change.sh has refused us.
+# Marks the job as ended, so another installation of the service may start at once. No arguments of its own. If a later job has
+# already changed this host, its fencing number is higher and change.sh has refused this script.
 rm -f /run/umpire/change

@@ -2,16 +2,16 @@
 # What these qnetd instances see of all their clusters. Changes nothing. Arguments: NONCE INSTALLATION INSTANCE…
 # (see report.sh, qnetd-instance.sh).
 #
-# It is asked every few seconds, of an arbiter with fifty instances as of one with a single one, and each process that is begun there
-# costs milliseconds. So one process asks them all, at the sockets and in the words of corosync-qnetd-tool (store_command and
-# read_ipc_reply of corosync-qnetd-tool.c), and says of each what the tool would have said: `status.INSTANCE` and `clients.INSTANCE`.
+# This runs every few seconds, even on an arbiter with fifty instances, and each new process costs milliseconds. So one process
+# queries all sockets with the protocol of corosync-qnetd-tool (store_command and read_ipc_reply in corosync-qnetd-tool.c) and
+# prints what the tool would print: `status.INSTANCE` and `clients.INSTANCE`.
 shift
 for instance in "$@"; do
   qnetd_instance "$instance"
   shift
   set -- "$@" "$instance" "$qnetd_socket"
 done
-# Two sockets for each of up to five hundred. Not of POSIX, but of every shell that Debian has for sh.
+# Two sockets each for up to 500 instances. Not POSIX, but every sh in Debian supports it.
 # shellcheck disable=SC3045
 ulimit -S -n 4096 2>/dev/null || :
 perl - "$nonce" "$@" <<'PERL'
@@ -19,9 +19,9 @@ use strict;
 use warnings;
 use Socket;
 
-# Seconds: for all of them together, and for those that are silent when others have answered, whose news should not wait for them.
+# Timeouts in seconds: overall, and for silent instances once others have answered, so that those answers are not delayed.
 my ($left, $silence) = (3, 1);
-# More than this is not read of a list (MOST_OF_LIST).
+# The size limit of a list (MOST_OF_LIST).
 my $most = 4 * 1024 * 1024;
 my @questions = (['status', "status verbose \n"], ['clients', "list verbose \n"]);
 my ($nonce, @instances) = @ARGV;
@@ -31,13 +31,13 @@ $SIG{PIPE} = 'IGNORE';
 while (my ($instance, $path) = splice @instances, 0, 2) {
     for (@questions) {
         my ($name, $question) = @$_;
-        # Until it has answered, it is as a tool that was killed for hanging.
+        # Until it answers, treat it like a tool that was killed for hanging.
         my %one = (section => "$name.$instance", said => '', exit => 137, why => '');
         socket $one{qnetd}, PF_UNIX, SOCK_STREAM | Socket::SOCK_NONBLOCK, 0 or die "no socket: $!";
         if (connect $one{qnetd}, pack_sockaddr_un $path) {
             syswrite $one{qnetd}, $question;
             vec($open, fileno $one{qnetd}, 1) = 1;
-        } elsif (!$!{EAGAIN}) {    # which is a frozen one, with as many waiting as it lets
+        } elsif (!$!{EAGAIN}) {    # a frozen instance with a full backlog
             @one{'exit', 'why'} = (3, "corosync-qnetd-tool: Can't connect to qnetd socket (is QNetd running?): $!");
         }
         push @asked, \%one;

@@ -1,10 +1,10 @@
 # shellcheck shell=sh
-# What is held against the rules for an arbiter's host. Changes nothing. Arguments: NONCE INSTALLATION UNIT… (see report.sh), the units
-# of the qnetd instances on record.
+# Gathers conformance facts about an arbiter's host. Changes nothing. Arguments: NONCE INSTALLATION UNIT… (see report.sh), the units
+# of the registered qnetd instances.
 shift
 main_pids() { systemctl show -p Id,MainPID "$@"; }
 
-# Every qnetd on the host, whoever started it: PID UNIT, the unit after its control group, or `-`.
+# Every qnetd on the host, however it was started: PID UNIT. The unit comes from its control group, or is `-`.
 qnetds() {
   # shellcheck disable=SC2013 # one word a path
   for path in $(grep -lsx corosync-qnetd /proc/[0-9]*/comm); do
@@ -17,7 +17,7 @@ qnetds() {
   done
 }
 
-# What holds for some logins only, which `sshd -T` leaves out: it stands behind a `Match`, up to the end of that file or of one included.
+# Settings for some logins only, which `sshd -T` omits. They follow a `Match`, up to the end of that file or an included one.
 # shellcheck disable=SC2013,SC2046,SC2086 # patterns, which the shell makes paths of
 behind_match() (
   cd /etc/ssh || exit
@@ -37,9 +37,9 @@ behind_match() (
     }' $files
 ) </dev/null 2>/dev/null
 
-# Who may log in by a key. `file USER PATH` before the lines of each file, each with `key ` before it; `unread USER PATH` of one that is
-# there and cannot be read; `setting WORDS` of what lets in keys that no file names, of a program only its path, since its arguments may
-# hold a secret; `end` when that was all. Keys are public.
+# Who may log in with a key. Prints `file USER PATH`, then each line of the file prefixed with `key `; `unread USER PATH` for an
+# unreadable file; `setting WORDS` for a setting that admits keys not listed in a file (for a program only its path, since its
+# arguments may contain a secret); and finally `end`. The keys are public.
 keys() {
   patterns='.ssh/authorized_keys .ssh/authorized_keys2'
   told=$(/usr/sbin/sshd -T 2>/dev/null)
@@ -62,13 +62,13 @@ keys() {
   echo end
 }
 
-# More than any honest rule set; one that was cut off is no JSON and so not known.
+# Larger than any realistic rule set. A truncated one is invalid JSON and counts as unknown.
 ruleset() {
   command -v nft >/dev/null || return 127
   nft -j list ruleset | head -c 300000
 }
 
-# Tables of the old kind, which nft does not show.
+# Legacy tables, which nft does not show.
 old_tables() {
   for path in /proc/net/ip_tables_names /proc/net/ip6_tables_names; do
     [ ! -r "$path" ] || cat "$path"

@@ -1,11 +1,11 @@
 # shellcheck shell=sh disable=SC2154
-# What is held against the rules for one qnetd instance: its running process, not the file that it was started from. Changes nothing.
+# Gathers conformance facts about one qnetd instance: its running process, not the file that it was started from. Changes nothing.
 # Arguments: NONCE INSTALLATION INSTANCE (see report.sh, qnetd-instance.sh)
 qnetd_instance "${2:-stock}"
 pid=$(systemctl show -p MainPID --value "$qnetd_unit")
 identity() { grep -E '^(Uid|CapEff):' "/proc/$pid/status"; }
 arguments() { head -c 8192 "/proc/$pid/cmdline" | base64 -w0; }
-# Of the environment one variable only: what else stands there may be a secret.
+# Only one environment variable: the others may contain secrets.
 environment() {
   variables=$(tr '\0' '\n' <"/proc/$pid/environ") && [ -n "$variables" ] || return 1
   printf '%s\n' "$variables" | grep -x 'NSS_DISABLE_PKIX_VERIFY=.*' || echo absent

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# What is held against the rules for a node that has the device. Changes nothing. Arguments: NONCE (see report.sh).
+# Gathers conformance facts about a node that has the device. Changes nothing. Arguments: NONCE (see report.sh).
 database=/etc/corosync/qdevice/net/nssdb
 # Octal mode and path of the private key, wherever the link to the database leads.
 modes() { stat -L -c '%a %n' "$database" "$database/key4.db"; }

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# What may have changed since the plan, before a step that can touch quorum: as little as can tell it. Changes nothing.
+# A minimal check for changes since the plan, run before a step that can affect quorum. Changes nothing.
 # Arguments: NONCE INSTALLATION (see report.sh).
 installation=${1:-}
 sum() { sha256sum </etc/corosync/corosync.conf; }

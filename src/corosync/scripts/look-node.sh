@@ -1,8 +1,8 @@
 # shellcheck shell=sh
-# A node's own view of the vote. Changes nothing. Arguments: NONCE (see report.sh). A daemon that hangs keeps its tool for ever.
+# A node's own view of the vote. Changes nothing. Arguments: NONCE (see report.sh). A hung daemon blocks its tool forever.
 section quorum timeout -s KILL 3 corosync-quorumtool -s
 section device timeout -s KILL 3 corosync-qdevice-tool -sv
-# A device that does not run (3) may have been removed from the configuration. The tool is spared on healthy nodes.
+# A device that does not run (3) may have been removed from the configuration. The tool is skipped on healthy nodes.
 # shellcheck disable=SC2154
 if [ "$code" -eq 3 ]; then section deviceModel timeout -s KILL 1 corosync-cmapctl -g quorum.device.model; fi
 section ownAddresses hostname -I

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Takes back what set-aside-database.sh did. Arguments: ASIDE
+# Undoes set-aside-database.sh. Arguments: ASIDE
 live=/etc/corosync/qdevice/net/nssdb
 present() { [ -e "$1" ] || [ -L "$1" ]; }
 present "$1" || exit 0

@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154
-# Has a qnetd's port admit these addresses, this service and nobody else; whoever is connected keeps their connection. Prints from where
-# this service came. Arguments: INSTANCE PORT (see qnetd-instance.sh) [keep], where whoever is admitted already stays. Payload: the
-# addresses, one a line.
+# Restricts a qnetd port to these addresses and this service; existing connections stay open. Prints this service's source address.
+# Arguments: INSTANCE PORT (see qnetd-instance.sh) [keep]. With `keep`, addresses that are already admitted stay.
+# Payload: the addresses, one per line.
 qnetd_instance "$1"
 firewall_of "$2"
 service=$(service_address)
@@ -11,8 +11,8 @@ if systemctl -q is-active "$qnetd_unit"; then
   clients=$(qnetd_count)
   connected=$(timeout -s KILL 5 corosync-qnetd-tool -p "$qnetd_socket" -l 2>/dev/null |
     sed -n 's/^[[:space:]]*Client address:[[:space:]]*\(::ffff:\)\{0,1\}\(.*\):[0-9]*$/\2/p' | sort -u)
-  # It answers a crowd of questions at once with an empty list.
-  [ "${clients:-unknown}" = 0 ] || [ -n "$connected" ] || refuse qnetd_silent 'qnetd does not tell who is connected'
+  # Under many concurrent queries, qnetd answers with an empty list.
+  [ "${clients:-unknown}" = 0 ] || [ -n "$connected" ] || refuse qnetd_silent 'qnetd does not list its clients'
   for address in $connected; do
     case $address in 127.* | ::1) continue ;; esac
     printf '%s\n' "$asked" | grep -qFx "$address" && continue

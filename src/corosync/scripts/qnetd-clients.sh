@@ -1,15 +1,15 @@
 # shellcheck shell=sh disable=SC2154
-# Functions for scripts that may restart qnetd, behind those of qnetd-instance.sh and qnetd-settings.sh.
+# Functions for scripts that may restart qnetd. They need qnetd-instance.sh and qnetd-settings.sh.
 
-# Who is connected, and which nodes each of them sees, as one digest: what the service has judged is what stands here a moment later.
-# The same lines are counted in src/changes/rotate/rules/clients.ts.
+# A digest of the connected clients and the nodes each one sees, to verify that nothing has changed since the service checked.
+# src/changes/rotate/rules/clients.ts hashes the same lines.
 clients_digest() {
   listed=$(timeout -s KILL 5 corosync-qnetd-tool -p "$qnetd_socket" -l -v 2>/dev/null) || refuse qnetd_in_use 'qnetd runs, but does not answer when asked for its clients'
   printf '%s\n' "$listed" | grep -E '^Cluster |^ +Node ID |Membership node list:' | sha256sum | cut -d' ' -f1
 }
 
-# A restart takes the vote from every cluster for seconds. Whether all can afford it was judged from a look at each of their nodes;
-# it stands only while nobody has come, gone or lost sight of a node since. Arguments: DIGEST
+# A restart costs every cluster its vote for a few seconds. The service has checked each node to see that all can afford it. That
+# only holds if no client has since connected, disconnected or lost sight of a node. Arguments: DIGEST
 demand_clients() {
   [ "$(clients_digest)" = "$1" ] || refuse clients_changed 'the clients of qnetd, or the nodes that they see, have just changed'
 }

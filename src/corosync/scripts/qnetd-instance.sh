@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2034
 # Functions for scripts about one qnetd instance of an arbiter.
 
-# Where it keeps its things; the same names stand in src/corosync/qnetd/instance-place.ts. Sets `qnetd_…`.
+# The instance's paths and names, as in src/corosync/qnetd/instance-place.ts. Sets `qnetd_…`.
 # Arguments: INSTANCE, which is `stock` for Debian's own service, or the port of one that serves a single customer.
 qnetd_instance() {
   case $1 in
@@ -25,12 +25,12 @@ qnetd_instance() {
   qnetd_database=$qnetd_home/nssdb
 }
 
-# How many clients it has; nothing where it does not tell, be it that it does not run.
+# Prints the number of clients, or nothing if qnetd does not answer or is not running.
 qnetd_count() {
   timeout -s KILL 5 corosync-qnetd-tool -p "$qnetd_socket" -s 2>/dev/null | sed -n 's/^Connected clients:[[:space:]]*//p'
 }
 
-# Remembers that this start was meant: signs.sh does not take it for a qnetd that comes and goes.
+# Records that this start was intended, so that signs.sh does not report qnetd as flapping.
 qnetd_started() {
   systemctl show -p MainPID --value "$qnetd_unit" >"/run/umpire/$qnetd_meant"
 }

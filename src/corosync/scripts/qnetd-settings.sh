@@ -1,14 +1,14 @@
 # shellcheck shell=sh disable=SC2154
-# Functions for scripts that start qnetd, or after which it may have to be restarted; behind those of qnetd-instance.sh. They write what
-# qnetd is started with: one that runs does not notice.
+# Functions for scripts that start qnetd or may lead to a restart. They need qnetd-instance.sh. They write qnetd's startup settings,
+# which do not affect a running process.
 #
-# From version 3.102 on, NSS has qnetd go on refusing a certificate that was distrusted once, until qnetd is restarted, unless
+# From version 3.102 on, NSS makes qnetd keep refusing a certificate that was distrusted once, until qnetd is restarted, unless
 # NSS_DISABLE_PKIX_VERIFY is set. An undo that trusts a certificate again depends on that.
 qnetd_template=/etc/systemd/system/umpire-qnetd@.service
 qnetd_defaults=/etc/default/corosync-qnetd
 
-# Brings up to date what an earlier release of this service has written here, so that whoever restarts qnetd next need not think of it.
-# The script is about something else, and does not fail for it.
+# Updates the settings that an earlier release wrote, so that the next restart of qnetd picks them up. This is a side task and never
+# fails the script.
 renew_settings() {
   (
     if [ "$qnetd_unit" != corosync-qnetd.service ]; then
@@ -19,8 +19,8 @@ renew_settings() {
   ) 2>/dev/null || true
 }
 
-# Sets a variable in the file from which Debian's unit takes its environment; what was there before is kept for an undo. Each file stands
-# whole under its name or not at all: a full disk would else leave an empty one, and an undo would keep it. Arguments: NAME=VALUE
+# Sets a variable in the environment file of Debian's unit and keeps the original for an undo. Files are written atomically:
+# otherwise a full disk would leave an empty one, which an undo would keep. Arguments: NAME=VALUE
 put_default() {
   file=$qnetd_defaults
   ! grep -qxF "$1" "$file" 2>/dev/null || return 0
@@ -37,11 +37,11 @@ put_default() {
   fi
 }
 
-# No file configures it: all that it is told stands in its arguments, where `ps` shows it. `-s req` refuses whoever does not use TLS with
-# a certificate of this database's CA. Its user exists only while it runs and owns nothing else (DynamicUser), so that whoever takes one
-# instance over finds neither the databases nor the processes of the others. Bounds on memory and tasks, and an end of its own for each
-# when memory runs out, keep one from taking the rest along. One that falls over again and again is started each time: where systemd gave
-# up on it, that customer's vote would be gone until somebody comes.
+# There is no configuration file: all settings are arguments, visible in `ps`. `-s req` refuses clients that do not use TLS with a
+# certificate from this database's CA. The user exists only while the instance runs and owns nothing else (DynamicUser), so a
+# compromised instance sees neither the databases nor the processes of the others. Memory and task limits and per-instance OOM
+# handling keep one instance from taking down the rest. An instance that keeps crashing is always restarted: if systemd gave up,
+# that customer would have no vote until an operator stepped in.
 put_template() {
   cat >"$qnetd_template.umpire-new" <<'UNIT'
 [Unit]

@@ -1,3 +1,3 @@
 # shellcheck shell=sh
-# Changes nothing but the number that change.sh, which stands before this, has remembered.
+# Only raises the fencing number, which change.sh has recorded before this runs.
 :

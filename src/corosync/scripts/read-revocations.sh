@@ -1,8 +1,8 @@
 # shellcheck shell=sh
-# Prints the list of revoked certificates that an NSS database holds: its number, then its serials, one on a line. Prints nothing if
-# there is none. Arguments: DATABASE CA-NICKNAME KNOWN
-# If the number is higher than KNOWN, the certificate database itself follows in base64: crlutil cannot export a list, and the
-# service checks the signature before it believes one that it did not sign. Private keys are in key4.db, which stays here.
+# Prints the list of revoked certificates that an NSS database holds: its number, then its serials, one per line. Prints nothing if
+# there is none. Arguments: DATABASE CA-NICKNAME KNOWN If the number is higher than KNOWN, the certificate database itself follows
+# in base64: crlutil cannot export a list, and the service checks the signature before it trusts one that it did not sign. Private
+# keys are in key4.db, which stays here.
 list=$(standing "$1" "$2") || exit 70
 number=$(printf '%s\n' "$list" | number_of_list)
 [ -n "$number" ] || exit 0

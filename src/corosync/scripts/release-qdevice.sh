@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Takes back what hold-qdevice.sh has set.
+# Undoes hold-qdevice.sh.
 dir=/run/systemd/system/corosync-qdevice.service.d
 [ -e "$dir/umpire-hold.conf" ] || exit 0
 rm -f "$dir/umpire-hold.conf"

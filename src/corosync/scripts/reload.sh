@@ -1,8 +1,8 @@
 # shellcheck shell=sh
-# Has corosync read its configuration on all nodes. Arguments: SHA256 CONFIG-VERSION VOTES NODES RESTORE-TIMER (its name, or -)
+# Makes corosync reload its configuration on all nodes. Arguments: SHA256 CONFIG-VERSION VOTES NODES RESTORE-TIMER (its name, or -)
 [ "$(sha256sum </etc/corosync/corosync.conf)" = "$1  -" ] || refuse config_changed 'corosync.conf has changed since it was written'
 case $(timeout -s KILL 5 corosync-cmapctl -g totem.config_version 2>/dev/null) in *" = $2") exit 0 ;; esac
-# Without the timer that takes the change back nothing is reloaded, nor once it may have begun to.
+# Never reload without the restore timer, or once it may have fired.
 if [ "$5" != - ]; then
   read -r deadline <"/var/lib/umpire/$5/deadline" || refuse restore_not_armed 'the timer that would undo the change no longer exists'
   [ "$(date +%s)" -lt "$deadline" ] || refuse restore_due 'it is too late to reload: the node is about to undo the change'

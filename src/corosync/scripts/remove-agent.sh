@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Takes the agent off this node with all that it kept. Arguments: none of its own.
+# Removes the agent and all its files from this node. No arguments of its own.
 unit=umpire-agent.service
 [ -e "/etc/systemd/system/$unit" ] || [ -e /etc/umpire-agent ] || [ -e /usr/local/lib/umpire-agent ] ||
   [ -e /var/lib/umpire-agent ] || exit 0

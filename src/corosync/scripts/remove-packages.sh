@@ -1,16 +1,15 @@
 # shellcheck shell=sh
-# Takes away the packages that install-packages.sh brought, unless somebody else has come to need them. Arguments: RECORD
+# Removes the packages that install-packages.sh installed, unless something else now needs them. Arguments: RECORD
 record=$1.brought
 export DEBIAN_FRONTEND=noninteractive LC_ALL=C
 
-# Another job that counts on them, a qnetd instance of ours (of one whose preparation is undone nothing is left by now), or a package
-# that would go along.
+# They may be needed by another job, by one of our qnetd instances (an undone one has left nothing by now), or by a dependent package.
 needed() {
   for other in /var/lib/umpire/packages-*.brought /etc/corosync/qnetd/nssdb.umpire-* /var/lib/umpire-qnetd/*; do
     if [ -e "$other" ] && [ "$other" != "$record" ]; then return 0; fi
   done
   # shellcheck disable=SC2086 # one word a package
-  would=$(apt-get -s purge $there) || refuse packages_unavailable 'apt-get cannot tell what a purge would take'
+  would=$(apt-get -s purge $there) || refuse packages_unavailable 'apt-get cannot tell what a purge would remove'
   more=$(printf '%s\n' "$would" | awk '$1 == "Purg" || $1 == "Remv" { sub(/:.*/, "", $2); print $2 }' | sort -u | comm -13 "$record" -)
   [ -n "$more" ]
 }

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154
-# Swaps qnetd's NSS database for the one that was built aside, and restarts qnetd, which reads its certificate only then.
+# Swaps qnetd's NSS database for the staged one, and restarts qnetd, which reads its certificate only at startup.
 # Arguments: STAGE LIVE DIGEST INSTANCE (see qnetd-clients.sh, qnetd-instance.sh)
 qnetd_instance "$4"
 if [ "$(readlink "$2")" = "$(basename "$1")" ]; then

@@ -1,16 +1,16 @@
 # shellcheck shell=sh disable=SC2034
-# Stands before every script that only looks. First argument: a nonce that no output can hold by chance or by intent.
+# Runs before every read-only script. First argument: a nonce that no output can contain, by chance or on purpose.
 nonce=$1
 shift
-# /run is root's own, so a name by the process id meets nobody else's file. All of it goes out at the end at once: each little write
-# would be a packet of its own, which costs more than the writing.
+# Only root can write to /run, so a name based on the process id is safe. All output is sent at the end: each small write would be a
+# separate packet, which costs more than buffering.
 out=/run/umpire-look.$$
 errors=$out.errors
 exec 4>&1 >"$out"
 trap 'cat "$out" >&4; rm -f "$out" "$errors"' EXIT
 
-# Runs a command and frames what it printed: its standard output, its exit code, its standard error. The last frame says
-# that all of it arrived. Every process that a look starts costs a node a millisecond or two: where the shell can do it, it does.
+# Runs a command and frames what it printed: its standard output, its exit code, its standard error. The last frame says that all of
+# it arrived. Every process started costs a node a millisecond or two, so shell builtins are preferred.
 section() {
   name=$1
   shift
@@ -26,7 +26,7 @@ machine() {
   read -r id </etc/machine-id && echo "$id"
 }
 
-# Name, state and version of those of the named packages that dpkg knows; dpkg-query takes thrice as long for the same.
+# Name, state and version of the given packages that dpkg knows; dpkg-query takes three times as long.
 packages() {
   awk -v wanted=" $* " '
     /^Package: / { name = $2 }
@@ -34,7 +34,7 @@ packages() {
     /^Version: / { if (index(wanted, " " name " ")) print name, state, $2 }' /var/lib/dpkg/status
 }
 
-# What stands where a daemon looks for its NSS database: a link to one of ours, another database, or nothing. Arguments: PATH
+# What exists where a daemon looks for its NSS database: a link to one of ours, another database, or nothing. Arguments: PATH
 nss_database() {
   if [ -L "$1" ]; then echo "link $(readlink "$1")"; elif [ -e "$1/cert9.db" ]; then echo database; elif [ -e "$1" ]; then echo directory; else echo absent; fi
 }

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Makes a key and a certificate request in an NSS database that is built aside. The key never leaves it.
-# Arguments: STAGE COMMON-NAME [LIVE NICKNAME]. Prints the request, DER in base64. Run again, it prints the same request.
-# With LIVE the new database begins as a copy of that one, without the certificate NICKNAME and its key.
+# Creates a key and a certificate request in a staged NSS database. The key never leaves it.
+# Arguments: STAGE COMMON-NAME [LIVE NICKNAME]. Prints the request, DER in base64. Run again, it prints the same request. With LIVE
+# the new database begins as a copy of that one, without the certificate NICKNAME and its key.
 stage=$1
 name=$2
 umask 077
@@ -9,10 +9,10 @@ nss() {
   certutil "$@" -d "sql:$stage" -f "$stage/pwdfile.txt"
 }
 
-# Everything else that the live database holds comes along: every CA with its trust, every certificate that is distrusted, every CRL.
-# Only on a copy may a certificate be taken out: on the live one `certutil -D` takes the newest of two. Trust is signed with what
-# key4.db holds, so the two files go together; pkcs11.txt names its own directory, so it does not. Of the old key nothing stays:
-# Debian's SQLite overwrites what it deletes (SECURE_DELETE). Arguments: LIVE NICKNAME
+# Copies everything else from the live database: all CAs with their trust, distrusted certificates and CRLs. A certificate may only
+# be removed from a copy: on the live database `certutil -D` deletes the newest of two. Trust is signed with data in key4.db, so
+# both files are copied; pkcs11.txt names its own directory, so it is not. The old key leaves no trace, because Debian's SQLite
+# overwrites deleted data (SECURE_DELETE). Arguments: LIVE NICKNAME
 inherit() {
   cp "$1/cert9.db" "$1/key4.db" "$stage/" || refuse database_not_copied "the NSS database at $1 cannot be copied"
   while nss -L -n "$2" >/dev/null 2>&1; do
@@ -24,7 +24,7 @@ inherit() {
 
 if [ ! -s "$stage/request.der" ]; then
   [ ! -e "$stage" ] || rm -rf "$stage"
-  # An instance's directory is passed through by its user, who is not root.
+  # The user of an instance is not root and must be able to traverse its directory.
   case $stage in /var/lib/umpire-qnetd/*) (umask 022 && mkdir -p "$(dirname "$stage")") ;; esac
   mkdir -p "$stage" || refuse stage_not_writable "$stage cannot be created"
   # The empty password file is what the stock scripts use: the database is protected by its mode.

@@ -1,9 +1,9 @@
 # shellcheck shell=sh
-# Restarts qdevice on this one node, where quorum does not need its vote, so that it shows its new certificate; await-cast.sh, which
-# comes after it, waits for its vote. Arguments: VOTES STAGE SECONDS
+# Restarts qdevice on this one node, if quorum does not need its vote, so that it presents its new certificate; await-cast.sh then
+# waits for its vote. Arguments: VOTES STAGE SECONDS
 unit=corosync-qdevice.service
 mark=/run/umpire/qdevice-proof
-# A run before this one has restarted it already, for the same database: once is proof enough.
+# An earlier run already restarted it with the same database; once is enough.
 proven=
 [ ! -e "$mark" ] || read -r proven <"$mark"
 if [ "$proven" != "$2 $(systemctl show -p MainPID --value "$unit")" ]; then

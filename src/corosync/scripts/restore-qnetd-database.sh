@@ -1,14 +1,13 @@
 # shellcheck shell=sh disable=SC2154
-# Takes back what replace-qnetd-database.sh did. qnetd is restarted only where it has read the new database, and then only while
-# everybody who is connected can afford it: until then all stays as it is. Arguments: STAGE LIVE DIGEST INSTANCE
-# (see qnetd-clients.sh, qnetd-instance.sh)
+# Undoes replace-qnetd-database.sh. qnetd is restarted only if it has loaded the new database, and only when all connected clusters
+# can afford it; until then nothing changes. Arguments: STAGE LIVE DIGEST INSTANCE (see qnetd-clients.sh, qnetd-instance.sh)
 qnetd_instance "$4"
 swapped() { [ "$(readlink "$2")" = "$(basename "$1")" ]; }
 if runs_on "$1"; then
   demand_clients "$3"
   : >"$1.restart"
 elif swapped "$1" "$2" && ! systemctl -q is-active "$qnetd_unit"; then
-  # It did not come back with the new one.
+  # It failed to start with the new database.
   : >"$1.restart"
 fi
 if swapped "$1" "$2"; then

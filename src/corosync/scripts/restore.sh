@@ -1,12 +1,13 @@
 # shellcheck shell=sh
-# Runs on the node by itself, from the timer that arm-restore.sh set, when nobody confirmed a change of corosync.conf in time; again
-# every half minute until it is done. No file says the same on two nodes unless somebody carries it there, so the nodes share
-# the work by the clock: each puts the old text (under a version above the new one) in place, and a minute and a half later one of
-# them reloads for all, where every node is online and their votes make a quorum without the device's.
+# Runs unattended on the node, from the timer that arm-restore.sh set, if a change of corosync.conf was not confirmed in time.
+# Repeats every half minute until it is done. Nothing copies files between nodes, so they coordinate by time: each puts the old text
+# (under a version above the new one) in place, and a minute and a half later one of them reloads for all, if every node is online
+# and their votes make a quorum without the device's.
 # Arguments: NAME CONFIG-PATH ROLE BEFORE-SHA256 BEFORE-VERSION AFTER-SHA256 AFTER-VERSION RESTORED-SHA256 RESTORED-VERSION NODES
 #   VOTES DEVICE
-# ROLE: `reloads`, `follows`, `writes` (Proxmox VE: writes the master copy, which pmxcfs spreads and reloads) or `waits` (its others).
-# DEVICE: `stops` one that the change began to use, `starts` one that it took away.
+# ROLE: `reloads`, `follows`, `writes` (Proxmox VE: writes the master copy, which pmxcfs distributes and reloads) or `waits` (its
+# other nodes).
+# DEVICE: `stops` one that the change began to use, `starts` one that it removed.
 name=$1 path=$2 role=$3 before=$4 before_version=$5 after=$6 after_version=$7
 shift 7
 restored=$1 restored_version=$2 nodes=$3 votes=$4 device=$5
@@ -25,7 +26,7 @@ say() { echo "umpire: $1"; }
 sum() { sha256sum <"$1" | cut -d ' ' -f 1; }
 running() { corosync-cmapctl -g totem.config_version 2>/dev/null | sed 's/.* = //'; }
 
-# Quorum without the device's votes, and every node there: else one of them would miss the reload.
+# Quorum without the device's votes, and every node online: otherwise one of them would miss the reload.
 votes_stand() {
   corosync-quorumtool -s 2>/dev/null | awk -v nodes="$nodes" -v needed="$votes" '
     /^Nodes:/ { online = $2 }
@@ -85,14 +86,14 @@ if [ "$runs" = "$restored_version" ]; then
   finish
 fi
 if [ "$runs" = "$before_version" ]; then
-  # The change came into no corosync: the file alone goes back.
+  # No corosync loaded the change, so only the file is restored.
   [ "$role" = waits ] || [ "$now" = "$before" ] || put "$home/before"
   say 'the change never took effect'
   finish
 fi
 [ "$runs" = "$after_version" ] || { say "corosync runs version $runs, which does not belong to this change" && finish; }
 
-# Whoever reloads for all sees the end of it at once, the others when their timer calls again.
+# The node that reloads sees the result at once, the others when their timer next fires.
 case $role in
 waits) exit 0 ;;
 follows)

@@ -1,8 +1,8 @@
 # shellcheck shell=sh disable=SC2154
-# Stands before the scripts that start an instance for the first time.
+# Runs before the scripts that start an instance for the first time.
 
-# Runs it, now and at each boot. A restart takes the vote from every cluster for seconds: here it is only for a qnetd that serves
-# nobody. One that runs and does not tell may serve many. Arguments: UNIT-FILE
+# Enables and starts qnetd. A restart costs every cluster its vote for a few seconds, so this only restarts a qnetd without clients.
+# One that runs but does not answer may have many. Arguments: UNIT-FILE
 run_qnetd() {
   if systemctl -q is-active "$qnetd_unit"; then
     clients=$(qnetd_count)

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# A function for scripts that have to know who sent them.
+# A function for scripts that need the service's address.
 
-# The address from which this very session came: sshd told the shell that it started, and sudo has taken it from us.
+# The source address of this SSH connection. sshd passed it to the login shell, but sudo removed it from our environment.
 service_address() {
   pid=$$
   while [ "$pid" -gt 1 ]; do

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Puts qdevice's NSS database out of the way, to be deleted or put back later. Arguments: ASIDE
+# Moves qdevice's NSS database out of the way, to be deleted or restored later. Arguments: ASIDE
 live=/etc/corosync/qdevice/net/nssdb
 present() { [ -e "$1" ] || [ -L "$1" ]; }
 if present "$live"; then

@@ -1,7 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Functions that look for signs that another person or program is changing this host, or soon will be. Each prints lines of
-# KIND DETAIL. What is built into the shell is used where it can be, since each program started costs
-# a busy host a millisecond or two.
+# Functions that look for signs that another person or program is changing this host, or soon will be. Each prints lines of KIND
+# DETAIL. Shell builtins are used where possible, since each program started costs a busy host a millisecond or two.
 
 # access(2) answers EROFS for a read-only file system or mount, to root as well; nothing has to be written to find out.
 read_only() {
@@ -10,8 +9,8 @@ read_only() {
   done
 }
 
-# `shutdown` leaves the first when it is asked for a later time (systemd-shutdownd's file, which logind writes); the second
-# stands while the host boots or goes down (systemd-user-sessions.service). Proxmox VE's own maintenance mode is the cluster's.
+# `shutdown` creates the first file when scheduled (systemd-shutdownd's file, which logind writes); the second exists while the host
+# boots or shuts down (systemd-user-sessions.service). Proxmox VE's own maintenance mode is a cluster-level setting.
 going_down() {
   for path in /run/systemd/shutdown/scheduled /run/nologin; do
     [ ! -e "$path" ] || echo "going-down $path"
@@ -22,8 +21,8 @@ going_down() {
   fi
 }
 
-# Whoever edits corosync.conf: half-written files, an editor's swap file, and the lock under which Proxmox VE's tools write
-# it (cfs_lock_file in PVE::Cluster, "file-" and the name with its dots as underscores).
+# Signs that corosync.conf is being edited: half-written files, an editor's swap file, and the lock under which Proxmox VE's tools
+# write it (cfs_lock_file in PVE::Cluster, "file-" and the name with its dots as underscores).
 foreign_edits() {
   for path in /etc/corosync/corosync.conf.new /etc/pve/corosync.conf.new /etc/pve/priv/lock/file-corosync_conf \
     /etc/corosync/.corosync.conf.sw? /etc/pve/.corosync.conf.sw?; do
@@ -31,9 +30,9 @@ foreign_edits() {
   done
 }
 
-# Who holds a lock, from /proc/locks, where a file is its inode: a match is believed only when its holder has that very
-# file open. dpkg and apt lock by fcntl(2), which flock(1) does not see. Of flock(2) the holder may be gone, the lock with
-# whoever inherited the file. Sets umpire_lock_held.
+# Finds a lock's holder in /proc/locks, which identifies files by inode, so a match only counts if the holder has that file open.
+# dpkg and apt use fcntl(2) locks, which flock(1) does not see. With flock(2), the holder may have exited and left the lock to a
+# process that inherited the file. Sets umpire_lock_held.
 locks() {
   umpire_lock_held=no
   line_break='
@@ -58,8 +57,8 @@ locks() {
   done </proc/locks
 }
 
-# Tools that change a cluster or its certificates. A process's name has 15 letters, so those of the vendor's certificate
-# scripts are also their daemons'; `read` drops the NULs between the arguments.
+# Tools that change a cluster or its certificates. Process names are cut to 15 characters, so the vendor's certificate scripts have
+# the same names as their daemons; `read` drops the NULs between the arguments.
 tools() {
   # shellcheck disable=SC2013 # one word a path
   for path in $(grep -lsxE 'pvecm|pcs|crm|corosync-qdevic|corosync-qnetd-' /proc/[0-9]*/comm); do
@@ -77,8 +76,8 @@ tools() {
   done
 }
 
-# Another installation that changed this host less than two minutes ago, by the clock that runs from boot on: /run is as
-# old. Argument: our own installation.
+# Another installation that changed this host less than two minutes ago, measured since boot, when /run was also cleared. Argument:
+# our own installation.
 other_umpire() {
   [ -e /run/umpire/change ] || return 0
   read -r installation subject since </run/umpire/change || return 0
@@ -88,9 +87,9 @@ other_umpire() {
   if [ "${umpire_lock_held:-no}" = yes ] || [ "$age" -lt 120 ]; then echo "other-umpire $age $subject"; fi
 }
 
-# A qnetd younger than ten seconds, unless a start of ours was that of this very process. Where there is an instance to look at (see
-# qnetd-instance.sh), it is that one. Its start is the 22nd field of /proc/PID/stat, in hundredths of a second since boot (proc(5)).
-# One that systemd had to start again is told for a minute.
+# A qnetd younger than ten seconds, unless we started that process. If an instance is selected (see qnetd-instance.sh), that one is
+# checked. Its start time is the 22nd field of /proc/PID/stat, in hundredths of a second since boot (proc(5)). One that systemd had
+# to restart is reported for a minute.
 young_qnetd() {
   [ -n "${qnetd_unit:-}" ] || return 0
   read -r pid 2>/dev/null <"$qnetd_pid_file" || return 0

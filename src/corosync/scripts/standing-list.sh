@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Stands before the scripts that read, publish and withdraw lists of revoked certificates.
+# Runs before the scripts that read, publish and withdraw lists of revoked certificates.
 
-# Prints the list that a database holds, in crlutil's words; nothing if it holds none. A database that cannot be read must not pass
+# Prints the list that a database holds, in crlutil's format; nothing if it holds none. A database that cannot be read must not pass
 # for an empty one, so callers exit when this fails. Arguments: DATABASE CA-NICKNAME
 standing() {
   command -v crlutil >/dev/null || refuse crl_not_read 'crlutil (libnss3-tools) is not installed'
@@ -15,13 +15,13 @@ standing() {
   printf '%s\n' "$said"
 }
 
-# Reads crlutil's words from standard input and prints the number of the list.
+# Reads crlutil's output from standard input and prints the number of the list.
 number_of_list() {
   sed -n '/Name: CRL Number/{n;s/^ *Data: \([0-9]*\) .*/\1/p;}'
 }
 
-# Reads crlutil's words from standard input and prints the serials on the list, each on a line, in lower-case hexadecimal.
-# crlutil wraps a serial after 16 bytes.
+# Reads crlutil's output from standard input and prints the serials on the list, one per line, in lower-case hexadecimal. crlutil
+# wraps a serial after 16 bytes.
 serials_of_list() {
   awk '
     /^ *Serial Number:/ { reading = 1; serial = ""; next }

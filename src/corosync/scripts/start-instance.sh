@@ -1,8 +1,8 @@
 # shellcheck shell=sh disable=SC2154
-# Runs a qnetd of its own for one customer, now and at each boot. Arguments: PORT QUIET (yes or no)
-# With QUIET Debian's own qnetd, which its package starts for everybody and without TLS, is stopped where it serves nobody.
+# Runs a dedicated qnetd for one customer, now and at each boot. Arguments: PORT QUIET (yes or no)
+# With QUIET, Debian's own qnetd, which its package starts open to all and without TLS, is stopped if it has no clients.
 qnetd_instance "$1"
-# What the two units are that an undo has to know of. It stands whole under its name or not at all.
+# Atomically record the state of the two units for an undo.
 mark=/var/lib/umpire/stock-qnetd
 
 quiet_stock() {
@@ -16,7 +16,7 @@ quiet_stock() {
   [ "$enabled$active" != nono ] || return 0
   if [ "$active" = yes ]; then
     clients=$(timeout -s KILL 5 corosync-qnetd-tool -s 2>/dev/null | sed -n 's/^Connected clients:[[:space:]]*//p')
-    # Whoever uses it is not ours, and their vote is not ours to take.
+    # Its clients are not ours, and we must not cost them their vote.
     [ "${clients:-unknown}" = 0 ] || return 0
   fi
   mkdir -p "$(dirname "$mark")"

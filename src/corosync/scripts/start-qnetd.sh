@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Has the qnetd that customers share, Debian's own service, demand TLS of everybody and runs it, now and at each boot. Arguments: OPTIONS
-# The daemon knows on, off and req; the manual's "required" is refused by it.
+# Makes the shared qnetd, Debian's own service, require TLS, then enables and starts it. Arguments: OPTIONS
+# The daemon accepts on, off and req, but rejects the manual's "required".
 qnetd_instance stock
 put_default NSS_DISABLE_PKIX_VERIFY=1
 put_default "COROSYNC_QNETD_OPTIONS=\"$1\""

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154
-# Takes back what start-instance.sh did, where nobody is connected. Arguments: PORT
+# Undoes start-instance.sh if no client is connected. Arguments: PORT
 qnetd_instance "$1"
 clients=$(qnetd_count)
 [ "${clients:-0}" -eq 0 ] || refuse qnetd_in_use "$clients clients are connected to the qnetd on port $1"
@@ -12,7 +12,7 @@ if [ -e "$template" ]; then
   systemctl reset-failed "$qnetd_unit" 2>/dev/null || true
 fi
 rm -f "/run/umpire/$qnetd_meant"
-# The template goes with the last of them, and Debian's own service is then again what it was.
+# With the last instance, remove the template and restore Debian's own service.
 for other in /etc/systemd/system/multi-user.target.wants/umpire-qnetd@*.service; do
   [ ! -L "$other" ] || exit 0
 done

@@ -1,11 +1,11 @@
 # shellcheck shell=sh
-# Functions for scripts that put one NSS database of ours into the place of another. Arguments of each: STAGE LIVE
+# Functions for scripts that replace one of our NSS databases with another. Arguments of each: STAGE LIVE
 
 # Only replaces the database from which the copy was made, so that later changes to it are not lost.
 demand_unchanged() {
   case $(readlink "$2") in
   nssdb.umpire-*) ;;
-  *) refuse foreign_nss_database "$2 is not the database of ours that was there before" ;;
+  *) refuse foreign_nss_database "$2 is no longer the database that this service installed" ;;
   esac
   if ! [ -s "$1.from" ] || ! sha256sum <"$2/cert9.db" | cmp -s - "$1.from"; then
     refuse nss_database_changed "$2 has changed since the new database was begun"
@@ -16,7 +16,7 @@ demand_unchanged() {
 swap_link() {
   base=$(basename "$1")
   if ! { cp -P "$2" "$1.before.new" && mv -T "$1.before.new" "$1.before"; }; then
-    refuse database_not_swapped "$1.before cannot be made"
+    refuse database_not_swapped "$1.before cannot be created"
   fi
   if ! { ln -sfn "$base" "$2.new-umpire" && mv -T "$2.new-umpire" "$2"; }; then
     refuse database_not_swapped "$2 cannot be put in place"

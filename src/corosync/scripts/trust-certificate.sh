@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Takes back what distrust-certificate.sh did: from the next handshake on its CA decides again. Arguments: DATABASE NICKNAME
+# Undoes distrust-certificate.sh: from the next handshake on its CA decides again. Arguments: DATABASE NICKNAME
 live=$1
 shift
 nss() {

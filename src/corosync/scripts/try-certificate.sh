@@ -1,11 +1,11 @@
 # shellcheck shell=sh
-# Shows qnetd this node's certificate and tells whether it is taken. Changes nothing, and leaves nothing.
-# Arguments: DATABASE HOST PORT CLUSTER-NAME. Prints `accepted`, or `closed` or `failed` with what was said.
+# Tests whether qnetd accepts this node's certificate. Changes nothing and leaves nothing behind.
+# Arguments: DATABASE HOST PORT CLUSTER-NAME. Prints `accepted`, or `closed` or `failed` with the error message.
 #
-# NSS's tstclnt knows TLS and this database, but not the two messages in clear that qnetd wants before (PREINIT, STARTTLS;
-# msg.h, tlv.h of corosync-qdevice). So perl, which Debian cannot be without, says these and then hands bytes to and fro.
-# Through TLS goes one ECHO_REQUEST: qnetd checks certificate and name, and only then answers that INIT is missing (error
-# 11). INIT, by which a client joins, is never sent.
+# NSS's tstclnt handles TLS and this database, but not the two plaintext messages that qnetd expects first (PREINIT, STARTTLS;
+# msg.h, tlv.h of corosync-qdevice). So perl, which every Debian has, sends these and then relays bytes. One ECHO_REQUEST is sent
+# over TLS: qnetd checks the certificate and name, and only then answers that INIT is missing (error 11). INIT, which would register
+# the client, is never sent.
 command -v tstclnt >/dev/null || { printf 'failed\ntstclnt is not installed\n'; exit 0; }
 exec perl - "$@" <<'PERL'
 use strict;
@@ -63,7 +63,7 @@ while (my @ready = $open->can_read) {
     for my $from (@ready) {
         my $count = sysread $from, my $bytes, 16384;
         if (!$count) {
-            # What the client has to say comes last.
+            # The output of the client comes last.
             tell_and_leave('closed', $said =~ s/[^ -~\n]//gr) if $from == $from_client;
             $open->remove($from);
             shutdown $peer{$from}, 1;

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Takes a generation of the CA out of a live NSS database, if it stands there, and its list of revoked certificates first: without
-# its CA nobody could take that out any more. Arguments: DATABASE NICKNAME SHA256
+# Removes a CA generation from a live NSS database, if present. Its revocation list is removed first, since that is impossible
+# without the CA. Arguments: DATABASE NICKNAME SHA256
 database=$1
 look_at_ca "$2" "$3"
 [ -n "$trusted" ] || exit 0

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# Takes the list of revoked certificates out of an NSS database, unless one with a higher number stands there by now.
-# Arguments: DATABASE CA-NICKNAME NUMBER. Payload: the serials that need not be refused any more, one on a line.
+# Removes the revocation list from an NSS database, unless one with a higher number has replaced it.
+# Arguments: DATABASE CA-NICKNAME NUMBER. Payload: the serials that need not be refused any more, one per line.
 live=$1
 nickname=$2
 number=$3
