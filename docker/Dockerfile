@@ -22,6 +22,6 @@ VOLUME /data
 EXPOSE 8750
 HEALTHCHECK --interval=15s --timeout=5s --start-period=20s \
   CMD ["node", "-e", "fetch('http://127.0.0.1:8750/readyz').then((answer) => process.exit(answer.ok ? 0 : 1), () => process.exit(1))"]
-# As the first process Node hears SIGTERM itself, and ends jobs at the border of a step.
+# As PID 1, Node receives SIGTERM directly and stops jobs between steps.
 STOPSIGNAL SIGTERM
 CMD ["node", "dist/src/main.js"]

@@ -4,12 +4,12 @@ name: umpire
 x-umpire: &umpire
   image: umpire
   restart: unless-stopped
-  # The vote watch and running jobs get time to end at the border of a step.
+  # The vote watch and running jobs get time to stop between steps.
   stop_grace_period: 35s
   environment: &environment
     DATABASE_URL: postgres://umpire:${POSTGRES_PASSWORD:?set it in .env}@postgres:5432/umpire
     UMPIRE_KEK_FILE: /run/secrets/kek
-    # Prometheus, and nobody else without a token.
+    # Only Prometheus may scrape without a token.
     UMPIRE_METRICS_ALLOW: 172.16.87.200/32
   secrets: [kek]
   networks: [default, monitoring]
@@ -44,7 +44,7 @@ services:
       test: [CMD, pg_isready, --username=umpire, --dbname=umpire]
       interval: 5s
 
-  # Figures, alert rules and a dashboard: docker compose --profile monitoring up. See docs/metrics.md.
+  # Metrics, alert rules and a dashboard: docker compose --profile monitoring up. See docs/metrics.md.
   prometheus:
     image: prom/prometheus:v3.5.0
     profiles: [monitoring]
@@ -63,7 +63,7 @@ services:
     profiles: [monitoring]
     restart: unless-stopped
     environment:
-      # Whoever reaches it may look, and nobody may change anything: what it shows comes from these files.
+      # Anonymous, read-only access: everything it shows is provisioned from these files.
       GF_AUTH_ANONYMOUS_ENABLED: 'true'
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
       GF_AUTH_DISABLE_LOGIN_FORM: 'true'
@@ -80,8 +80,8 @@ services:
     volumes: ['grafana:/var/lib/grafana']
 
 networks:
-  # The one that Compose makes by itself gives out addresses as they come, and Prometheus is known by its own: it lies beyond those that
-  # others are given. Where Docker says that this range is taken, take another in all three places.
+  # Compose's default network assigns addresses dynamically, but Prometheus is recognised by a fixed address outside the dynamic
+  # range. If Docker says that this range is in use, change it in all three places.
   monitoring:
     ipam:
       config: [{ subnet: 172.16.87.0/24, ip_range: 172.16.87.0/25 }]

@@ -200,7 +200,7 @@ const VOTES = [
   }),
 ];
 
-/** In an order in which each table finds those that it refers to. */
+/** Ordered so that each table comes after those it references. */
 const TABLES = [...ACCESS, ...HOSTS, ...CLUSTERS, ...CERTIFICATES, ...JOBS, ...VOTES];
 
 export class FirstSchema1764000000000 implements MigrationInterface {

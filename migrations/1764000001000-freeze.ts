@@ -1,7 +1,7 @@
 import { Table, type MigrationInterface, type QueryRunner } from 'typeorm';
 import { flag, key, number, optional, text, word } from './schema-words.ts';
 
-/** One row, which is there from the first: whoever sets or reads the switch need not make it. */
+/** The single row is created here, so code that sets or reads the switch can rely on it. */
 export class Freeze1764000001000 implements MigrationInterface {
   name = 'Freeze1764000001000';
 

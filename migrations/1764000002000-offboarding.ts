@@ -1,7 +1,7 @@
 import { TableColumn, type MigrationInterface, type QueryRunner } from 'typeorm';
 import { flag, number, optional, text } from './schema-words.ts';
 
-/** What an offboarding keeps: what came with a node's onboarding, what it still has to lose, and certificates' ends. */
+/** Data for offboarding: what a node's onboarding installed, what is still to be removed, and when certificates ended. */
 const COLUMNS: readonly (readonly [table: string, column: TableColumn])[] = [
   ['nodes', new TableColumn(optional(text('brought')))],
   ['nodes', new TableColumn(optional(text('leftovers')))],

@@ -1,7 +1,7 @@
 import { TableColumn, type MigrationInterface, type QueryRunner } from 'typeorm';
 import { id, optional } from './schema-words.ts';
 
-/** Each try of one Idempotency-Key makes its thing under one id, so that a second try finds what the first one made. */
+/** All attempts with one Idempotency-Key use the same resource id, so a retry finds what the first attempt created. */
 export class IdOfWhatAKeyedRequestMakes1764000004000 implements MigrationInterface {
   name = 'IdOfWhatAKeyedRequestMakes1764000004000';
 

@@ -18,7 +18,7 @@ const PRESENCES: Readonly<Record<string, string>> = {
   absent: "'lost'",
 };
 
-/** What a judgement found is kept with the state, and each qnetd instance has a state of its own. */
+/** Stores findings with the state, and gives each qnetd instance its own state. */
 export class JudgedVotes1764000005000 implements MigrationInterface {
   name = 'JudgedVotes1764000005000';
 
@@ -26,7 +26,7 @@ export class JudgedVotes1764000005000 implements MigrationInterface {
     for (const column of STATE_COLUMNS) await runner.addColumn('vote_states', new TableColumn(column));
     for (const index of STATE_INDICES) await runner.createIndex('vote_states', new TableIndex(index));
     await runner.addColumn('vote_transitions', new TableColumn({ ...word('presence'), default: "'unknown'" }));
-    // Of older transitions only the state is known: the vote of a cluster at risk may have stood or not, so it is not called present.
+    // Older transitions only have a state. A cluster at risk may or may not have had its vote, so it is not marked present.
     for (const [presence, state] of Object.entries(PRESENCES)) {
       await runner.query(`UPDATE vote_transitions SET presence = '${presence}' WHERE to_state = ${state}`);
       await runner.query(`UPDATE vote_states SET presence = '${presence}' WHERE state = ${state}`);

@@ -1,7 +1,7 @@
 import { Table, type MigrationInterface, type QueryRunner } from 'typeorm';
 import { holds, id, indexOn, key, number, optional, uniqueIndexOn, word } from './schema-words.ts';
 
-/** Each node may have an agent that reports by itself, with a token of its own. */
+/** Each node may have a reporting agent with its own token. */
 export class AgentTokens1764000006000 implements MigrationInterface {
   name = 'AgentTokens1764000006000';
 

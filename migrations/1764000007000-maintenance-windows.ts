@@ -1,7 +1,7 @@
 import { Table, TableIndex, type MigrationInterface, type QueryRunner } from 'typeorm';
 import { id, indexOn, key, number, optional, text } from './schema-words.ts';
 
-/** Maintenance windows; and the transitions of one cluster are found by their time. */
+/** Maintenance windows, and an index of a cluster's transitions by time. */
 export class MaintenanceWindows1764000007000 implements MigrationInterface {
   name = 'MaintenanceWindows1764000007000';
 

@@ -49,7 +49,7 @@ const TABLES = [
   }),
 ];
 
-/** Webhooks and mailboxes, what they are to be told, and how that went. */
+/** Webhooks, mailboxes, their notifications and the delivery results. */
 export class Notifications1764000008000 implements MigrationInterface {
   name = 'Notifications1764000008000';
 

@@ -34,7 +34,7 @@ const TABLES = [
   }),
 ];
 
-/** States that were judged before there were alerts are weighed once: what is bad already is told. */
+/** States that predate alerts are evaluated once, so that existing problems are reported. */
 export class Alerts1764000009000 implements MigrationInterface {
   name = 'Alerts1764000009000';
 

@@ -9,7 +9,7 @@ const COLUMNS = [
 
 const INDICES = [indexOn('instance_id', 'at'), indexOn('node_id', 'at')];
 
-/** A row of `readings` stands for all looks in a row that meant the same. */
+/** A row of `readings` represents consecutive readings with the same meaning. */
 export class ReadingsByMeaning1764000010000 implements MigrationInterface {
   name = 'ReadingsByMeaning1764000010000';
 

@@ -3,7 +3,7 @@ import { indexOn } from './schema-words.ts';
 
 const RESOLVED = indexOn('resolved_at');
 
-/** Old alerts are looked for each minute, to let them go. */
+/** Old alerts are looked up every minute for deletion. */
 export class WhenAlertsWereResolved1764000011000 implements MigrationInterface {
   name = 'WhenAlertsWereResolved1764000011000';
 

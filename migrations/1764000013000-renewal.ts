@@ -40,7 +40,7 @@ const TABLES = [
 
 const CA_COLUMNS = [optional(number('retiring_at')), optional(number('distrusted_at'))];
 
-/** Policies of renewal, schedules of rotation, and what is to be rotated when. */
+/** Renewal policies, rotation schedules and planned rotations. */
 export class Renewal1764000013000 implements MigrationInterface {
   name = 'Renewal1764000013000';
 

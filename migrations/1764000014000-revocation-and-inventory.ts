@@ -36,7 +36,7 @@ const TABLES = [
 const REASON = new TableColumn(optional(word('revocation_reason')));
 const EXPIRED = new TableColumn(optional(number('expired_at')));
 
-/** Lists of revoked certificates; what stands in the NSS databases of the hosts; certificates whose end was noticed. */
+/** Revocation lists, the contents of the hosts' NSS databases, and certificates noticed to have expired. */
 export class RevocationAndInventory1764000014000 implements MigrationInterface {
   name = 'RevocationAndInventory1764000014000';
 

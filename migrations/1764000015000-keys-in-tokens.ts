@@ -5,7 +5,7 @@ const KEY_URI = optional(word('key_uri'));
 const ONE_OF_EACH_GENERATION = new TableIndex(uniqueIndexOn('instance_id', 'generation'));
 const SEALED = text('sealed_private_key');
 
-/** A CA's key lies in a token or is sealed in its row; an instance has one CA of each generation. */
+/** A CA's key is kept in a token or is sealed in its row; an instance has one CA of each generation. */
 export class KeysInTokens1764000015000 implements MigrationInterface {
   name = 'KeysInTokens1764000015000';
 

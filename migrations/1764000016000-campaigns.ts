@@ -24,7 +24,7 @@ const TABLES = [
   }),
 ];
 
-/** Changes of many clusters, in waves. */
+/** Changes to many clusters, in waves. */
 export class Campaigns1764000016000 implements MigrationInterface {
   name = 'Campaigns1764000016000';
 

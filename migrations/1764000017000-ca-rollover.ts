@@ -16,7 +16,7 @@ const MEMBERS = 'campaign_members';
 
 const uniqueOver = (...columnNames: string[]) => new TableUnique({ columnNames });
 
-/** One generation of a CA follows another: each CA so far issues, each campaign so far is a rotation. */
+/** CA rollovers. Existing CAs are marked as issuing, and existing campaigns as rotations. */
 export class CaRollover1764000017000 implements MigrationInterface {
   name = 'CaRollover1764000017000';
 

@@ -10,8 +10,8 @@ const ONE_A_CUSTOMER = new TableIndex({
 const ONE_A_PORT = new TableIndex({ name: 'qnetd_instances_port', ...uniqueIndexOn('arbiter_id', 'port') });
 
 /**
- * An arbiter may run a qnetd for each customer: an instance has an owner, a job is about one instance and changes that one only, and
- * whose server certificate is renewed is an instance, too. Each arbiter so far has one instance.
+ * An arbiter may run one qnetd per customer. Instances get an owner, and jobs and server certificate renewals now target a single
+ * instance. Each existing arbiter has one instance.
  */
 export class InstancesOfCustomers1764000018000 implements MigrationInterface {
   name = 'InstancesOfCustomers1764000018000';
@@ -19,7 +19,7 @@ export class InstancesOfCustomers1764000018000 implements MigrationInterface {
   async up(runner: QueryRunner): Promise<void> {
     await runner.addColumn(INSTANCES, new TableColumn(optional(id('customer_id'))));
     await runner.addColumn(INSTANCES, new TableColumn(optional(id('job_id'))));
-    // Each writes the default as it says it itself.
+    // Write the default the way each database reports it.
     const no = runner.connection.options.type === 'postgres' ? 'false' : '0';
     await runner.addColumn(INSTANCES, new TableColumn({ ...flag('firewalled'), default: no }));
     await runner.query(
@@ -38,7 +38,7 @@ export class InstancesOfCustomers1764000018000 implements MigrationInterface {
     );
   }
 
-  /** The way back is for arbiters with one instance. */
+  /** Reverting only supports arbiters with one instance. */
   async down(runner: QueryRunner): Promise<void> {
     await runner.query("UPDATE renewals SET kind = 'arbiter', id = arbiter_id WHERE kind = 'instance'");
     await runner.dropColumn('jobs', 'instance_id');

@@ -48,7 +48,7 @@ interface OldEvent {
 const sha256 = (bytes: Uint8Array): Uint8Array => hash('sha256', bytes, 'buffer');
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
 
-/** Words of a statement with `?` in the form that the database at hand takes. */
+/** Converts a statement's `?` placeholders to the current database's syntax. */
 const words = (runner: QueryRunner, sql: string): string => {
   let count = 0;
   return runner.connection.options.type === 'postgres' ? sql.replace(/\?/g, () => `$${++count}`) : sql;
@@ -60,7 +60,7 @@ const dropIndexOn = async (runner: QueryRunner, ...columns: readonly string[]): 
   if (index) await runner.dropIndex(EVENTS, index);
 };
 
-/** The audit log becomes a Merkle tree: what stands in it is given its places in the order of the ids. */
+/** The audit log becomes a Merkle tree: existing events get their positions in id order. */
 export class AuditTree1764000019000 implements MigrationInterface {
   name = 'AuditTree1764000019000';
 
@@ -73,7 +73,7 @@ export class AuditTree1764000019000 implements MigrationInterface {
     for (const column of [SEQ, LEAF_HASH])
       await runner.changeColumn(EVENTS, new TableColumn(optional(column)), new TableColumn(column));
     await runner.createIndex(EVENTS, new TableIndex(uniqueIndexOn('seq')));
-    // A customer's events are read in their places.
+    // A customer's events are read by position.
     await dropIndexOn(runner, 'customer_id');
     await runner.createIndex(EVENTS, new TableIndex(indexOn('customer_id', 'seq')));
   }

@@ -19,16 +19,16 @@ const TOKEN_COLUMNS = [
 ];
 const OLD_SECRETS = uniqueIndexOn('old_secret_hash');
 
-/** Who made a token, and its secret of before; what waits for a second person, and whose work does. */
+/** A token's creator and previous secret; requests awaiting approval, and whose work needs it. */
 export class Access1764000020000 implements MigrationInterface {
   name = 'Access1764000020000';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const column of TOKEN_COLUMNS) await runner.addColumn('tokens', column);
-    // Nobody knows who made those of before, but each came from the first admin token.
+    // The creators of existing tokens are unknown, but all descend from the first admin token.
     await runner.query(`UPDATE tokens SET lineage = '["boot"]' WHERE origin <> 'boot'`);
     await runner.createIndex('tokens', new TableIndex(OLD_SECRETS));
-    // Each writes the default as it says it itself.
+    // Write the default the way each database reports it.
     const no = runner.connection.options.type === 'postgres' ? 'false' : '0';
     await runner.addColumn('customers', new TableColumn({ ...flag('requires_approval'), default: no }));
     await runner.createTable(APPROVALS);

@@ -11,7 +11,7 @@ const RESULTS = new Table({
   indices: [indexOn('evaluate_at'), indexOn('customer_id')],
 });
 
-/** What each cluster and each arbiter was last found to be, rule by rule. */
+/** The latest conformance result of each cluster and arbiter, per rule. */
 export class Conformance1764000022000 implements MigrationInterface {
   name = 'Conformance1764000022000';
 

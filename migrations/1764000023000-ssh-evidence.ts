@@ -3,7 +3,7 @@ import { optional, text, word } from './schema-words.ts';
 
 const OF_COMMANDS = ['script_sha256', 'stdout_sha256', 'stderr_sha256'];
 
-/** What a job did on hosts can be proven: who asked, by which login, which script, and what came out. Jobs of before have none of it. */
+/** Evidence of what a job did on hosts: requester, login, script and result. Existing jobs have none. */
 export class SshEvidence1764000023000 implements MigrationInterface {
   name = 'SshEvidence1764000023000';
 

@@ -6,7 +6,7 @@ const PROCESSES = new Table({
   columns: [key(id('id')), word('host'), text('key_ids'), number('seen_at')],
 });
 
-/** Which key-encryption keys each process has that shares the database. */
+/** The key-encryption keys held by each process that shares the database. */
 export class SealingProcesses1764000030000 implements MigrationInterface {
   name = 'SealingProcesses1764000030000';
 

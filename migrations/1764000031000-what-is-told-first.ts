@@ -11,7 +11,7 @@ const TURNS = [
   { ...indexOn('target_id', 'thread'), where: PENDING },
 ];
 
-/** Open alerts are found without those that were resolved, and pending deliveries by how urgent they are, in their order. */
+/** Indexes for open alerts, and for pending deliveries by urgency and order. */
 export class WhatIsToldFirst1764000031000 implements MigrationInterface {
   name = 'WhatIsToldFirst1764000031000';
 

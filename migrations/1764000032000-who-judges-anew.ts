@@ -1,7 +1,7 @@
 import { TableColumn, type MigrationInterface, type QueryRunner } from 'typeorm';
 import { number, optional } from './schema-words.ts';
 
-/** Of several processes one at a time sees to a cluster whose views have stopped counting. */
+/** Only one process at a time re-evaluates a cluster whose views have gone stale. */
 export class WhoJudgesAnew1764000032000 implements MigrationInterface {
   name = 'WhoJudgesAnew1764000032000';
 

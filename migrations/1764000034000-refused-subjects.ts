@@ -10,7 +10,7 @@ const REFUSED = new Table({
   indices: [uniqueIndexOn('token_id')],
 });
 
-/** Whom the identity provider vouches for, and who is let in no more. */
+/** Subjects that the identity provider authenticates but that are no longer allowed in. */
 export class RefusedSubjects1764000034000 implements MigrationInterface {
   name = 'RefusedSubjects1764000034000';
 

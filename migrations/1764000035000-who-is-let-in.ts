@@ -7,7 +7,7 @@ const COLUMNS = [
   ['nodes', optional(word('way_in'))],
 ] as const;
 
-/** Whom the firewall of a port lets in though no node has the address: by word of a person, as a translation on the way, or as the service. */
+/** Addresses other than nodes' that a port's firewall admits: those added by a user, NAT addresses, and the service's own. */
 export class WhoIsLetIn1764000035000 implements MigrationInterface {
   name = 'WhoIsLetIn1764000035000';
 

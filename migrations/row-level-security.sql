@@ -1,7 +1,7 @@
--- Row-level security for reads on behalf of one customer, on PostgreSQL. Apply it as the owner of the tables, after each upgrade: it
--- can be applied again and again, and finds the tables by itself. docs/access.md says what it is for.
+-- Row-level security for reads on behalf of one customer, on PostgreSQL. Apply it as the owner of the tables, after each upgrade:
+-- it can be applied repeatedly, and finds the tables automatically. docs/access.md says what it is for.
 --
--- The service works as the owner, whom policies do not bind. Whoever is a member of umpire_customer reads like this:
+-- The service runs as the owner, which policies do not restrict. Members of umpire_customer read like this:
 --   BEGIN; SET LOCAL ROLE umpire_customer; SET LOCAL umpire.customer_id = '…'; SELECT …; COMMIT;
 DO $$
 DECLARE
@@ -13,7 +13,7 @@ BEGIN
   END IF;
   EXECUTE format('GRANT USAGE ON SCHEMA %I TO umpire_customer', current_schema());
   FOR found IN
-    -- What is a customer's says so itself; what belongs to one of its things is found through that, under that one's own policy.
+    -- A row either names its customer or is filtered through its parent row, under the policy of the parent table.
     SELECT c.table_name::text AS name, of_customer AS condition FROM information_schema.columns c
       WHERE c.table_schema = current_schema() AND c.column_name = 'customer_id'
     UNION ALL VALUES

@@ -18,7 +18,7 @@ export const flag = column('boolean');
 export const key = (of: TableColumnOptions): TableColumnOptions => ({ ...of, isPrimary: true });
 export const optional = (of: TableColumnOptions): TableColumnOptions => ({ ...of, isNullable: true });
 
-/** The row that the column names cannot go while this one stands. */
+/** The referenced row cannot be deleted while this one exists. */
 export const holds = (columnName: string, table: string): TableForeignKeyOptions => ({
   columnNames: [columnName],
   referencedTableName: table,

@@ -1,8 +1,8 @@
-# Alert rules on what Umpire tells of itself and of the fleet; see docs/metrics.md. Umpire's own alerts (docs/alerts.md) know
-# maintenance windows and tickets; these are the second pair of eyes, which also sees when Umpire itself is away.
+# Alert rules on Umpire's metrics about itself and the fleet; see docs/metrics.md. Umpire's own alerts (docs/alerts.md) know
+# maintenance windows and tickets; these are an independent check, which also fires when Umpire itself is down.
 #
-# Each process tells the same of the fleet, so `max` over all of them is taken first. A view that is stale never counts as
-# well: such a cluster has the state "unknown".
+# Every process reports the same fleet metrics, so the rules take their `max` first. A stale view never counts as healthy: such a
+# cluster has the state "unknown".
 groups:
   - name: umpire-votes
     rules:
@@ -31,14 +31,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.cluster }} of {{ $labels.customer }} is at risk'
-          description: 'Something of a healthy cluster is missing for 5 minutes. GET /v1/clusters/{{ $labels.cluster_id }}/vote has the reasons.'
+          description: 'The cluster has been degraded for 5 minutes. GET /v1/clusters/{{ $labels.cluster_id }}/vote has the reasons.'
 
       - alert: UmpireClusterUnknown
         expr: umpire:vote_state{state="unknown"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 'Nobody knows how {{ $labels.cluster }} of {{ $labels.customer }} is'
+          summary: 'The state of {{ $labels.cluster }} of {{ $labels.customer }} is unknown'
           description: 'A view of its vote has been missing for 5 minutes. GET /v1/clusters/{{ $labels.cluster_id }}/vote says which view is missing.'
 
       - alert: UmpireNoNodeMayFail
@@ -48,8 +48,8 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: '{{ $labels.cluster }} of {{ $labels.customer }} does not survive the loss of one node'
-          description: 'The cluster is quorate, and the next node that fails stops it. Repair before any maintenance, on the arbiter {{ $labels.arbiter }} too.'
+          summary: '{{ $labels.cluster }} of {{ $labels.customer }} would not survive the loss of one node'
+          description: 'The cluster is quorate, but the next node failure will stop it. Repair it before any maintenance, on the arbiter {{ $labels.arbiter }} too.'
 
   - name: umpire-arbiters
     rules:
@@ -59,7 +59,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'The arbiter {{ $labels.arbiter }} cannot be reached'
-          description: 'Umpire does not reach its qnetd. GET /v1/fleet/summary has the reason; votes of its clusters are judged by their nodes alone.'
+          description: 'Umpire cannot reach its qnetd. GET /v1/fleet/summary has the reason; votes of its clusters are judged by their nodes alone.'
 
       - alert: UmpireArbiterDegraded
         expr: max without (instance, job) (umpire_arbiter_state{state="degraded"}) == 1
@@ -67,15 +67,15 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Something is wrong with the clients of the arbiter {{ $labels.arbiter }}'
-          description: 'A stranger, a client without TLS or a client twice, for example. GET /v1/fleet/summary has the findings.'
+          description: 'For example an unknown client, a client without TLS or a duplicate client. GET /v1/fleet/summary has the findings.'
 
       - alert: UmpireArbiterViewOld
         expr: min without (instance, job) (umpire_view_age_seconds{source="arbiter"}) > 120
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: 'Nobody looks at the arbiter {{ $labels.arbiter }}'
-          description: 'The last look at it was {{ $value | humanizeDuration }} ago. Does a worker run?'
+          summary: 'No recent reading of the arbiter {{ $labels.arbiter }}'
+          description: 'The last reading was {{ $value | humanizeDuration }} ago. Is a worker running?'
 
   - name: umpire-certificates
     rules:
@@ -84,15 +84,15 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: 'A certificate ({{ $labels.purpose }}) of {{ or $labels.cluster $labels.arbiter }} ends in {{ $value | printf "%.0f" }} days'
-          description: 'Renew it; qnetd asks for it at the next connection only, so that nothing may be seen of its end until then.'
+          summary: 'A certificate ({{ $labels.purpose }}) of {{ or $labels.cluster $labels.arbiter }} expires in {{ $value | printf "%.0f" }} days'
+          description: 'Renew it. Certificates are only checked on connecting, so its expiry may go unnoticed until the next reconnect.'
 
       - alert: UmpireCertificateEnded
         expr: min without (instance, job) (umpire_certificate_days_left) <= 0
         labels: { severity: critical }
         annotations:
-          summary: 'A certificate ({{ $labels.purpose }}) of {{ or $labels.cluster $labels.arbiter }} has ended'
-          description: 'Who is connected stays so; whoever loses the connection does not come back. Renew it before anything is restarted.'
+          summary: 'A certificate ({{ $labels.purpose }}) of {{ or $labels.cluster $labels.arbiter }} has expired'
+          description: 'Connected clients stay connected, but cannot reconnect. Renew it before anything is restarted.'
 
   - name: umpire-work
     rules:
@@ -100,7 +100,7 @@ groups:
         expr: max without (instance, job) (umpire_jobs{state="frozen"}) > 0
         labels: { severity: critical }
         annotations:
-          summary: '{{ $value }} job(s) of the kind {{ $labels.kind }} are frozen and need a person'
+          summary: '{{ $value }} job(s) of the kind {{ $labels.kind }} are frozen and need an operator'
           description: 'GET /v1/jobs?state=frozen says at which step, and what to do.'
 
       - alert: UmpireServiceFrozen
@@ -119,7 +119,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Umpire at {{ $labels.instance }} does not answer'
-          description: 'No vote hangs on it, but nobody looks at the votes, and no alert of its own is raised.'
+          description: 'No vote depends on it, but votes are not monitored and Umpire raises no alerts.'
 
       - alert: UmpireDatabaseAway
         expr: umpire_fleet_read == 0
@@ -135,7 +135,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'The queue of Umpire at {{ $labels.instance }} does not answer'
-          description: 'Nothing is lost, but no job begins and no view is taken until it is back.'
+          description: 'Nothing is lost, but no job starts and no reading is taken until it is back.'
 
       - alert: UmpireSshFails
         expr: |
@@ -144,5 +144,5 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: 'Much of the work of Umpire at {{ $labels.instance }} over SSH fails'
+          summary: 'Many operations of Umpire at {{ $labels.instance }} over SSH are failing'
           description: 'umpire_ssh_failures_total has the codes; docs/troubleshooting.md says what each means.'

@@ -3,7 +3,7 @@ rule_files: [umpire.rules.yml]
 evaluation_interval: 15s
 
 tests:
-  - name: A lost quorum is told within half a minute, once, though two processes tell of it
+  - name: A lost quorum fires within half a minute, and only once although two processes report it
     interval: 15s
     input_series:
       - series: 'umpire_vote_state{instance="api:8750",job="umpire",customer="North",cluster="c1",arbiter="a1",cluster_id="1",state="ok",presence="present"}'
@@ -27,7 +27,7 @@ tests:
         alertname: UmpireVoteAbsent
         exp_alerts: []
 
-  - name: A cluster is at risk for five minutes before it is told, also while its vote's presence changes
+  - name: A cluster is at risk for five minutes before the alert fires, even while its vote's presence changes
     interval: 15s
     input_series:
       - series: 'umpire_vote_state{instance="i",job="umpire",cluster="c1",cluster_id="1",state="at-risk",presence="degraded"}'
@@ -44,7 +44,7 @@ tests:
           - exp_labels: { severity: warning, cluster: c1, cluster_id: '1', state: at-risk }
             exp_annotations:
               summary: 'c1 of  is at risk'
-              description: 'Something of a healthy cluster is missing for 5 minutes. GET /v1/clusters/1/vote has the reasons.'
+              description: 'The cluster has been degraded for 5 minutes. GET /v1/clusters/1/vote has the reasons.'
       - eval_time: 4m30s
         alertname: UmpireVoteAbsent
         exp_alerts: []
@@ -56,7 +56,7 @@ tests:
               summary: "c1 of  runs without the arbiter's vote"
               description: 'The cluster is quorate without the vote of . GET /v1/clusters/1/vote has the reasons.'
 
-  - name: What is unknown is told, and a cluster that is well is not
+  - name: An unknown cluster fires, and a healthy one does not
     interval: 15s
     input_series:
       - series: 'umpire_vote_state{instance="i",job="umpire",cluster="c1",customer="N",cluster_id="1",state="unknown",presence="unknown"}'
@@ -69,13 +69,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: c1, customer: N, cluster_id: '1', state: unknown }
             exp_annotations:
-              summary: Nobody knows how c1 of N is
+              summary: The state of c1 of N is unknown
               description: 'A view of its vote has been missing for 5 minutes. GET /v1/clusters/1/vote says which view is missing.'
       - eval_time: 6m
         alertname: UmpireClusterAtRisk
         exp_alerts: []
 
-  - name: The last node is told of, but not of a cluster that is lost already
+  - name: A cluster with no node to spare fires, unless it is already lost
     interval: 15s
     input_series:
       - series: 'umpire_vote_losses_survived{instance="i",job="umpire",cluster="c1",customer="N",arbiter="a1",cluster_id="1",with="arbiter"}'
@@ -94,10 +94,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: c1, customer: N, arbiter: a1, cluster_id: '1', with: arbiter }
             exp_annotations:
-              summary: c1 of N does not survive the loss of one node
-              description: 'The cluster is quorate, and the next node that fails stops it. Repair before any maintenance, on the arbiter a1 too.'
+              summary: c1 of N would not survive the loss of one node
+              description: 'The cluster is quorate, but the next node failure will stop it. Repair it before any maintenance, on the arbiter a1 too.'
 
-  - name: An arbiter that is away, one with strangers, and one at which nobody looks
+  - name: An unreachable arbiter, one with unknown clients, and one without a recent reading
     interval: 15s
     input_series:
       - series: 'umpire_arbiter_state{instance="i",job="umpire",arbiter="a1",qnetd="shared",state="unreachable"}'
@@ -115,23 +115,23 @@ tests:
           - exp_labels: { severity: critical, arbiter: a1, qnetd: shared, state: unreachable }
             exp_annotations:
               summary: The arbiter a1 cannot be reached
-              description: 'Umpire does not reach its qnetd. GET /v1/fleet/summary has the reason; votes of its clusters are judged by their nodes alone.'
+              description: 'Umpire cannot reach its qnetd. GET /v1/fleet/summary has the reason; votes of its clusters are judged by their nodes alone.'
       - eval_time: 2m
         alertname: UmpireArbiterDegraded
         exp_alerts:
           - exp_labels: { severity: warning, arbiter: a2, qnetd: shared, state: degraded }
             exp_annotations:
               summary: Something is wrong with the clients of the arbiter a2
-              description: 'A stranger, a client without TLS or a client twice, for example. GET /v1/fleet/summary has the findings.'
+              description: 'For example an unknown client, a client without TLS or a duplicate client. GET /v1/fleet/summary has the findings.'
       - eval_time: 5m
         alertname: UmpireArbiterViewOld
         exp_alerts:
           - exp_labels: { severity: warning, arbiter: a3, qnetd: shared, source: arbiter }
             exp_annotations:
-              summary: Nobody looks at the arbiter a3
-              description: The last look at it was 5m 0s ago. Does a worker run?
+              summary: No recent reading of the arbiter a3
+              description: The last reading was 5m 0s ago. Is a worker running?
 
-  - name: Certificates are told of two weeks before they end, and when they have ended
+  - name: Certificates fire two weeks before they expire, and when they have expired
     interval: 1m
     input_series:
       - series: 'umpire_certificate_days_left{instance="i",job="umpire",cluster="c1",cluster_id="1",purpose="client"}'
@@ -146,15 +146,15 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: c1, cluster_id: '1', purpose: client }
             exp_annotations:
-              summary: A certificate (client) of c1 ends in 14 days
-              description: 'Renew it; qnetd asks for it at the next connection only, so that nothing may be seen of its end until then.'
+              summary: A certificate (client) of c1 expires in 14 days
+              description: 'Renew it. Certificates are only checked on connecting, so its expiry may go unnoticed until the next reconnect.'
       - eval_time: 1m
         alertname: UmpireCertificateEnded
         exp_alerts:
           - exp_labels: { severity: critical, arbiter: a1, qnetd: shared, purpose: server }
             exp_annotations:
-              summary: A certificate (server) of a1 has ended
-              description: 'Who is connected stays so; whoever loses the connection does not come back. Renew it before anything is restarted.'
+              summary: A certificate (server) of a1 has expired
+              description: 'Connected clients stay connected, but cannot reconnect. Renew it before anything is restarted.'
 
   - name: Frozen jobs at once, a frozen service after hours
     interval: 1m
@@ -171,7 +171,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, kind: onboard, state: frozen }
             exp_annotations:
-              summary: 2 job(s) of the kind onboard are frozen and need a person
+              summary: 2 job(s) of the kind onboard are frozen and need an operator
               description: 'GET /v1/jobs?state=frozen says at which step, and what to do.'
       - eval_time: 1m
         alertname: UmpireServiceFrozen
@@ -184,7 +184,7 @@ tests:
               summary: All work on hosts has been frozen for hours
               description: 'GET /v1/freeze says why and by whom; DELETE releases it.'
 
-  - name: Umpire away, without its database, without its queue, without its hosts
+  - name: Umpire down, without its database, without its queue, without its hosts
     interval: 15s
     input_series:
       - series: 'up{instance="api:8750",job="umpire"}'
@@ -208,7 +208,7 @@ tests:
           - exp_labels: { severity: critical, instance: 'api:8750', job: umpire }
             exp_annotations:
               summary: 'Umpire at api:8750 does not answer'
-              description: 'No vote hangs on it, but nobody looks at the votes, and no alert of its own is raised.'
+              description: 'No vote depends on it, but votes are not monitored and Umpire raises no alerts.'
       - eval_time: 2m
         alertname: UmpireDatabaseAway
         exp_alerts:
@@ -222,11 +222,11 @@ tests:
           - exp_labels: { severity: critical, instance: 'w2:8750', job: umpire }
             exp_annotations:
               summary: 'The queue of Umpire at w2:8750 does not answer'
-              description: 'Nothing is lost, but no job begins and no view is taken until it is back.'
+              description: 'Nothing is lost, but no job starts and no reading is taken until it is back.'
       - eval_time: 25m
         alertname: UmpireSshFails
         exp_alerts:
           - exp_labels: { severity: warning, instance: 'w3:8750', job: umpire }
             exp_annotations:
-              summary: 'Much of the work of Umpire at w3:8750 over SSH fails'
+              summary: 'Many operations of Umpire at w3:8750 over SSH are failing'
               description: 'umpire_ssh_failures_total has the codes; docs/troubleshooting.md says what each means.'

@@ -1,7 +1,7 @@
 apiVersion: 1
 datasources:
   - name: Prometheus
-    # The dashboard names it by this.
+    # The dashboard refers to this id.
     uid: umpire-prometheus
     type: prometheus
     url: http://prometheus:9090
