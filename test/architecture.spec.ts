@@ -6,8 +6,8 @@ import { HOUSE_RULES, LET_OFF } from './architecture/rules.ts';
 
 const house = theHouse();
 
-describe('the house', () => {
-  it('is read whole, with every import that leads to a file of it', () => {
+describe('the source tree', () => {
+  it('is read completely, and every internal import resolves', () => {
     const paths = new Set(house.map(({ path }) => path));
     const imports = house.flatMap(({ path, imports }) => imports.map((name) => ({ path, name })));
     const inside = imports.filter(({ name }) => name.startsWith('src/') || name.startsWith('migrations/'));
@@ -22,11 +22,11 @@ describe('the house', () => {
 
   it.each(
     HOUSE_RULES.flatMap(({ says, breaches, wouldBreak }) => wouldBreak.map((file) => ({ says, breaches, ...file }))),
-  )('would not be let through with $text in $path, for: $says', ({ breaches, path, text }) => {
+  )('would be rejected with $text in $path, because: $says', ({ breaches, path, text }) => {
     expect(breaches(houseFile(path, text)).length).toBeGreaterThan(0);
   });
 
-  it('lets nothing off that is not there, and nothing without a reason', () => {
+  it('has no stale exemptions, and none without a reason', () => {
     const letOff = LET_OFF.flatMap((reasons) => Object.entries(reasons));
     expect(letOff.filter(([path, reason]) => !existsSync(join(ROOT, path)) || reason.length < 20)).toEqual([]);
   });
@@ -47,8 +47,8 @@ describe('the house', () => {
 });
 
 describe('every shell script', () => {
-  // The part `shell` of `npm test` has shellcheck read them, each for the shell that it names.
-  it.each(pathsIn('src', '.sh'))('%s runs on a host, and so is for the plain POSIX shell', (path) => {
+  // The `shell` part of `npm test` runs shellcheck on each, for the shell that it declares.
+  it.each(pathsIn('src', '.sh'))('%s runs on a host, and so targets the plain POSIX shell', (path) => {
     expect(readFileSync(join(ROOT, path), 'utf8')).toMatch(/^(?:#!\/bin\/sh\n|# shellcheck shell=sh\b)/);
   });
 });

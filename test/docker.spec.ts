@@ -14,11 +14,11 @@ const IGNORED = textOf('.dockerignore')
   .filter((line) => line !== '');
 const READ = all(textOf('src/platform/config/config.ts'), /^ {2}([A-Z_]+): (?:z|url)\b/gm);
 
-/** The lines of one instruction, as `[words, without the word itself]`. */
+/** The arguments of each line with this instruction. */
 const instructions = (name: string): string[][] =>
   all(DOCKERFILE, new RegExp(String.raw`^${name} (.+)$`, 'gm')).map((line) => line.split(/\s+/));
 
-/** The text under a key of the compose file that stands at this depth of two blanks each. */
+/** The text under a key of the compose file at this depth, with two spaces per level. */
 const under = (key: string, depth: number): string => {
   const indent = ' '.repeat(depth * 2);
   const block = new RegExp(String.raw`^${indent}${key}:[^\n]*\n((?:${indent} [^\n]*\n|\n)*)`, 'm').exec(COMPOSE);
@@ -29,24 +29,24 @@ describe('the image', () => {
   const fromContext = instructions('COPY').filter((words) => !words[0]?.startsWith('--from'));
   const fromStages = instructions('COPY').filter((words) => words[0]?.startsWith('--from'));
 
-  it('is built of files that are there and that the context holds', () => {
+  it('is built from files that exist in the build context', () => {
     const sources = fromContext.flatMap((words) => words.slice(0, -1));
     expect(sources.length).toBeGreaterThan(5);
     expect(sources.filter((source) => !existsSync(join(ROOT, source)) || IGNORED.includes(source))).toEqual([]);
   });
 
-  it('has the tool by which keys in a token are reached', () => {
+  it('includes the tool for accessing keys in a token', () => {
     const finalStage = DOCKERFILE.slice(DOCKERFILE.lastIndexOf('\nFROM '));
     expect(finalStage).toMatch(/^RUN apt-get update && apt-get install .*\bopensc\b/m);
     expect(textOf('src/certificates/token/pkcs11-tool.ts')).toContain("'pkcs11-tool'");
   });
 
-  it('copies only out of stages that it has', () => {
+  it('copies only from stages that exist', () => {
     const stages = all(DOCKERFILE, /^FROM \S+ AS (\w+)$/gm);
     expect(fromStages.map((words) => words[0])).toEqual(fromStages.map(() => `--from=${stages[0]}`));
   });
 
-  it('has what the build reads, and what the built service needs beside its code', () => {
+  it('has what the build reads, and what the built service needs besides its code', () => {
     const read = [
       'package.json',
       'package-lock.json',
@@ -59,7 +59,7 @@ describe('the image', () => {
     expect(fromContext.flatMap((words) => words.slice(0, -1)).toSorted()).toEqual(read.toSorted());
     const { include } = JSON.parse(textOf('tsconfig.build.json')) as { include: string[] };
     expect(read).toEqual(expect.arrayContaining(include));
-    // Without package.json Node would take the modules for CommonJS.
+    // Without package.json Node would treat the modules as CommonJS.
     expect(fromStages.map((words) => words[1])).toEqual(['/build/package.json', '/build/node_modules', '/build/dist']);
   });
 
@@ -70,14 +70,14 @@ describe('the image', () => {
     expect(DOCKERFILE.indexOf('\nUSER node')).toBeGreaterThan(DOCKERFILE.lastIndexOf('\nRUN '));
   });
 
-  it('asks a path of the service whether it is healthy, on the port that it listens on', () => {
+  it('has a health check on a route of the service, on the port that it listens on', () => {
     const [, port, path] = /fetch\('http:\/\/127\.0\.0\.1:(\d+)\/(\w+)'\)/.exec(DOCKERFILE) ?? [];
     expect(textOf('src/health/health.controller.ts')).toContain(`@Get('${path}')`);
     expect(DOCKERFILE).toContain(`UMPIRE_LISTEN=0.0.0.0:${port}`);
     expect(DOCKERFILE).toContain(`EXPOSE ${port}`);
   });
 
-  it('takes no secret along, and no key out of the context', () => {
+  it('contains no secret, and copies no key from the context', () => {
     expect(IGNORED).toEqual(expect.arrayContaining(['data', '.git', '**/.env', '**/secrets']));
     expect(DOCKERFILE).not.toMatch(/TOKEN|PASSWORD|KEK/);
   });
@@ -91,7 +91,7 @@ describe('the image', () => {
 describe('the compose file', () => {
   const services = all(under('services', 0), /^ {2}([a-z]+):$/gm);
 
-  it('has an api and a worker beside their database', () => {
+  it('has an api, a worker and their database', () => {
     expect(services).toEqual(['api', 'worker', 'postgres', 'prometheus', 'grafana']);
     for (const role of ['api', 'worker']) expect(under(role, 1)).toContain(`UMPIRE_ROLE: ${role}\n`);
   });
@@ -104,7 +104,7 @@ describe('the compose file', () => {
     expect(set.filter((name) => !READ.includes(name))).toEqual([]);
   });
 
-  it('gives both roles one database and one key, as those roles demand', () => {
+  it('gives both roles one database and one key, as those roles require', () => {
     expect(all(under('environment', 1), /^ +([A-Z_]+):/gm)).toEqual([
       'DATABASE_URL',
       'UMPIRE_KEK_FILE',
@@ -113,25 +113,25 @@ describe('the compose file', () => {
     for (const role of ['api', 'worker']) expect(under(role, 1)).toMatch(/<<: \*umpire[^]*<<: \*environment/);
   });
 
-  it('names hosts, volumes and secrets that it has', () => {
+  it('refers only to hosts, volumes and secrets that it defines', () => {
     const hosts = all(COMPOSE, /@([a-z]+):\d+/g);
     expect(hosts).toEqual(['postgres']);
     expect(all(under('services', 0), /volumes: \['([a-z]+):/g)).toEqual(all(under('volumes', 0), /^ {2}([a-z]+):/gm));
     expect(all(COMPOSE, /secrets: \[([a-z]+)\]/g)).toEqual(all(under('secrets', 0), /^ {2}([a-z]+):/gm));
   });
 
-  it('holds no secret itself, and its example names each that it asks for', () => {
+  it('contains no secret, and its example lists each one that it needs', () => {
     const asked = new Set(all(COMPOSE, /\$\{([A-Z_]+):\?/g));
     expect(asked).toEqual(new Set(all(textOf('docker/.env.example'), /^([A-Z_]+)=$/gm)));
     expect(all(COMPOSE, /(?:PASSWORD|TOKEN): (\S)/g).every((first) => first === '$')).toBe(true);
     expect(textOf('docker/.gitignore').split('\n')).toEqual(expect.arrayContaining(['.env', 'secrets/']));
   });
 
-  it('publishes the api and the dashboard on loopback alone', () => {
+  it('publishes the api and the dashboard on loopback only', () => {
     expect(all(COMPOSE, /ports: \[(.+)\]/g)).toEqual([`'127.0.0.1:8750:8750'`, `'127.0.0.1:3000:3000'`]);
   });
 
-  it('begins Prometheus and Grafana only where they are asked for, with files that are there', () => {
+  it('starts Prometheus and Grafana only on request, with files that exist', () => {
     for (const service of ['prometheus', 'grafana']) expect(under(service, 1)).toContain('profiles: [monitoring]\n');
     for (const service of ['api', 'worker', 'postgres']) expect(under(service, 1)).not.toContain('profiles:');
     const files = all(under('configs', 0), /file: \.\/(\S+)/g);
@@ -141,7 +141,7 @@ describe('the compose file', () => {
     expect(all(COMPOSE, /- source: (\S+)/g)).toEqual(named);
   });
 
-  it('tells the figures of the fleet to its Prometheus alone, which has an address that no other can be given', () => {
+  it('exposes the fleet metrics only to its Prometheus, which has a reserved address', () => {
     const [address = ''] = all(under('prometheus', 1), /ipv4_address: ([\d.]+)/g);
     expect(all(COMPOSE, /UMPIRE_METRICS_ALLOW: (\S+)/g)).toEqual([`${address}/32`]);
     const [subnet = '', others = ''] = ['subnet', 'ip_range'].flatMap((name) =>

@@ -15,7 +15,7 @@ const filesIn = (directory: string): string[] =>
 const textOf = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const all = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match[1] ?? '');
 
-/** Who makes findings and problems says a code first: any function does with two words or more, these with one as well. */
+/** Functions that create findings and problems take the code first. Multi-word codes match in any call, one-word codes only in these. */
 const MAKERS = [
   'error',
   'warning',
@@ -31,10 +31,10 @@ const MAKERS = [
 const CALL = new RegExp(String.raw`(?<![.@\w])\w+\(\s*(?:\d{3},\s*)?'([a-z]+(?:_[a-z0-9]+)+)'`, 'g');
 const SHORT_CALL = new RegExp(String.raw`(?<![.@\w])(?:${MAKERS.join('|')})\(\s*'(${CODE})'`, 'g');
 const PROBLEM = new RegExp(String.raw`new (?:Problem|Refusal)\(\s*(?:\d{3}|'[a-z-]+'),\s*'(${CODE})'`, 'g');
-/** Tables of rules: `code: 'x'`; a tool's `code` begins two codes (`corosync/tools/strict-tool.ts`). */
+/** Tables of rules: `code: 'x'`; a tool's `code` is the prefix of two codes (`corosync/tools/strict-tool.ts`). */
 const RULE = /\bcode: '([a-z]+(?:_[a-z0-9]+)+)'/g;
 const TOOL = /^ {2}code: '([a-z]+)',$/gm;
-/** Tables of words by code. */
+/** Tables of messages by code. */
 const WORD_TABLES = ['src/platform/ssh/ssh-failure.ts', 'src/corosync/conf/parse-faults.ts'];
 const WORDS = new RegExp(String.raw`^ {2}(${CODE}):(?=$| ['"\x60])`, 'gm');
 const STATUSES = new RegExp(String.raw`(?:^ {2}\d{3}:|\?\?) '(${CODE})',$`, 'gm');
@@ -59,7 +59,7 @@ const codesIn = (path: string): string[] => {
   ];
 };
 
-/** Figures for Prometheus have names of the same form. */
+/** Prometheus metrics have names of the same form. */
 const isMetric = (code: string): boolean => code.startsWith('umpire_');
 
 const CODES = new Set<string>([...VOTE_FINDING_CODES, ...SOURCES.flatMap(codesIn).filter((code) => !isMetric(code))]);
@@ -95,14 +95,14 @@ describe('the troubleshooting page', () => {
     ['a call', 'already_onboarded'],
     ['a call over two lines', 'job_frozen'],
     ['a rule in a table', 'auto_tie_breaker_set'],
-    ['a table of words', 'ssh_authentication_failed'],
+    ['a table of messages', 'ssh_authentication_failed'],
     ['a fault of a file', 'no_break_space'],
     ['a shell script', 'votes_missing'],
-    ['a shell script that says it by itself', 'config_not_running'],
+    ['a shell script that prints it directly', 'config_not_running'],
     ['a tool', 'quorumtool_unreadable'],
     ['a status', 'method_not_allowed'],
     ['a problem', 'token_expired'],
-  ])('is held against codes found in the source: in %s', (_, code) => {
+  ])('is checked against codes found in the source: in %s', (_, code) => {
     expect(CODES).toContain(code);
   });
 });
@@ -119,7 +119,7 @@ const linksOf = (path: string): string[] =>
   all(textOf(path), /\]\(([^)\s]+)\)/g).filter((link) => !/^[a-z]+:/.test(link));
 
 describe('the documents', () => {
-  it.each(PAGES)('%s links only to what is there', (page) => {
+  it.each(PAGES)('%s has no broken links', (page) => {
     const broken = linksOf(page).filter((link) => {
       const [path = '', anchor] = link.split('#');
       const target = path === '' ? page : relative(ROOT, join(ROOT, dirname(page), path));
@@ -128,7 +128,7 @@ describe('the documents', () => {
     expect(broken).toEqual([]);
   });
 
-  it.each(PAGES)('%s names only source files that are there', (page) => {
+  it.each(PAGES)('%s names only source files that exist', (page) => {
     const named = all(textOf(page), /`((?:src|test|docker|migrations)\/[\w./-]+)`/g);
     expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
   });
@@ -186,11 +186,11 @@ const promises = (): { sentence: string; proofs: { words: string; file: string }
 };
 
 describe('what Umpire never does', () => {
-  it('is said in sentences that are found', () => {
+  it('is stated in sentences that this test can find', () => {
     expect(promises().length).toBeGreaterThan(9);
   });
 
-  it.each(promises())('is proven by tests that are there: $sentence', ({ proofs }) => {
+  it.each(promises())('is proven by existing tests: $sentence', ({ proofs }) => {
     expect(proofs.length).toBeGreaterThan(0);
     const absent = proofs.filter(
       ({ words, file }) => !file.endsWith('.spec.ts') || !existsSync(join(ROOT, file)) || !textOf(file).includes(words),

@@ -21,7 +21,7 @@ const SCRIPT = readFileSync(join(PROJECT, 'src/node.sh'), 'utf8');
 const [, RELEASE] = /^RELEASE=(.+)$/m.exec(SCRIPT) ?? [];
 const NAME = `node-v${RELEASE}-linux-${process.arch}`;
 const MICROMAMBA = spawnSync('sh', ['-c', 'command -v micromamba'], { encoding: 'utf8' }).stdout.trim();
-const NO_MICROMAMBA = 'micromamba is not here; mamba.readthedocs.io tells how to install it';
+const NO_MICROMAMBA = 'micromamba is not installed; mamba.readthedocs.io explains how to install it';
 /** Where nothing may be skipped, its absence is a failure. */
 const isMicromambaSkipped = MICROMAMBA === '' && !process.env['CI'];
 const whyMicromambaSkipped = isMicromambaSkipped ? ` (skipped: ${NO_MICROMAMBA})` : '';
@@ -39,7 +39,7 @@ describe('src/node.sh, which finds the Node that the project runs on', () => {
     writeFileSync(path, `#!/bin/sh\n${text}`);
     chmodSync(path, 0o755);
   };
-  /** The node that runs this test, but to the script's question whether it is new enough it answers so. */
+  /** The node that runs this test, with a fixed answer to the script's version check. */
   const nodeThatIs = (newEnough: boolean): string =>
     `[ "$1" != --eval ] || exit ${newEnough ? 0 : 1}\nexec '${process.execPath}' "$@"\n`;
 
@@ -69,7 +69,7 @@ describe('src/node.sh, which finds the Node that the project runs on', () => {
   };
 
   beforeAll(async () => {
-    // As its makers pack it, with a program that stands for the hundred megabytes of the real one.
+    // Packed like the official archive, with a small stub instead of the 100 MB binary.
     programOf(join(directory, NAME, 'bin/node'), nodeThatIs(true));
     spawnSync('tar', ['--create', '--gzip', '--file', join(directory, 'archive'), '--directory', directory, NAME]);
     await new Promise<void>((resolve) => mirror.listen(0, '127.0.0.1', resolve));
@@ -79,13 +79,13 @@ describe('src/node.sh, which finds the Node that the project runs on', () => {
     rmSync(directory, { recursive: true });
   });
 
-  it("takes the machine's own where that is new enough", async () => {
+  it("uses the machine's own if it is new enough", async () => {
     const root = project({ newEnough: true });
     expect(await run(root)).toEqual({ code: 0, said: '42\n' });
     expect(realpathSync(join(root, 'node_modules/.bin/node'))).toBe(join(root, 'machine/node'));
   });
 
-  it('does so on a system without flock, and says what to do where it could bring none along', async () => {
+  it('does so on a system without flock, and says what to do if it cannot download one', async () => {
     const tools = { flock: 'exit 127\n', uname: 'case $1 in -s) echo Darwin ;; *) echo arm64 ;; esac\n' };
     expect(await run(project({ newEnough: true, tools }))).toEqual({ code: 0, said: '42\n' });
     const { code, said } = await run(project({ newEnough: false, tools }));
@@ -93,7 +93,7 @@ describe('src/node.sh, which finds the Node that the project runs on', () => {
     expect(said).toContain('None can be brought along for Darwin on arm64.\nInstall Node 24 or newer, or micromamba,');
   });
 
-  it('brings along what its makers publish where the machine has an older one, once, also for two who begin together', async () => {
+  it('downloads the official build if the machine’s is too old, only once even for two concurrent starts', async () => {
     const root = project({ newEnough: false });
     downloads = 0;
     const answers = await Promise.all([run(root), run(root)]);
@@ -102,7 +102,7 @@ describe('src/node.sh, which finds the Node that the project runs on', () => {
     expect(downloads).toBe(1);
   });
 
-  it('runs nothing that has another digest, leaves nothing of it, and says what to do', async () => {
+  it('never runs a download with the wrong digest, deletes it, and says what to do', async () => {
     const root = project({ newEnough: false, digest: '0'.repeat(64) });
     const { code, said } = await run(root);
     expect(code).toBe(1);
@@ -113,13 +113,13 @@ describe('src/node.sh, which finds the Node that the project runs on', () => {
     );
   });
 
-  it("falls back on its makers' where conda-forge does not answer", async () => {
+  it('falls back to the official build if conda-forge does not answer', async () => {
     const root = project({ newEnough: false, tools: { micromamba: 'echo "no channel" >&2; exit 1\n' } });
     expect(await run(root)).toEqual({ code: 0, said: 'bringing Node 24 along\nno channel\n42\n' });
   });
 
   it.skipIf(isMicromambaSkipped)(
-    `takes conda-forge's where it can${whyMicromambaSkipped}`,
+    `uses conda-forge's if possible${whyMicromambaSkipped}`,
     { tags: 'thorough' },
     async () => {
       expect(MICROMAMBA, NO_MICROMAMBA).not.toBe('');

@@ -11,7 +11,7 @@ import { signatures } from '../src/platform/webhook/sign.ts';
 
 const PAGE = readFileSync(join(import.meta.dirname, '..', 'docs', 'notifications.md'), 'utf8');
 
-/** The code block of this language that holds these words. */
+/** The code block in this language that contains this text. */
 const block = (language: string, words: string): string => {
   const blocks = [...PAGE.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].filter(([, found]) => found === language);
   return blocks.map(([, , code = '']) => code).find((code) => code.includes(words)) ?? '';
@@ -93,7 +93,7 @@ describe('the page on notifications shows how to check a signature', () => {
     expect(run('sh', ['-c', block('sh', 'hexkey')], env)).toBe(isGenuine ? 'genuine' : 'forged');
   });
 
-  it('and tells the pauses between attempts as they are', () => {
+  it('and states the actual delays between attempts', () => {
     const UNITS: Readonly<Record<string, number>> = { s: SECOND_MS, min: MINUTE_MS, h: HOUR_MS };
     const told = [...PAGE.matchAll(/^\| \d.* \| (\d+) (s|min|h)\b/gm)].map(
       ([, n, unit]) => Number(n) * (UNITS[unit ?? ''] ?? 0),

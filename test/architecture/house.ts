@@ -5,7 +5,7 @@ import ts from 'typescript';
 
 export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
-/** One file of the house, as the rules see it. */
+/** One source file, as the rules see it. */
 export interface HouseFile {
   /** From the project's root: `src/kernel/names.ts`. */
   readonly path: string;
@@ -13,7 +13,7 @@ export interface HouseFile {
   readonly tree: ts.SourceFile;
   /** Every node of the tree, the outer ones first. */
   readonly nodes: readonly ts.Node[];
-  /** What it imports: a path from the root for a file of the house, else the name as it stands there. */
+  /** Its imports: a path from the root for a project file, otherwise the specifier as written. */
   readonly imports: readonly string[];
 }
 
@@ -35,7 +35,7 @@ const nodesOf = (tree: ts.Node): ts.Node[] => {
   return found;
 };
 
-/** @param path where the file stands, or would stand, from the project's root */
+/** @param path the file's real or assumed path from the project's root */
 export const houseFile = (path: string, text: string): HouseFile => {
   const tree = ts.createSourceFile(path, text, ts.ScriptTarget.ESNext, true);
   const nodes = nodesOf(tree);
@@ -45,7 +45,7 @@ export const houseFile = (path: string, text: string): HouseFile => {
   return { path, text, tree, nodes, imports };
 };
 
-/** Every file below a directory whose name ends so, by its path from the project's root. */
+/** Every file below a directory with this suffix, by its path from the project's root. */
 export const pathsIn = (directory: string, end: string): string[] =>
   readdirSync(join(ROOT, directory), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith(end))

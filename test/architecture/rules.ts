@@ -1,13 +1,13 @@
 import ts from 'typescript';
 import type { HouseFile } from './house.ts';
 
-/** A rule of the house. */
+/** An architecture rule. */
 export interface HouseRule {
-  /** Reads aloud: "core imports only core". */
+  /** The rule as a sentence: "core imports only core". */
   readonly says: string;
-  /** What in this file breaks it, for a person; nothing when it is kept. */
+  /** The violations in this file, in words; empty if there are none. */
   readonly breaches: (file: HouseFile) => readonly string[];
-  /** Files that would break it: the proof that the rule sees. */
+  /** Example violations, which prove that the rule detects them. */
   readonly wouldBreak: readonly { readonly path: string; readonly text: string }[];
 }
 
@@ -47,21 +47,21 @@ const ORDER: readonly string[] = [
 /** Reports on the process itself and uses platform alone. */
 const HEALTH = 'health';
 
-/** Files that put the house together and so belong to no room. */
+/** Files that assemble the application and so belong to no room. */
 const BOOT = ['src/main.ts', 'src/create-app.ts', 'src/app.module.ts'];
 
-/** Where TypeORM may be used beside entities and stores, and why. */
+/** Where TypeORM may be used besides entities and stores, and why. */
 const TYPEORM_TOO: Readonly<Record<string, string>> = {
-  'src/entities.ts': 'foreign keys join the tables of two rooms, of which an entity knows only its own',
+  'src/entities.ts': 'foreign keys join the tables of two rooms, and an entity knows only its own',
   'src/changes/leases.ts':
     'it is the store of the leases: each of its methods is one compare-and-swap with its meaning',
 };
 
-/** Where HTTP is known beside controllers and guards, and why. */
+/** Where HTTP is known besides controllers and guards, and why. */
 const HTTP_TOO: Readonly<Record<string, string>> = {
   'src/create-app.ts': 'it starts the HTTP server',
-  'src/access/authenticate.ts': 'it looks at a request for the token guard',
-  'src/access/rate-limits.ts': 'it puts the limits on the answer for the token guard',
+  'src/access/authenticate.ts': 'it inspects a request for the token guard',
+  'src/access/rate-limits.ts': 'it adds the limits to the response for the token guard',
 };
 
 /** Runs on this machine, not on a host: the driver of a hardware token is a program. */
@@ -70,9 +70,9 @@ const PKCS11_TOOL = 'src/certificates/token/pkcs11-tool.ts';
 const isIn = (directory: string) => (path: string) => path.startsWith(`${directory}/`);
 const inKernel = isIn('src/kernel');
 const inPlatform = isIn('src/platform');
-/** What only decides, from what it is given. */
+/** Pure code that decides from its arguments alone. */
 const isRule = (path: string): boolean => /^src\/.*\/rules\//.test(path);
-/** What corosync's files, tools and daemons say, read and written without touching a host. */
+/** Code that parses and writes the formats of corosync's files, tools and daemons without touching a host. */
 const isCorosyncKnowledge = (path: string): boolean => /^src\/corosync\/(conf|facts|nss|qnetd|sbd|tools)\//.test(path);
 
 /** `src/changes/steps/x.ts` is in the room `changes`; files directly in `src` are in none. */
@@ -97,14 +97,14 @@ const isNewDateOfNow = (node: ts.Node): boolean =>
 const isNow = (node: ts.Node): boolean =>
   ts.isCallExpression(node) && ['Date.now', 'Date'].includes(node.expression.getText());
 
-/** What draws at random in Node; digests, comparisons and key objects do not. */
+/** Node's sources of randomness; digests, comparisons and key objects are deterministic. */
 const CHANCE = /^(random|generateKey|getRandomValues|webcrypto|createECDH|createDiffieHellman)/;
 
 const drawsFromCrypto = (node: ts.Node): boolean => {
   if (!ts.isImportDeclaration(node) || !/^(node:)?crypto$/.test((node.moduleSpecifier as ts.StringLiteral).text))
     return false;
   const bindings = node.importClause?.namedBindings;
-  // A whole module taken in hides what of it is used.
+  // Importing a whole module hides which parts are used.
   if (!bindings || ts.isNamespaceImport(bindings)) return true;
   return bindings.elements.some(({ name, propertyName }) => CHANCE.test((propertyName ?? name).text));
 };
@@ -157,7 +157,7 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ],
   },
   {
-    says: 'TypeORM stands in entities, stores, platform/database and migrations',
+    says: 'TypeORM is used only in entities, stores, platform/database and migrations',
     breaches: (file) => {
       const may = /\.(entity|store)\.ts$/.test(file.path) || /^(src\/platform\/database|migrations)\//.test(file.path);
       if (may || file.path in TYPEORM_TOO) return [];
@@ -190,7 +190,7 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ],
   },
   {
-    says: 'nothing imports main, the whole application or the list of all tables, but what puts the house together',
+    says: 'only the files that assemble the application import main, the whole application or the list of all tables',
     breaches: (file) =>
       BOOT.includes(file.path)
         ? []
@@ -206,13 +206,13 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     wouldBreak: [{ path: 'src/create-app.ts', text: `import './main.ts';` }],
   },
   {
-    says: 'the hour is told by platform/clock alone',
+    says: 'only platform/clock reads the time',
     breaches: (file) =>
       isIn('src/platform/clock')(file.path)
         ? []
         : [
             ...placesOf(file, (node) => isNewDateOfNow(node) || isNow(node)),
-            // A Date of a known moment only prints it, and kernel/time is where that is done.
+            // A Date built from a known time is only for formatting, which belongs in kernel/time.
             ...(file.path === 'src/kernel/time.ts'
               ? []
               : placesOf(
@@ -230,7 +230,7 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ],
   },
   {
-    says: 'chance comes from platform/crypto, and key pairs from certificates/x509/keys.ts',
+    says: 'randomness comes from platform/crypto, and key pairs from certificates/x509/keys.ts',
     breaches: (file) =>
       isIn('src/platform/crypto')(file.path) || file.path === 'src/certificates/x509/keys.ts'
         ? []
@@ -244,7 +244,7 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ],
   },
   {
-    says: 'HTTP statuses stand in controllers and platform/http alone',
+    says: 'HTTP statuses appear only in controllers and platform/http',
     breaches: (file) =>
       file.path.endsWith('.controller.ts') || isIn('src/platform/http')(file.path)
         ? []
@@ -259,7 +259,7 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ],
   },
   {
-    says: 'only controllers, what describes their answers, and what stands between a request and them know HTTP',
+    says: 'only controllers, their response descriptions and the request pipeline know HTTP',
     breaches: (file) =>
       /\.(controller|schema|guard|interceptor|filter|module)\.ts$/.test(file.path) ||
       inPlatform(file.path) ||
@@ -269,12 +269,12 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     wouldBreak: [{ path: 'src/changes/a.ts', text: `import { Problem } from '../platform/http/problem.ts';` }],
   },
   {
-    says: 'no remote command is built by a template, but where platform/ssh quotes it',
+    says: 'no remote command is built by a template, except where platform/ssh quotes it',
     breaches: (file) => (isIn('src/platform/ssh')(file.path) ? [] : placesOf(file, isCommandTemplate)),
     wouldBreak: [{ path: 'src/inventory/hosts/a.ts', text: 'const line = `sh -c "rm ${path}"`;' }],
   },
   {
-    says: 'the rooms run scripts that lie in files, never commands of their own',
+    says: 'the rooms run scripts from files, never commands of their own',
     breaches: (file) =>
       inPlatform(file.path)
         ? []
@@ -293,7 +293,7 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     wouldBreak: [{ path: 'src/kernel/a.ts', text: `export const f = (x: any): number => x;` }],
   },
   {
-    says: 'no object literal stands inside a spread: the compiler does not check its keys',
+    says: 'no object literal appears inside a spread: the compiler does not check its keys',
     breaches: (file) =>
       placesOf(file, (node) => ts.isSpreadAssignment(node) && ts.isObjectLiteralExpression(node.expression)),
     wouldBreak: [{ path: 'src/a.ts', text: `const alert = { ...{ ...base, urgancy: 2 } };` }],
@@ -329,5 +329,5 @@ export const HOUSE_RULES: readonly HouseRule[] = [
   },
 ];
 
-/** Places that a rule lets off, each with its reason. */
+/** Exemptions from the rules, each with its reason. */
 export const LET_OFF: readonly Readonly<Record<string, string>>[] = [HTTP_TOO, TYPEORM_TOO];

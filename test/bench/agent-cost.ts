@@ -10,9 +10,9 @@ import { Lab, labObstacle } from '../lab/lab.ts';
 import { spokenProgress } from '../lab/progress.ts';
 
 /*
- * What the agent costs the node it runs on, against a bare loop. At its usual intervals, with everything well: processor seconds an
+ * What the agent costs the node it runs on, against a bare loop. At its usual intervals, on a healthy cluster: CPU seconds per
  * hour and memory of the agent's unit, and on the same node in the same minutes those of a unit that only starts `corosync-quorumtool -s`
- * as often as the agent looks. The time of every process that a unit has started is counted, as the kernel adds it to the one that waits
+ * as often as the agent probes. The time of every process that a unit has started is counted, as the kernel adds it to the one that waits
  * for it; what corosync and qdevice spend on their answers is not. `npm run bench -- agent [--minutes 5]`.
  */
 const RESULT = 'bench-results/agent-cost.json';
@@ -23,7 +23,7 @@ const AGENT = 'umpire-agent';
 const LOOP = 'bare-loop';
 /** `glance_every` of src/corosync/scripts/agent.sh. */
 const EVERY_S = 3;
-/** The agent's second report comes within its first minute at a moment of its own; from then on all is as it stays. */
+/** The agent sends its second report at some point in its first minute; after that it is in a steady state. */
 const SETTLE_MS = 70_000;
 const SAMPLE_MS = 1_000;
 const HOUR_MS = 3_600_000;
@@ -40,7 +40,7 @@ if (obstacle !== null) {
 interface Task {
   readonly pid: number;
   readonly parent: number;
-  /** Its own, and that of all it has started and waited for. */
+  /** Including all children that it has waited for. */
   readonly cpuS: number;
   readonly rssKib: number;
 }
@@ -78,7 +78,7 @@ const mainPidOf = async (node: LabHost, unit: string): Promise<number> => {
 /** What a unit did in the whole time that it was watched. */
 interface Cost {
   readonly cpuSecondsPerHour: number;
-  /** Between two looks, which is nearly always; and the most that was met. */
+  /** Between two probes, which is nearly all the time; and the peak. */
   readonly rssKib: { readonly usual: number; readonly most: number };
 }
 
@@ -127,7 +127,7 @@ const inside = async (minutes: number): Promise<void> => {
     const [agent, loop] = await watch(node, [AGENT, LOOP], minutes);
     if (!agent || !loop) throw new Error('both were watched');
     const { state } = await service.client.vote(clusterId);
-    if (state !== 'ok') throw new Error(`the cluster was ${state}: this is not the cost while all is well`);
+    if (state !== 'ok') throw new Error(`the cluster was ${state}: this is not the cost on a healthy cluster`);
     report(agent, loop, minutes);
   } finally {
     await service.stop();
@@ -137,11 +137,11 @@ const inside = async (minutes: number): Promise<void> => {
 const report = (agent: Cost, loop: Cost, minutes: number): void => {
   const ratio = Number((agent.cpuSecondsPerHour / loop.cpuSecondsPerHour).toFixed(2));
   const told = ({ cpuSecondsPerHour, rssKib }: Cost): string =>
-    `${cpuSecondsPerHour.toFixed(1)} s of a processor an hour (${(cpuSecondsPerHour / 36).toFixed(3)} %), ` +
+    `${cpuSecondsPerHour.toFixed(1)} s of CPU per hour (${(cpuSecondsPerHour / 36).toFixed(3)} %), ` +
     `${(rssKib.usual / 1024).toFixed(1)} MiB, at most ${(rssKib.most / 1024).toFixed(1)} MiB`;
   process.stdout.write(
     `the agent:                             ${told(agent)}\n` +
-      `corosync-quorumtool -s, each ${EVERY_S} s, alone: ${told(loop)}\n` +
+      `corosync-quorumtool -s, every ${EVERY_S} s, alone: ${told(loop)}\n` +
       `ratio of the processor time: ${ratio} (over ${minutes} minutes)\n`,
   );
   mkdirSync('bench-results', { recursive: true });

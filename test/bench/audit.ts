@@ -7,9 +7,9 @@ import type { AuditEvent } from '../../src/audit/rules/event.ts';
 import type { Clock, Instant } from '../../src/kernel/time.ts';
 
 /*
- * What the tree costs whoever writes audit events: `npm run build && npm run bench -- audit`. Units of work of 1, 10 and 300 events pass
+ * What the tree adds to writing audit events: `npm run build && npm run bench -- audit`. Units of work of 1, 10 and 300 events pass
  * through the built service's audit log with the tree, and in the same run through the same database's unit of work that only inserts
- * the same rows. And how long a proof takes of a log so long.
+ * the same rows. Also measures how long a proof takes for a log of that size.
  */
 const DIST = join(import.meta.dirname, '../../dist');
 const built = async <T>(path: string): Promise<T> => (await import(join(DIST, path))) as T;
@@ -86,7 +86,7 @@ const withoutTree = (events: number): Promise<void> =>
 const took = async (work: (events: number) => Promise<void>, unit: number): Promise<number> => {
   const begun = performance.now();
   const units = Math.ceil(EVENTS / unit);
-  // As many at a time as share a commit on a busy day.
+  // The number of events that share a commit under heavy load.
   for (let at = 0; at < units; at += 50)
     await Promise.all(Array.from({ length: Math.min(50, units - at) }, () => work(unit)));
   return performance.now() - begun;

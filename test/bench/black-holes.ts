@@ -10,16 +10,16 @@ import { Lab, labObstacle } from '../lab/lab.ts';
 import { spokenProgress } from '../lab/progress.ts';
 
 /*
- * Onboarding one healthy cluster alone, against the same while fifty clusters with an arbiter each swallow packets. Every one
- * of the fifty is being looked at, verified by a job and planned for at that moment. Rounds of both in turn; medians.
+ * Onboarding one healthy cluster alone, against the same while fifty clusters with an arbiter each drop packets. Every one
+ * of the fifty is being probed, verified by a job and planned for at that moment. Rounds of both in turn; medians.
  */
 const ROUNDS = 5;
 const HOLES = 50;
 const RESULT = 'bench-results/black-holes.json';
 const GOAL = 1.2;
-/** Registered hosts are told apart by address and port; the one host that swallows packets stands behind all of these. */
+/** Registered hosts are told apart by address and port; the one host that drops packets is behind all of these. */
 const FIRST_PORT = 2_000;
-/** By then at the latest; a verification waits for 40 s. Where not all of the fifty may run at once, some still stand in line. */
+/** The upper limit; a verification waits for 40 s. If the fifty cannot all run at once, some are still queued. */
 const SETTLE_MS = 15_000;
 
 const obstacle = labObstacle();
@@ -35,7 +35,7 @@ interface Row {
   readonly id: string;
 }
 
-/** Registers the fifty, as far as the API does that by itself: nobody answers there who could be onboarded. */
+/** Registers the fifty through the API. They cannot be onboarded, since no host answers. */
 const registerHoles = async (client: Client, lab: Lab, inventory: Inventory): Promise<string[]> => {
   const { address, fingerprint } = lab.cluster('hole').nodes[0] ?? lab.arbiter;
   let port = FIRST_PORT;
@@ -56,7 +56,7 @@ const registerHoles = async (client: Client, lab: Lab, inventory: Inventory): Pr
   );
 };
 
-/** Writes down that they are onboarded, while the service is dead. */
+/** Records them as onboarded while the service is stopped. */
 const takeForOnboarded = ({ dataDirectory }: Service): void => {
   const database = new Sqlite(join(dataDirectory, 'umpire.sqlite'));
   const device = JSON.stringify({ algorithm: 'ffsplit', votes: 1 });
@@ -69,19 +69,19 @@ const takeForOnboarded = ({ dataDirectory }: Service): void => {
   database.close();
 };
 
-/** The first request after a restart may go out on a connection to the process before, and come back as reset. */
+/** The first request after a restart may go out on a connection to the previous process, and be reset. */
 const answering = async (client: Client): Promise<void> => {
   while ((await client.ask('GET', '/readyz').catch(() => null)) === null) await wait(50);
 };
 
-/** Has everything that the service does wait on each of the fifty: a job, a plan, and the looks that it makes by itself. */
+/** Makes every kind of work wait on each of the fifty: a job, a plan, and the periodic probes. */
 const waitOnHoles = async (client: Client, clusterIds: readonly string[]): Promise<void> => {
   for (const clusterId of clusterIds) await client.post('/v1/jobs', { kind: 'verify', clusterId });
   for (const clusterId of clusterIds) {
     const plan = client.ask('POST', '/v1/jobs', { kind: 'onboard', clusterId, dryRun: true });
     void plan.catch(() => undefined);
   }
-  // Measured is what waiting costs others, not what fifty jobs cost that begin at once.
+  // This measures what waiting costs other work, not the cost of starting fifty jobs at once.
   const until = performance.now() + SETTLE_MS;
   const allWait = async (): Promise<boolean> => {
     const { items } = await client.get<{ items: JobView[] }>('/v1/jobs?kind=verify&limit=500');
@@ -98,7 +98,7 @@ const cpuMs = ({ pid }: Service): number => {
 
 interface Round {
   readonly ms: number;
-  /** What the service itself used meanwhile: it tells work from a busy machine. */
+  /** The service's own CPU time, which distinguishes real work from a busy machine. */
   readonly serviceCpuMs: number;
 }
 
@@ -132,8 +132,7 @@ const done = (job: JobView): void => {
   if (job.state !== 'done') throw new Error(`${job.kind} ended ${job.state}: ${job.finding?.message}`);
 };
 
-const told = (round: Round | undefined): string =>
-  `${round?.ms.toFixed(0)} ms (${round?.serviceCpuMs} ms of processor)`;
+const told = (round: Round | undefined): string => `${round?.ms.toFixed(0)} ms (${round?.serviceCpuMs} ms of CPU)`;
 
 const inside = async (): Promise<void> => {
   const lab = await Lab.attach();
@@ -143,12 +142,12 @@ const inside = async (): Promise<void> => {
   for (let index = 0; index < ROUNDS; index += 1) {
     alone.push(await round(lab, false));
     beside.push(await round(lab, true));
-    process.stdout.write(`round ${index + 1}: alone ${told(alone.at(-1))}, beside the holes ${told(beside.at(-1))}\n`);
+    process.stdout.write(`round ${index + 1}: alone ${told(alone.at(-1))}, with black holes ${told(beside.at(-1))}\n`);
   }
   const [aloneMs, besideMs] = [alone, beside].map((rounds) => median(rounds.map(({ ms }) => ms)));
   const ratio = (besideMs ?? NaN) / (aloneMs ?? NaN);
   process.stdout.write(
-    `one healthy cluster onboarded: alone ${aloneMs?.toFixed(0)} ms, beside ${HOLES} that swallow packets ${besideMs?.toFixed(0)} ms ` +
+    `one healthy cluster onboarded: alone ${aloneMs?.toFixed(0)} ms, beside ${HOLES} that drop packets ${besideMs?.toFixed(0)} ms ` +
       `(medians of ${ROUNDS}): ${ratio.toFixed(2)} times as long, at most ${GOAL} is the goal\n`,
   );
   mkdirSync('bench-results', { recursive: true });

@@ -12,9 +12,9 @@ import { onRecord } from './fleet-load/record.ts';
 import { seed } from './fleet-load/seed.ts';
 
 /*
- * The service under the reports and looks of a whole fleet, for some minutes: `npm run build && npm run bench -- fleet-load
+ * The service under the reports and probes of a whole fleet, for some minutes: `npm run build && npm run bench -- fleet-load
  * [--clusters 10000] [--minutes 10] [--profile] [--outage]`. The built service in a process of its own on SQLite, the fleet in
- * another: two nodes a cluster that report every 60 s over HTTP, qnetds of 200 clusters each that are looked at every 10 s over SSH; with
+ * another: two nodes a cluster that report every 60 s over HTTP, qnetds of 200 clusters each that are probed every 10 s over SSH; with
  * `--outage` none of them has its clusters any more while it is measured. See docs/metrics.md.
  */
 const { values } = parseArgs({
@@ -27,9 +27,9 @@ const { values } = parseArgs({
 });
 const [CLUSTERS, MINUTES] = [Number(values.clusters), Number(values.minutes)];
 const MINUTE_MS = 60_000;
-/** By then each arbiter was looked at, so that no cluster is taken for one that is not well. */
+/** By then each arbiter has been probed, so no cluster is mistaken for unhealthy. */
 const FIRST_LOOKS_MS = 12_000;
-/** Each node has reported twice then, and each cluster was judged: what is new with the first report costs more than what comes after. */
+/** By then each node has reported twice and each cluster has been evaluated. A first report costs more than later ones. */
 const SETTLE_MS = 120_000;
 const GOALS = { lagP99Ms: 50, listP99Ms: 100, rssGrowth: 1.1 };
 const RESULT = 'bench-results/fleet-load.json';
@@ -40,7 +40,7 @@ if (!existsSync('dist/.built')) {
   process.exit(69);
 }
 
-/** The service with somebody in its process who tells how it is. */
+/** The service with in-process instrumentation. */
 const watched = async (dataDirectory: string) => {
   let hear: (report: ServiceReport) => void = () => undefined;
   const begun = performance.now();
@@ -73,7 +73,7 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
   writeFileSync(agentsFile, JSON.stringify(agents));
   const { service, ask, startMs } = await watched(dataDirectory);
   try {
-    console.log(`${CLUSTERS} clusters, ${agents.length} agents; the service was there after ${startMs.toFixed(0)} ms`);
+    console.log(`${CLUSTERS} clusters, ${agents.length} agents; the service was ready after ${startMs.toFixed(0)} ms`);
     await wait(FIRST_LOOKS_MS);
     generator.begin(service.client.url, agentsFile);
     const lists = new Lists(service.client);
@@ -168,7 +168,7 @@ try {
     (listMs['all']?.p99 ?? Infinity) > GOALS.listP99Ms ? 'lists are slow' : '',
     rssMb.last > GOALS.rssGrowth * rssMb.half ? 'memory grows' : '',
   ];
-  const inAnOutage = [record.states['ok'] ? 'clusters without their arbiter are taken for well' : ''];
+  const inAnOutage = [record.states['ok'] ? 'clusters without their arbiter are reported as healthy' : ''];
   const missed = [record.lost > 0 ? 'reports were lost' : '', ...(values.outage ? inAnOutage : onEachDay)].filter(
     (text) => text !== '',
   );

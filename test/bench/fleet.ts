@@ -1,6 +1,6 @@
 /**
  * How long the fleet's summary, a month's availability and a scrape take over many clusters on SQLite, and how long they
- * hold everybody else up: `node test/bench/fleet.ts [clusters]`. Needs the service built; writes bench-results/fleet.json.
+ * block other work: `node test/bench/fleet.ts [clusters]`. Needs the service built; writes bench-results/fleet.json.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +18,7 @@ const DAY = 86_400_000;
 
 type Row = Readonly<Record<string, string | number | null>>;
 
-/** Inserts rows; columns that must be filled and are not given get what says nothing. */
+/** Inserts rows, filling omitted required columns with neutral values. */
 const inserter = (database: Database.Database) => {
   const columns = (table: string) =>
     database.pragma(`table_info(${table})`) as { name: string; type: string; notnull: 0 | 1; dflt_value: unknown }[];
@@ -37,7 +37,7 @@ const inserter = (database: Database.Database) => {
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
 
-/** One in fifty is not well. No arbiter is on record, so that nobody tries to reach any host. */
+/** One in fifty is unhealthy. No arbiter is registered, so the service contacts no host. */
 const fill = (file: string): { clusterId: string } => {
   const database = new Database(file);
   database.pragma('foreign_keys = OFF');
@@ -103,12 +103,12 @@ const fill = (file: string): { clusterId: string } => {
   return { clusterId: clusters[0]?.id ?? '' };
 };
 
-/** The service as it was built, in this process, so that its work is measured apart from everybody else's on the machine. */
+/** The built service, run in this process so that its work is measured apart from other load on the machine. */
 const built = async <T>(file: string): Promise<T> => (await import(join(PROJECT, 'dist/src', file))) as T;
 
 interface Figures {
   readonly cpuMs: number;
-  /** The longest time that nothing else got a turn. */
+  /** The longest time that the event loop was blocked. */
   readonly longestBlockMs: number;
 }
 
@@ -117,7 +117,7 @@ const cpuMs = (): number => {
   return (user + system) / 1_000;
 };
 
-/** Of several times the median; time is the main thread's own, so that a busy machine does not count. */
+/** The median of several runs, in CPU time of the main thread, so that a busy machine does not affect it. */
 const measure = async (name: string, rounds: number, work: () => Promise<unknown>): Promise<Figures> => {
   const figures: Figures[] = [];
   for (let round = 0; round < rounds; round += 1) {
@@ -164,7 +164,7 @@ const data = mkdtempSync(join(tmpdir(), 'umpire-bench-fleet-'));
 const env = { UMPIRE_DATA: data, UMPIRE_ADMIN_TOKEN: TOKEN, UMPIRE_RATE_LIMIT_PER_MINUTE: '1000000' };
 const umpire = await createApp(readConfig(env).config, { log: { write: () => undefined } });
 try {
-  // Behind its back, and measured before its next sweep, a minute after the start, would plan looks at all of them.
+  // Seeded directly, and measured before the next sweep, a minute after startup, schedules probes of them all.
   const { clusterId } = fill(join(data, 'umpire.sqlite'));
   const use = <T>(token: unknown): T => umpire.app.get<T>(token, { strict: false });
   const everybody = { scope: { kind: 'all' } };

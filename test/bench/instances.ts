@@ -16,7 +16,7 @@ const CLUSTERS_EACH = 5;
 const INSTANCES = 50;
 const RESULT = 'bench-results/instances.json';
 const WATCHED_MS = 60_000;
-/** After jobs the arbiter is also looked at for conformance and certificates, once each; a minute of that is no minute of every day. */
+/** After jobs, the arbiter gets one conformance check and one certificate scan, so that minute is not typical. */
 const SETTLED_MS = 150_000;
 const NAMES = Array.from({ length: CUSTOMERS * CLUSTERS_EACH }, (_, index) => `b${index + 1}`);
 
@@ -28,9 +28,9 @@ interface Cost {
   readonly processes: number;
   /** Proportional set size of all qnetd processes, in KiB: what they share counts once. */
   readonly pssKiB: number;
-  /** Of a core: what the qnetd processes took. */
+  /** The share of a core used by the qnetd processes. */
   readonly qnetdCores: number;
-  /** Of a core: what all processes of the arbiter took, looks over SSH included. */
+  /** The share of a core used by all processes on the arbiter, including SSH probes. */
   readonly hostCores: number;
 }
 
@@ -63,7 +63,7 @@ const costOf = async (lab: Lab): Promise<Cost> => {
   };
 };
 
-/** All clusters at one qnetd, the way of before. */
+/** The baseline: all clusters on one qnetd. */
 const shared = async (lab: Lab): Promise<Cost> => {
   const service = await Service.start();
   try {
@@ -78,7 +78,7 @@ const shared = async (lab: Lab): Promise<Cost> => {
 
 interface Restart {
   readonly instance: number;
-  /** Of nodes that the restarted instance serves, and of all others. */
+  /** For nodes that the restarted instance serves, and for all others. */
   readonly withoutVote: { readonly own: number; readonly others: number };
   readonly inquorateMs: number;
 }
@@ -150,7 +150,7 @@ const restartShown = ({ instance, withoutVote, inquorateMs }: Restart): string =
 
 const staysWithin = ({ withoutVote, inquorateMs }: Restart): boolean => withoutVote.others === 0 && inquorateMs === 0;
 
-/** Each figure is told once it is known. */
+/** Each figure is printed as soon as it is known. */
 const measure = async (): Promise<void> => {
   const lab = await Lab.attach();
   const { few, many, restarts } = await own(lab);

@@ -17,8 +17,8 @@ import { localSigner } from '../../src/certificates/x509/signer.ts';
 import { toolRates } from './issue/tools.ts';
 
 /*
- * How much of the processor an issued certificate costs, against the bare signature of the same key in the same run, and
- * against what other tools make of the same.
+ * How much CPU time an issued certificate costs, against the bare signature of the same key in the same run, and
+ * against other tools doing the same work.
  * `node test/bench/issue.ts` prints a table and writes ./bench-results/issue.json.
  */
 
@@ -53,7 +53,7 @@ const must = <T>(result: Result<T>): T => {
   throw new Error(result.findings.map(({ message }) => message).join(' '));
 };
 
-/** Seconds of processor, in all threads, that the work took. */
+/** The CPU seconds that the work took, across all threads. */
 const cpuSeconds = async (work: () => Promise<void> | void): Promise<number> => {
   const before = process.cpuUsage();
   await work();
@@ -94,7 +94,7 @@ const issueMany = async (issuer: Issuer, nodeKey: KeyPair, times: number): Promi
   await Promise.all(Array.from({ length: IN_FLIGHT }, worker));
 };
 
-/** The longest the event loop stood still while single certificates were issued with pauses between them. */
+/** The longest the event loop was blocked while single certificates were issued with pauses between them. */
 const longestBlockOfRoundMs = async (issuer: Issuer, nodeKey: KeyPair): Promise<number> => {
   const delay = monitorEventLoopDelay({ resolution: 1 });
   delay.enable();
@@ -112,7 +112,7 @@ const longestBlockMs = async (issuer: Issuer, nodeKey: KeyPair): Promise<number>
   return rounds.sort((a, b) => a - b)[Math.floor(ROUNDS / 2)] ?? Number.NaN;
 };
 
-/** The cheapest of several rounds, in which both take turns: a busy neighbour of the processor's caches only adds. */
+/** The cheapest of several alternating rounds, since contention for CPU caches can only add time. */
 const measure = async ({ caKey, certificates, goal }: Goal): Promise<Row> => {
   const caPair = await generateKeys(caKey);
   const nodeKey = await generateKeys('rsa2048');
@@ -136,7 +136,7 @@ const measure = async ({ caKey, certificates, goal }: Goal): Promise<Row> => {
   };
 };
 
-/** Lets the engine compile what is measured: a service that runs for months has done so. */
+/** Warms up the JIT compiler, as in a long-running service. */
 const warmUp = async (): Promise<void> => {
   const pair = await generateKeys('p256');
   await issueMany(await issuerOf(pair), pair, 10_000);

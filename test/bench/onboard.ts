@@ -35,7 +35,7 @@ const timed = async (work: () => Promise<unknown>): Promise<number> => {
   return performance.now() - begun;
 };
 
-/** So many at a time, as a person with a shell script would. */
+/** This many at a time, as an administrator's shell script would. */
 const inTurns = async (
   names: readonly string[],
   atOnce: number,
@@ -57,7 +57,7 @@ interface Measured {
 const measureStock = async (lab: Lab): Promise<Measured> => {
   const oneMs: number[] = [];
   for (let round = 0; round < ROUNDS; round += 1) {
-    // A fresh arbiter each time, as for ours: one that still knows the cluster lets it wait for its heartbeat to end.
+    // A fresh arbiter each time, as for ours: one that still knows the cluster makes it wait for its heartbeat to time out.
     await lab.reset('arbiter');
     await prepareStockArbiter(lab);
     await lab.reset('one');
@@ -119,7 +119,7 @@ const begun = async (service: Service, lab: Lab): Promise<Inventory> => {
   return inventory;
 };
 
-/** The dry run that stands before every onboarding. */
+/** The dry run that precedes every onboarding. */
 const plan = async (service: Service, clusterId: string): Promise<void> => {
   const { allowed } = await service.client.post<{ allowed: boolean }>('/v1/jobs', {
     kind: 'onboard',

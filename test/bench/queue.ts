@@ -1,6 +1,4 @@
-/**
- * How many wakes a second the queue passes in memory, in PostgreSQL and in Redis: `node test/bench/queue.ts [wakes]`.
- */
+/** How many wake-ups a second the queue handles in memory, in PostgreSQL and in Redis: `node test/bench/queue.ts [wakes]`. */
 import { PostgresServer } from '../unit/platform/postgres-server.ts';
 import { inMemory, inPostgres, inRedis, Opened, type Store } from '../unit/platform/queue/stores.ts';
 

@@ -18,14 +18,14 @@ import { openPipeline, register, type RegisteredInstance, type RegisteredNode } 
 /*
  * How many readings a second pass from their raw text through the parsers into states on disk, without HTTP, against the bare
  * driver that writes just the same rows in as many transactions in the same run: `npm run build && npm run bench -- readings
- * [CLUSTERS]`. Each node reports every 60 s, each arbiter is looked at every 10 s. Once as it is on most days: of
- * one cluster in fifty something else is said in each minute. And once where every single reading says something else.
+ * [CLUSTERS]`. Each node reports every 60 s, each arbiter is probed every 10 s. One run is a typical day, on which
+ * one cluster in fifty changes each minute. In the other, every single reading differs.
  */
 const CLUSTERS = Number(process.argv[2] ?? 1_000);
 const MINUTES = 5;
 const STEPS = 6;
 const STEP_MS = 10_000;
-/** As many nodes report at one time. */
+/** The number of nodes that report at once. */
 const IN_FLIGHT = 50;
 const GOAL = 0.25;
 const RESULT = 'bench-results/readings.json';
@@ -42,7 +42,7 @@ const { clock, database, statements, keep, freshness, spent } = pipeline;
 const { instances, nodes } = await register(database, CLUSTERS);
 
 const always: Fortune = (_cluster, minute) => (minute % 2 === 0 ? 'without-arbiter' : 'well');
-/** Every other cluster, so that an arbiter lists something else at each look. */
+/** Every other cluster, so that an arbiter lists something different at each probe. */
 const alternating: Fortune = (cluster, step) => ((cluster + step) % 2 === 0 ? 'without-arbiter' : 'well');
 
 const reportOf = (node: RegisteredNode, index: number, condition: Condition): NewReading => {
@@ -76,7 +76,7 @@ const delay = monitorEventLoopDelay({ resolution: 1 });
 let minute = 0;
 let readings = 0;
 
-/** So many at a time, as reports come in. */
+/** This many at a time, as reports come in. */
 const inFlight = async (work: readonly NewReading[]): Promise<void> => {
   const left = [...work].reverse();
   const one = async (): Promise<void> => {
@@ -86,7 +86,7 @@ const inFlight = async (work: readonly NewReading[]): Promise<void> => {
   readings += work.length;
 };
 
-/** What is said in one minute; the texts are made outside of what is measured. */
+/** One minute's output, generated outside the measurement. */
 const passMinute = async (day: Day): Promise<number> => {
   minute += 1;
   let took = 0;
@@ -110,7 +110,7 @@ const passMinute = async (day: Day): Promise<number> => {
 const median = (values: readonly number[]): number =>
   [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
 
-/** A copy of the database as it stands, for the bare driver to go on from. */
+/** A copy of the database as it stands, for the bare driver to continue from. */
 const copyOfAll = (): string => {
   const copy = join(directory, 'bare.sqlite');
   const source = new Sqlite(file);
@@ -120,7 +120,7 @@ const copyOfAll = (): string => {
   return copy;
 };
 
-/** Each minute passes first through the service and then through the bare driver, so that both meet the same machine. */
+/** Each minute passes first through the service and then through the bare driver, so that both run under the same load. */
 const measure = async (name: string, day: Day) => {
   await passMinute(day);
   const copy = copyOfAll();

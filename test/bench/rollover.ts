@@ -20,7 +20,7 @@ const measureStock = async (lab: Lab): Promise<Measured> => {
   for (const cluster of CLUSTERS) await setUpByStockFlow(lab, cluster);
   return watchedRounds(lab, CLUSTERS, 1, async () => {
     for (const cluster of CLUSTERS) await removeByStockFlow(lab, cluster);
-    // A new CA is a new database here: its tool makes one only where none is.
+    // A new CA needs a new database here: the tool only creates one if none exists.
     await lab.arbiter.run('systemctl stop corosync-qnetd; rm -rf /etc/corosync/qnetd/nssdb');
     await prepareStockArbiter(lab);
     for (const cluster of CLUSTERS) await setUpByStockFlow(lab, cluster);

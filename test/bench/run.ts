@@ -26,7 +26,7 @@ const about = (name: string): string => {
 
 const fileOf = (name: string): string => join(import.meta.dirname, `${name}.ts`);
 
-/** The name itself, or the only one that begins with what is given. */
+/** The exact name, or the only one with this prefix. */
 const chosen = (given: string): string | undefined => {
   const [first, ...more] = benches.filter((bench) => bench === given || bench.startsWith(`${given}-`));
   return benches.includes(given) ? given : more.length === 0 ? first : undefined;

@@ -2,7 +2,7 @@ import { spawn, type ChildProcess, type StdioOptions } from 'node:child_process'
 import { once } from 'node:events';
 import type { Lab } from '../lab/lab.ts';
 
-/** As long as the service itself takes for its shutdown at most, and a little more. */
+/** Slightly longer than the service's maximum shutdown time. */
 const END_MS = 25_000;
 
 export interface ChildOptions {
@@ -16,11 +16,11 @@ export class Child {
 
   /** @param argv the program's file, and its arguments */
   constructor(lab: Lab, argv: readonly string[], { env = {}, stdio }: ChildOptions) {
-    // prctl(2), PR_SET_PDEATHSIG: the signal comes also when we are killed with no chance to end anything.
+    // prctl(2), PR_SET_PDEATHSIG: the signal is sent even if we are killed with no chance to clean up.
     const dieWithUs = ['setpriv', '--pdeathsig', 'TERM', '--', process.execPath, ...argv];
     const [program = '', ...args] = lab.network.inController(dieWithUs);
     this.process = spawn(program, args, { stdio, detached: true, env: { PATH: process.env['PATH'], ...env } });
-    // What cannot even start ends at once; `ended` tells of it.
+    // A program that fails to start ends at once; `ended` reports that.
     this.process.on('error', () => undefined);
   }
 
@@ -33,8 +33,8 @@ export class Child {
   }
 
   /**
-   * Waits until it prints a line like this.
-   * @throws Error when it ends before, or not in time
+   * Waits until it prints a matching line.
+   * @throws Error if it exits first, or on timeout
    */
   async says(line: RegExp, withinMs: number): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
@@ -50,12 +50,12 @@ export class Child {
       await promise;
     } finally {
       clearTimeout(timer);
-      // Goes on reading, so that it never waits for us to take what it prints.
+      // Keep reading, so that it never blocks on its output.
       this.process.off('exit', onEnd).off('error', onEnd).stdout?.off('data', onData).resume();
     }
   }
 
-  /** SIGTERM, and after 25 s SIGKILL; returns when it is gone. */
+  /** SIGTERM, and after 25 s SIGKILL; returns when it has exited. */
   async end(): Promise<void> {
     if (this.ended !== null) return;
     const gone = once(this.process, 'exit');

@@ -9,7 +9,7 @@ import { play } from './play.ts';
  * UMPIRE_LAB names its lab (default: demo).
  */
 const { once } = parseArgs({ options: { once: { type: 'boolean', default: false } } }).values;
-/** As a shell has it for a program that SIGINT ended. */
+/** The shell's exit code for a program killed by SIGINT. */
 const EXIT_INTERRUPTED = 130;
 
 const obstacle = machineObstacle();
@@ -22,8 +22,8 @@ const stop = new AbortController();
 const say = spokenProgress();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.on(signal, () => {
-    // npm passes Ctrl-C on to us, to whom the terminal has sent it as well: the second is no more impatient than the first.
-    if (!stop.signal.aborted) say('ending; what is under way is finished first');
+    // Both the terminal and npm send us Ctrl-C, so a second signal must not force an exit.
+    if (!stop.signal.aborted) say('stopping; waiting for work in progress');
     stop.abort();
   });
 }
@@ -36,7 +36,7 @@ const show = (text: string): void => void process.stdout.write(`${text}\n`);
 try {
   await play({ labName: process.env['UMPIRE_LAB'] ?? 'demo', once, say, show, stop: stop.signal, cleanup });
 } catch (failure) {
-  // What fails after the stop fails because of it.
+  // Failures after the stop are caused by it.
   if (!stop.signal.aborted) failures.push(failure);
 }
 await cleanup.disposeAsync().catch((failure: unknown) => failures.push(failure));

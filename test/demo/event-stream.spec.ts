@@ -14,7 +14,7 @@ async function* asStream(pieces: readonly string[]): AsyncGenerator<string> {
 }
 
 describe('A stream of events', () => {
-  it('is cut into names and data', async () => {
+  it('is split into names and data', async () => {
     const stream = 'id: 1\nevent: step\ndata: {"name":"reload"}\n\nid: 2\nevent: job\ndata: {"state":"done"}\n\n';
     expect(await read([stream])).toEqual([
       { event: 'step', data: '{"name":"reload"}' },
@@ -22,21 +22,21 @@ describe('A stream of events', () => {
     ]);
   });
 
-  it('may have comments, which say nothing', async () => {
+  it('ignores comments', async () => {
     expect(await read([': still here\n\nevent: job\ndata: 1\n\n: still here\n\n'])).toEqual([
       { event: 'job', data: '1' },
     ]);
   });
 
-  it('has no event in what was not ended by a blank line', async () => {
+  it('drops an event that does not end with a blank line', async () => {
     expect(await read(['event: job\ndata: 1\n'])).toEqual([]);
   });
 
-  it('joins the lines of data, and calls what has no name a message (WHATWG HTML, 9.2.6)', async () => {
+  it('joins data lines and names an unnamed event "message" (WHATWG HTML, 9.2.6)', async () => {
     expect(await read(['data: one\ndata:two\n\n'])).toEqual([{ event: 'message', data: 'one\ntwo' }]);
   });
 
-  it('is the same in whatever pieces it arrives', async () => {
+  it('gives the same events however it is chunked', async () => {
     const stream = ': hello\n\nid: 1\nevent: step\ndata: {"a":1}\n\nevent: job\ndata: {"b":2}\n\n';
     const whole = await read([stream]);
     const cuts = fc.array(fc.nat(stream.length), { maxLength: 10 });

@@ -1,10 +1,10 @@
-/** One event of a stream as WHATWG HTML, 9.2, has it: its name, and its data still as text. */
+/** A server-sent event (WHATWG HTML, 9.2): its name and unparsed data. */
 export interface StreamedEvent {
   readonly event: string;
   readonly data: string;
 }
 
-/** Cuts a text/event-stream into its events, whatever pieces it arrives in; comments and ids are passed over. */
+/** Splits a text/event-stream into events, however it is chunked. Ignores comments and ids. */
 export async function* eventsOf(pieces: AsyncIterable<string>): AsyncGenerator<StreamedEvent> {
   let rest = '';
   for await (const piece of pieces) {

@@ -12,8 +12,8 @@ export interface Following {
 }
 
 /**
- * Asks for a job and tells every step as the service's event stream does, to the job's end.
- * @throws Error where the job is refused or does not end `done`
+ * Requests a job and prints each step from the event stream until the job ends.
+ * @throws Error if the job is refused or does not end `done`
  */
 export const runAndTell = async (
   client: Client,

@@ -33,11 +33,11 @@ const job: JobView = {
 };
 
 describe('The line of a step', () => {
-  it('names its host as people know it, and how long it took', () => {
+  it('shows the host name and the duration', () => {
     expect(stepLine(step, NAMES)).toBe('  start-qdevice        duo-1    done in 1.3 s');
   });
 
-  it('keeps a subject that is no host', () => {
+  it('keeps a subject that is not a host', () => {
     expect(stepLine({ ...step, subject: 'duo' }, NAMES)).toContain(' duo ');
   });
 
@@ -47,11 +47,11 @@ describe('The line of a step', () => {
     );
   });
 
-  it.each(['pending', 'running', 'undoing'])('is not there while it is %s', (state) => {
+  it.each(['pending', 'running', 'undoing'])('is omitted while the step is %s', (state) => {
     expect(stepLine({ ...step, state, endedAt: null }, NAMES)).toBeNull();
   });
 
-  it.each(['undone', 'undo-failed'])('is there when it is %s', (state) => {
+  it.each(['undone', 'undo-failed'])('is printed when the step is %s', (state) => {
     expect(stepLine({ ...step, state }, NAMES)).toContain(state);
   });
 });
@@ -61,7 +61,7 @@ describe('The line of a job', () => {
     expect(jobLine('onboard duo', job)).toBe('onboard duo: done in 4.0 s');
   });
 
-  it('says why it did not end well', () => {
+  it('says why it did not succeed', () => {
     expect(jobLine('onboard duo', { ...job, state: 'undone', finding: FINDING })).toBe(
       'onboard duo: undone in 4.0 s (qdevice did not start.)',
     );

@@ -2,12 +2,11 @@ import type { JobView } from '../e2e/client.ts';
 
 export type StepView = JobView['steps'][number];
 
-/** States in which a step has come to an end of its own, so that there is something to tell. */
+/** Final states of a step, which are worth printing. */
 const TOLD = ['done', 'failed', 'undone', 'undo-failed'];
 
 /**
- * What to tell when a step has changed: its name, its host by the name that people know, how it went and how long it took;
- * null while it is only under way.
+ * The line for a changed step: its name, host name, outcome and duration. Null while it is still running.
  * @param hostNames by address
  */
 export const stepLine = (step: StepView, hostNames: ReadonlyMap<string, string>): string | null => {
@@ -17,7 +16,7 @@ export const stepLine = (step: StepView, hostNames: ReadonlyMap<string, string>)
   return `  ${step.name.padEnd(20)} ${subject.padEnd(8)} ${step.state}${took(step)}${why}`;
 };
 
-/** How a job ended, how long it took, and where it did not end `done` why. */
+/** A job's outcome and duration, and the reason if it did not end `done`. */
 export const jobLine = (title: string, job: JobView): string =>
   `${title}: ${job.state}${took(job)}${job.finding ? ` (${job.finding.message})` : ''}`;
 

@@ -14,22 +14,22 @@ import { tryNext } from './try-next.ts';
 import { voteTable, type ClusterVote } from './vote-table.ts';
 import { allAreOk, watchVotes, type Clusters } from './votes.ts';
 
-/** Two nodes, four, and three, whose onboarding asks for the risk of an odd number to be accepted. */
+/** Clusters of two, four and three nodes. Onboarding the last one requires accepting the risk of an odd node count. */
 const CLUSTERS = ['duo:2', 'quad:4', 'trio:3'];
 const OPTIONS: Readonly<Record<string, Record<string, unknown>>> = { trio: { acceptOddNodeRisk: true } };
-/** Each side of a vote is looked at again within this time. */
+/** Each side of a vote is read again within this time. */
 const VOTES_MS = 60_000;
 
 export interface Demo {
   readonly labName: string;
-  /** End with the first table. */
+  /** Exit after the first table. */
   readonly once: boolean;
-  /** How far it is, line by line. */
+  /** Progress, line by line. */
   readonly say: Progress;
-  /** What it has to show. */
+  /** Results. */
   readonly show: (text: string) => void;
   readonly stop: AbortSignal;
-  /** Takes what there is to be taken away at the end, whatever the end is. */
+  /** Registers cleanup to run however the demo ends. */
   readonly cleanup: AsyncDisposableStack;
 }
 
@@ -41,7 +41,7 @@ interface Stage {
 }
 
 /**
- * The demo from an empty machine to three votes, and then for as long as `stop` is not given.
+ * Runs the demo from an empty machine to three votes, then keeps running until `stop` fires.
  * @throws Error that says what failed; the reason of `stop` when that came first
  */
 export const play = async (demo: Demo): Promise<void> => {
@@ -50,7 +50,7 @@ export const play = async (demo: Demo): Promise<void> => {
   try {
     await perform(demo, stage);
   } catch (failure) {
-    // A service that died is told of, rather than the request that it left unanswered; its end may be noticed a moment later.
+    // Report that the service died rather than the unanswered request. Its exit may be noticed a moment later.
     await pause(300);
     throw stage.service.fault === null ? failure : new Error(stage.service.fault, { cause: failure });
   }
@@ -66,17 +66,17 @@ const perform = async (demo: Demo, stage: Stage): Promise<void> => {
   await keepShowing(demo, stage, clusters);
 };
 
-/** Makes sure of the lab's name, its packages and the service's build. */
+/** Checks the lab's name, its packages and the service's build. */
 const prepare = async ({ labName, say, stop }: Demo): Promise<void> => {
   if (existsSync(new LabPaths(labName).run)) {
     const down = `UMPIRE_LAB=${labName} npm run lab -- down`;
-    throw new Error(`there is a lab named ${labName}, of a demo that runs or was killed; this takes it away: ${down}`);
+    throw new Error(`a lab named ${labName} already exists, from a running or killed demo; remove it with: ${down}`);
   }
-  say('looking whether Debian packages are missing');
+  say('checking for missing Debian packages');
   const obstacle = await installLab();
   stop.throwIfAborted();
   if (obstacle !== null) throw new Error(obstacle);
-  say('looking whether the service has to be built');
+  say('checking whether the service needs a build');
   const exitCode = await buildWhenStale();
   stop.throwIfAborted();
   if (exitCode !== 0) throw new Error('the service does not build');
@@ -87,7 +87,7 @@ const setStage = async ({ labName, say, stop, cleanup }: Demo): Promise<Stage> =
   say(`booting an arbiter and the nodes of ${CLUSTERS.map((spec) => spec.split(':')[0]).join(', ')}`);
   const lab = await Lab.up({ name: labName, clusters: CLUSTERS, arbiter: 'fresh', progress: say });
   cleanup.defer(async () => {
-    say('taking the hosts away');
+    say('removing the hosts');
     await lab.down();
   });
   stop.throwIfAborted();
@@ -128,7 +128,7 @@ interface PlanView {
   readonly findings: readonly Finding[];
 }
 
-/** Tells what an onboarding would do and what it warns of, before anything is touched. */
+/** Prints what an onboarding would do and what it warns of, before anything is touched. */
 const tellPlan = async (
   client: Client,
   name: string,
@@ -136,7 +136,7 @@ const tellPlan = async (
   say: Progress,
 ): Promise<void> => {
   const { steps, findings } = await client.post<PlanView>('/v1/jobs', { ...request, dryRun: true });
-  const accepted = OPTIONS[name] === undefined ? '' : `, asked for with ${JSON.stringify(OPTIONS[name])}`;
+  const accepted = OPTIONS[name] === undefined ? '' : `, requested with ${JSON.stringify(OPTIONS[name])}`;
   say(`onboard ${name}: ${steps.length} steps planned${accepted}`);
   for (const { severity, message } of findings) if (severity !== 'info') say(`  ${severity}: ${message}`);
 };

@@ -16,7 +16,7 @@ const HOST = '127.0.0.1';
 const PORT = 8750;
 const READY_MS = 30_000;
 
-/** The built service in the lab's network, on a data directory of its own, with a way in from the machine. */
+/** The built service in the lab's network, on its own data directory, with a tunnel from the machine. */
 export class ServiceInLab {
   /** Where the machine reaches it. */
   readonly url: string;
@@ -54,7 +54,7 @@ export class ServiceInLab {
     return started;
   }
 
-  /** What of it has ended though it should run, with the end of the log; null while all is well. */
+  /** Which process has exited unexpectedly, with the tail of the log; null while all are running. */
   get fault(): string | null {
     const [service, tunnelEnd] = this.#children.map((child) => child.ended);
     if (service) return `the service ${service}\n${endOfLog(this.#directory)}`;
@@ -66,7 +66,7 @@ export class ServiceInLab {
     return logIn(this.#directory);
   }
 
-  /** Ends the service and the way in, and removes its data. */
+  /** Stops the service and the tunnel, and removes the data. */
   async stop(): Promise<void> {
     this.#entrance.close();
     for (const child of this.#children) await child.end();
@@ -89,7 +89,7 @@ const launch = (lab: Lab, directory: string, adminToken: string): Child => {
   }
 };
 
-/** The service's usual port where it is free, any other where something else listens there. */
+/** The service's usual port if it is free, otherwise any free port. */
 const entranceTo = async (path: string): Promise<Server> => {
   const server = await tunnel({ host: HOST, port: PORT }, { path }).catch((failure: NodeJS.ErrnoException) => {
     if (failure.code !== 'EADDRINUSE') throw failure;

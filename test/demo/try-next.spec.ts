@@ -15,20 +15,20 @@ describe('What to try next', () => {
   });
 
   it.each(['poweroff duo-1', 'poweron duo-1', 'cut arbiter', 'heal arbiter', 'list'])(
-    'is a line to be copied: %s',
+    'offers a line to copy: %s',
     (words) => {
       expect(text).toContain(`UMPIRE_LAB=demo npm run lab -- ${words}\n`);
     },
   );
 
-  it('has the vote for a curl that needs nothing filled in', () => {
+  it('offers a ready-to-run curl command for the vote', () => {
     const curl = text.split('\n').find((line) => line.includes('curl'));
     expect(curl).toMatch(
       /curl -s -H 'Authorization: Bearer made-for-this-test' http:\S+\/v1\/clusters\/019aa000-\S+\/vote$/,
     );
   });
 
-  it('fits a terminal in height', () => {
+  it('fits the height of a terminal', () => {
     expect(text.split('\n').length).toBeLessThan(20);
   });
 });

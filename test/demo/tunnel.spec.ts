@@ -36,7 +36,7 @@ describe('A tunnel of two parts with a unix socket between them', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it('carries bytes both ways, and each side’s goodbye on its own', async () => {
+  it('carries bytes both ways and closes each direction separately', async () => {
     await open((socket) => void socket.pipe(socket));
     const megabyte = Buffer.alloc(1_000_000, 'umpire');
     const client = connect({ host: HOST, port, allowHalfOpen: true });
@@ -44,7 +44,7 @@ describe('A tunnel of two parts with a unix socket between them', () => {
     expect((await buffer(client)).equals(megabyte)).toBe(true);
   });
 
-  it('carries what comes piece by piece, without waiting for more', async () => {
+  it('forwards each chunk without waiting for more', async () => {
     await open((socket) => void socket.write('first'));
     const client = connect({ host: HOST, port });
     const [piece] = (await once(client, 'data')) as [Buffer];
@@ -62,7 +62,7 @@ describe('A tunnel of two parts with a unix socket between them', () => {
     expect(await Promise.all(echoes)).toEqual(['one', 'two', 'three']);
   });
 
-  it('lets the server know when the client has gone', async () => {
+  it('lets the server know when the client disconnects', async () => {
     const { promise: closed, resolve } = Promise.withResolvers<void>();
     await open(
       (socket) =>
@@ -78,7 +78,7 @@ describe('A tunnel of two parts with a unix socket between them', () => {
     await closed;
   });
 
-  it('ends a connection whose server is not there, and stays open for the next one', async () => {
+  it('closes a connection if the server is down, and accepts the next one', async () => {
     await open((socket) => void socket.pipe(socket));
     const [, , server] = servers;
     server?.close();

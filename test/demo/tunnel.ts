@@ -4,7 +4,7 @@ import { connect, createServer, type NetConnectOpts, type Server, type Socket } 
 /** Where to listen: a TCP address, or a unix socket, which belongs to no network namespace. */
 export type Entrance = { readonly host: string; readonly port: number } | { readonly path: string };
 
-/** Carries each connection made to `entrance` to `exit`, both ways, and says nothing of its own. */
+/** Forwards each connection from `entrance` to `exit`, unchanged and in both directions. */
 export const tunnel = async (entrance: Entrance, exit: NetConnectOpts): Promise<Server> => {
   const server = createServer({ allowHalfOpen: true }, (inner) =>
     join(inner, connect({ ...exit, allowHalfOpen: true })),
@@ -14,7 +14,7 @@ export const tunnel = async (entrance: Entrance, exit: NetConnectOpts): Promise<
   return server;
 };
 
-/** One end's goodbye reaches the other end, and so does its sudden death. */
+/** Pass both a clean close and an abort on to the other end. */
 const join = (one: Socket, other: Socket): void => {
   one.pipe(other);
   other.pipe(one);

@@ -40,14 +40,14 @@ const UNKNOWN: VoteView = {
 };
 
 describe('The table of votes', () => {
-  it('has a row for each cluster under heads that name what it shows', () => {
+  it('has column headings and a row for each cluster', () => {
     expect(voteTable([{ cluster: 'duo', vote: OK }]).split('\n')).toEqual([
       'CLUSTER  NODES          STATE  VOTES   QUORUM  ARBITER  SURVIVES  WITHOUT ARBITER',
       'duo      2 of 2 online  ok     3 of 3  2       ack      1 loss    0 losses',
     ]);
   });
 
-  it('keeps its columns under each other whatever they hold', () => {
+  it('keeps its columns aligned whatever they contain', () => {
     const [head = '', ...rows] = voteTable([
       { cluster: 'a-long-name', vote: OK },
       { cluster: 'b', vote: { ...UNKNOWN, findings: [] } },
@@ -56,7 +56,7 @@ describe('The table of votes', () => {
     expect(rows.map((row) => row.slice(column, column + 6))).toEqual(['3 of 3', '? of ?']);
   });
 
-  it('says why a state is not ok, and passes over what is only told', () => {
+  it('says why a state is not ok, and omits informational findings', () => {
     const lines = voteTable([
       { cluster: 'duo', vote: AT_RISK },
       { cluster: 'quad', vote: OK },
@@ -65,7 +65,7 @@ describe('The table of votes', () => {
     expect(lines[1]).toContain('1 of 2 online  at-risk  2 of 3');
   });
 
-  it('never shows what nobody knows as a figure', () => {
+  it('never shows an unknown value as a number', () => {
     const row = voteTable([{ cluster: 'duo', vote: UNKNOWN }]).split('\n')[1] ?? '';
     expect(row).toMatch(/unknown +\? of \? +\? +unknown +\? losses +\? losses$/);
     expect(row).toContain('0 of 2 online');

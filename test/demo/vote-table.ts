@@ -1,6 +1,6 @@
 import type { VoteView } from '../e2e/client.ts';
 
-/** A cluster, and its vote as the service answered it. */
+/** A cluster, and its vote as the service returned it. */
 export interface ClusterVote {
   readonly cluster: string;
   readonly vote: VoteView;
@@ -35,7 +35,7 @@ const cells = ({ cluster, vote }: ClusterVote): readonly string[] => [
   losses(vote.lossesSurvived.withoutArbiter),
 ];
 
-/** Nobody knows: said as such, and never as 0. */
+/** Show an unknown value as unknown, never as 0. */
 const figure = (votes: number | null): string => (votes === null ? '?' : String(votes));
 
 const losses = (count: number | null): string => `${figure(count)} ${count === 1 ? 'loss' : 'losses'}`;

@@ -11,7 +11,7 @@ export type Clusters = ReadonlyMap<string, string>;
 export const votesOf = (client: Client, clusters: Clusters): Promise<ClusterVote[]> =>
   Promise.all([...clusters].map(async ([cluster, id]) => ({ cluster, vote: await client.vote(id) })));
 
-/** The votes about every second, for as long as somebody takes them. */
+/** Yields the votes about once a second until the caller stops. */
 export async function* watchVotes(
   client: Client,
   clusters: Clusters,

@@ -33,12 +33,12 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
       const value = await ask();
       const took = performance.now() - begun;
       if (isSo(value)) return [value, took];
-      if (took > withinMs) throw new Error(`not so within ${withinMs} ms: ${JSON.stringify(value)}`);
+      if (took > withinMs) throw new Error(`condition not met within ${withinMs} ms: ${JSON.stringify(value)}`);
       await new Promise((resolve) => setTimeout(resolve, 100));
     }
   };
 
-  it('is put on every node by a job, without an inquorate moment, and is heard before that is done (invariant 1)', async () => {
+  it('is installed on every node by a job, with no inquorate moment, and reports before the job ends (invariant 1)', async () => {
     const { inventory, client, lab } = world();
     expect((await inventory.prepareArbiter()).state).toBe('done');
     id = await inventory.register('duo');
@@ -55,7 +55,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect(await vote()).toMatchObject({ state: 'ok', findings: [] });
   });
 
-  it('shows its token to nobody on the node, and may do next to nothing there', async () => {
+  it('hides its token from other users of the node, and has almost no privileges', async () => {
     const node = world().lab.host('duo-1');
     expect((await node.run('stat -c "%a %U" /etc/umpire-agent /etc/umpire-agent/curl.conf')).stdout).toBe(
       '700 root\n600 root\n',
@@ -75,10 +75,10 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect(status).toMatch(/^Seccomp:\s+2$/m);
   });
 
-  /** It takes 3 to 5 s where the machine has nothing else to do. */
+  /** This takes 3 to 5 s on an idle machine. */
   const FALLS_WITHIN_MS = 20_000;
 
-  it('has the state fall within seconds when qdevice stops, by its word alone: nobody else reaches the node', async () => {
+  it('lowers the state within seconds when qdevice stops, even if the service cannot reach the node', async () => {
     const { client, lab } = world();
     const node = lab.host('duo-2');
     await lab.refuse('duo-2', 22);
@@ -94,7 +94,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect(items.length).toBeGreaterThan(0);
   });
 
-  it('does not raise it again by itself: that takes a look of ours (invariant 21)', async () => {
+  it('cannot raise the state again: that takes a reading by the service (invariant 21)', async () => {
     const { client, lab } = world();
     const taken = await metric('taken');
     await lab.host('duo-2').run('systemctl start corosync-qdevice');
@@ -111,7 +111,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     await until(vote, ({ state }) => state === 'ok', 30_000);
   });
 
-  it('counts on over a reboot, with higher numbers than before', async () => {
+  it('continues with higher sequence numbers after a reboot', async () => {
     const node = world().lab.host('duo-2');
     const number = async () => Number(await node.readFile('/var/lib/umpire-agent/sequence'));
     const last = await number();
@@ -127,7 +127,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect(await metric('replayed')).toBe(0);
   });
 
-  it('can say the same twice, which changes nothing (invariant 21)', async () => {
+  it('can repeat a report, which changes nothing (invariant 21)', async () => {
     const { client, lab } = world();
     const node = lab.host('duo-1');
     const token = /ump_\S+(?=")/.exec(await node.readFile('/etc/umpire-agent/curl.conf'))?.[0] ?? '';
@@ -150,7 +150,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect((await vote()).state).toBe('ok');
   });
 
-  it('leaves no trace when a job takes it away', async () => {
+  it('leaves no trace when a job removes it', async () => {
     const { client, lab } = world();
     const { result: job } = await watched(world(), ['duo'], () => client.run({ kind: 'remove-agent', clusterId: id }));
     expect(job.state, stepsOf(job)).toBe('done');
@@ -164,7 +164,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect((await vote()).sources.map(({ source }) => source)).not.toContain('push');
   });
 
-  it('goes with the device when the cluster is off-boarded (invariant 27)', async () => {
+  it('is removed with the device when the cluster is off-boarded (invariant 27)', async () => {
     const { client, inventory, lab } = world();
     const options = { reportTo: REPORT_TO };
     expect((await client.run({ kind: 'install-agent', clusterId: id, options })).state).toBe('done');

@@ -18,17 +18,17 @@ const arbiter = ({ arbiter: host }: Scene): LabHost => host;
 
 const withoutRestart = '/run/systemd/system/corosync-qnetd.service.d/stay-away.conf';
 const OPTIONS = '/etc/default/corosync-qnetd';
-/** Beyond the life of a node's certificate, within that of qnetd's own and of its CA. */
+/** Longer than the lifetime of a node's certificate, shorter than that of qnetd's and the CA's. */
 const EXPIRED_S = 500 * 86_400;
 
-/** Brings qnetd back, and has every device call it at once: by itself one takes up to ten seconds. */
+/** Brings qnetd back and makes every device reconnect at once, which otherwise takes up to ten seconds. */
 const comeBack = async ({ arbiter: host, lab }: Scene, line: string): Promise<void> => {
   await host.run(line);
   const nodes = lab.clusters.flatMap(({ nodes: own }) => own);
   await Promise.all(nodes.map((node) => node.run('systemctl restart corosync-qdevice')));
 };
 
-/** What befalls the arbiter, and with it every cluster. */
+/** Situations that affect the arbiter, and therefore every cluster. */
 export const OF_THE_ARBITER: readonly Situation[] = [
   {
     name: 'qnetd is stopped',
@@ -42,7 +42,7 @@ export const OF_THE_ARBITER: readonly Situation[] = [
     withinS: SOON,
   },
   {
-    name: 'qnetd was killed and stays away',
+    name: 'qnetd was killed and stays down',
     cause: async ({ arbiter: host }) => {
       await host.writeFile(withoutRestart, '[Service]\nRestart=no\n');
       await host.run('systemctl daemon-reload && systemctl kill --signal=KILL corosync-qnetd');
@@ -62,7 +62,7 @@ export const OF_THE_ARBITER: readonly Situation[] = [
     name: 'qnetd hangs',
     cause: ({ arbiter: host }) => host.pause('corosync-qnetd'),
     heal: ({ arbiter: host }) => host.resume('corosync-qnetd'),
-    // Until a node misses the vote, nobody has shown a fault.
+    // There is no evidence of a fault until a node misses the vote.
     fact: isWithoutVote,
     states: ['at-risk'],
     findings: ['arbiter_unreadable'],
@@ -90,7 +90,7 @@ export const OF_THE_ARBITER: readonly Situation[] = [
     withinS: SOON,
   },
   {
-    name: 'the certificates of all nodes have expired, and qnetd was started anew',
+    name: 'the certificates of all nodes have expired, and qnetd was restarted',
     cause: async ({ arbiter: host }) => {
       await host.setClockOffset(EXPIRED_S);
       await host.run('systemctl restart corosync-qnetd');
@@ -106,7 +106,7 @@ export const OF_THE_ARBITER: readonly Situation[] = [
     withinS: SOON,
   },
   {
-    name: 'qnetd takes clients without TLS again, and a stranger says that it is a node',
+    name: 'qnetd accepts clients without TLS again, and a stranger claims to be a node',
     ...plainly(),
     fact: lists(/Node ID 3:/),
     states: ['at-risk'],
@@ -134,7 +134,7 @@ export const OF_THE_ARBITER: readonly Situation[] = [
   },
 ];
 
-/** Somebody edits qnetd's options, and somebody else comes in by that door. */
+/** An edit of qnetd's options lets an unauthorised client in. */
 function plainly(): Pick<Situation, 'cause' | 'heal'> {
   const stranger = visits(({ cluster, arbiter: host }) => Imposter.withoutTls(cluster.name, 3, host));
   let before = '';

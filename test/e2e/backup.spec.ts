@@ -13,7 +13,7 @@ const NODE_DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const STOLEN = '/root/stolen';
 const REFUSED = expect.stringContaining('REVOKED_CERT_ALERT') as string;
 
-describeWorld('A backup that is restored', {}, (world) => {
+describeWorld('A restored backup', {}, (world) => {
   let duo = '';
   let pair = '';
   /** A job that is under way while the backup is made. */
@@ -24,7 +24,7 @@ describeWorld('A backup that is restored', {}, (world) => {
   const tried = async (node: LabHost, database: string, cluster = 'duo'): Promise<string> =>
     (await node.run(['sh', '-c', TRY, 'try', database, world().lab.arbiter.address, '5403', cluster])).stdout;
 
-  /** Revokes what a node shows. A restart of qnetd has it read the new list at once, which else takes it a minute. */
+  /** Revokes a node's current certificate. Restarting qnetd makes it read the new list at once instead of within a minute. */
   const revoke = async (clusterId: string, nodeId: number): Promise<JobView> => {
     const { client, lab } = world();
     const { id } = await client.post<JobView>('/v1/jobs', { kind: 'revoke', clusterId, options: { nodeId } });
@@ -38,7 +38,7 @@ describeWorld('A backup that is restored', {}, (world) => {
     return client.jobEnd(id, { timeoutMs: 200_000 });
   };
 
-  it('is made while the service runs, and a job too', async () => {
+  it('is taken while the service is running a job', async () => {
     const { client, inventory, service } = world();
     done(await inventory.prepareArbiter());
     [duo, pair] = [await inventory.register('duo'), await inventory.register('pair')];
@@ -63,7 +63,7 @@ describeWorld('A backup that is restored', {}, (world) => {
     expect(await tried(thief, STOLEN)).toEqual(REFUSED);
   });
 
-  it('leaves no job frozen: what was under way ends by itself (invariants 6, 8, 15)', async () => {
+  it('leaves no job frozen: interrupted jobs end on their own (invariants 6, 8, 15)', async () => {
     const { client, service } = world();
     const live = join(service.dataDirectory, 'umpire.sqlite');
     await service.kill();
@@ -74,7 +74,7 @@ describeWorld('A backup that is restored', {}, (world) => {
     expect(['done', 'undone'], stepsOf(job)).toContain(job.state);
   });
 
-  it('takes no revocation back: the next one is added to it, by the first job of its cluster (invariant 27)', async () => {
+  it('loses no revocation: the first job of the cluster adds to the existing list (invariant 27)', async () => {
     const { lab } = world();
     done(await revoke(duo, 2));
     expect(await tried(lab.host('duo-1'), STOLEN)).toEqual(REFUSED);
@@ -82,9 +82,9 @@ describeWorld('A backup that is restored', {}, (world) => {
     expect(await tried(lab.host('pair-1'), NODE_DATABASE, 'pair')).toBe('accepted\n');
   });
 
-  it('lets the other cluster change as well, whose vote stands', async () => {
+  it('allows changes to the other cluster too, which keeps its vote', async () => {
     const { client, lab } = world();
-    // The test before restarted qnetd, so the vote may still be on its way back.
+    // The previous test restarted qnetd, so the vote may still be on its way back.
     await until('pair has its vote', async () => (await client.vote(pair)).state === 'ok', {
       withinMs: 90_000,
       everyMs: 500,

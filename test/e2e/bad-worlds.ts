@@ -19,29 +19,29 @@ import type { World } from './world.ts';
 /** A world in which `duo`, or another cluster, must not be onboarded. */
 export interface BadWorld {
   readonly reason: string;
-  /** Of the findings that must be there; of the first, the words that say what to do. */
+  /** The expected findings, and the advice expected in the first one. */
   readonly codes: readonly [string, ...string[]];
   readonly says: RegExp;
   /** The host that the first finding must name; otherwise it is about the cluster, or about all hosts. */
   readonly on?: string;
   readonly cluster?: string;
   readonly options?: Record<string, unknown>;
-  /** What is registered otherwise than it is. */
+  /** How the registration differs from reality. */
   readonly registration?: (world: World) => Promise<Record<string, unknown>> | Record<string, unknown>;
   readonly spoil?: (world: World) => Promise<unknown>;
   readonly mend?: (world: World) => Promise<unknown>;
-  /** Nodes that the test itself takes down or cuts off: nobody watches their quorum. */
+  /** Nodes that the test itself takes down or cuts off: their quorum is not watched. */
   readonly down?: readonly string[];
 }
 
 /** Where corosync-qdevice looks for its certificates. */
 const NSS = '/etc/corosync/qdevice/net/nssdb';
-/** Odd clusters are onboarded only by those who accept the risk; the others do not mind. */
+/** Clusters with an odd node count need the risk accepted; for others the option has no effect. */
 export const ACCEPTED = { acceptOddNodeRisk: true };
 
 export const duo = ({ lab }: World): readonly LabHost[] => lab.cluster('duo').nodes;
 
-/** An option that a device excludes, on all nodes and in force: corosync 3.1.7 takes every one of them at a reload. */
+/** An option that is incompatible with a device, active on all nodes. corosync 3.1.7 applies each of them on reload. */
 const excluded = (line: string, code: string): BadWorld => ({
   reason: `corosync.conf says ${line}`,
   codes: [code],
@@ -50,19 +50,19 @@ const excluded = (line: string, code: string): BadWorld => ({
   mend: (world) => reload(duo(world), removeLine(line)),
 });
 
-/** A file on one node that somebody else made, and its end. */
+/** Creates a foreign file on one node, and removes it afterwards. */
 const leftover = (path: string): Pick<BadWorld, 'spoil' | 'mend'> => ({
   spoil: ({ lab }) => lab.host('duo-2').writeFile(path, 'somebody was here\n'),
   mend: ({ lab }) => lab.host('duo-2').run(['rm', path]),
 });
 
-/** A clock that is ahead by so many seconds, or behind where negative. */
+/** A clock that is ahead by this many seconds, or behind if negative. */
 const fast = (host: string, seconds: number): Pick<BadWorld, 'spoil' | 'mend'> => ({
   spoil: ({ lab }) => lab.host(host).setClockOffset(seconds),
   mend: ({ lab }) => lab.host(host).setClockOffset(0),
 });
 
-/** The nodes of `duo` with another login than the one that opens them. */
+/** The nodes of `duo`, registered with the wrong login. */
 const loggingIn = async (world: World, login: Record<string, unknown>): Promise<Record<string, unknown>> => {
   const { id } = await world.client.post<{ id: string }>('/v1/ssh-credentials', { name: 'another login', ...login });
   return { nodes: duo(world).map((node) => ({ ...world.inventory.nodeOf(node), credentialId: id })) };
@@ -74,7 +74,7 @@ export const arbiterAt = async ({ client, inventory }: World, name: string, host
   return (await client.post<{ id: string }>('/v1/arbiters', place)).id;
 };
 
-/** Leaves so little room on the disks of all hosts, which lie on one tmpfs; null gives them their room back. */
+/** Leaves only this much free space on all hosts, which share one tmpfs; null restores it. */
 const leaveFree = async ({ lab }: World, freeKiB: number | null): Promise<void> => {
   const { stdout } = await command(['df', '--output=used', '-k', lab.paths.run]);
   const size = freeKiB === null ? '50%' : `${String(Number(stdout.split('\n')[1]) + freeKiB)}k`;
@@ -90,7 +90,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     spoil: async ({ lab }) => {
       await lab.host('duo-2').powerOff();
       await untilItSees(lab.host('duo-1'), 1);
-      // As for whoever has not spoken to it for a while: a remembered hardware address would make it a timeout instead.
+      // Simulate a long silence: a cached hardware address would cause a timeout instead.
       await command(['ip', 'neigh', 'flush', 'to', lab.host('duo-2').address]);
     },
     mend: ({ lab }) => lab.host('duo-2').powerOn(),
@@ -113,7 +113,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     mend: ({ lab }) => lab.heal(),
   },
   {
-    reason: 'the sshd of a node takes the connection and says nothing (invariant 28)',
+    reason: 'the sshd of a node accepts the connection and stays silent (invariant 28)',
     codes: ['ssh_connect_timeout'],
     says: /Check the address/,
     on: 'duo-2',
@@ -153,7 +153,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     down: ['duo-2'],
   },
   {
-    reason: 'a node too few is registered',
+    reason: 'one node is not registered',
     codes: ['node_set_differs', 'membership_differs'],
     says: /Register all nodes/,
     cluster: 'trio',
@@ -166,7 +166,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     }),
   },
   {
-    reason: 'corosync.conf lists a node more than is registered',
+    reason: 'corosync.conf lists one more node than is registered',
     codes: ['node_set_differs'],
     says: /Register all nodes/,
     spoil: (world) => rewrite(duo(world), addLine('nodelist', 'node {\n nodeid: 3\n ring0_addr: 10.77.1.3\n }')),
@@ -186,7 +186,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     mend: (world) => reload(duo(world)),
   },
   {
-    reason: 'corosync runs another version than its file’s',
+    reason: 'corosync runs a different version than its file has',
     codes: ['config_not_running'],
     says: /reload or repair it first/,
     spoil: (world) => rewrite(duo(world), newer),
@@ -215,7 +215,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     mend: (world) => rewrite(duo(world), (text) => text.replace(/quorum \{\n$/, '')),
   },
   {
-    reason: 'somebody’s NSS database is on a node',
+    reason: 'a foreign NSS database is on a node',
     codes: ['foreign_nss_database'],
     says: /Move it away/,
     on: 'duo-2',
@@ -310,7 +310,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     registration: () => ({ name: 'duet' }),
   },
   {
-    reason: 'the cluster’s name has other letter cases',
+    reason: 'the cluster’s name differs in case',
     codes: ['cluster_name_differs'],
     says: /letter for letter/,
     registration: () => ({ name: 'Duo' }),
@@ -342,7 +342,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     mend: ({ lab }) => lab.host('duo-2').run('cat /root/kept >/etc/machine-id && rm /root/kept'),
   },
   {
-    reason: 'a plain cluster is registered as Proxmox VE’s',
+    reason: 'a plain cluster is registered as Proxmox VE',
     codes: ['not_pve'],
     says: /registered as "pve"/,
     registration: () => ({ kind: 'pve' }),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { describeWorld, stepsOf, watched } from './world.ts';
 
-describeWorld('Hosts on which nothing is installed, through a sudoer', { user: 'umpire' }, (world) => {
+describeWorld('Hosts with nothing installed, managed through sudo', { user: 'umpire' }, (world) => {
   it('installs corosync-qnetd on the arbiter and replaces the CA that the package made', async () => {
     const { inventory, lab } = world();
     expect((await lab.arbiter.run('dpkg-query -W corosync-qnetd', { allowFailure: true })).exitCode).not.toBe(0);
@@ -10,7 +10,7 @@ describeWorld('Hosts on which nothing is installed, through a sudoer', { user: '
     expect(job.steps.map((step) => step.name)).toContain('install-packages');
     const database = await lab.arbiter.run('readlink /etc/corosync/qnetd/nssdb');
     expect(database.stdout).toMatch(/^nssdb\.umpire-/);
-    // Debian's postinst makes a CA with its key there: it is kept aside, and serves nobody.
+    // Debian's postinst creates a CA and its key there. It is set aside and unused.
     expect((await lab.arbiter.run('ls /etc/corosync/qnetd')).stdout).toMatch(/nssdb\.umpire-\S+\.before/);
     expect((await lab.arbiter.run('ls -A /var/lib/umpire', { allowFailure: true })).stdout.trim()).toBe('');
   });

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import type { JobView } from './client.ts';
 import { describeWorld, stepsOf } from './world.ts';
 
-/** Of a step whose host swallows packets: 20 s until the silence is noticed, and one more try with 10 s to dial. */
+/** For a step whose host drops packets: 20 s to notice the silence, plus one retry with 10 s to connect. */
 const STEP_MS = 60_000;
-/** To the end of the job: six tries of an undo with 10 s to dial each, and 16 s between them. */
+/** Until the job ends: six undo attempts with 10 s each to connect, and 16 s between them. */
 const END_MS = 150_000;
 
-describeWorld('A host that swallows packets', {}, (world) => {
-  it('while a long command runs on it ends the step within a minute and the job within two and a half; back again, all is undone (invariant 28)', async () => {
+describeWorld('A host that drops packets', {}, (world) => {
+  it('while a long command runs on it ends the step within a minute and the job within two and a half; once it is back, everything is undone (invariant 28)', async () => {
     const { lab, client, inventory } = world();
     expect((await inventory.prepareArbiter()).state).toBe('done');
     const clusterId = await inventory.register('raw');

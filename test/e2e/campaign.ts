@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { until } from '../lab/waiting.ts';
 import type { Client } from './client.ts';
 
-/** A campaign once it is so; a service that is away meanwhile is waited for. */
+/** Waits until a campaign meets the condition, even across a service outage. */
 export const campaignOnce = async <Campaign>(
   client: Client,
   id: string,
@@ -15,6 +15,6 @@ export const campaignOnce = async <Campaign>(
     if (campaign) seen.push(campaign);
     return campaign !== null && isSo(campaign);
   };
-  await until('the campaign is not so', look, { withinMs, everyMs: 200 });
+  await until('the campaign has not reached the expected state', look, { withinMs, everyMs: 200 });
   return seen.at(-1) ?? expect.fail('no campaign');
 };

@@ -5,10 +5,10 @@ import { voteGaps } from './vote-gaps.ts';
 import { describeWorld, stepsOf, treesOf, watched } from './world.ts';
 
 const NAMES = Array.from({ length: 10 }, (_, index) => `k${index + 1}`);
-/** All of them are of one customer here. */
+/** All clusters belong to one customer here. */
 const PACE = { perArbiter: 3, perCustomer: 3 };
 const CAMPAIGN_MS = 240_000;
-/** Before the tools of Debian in the path of a script. */
+/** Comes before Debian's tools in a script's PATH. */
 const FALSE_CERTUTIL = '/usr/local/bin/certutil';
 
 interface CampaignView {
@@ -29,7 +29,7 @@ const start = (client: Client, selector: object): Promise<CampaignView> =>
 
 const once = (client: Client, id: string, isSo: (campaign: CampaignView) => boolean): Promise<CampaignView> =>
   campaignOnce(client, id, isSo, CAMPAIGN_MS);
-/** Nothing is begun any more, and what was under way has ended. */
+/** No new job starts, and the running ones have ended. */
 const isOver = ({ state, progress }: CampaignView): boolean =>
   state !== 'running' && progress.members['under-way'] === 0;
 
@@ -78,7 +78,7 @@ describeWorld('A campaign', {}, (world) => {
     expect(waves).toEqual([0, 1, 1, 2, 2, 2, 2, 3, 3, 3]);
   });
 
-  it('goes on by itself where a service was killed in the middle of it (invariants 8, 20)', async () => {
+  it('resumes after the service is killed midway (invariants 8, 20)', async () => {
     const { client, service } = world();
     const { result } = await watched(world(), NAMES, async () => {
       const { id } = await start(client, { clusterIds: idsOf(NAMES.slice(0, 5)) });
@@ -89,7 +89,7 @@ describeWorld('A campaign', {}, (world) => {
     expect(result).toMatchObject({ state: 'done', progress: { members: { done: 5, failed: 0 } } });
   });
 
-  it('stops at a poisoned cluster in its second wave: nothing after it is begun, and nobody is inquorate (invariants 1, 20)', async () => {
+  it('stops at a broken cluster in its second wave: nothing further starts, and no node is inquorate (invariants 1, 20)', async () => {
     const { client, lab } = world();
     const chosen = NAMES.slice(0, 6);
     const [canary, good, poisoned, ...others] = chosen;

@@ -1,11 +1,11 @@
-/** A small client of the service's API, for tests, the demo and benchmarks. It knows the wire, not the code behind it. */
+/** A small client of the service's API, for tests, the demo and benchmarks. It knows the wire format, not the code behind it. */
 export interface Answer<T = Record<string, unknown>> {
   readonly status: number;
   readonly headers: Headers;
   readonly body: T;
 }
 
-/** What a request that should have succeeded was answered. */
+/** The response to a request that should have succeeded. */
 export class UnexpectedAnswer extends Error {
   readonly answer: Answer;
   constructor(method: string, path: string, answer: Answer) {
@@ -123,7 +123,7 @@ export class Client {
     return this.post<T>(`/v1/${kind}/${id}/conformance`);
   }
 
-  /** Waits for a job's end. A service that is away meanwhile is waited for. */
+  /** Waits for a job to end, even across a service outage. */
   async jobEnd(id: string, { timeoutMs = 120_000, everyMs = 100 } = {}): Promise<JobView> {
     const until = performance.now() + timeoutMs;
     for (;;) {
@@ -138,7 +138,7 @@ export class Client {
     }
   }
 
-  /** Waits for a job's end on its event stream, which tells of it at once and asks the service for nothing meanwhile. */
+  /** Waits for a job to end using its event stream, without polling. */
   async jobEndStreamed(id: string): Promise<JobView> {
     const response = await fetch(`${this.url}/v1/jobs/${id}/events`, {
       headers: { authorization: `Bearer ${this.#token}` },
@@ -147,7 +147,7 @@ export class Client {
     return this.job(id);
   }
 
-  /** Asks for a job and waits for its end. */
+  /** Requests a job and waits for it to end. */
   async run(body: Record<string, unknown>): Promise<JobView> {
     const { id } = await this.post<JobView>('/v1/jobs', body);
     return this.jobEnd(id);

@@ -25,7 +25,7 @@ const startDevice = (scene: Scene) =>
 const namesOf = ({ cluster }: Scene): string[] => cluster.nodes.map(({ name }) => name);
 
 const DATABASE = '/etc/corosync/qdevice/net/nssdb';
-/** A certificate of nobody's CA in the place of the node's own. */
+/** Replaces the node's certificate with one from an unknown CA. */
 const forge = ({ two: node, cluster }: Scene) =>
   node.run(
     `cp -a ${DATABASE}/. /root/kept && cd ${DATABASE} && certutil -D -d . -n 'Cluster Cert' -f pwdfile.txt &&
@@ -64,7 +64,7 @@ const double = visits(async ({ two: node, cluster, arbiter: host }) => {
   return guest;
 });
 
-/** Has a tool of a node say for ever what it says now, as a node would that was taken over, or that sends again what it sent once. */
+/** Makes a tool on a node repeat its current output forever, as on a compromised node or in a replay. */
 const parrot = (node: LabHost, line: string) => {
   const path = `/usr/local/sbin/${line.split(' ', 1)[0]}`;
   return node.run(
@@ -72,7 +72,7 @@ const parrot = (node: LabHost, line: string) => {
   );
 };
 
-/** What befalls one cluster and nothing else, so that clusters can be in several of these at once. In an order in which each lane takes as long. */
+/** Situations that affect only one cluster, so several can run at once. Ordered so that all lanes take about equally long. */
 export const OF_A_CLUSTER: readonly Situation[] = [
   {
     name: 'a node cannot be reached over ssh',
@@ -95,7 +95,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     withinS: SOON,
   },
   {
-    name: 'a node is cut from qnetd only',
+    name: 'a node is cut off from qnetd only',
     cause: ({ lab, two: node }) => lab.partition([node.name], ['arbiter']),
     heal: ({ lab, two: node }) => lab.rejoin([node.name], ['arbiter']),
     fact: lacks(NODE_TWO),
@@ -106,7 +106,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     alertsWithinS: CUT_OFF,
   },
   {
-    name: 'qdevice was killed on a node and stays away',
+    name: 'qdevice was killed on a node and stays down',
     cause: (scene) => scene.two.run('systemctl kill --signal=KILL corosync-qdevice; systemctl stop corosync-qdevice'),
     heal: startDevice,
     fact: lacks(NODE_TWO),
@@ -117,7 +117,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     alertsWithinS: CUT_OFF,
   },
   {
-    name: 'the nodes are cut from each other, and both reach qnetd',
+    name: 'the nodes are cut off from each other, and both reach qnetd',
     cause: ({ lab, one: first, two: second }) => lab.partition([first.name], [second.name]),
     heal: ({ lab, one: first, two: second }) => lab.rejoin([first.name], [second.name]),
     fact: lists(/NACK/),
@@ -155,7 +155,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     withinS: SOON,
   },
   {
-    name: 'a node is cut from everything',
+    name: 'a node is cut off from everything',
     cause: (scene) => scene.two.cut(),
     heal: (scene) => scene.two.plug(),
     fact: isAlone,
@@ -187,7 +187,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     withinS: SOON,
   },
   {
-    name: 'the node with the lowest id is cut from everything',
+    name: 'the node with the lowest id is cut off from everything',
     cause: (scene) => scene.one.cut(),
     heal: (scene) => scene.one.plug(),
     fact: isAlone,
@@ -221,7 +221,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     withinS: SOON,
   },
   {
-    name: 'a stranger with a stolen certificate is one more node',
+    name: 'a stranger with a stolen certificate joins as an extra node',
     quick: true,
     ...foreigner,
     fact: lists(/Node ID 3:/),
@@ -232,7 +232,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     withinS: SOON,
   },
   {
-    name: 'a node lies: its quorum is told as it was when all was well, and qdevice is stopped',
+    name: 'a node lies: it repeats its last healthy quorum output while qdevice is stopped',
     cause: async ({ two: node }) => {
       await parrot(node, 'corosync-quorumtool -s');
       await parrot(node, 'corosync-qdevice-tool -sv');
@@ -259,7 +259,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     withinS: SOON,
   },
   {
-    name: 'the nodes are cut from each other, and qnetd from both',
+    name: 'the nodes are cut off from each other, and qnetd from both',
     quick: true,
     cause: async (scene) => {
       await scene.lab.partition(['arbiter'], namesOf(scene));

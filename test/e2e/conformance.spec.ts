@@ -21,7 +21,7 @@ const OWN = '/var/lib/umpire-qnetd/5410/nssdb';
 const STOCK_UNIT = 'corosync-qnetd.service';
 const NODE = '/etc/corosync/qdevice/net/nssdb';
 
-/** What somebody does to a unit with `systemctl edit`. */
+/** A manual override of a unit, as with `systemctl edit`. */
 const edit = (unit: string, ...lines: readonly string[]): string =>
   [
     `mkdir -p /etc/systemd/system/${unit}.d`,
@@ -36,14 +36,14 @@ const ownWith = (options: string): string =>
     `ExecStart=/usr/bin/corosync-qnetd -f -p %i ${options} -S nss_db_dir=/var/lib/umpire-qnetd/%i/nssdb,lock_file=/run/umpire-qnetd/%i/qnetd.pid,local_socket_file=/run/umpire-qnetd/%i/qnetd.sock`,
   );
 
-/** A CA of somebody's own in an NSS database. */
+/** A foreign CA in an NSS database. */
 const selfMade = (database: string, nickname: string, subject: string, months: number): string =>
   `head -c 64 /dev/urandom >/tmp/noise && certutil -S -x -n '${nickname}' -s '${subject}' -t CT,, -v ${months} -m $$ -d sql:${database} -f ${database}/pwdfile.txt -z /tmp/noise`;
 
 const qnetdByHand =
   'corosync-qnetd -p 5999 -s off -S lock_file=/run/other.pid,local_socket_file=/run/other.sock && sleep 0.5';
 
-describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
+describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   let clusterId = '';
 
   const look = (kind: 'arbiters' | 'clusters'): Promise<Conformance> =>
@@ -54,7 +54,7 @@ describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
     () => world().lab.cluster('duo').nodes[0] as LabHost,
     () => world().lab.cluster('duo').nodes[1] as LabHost,
   ];
-  /** Does what the failed check says: to the letter where it is commands, or a request. */
+  /** Follows the advice of the failed check, verbatim if it is a command or a request. */
   const mendBy = async (host: LabHost, mend: string): Promise<void> => {
     const request = /^POST \/v1\/jobs (\{.*\})$/.exec(mend)?.[1];
     if (request !== undefined) {
@@ -70,12 +70,12 @@ describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
       .poll(async () => (await world().client.vote(clusterId)).state, { timeout: 30_000, interval: 250 })
       .toBe('ok');
 
-  it('is so after a preparation and an onboarding, but for who can reach the ports', async () => {
+  it('holds after preparation and onboarding, except for who can reach the ports', async () => {
     const { inventory } = world();
     for (const isolation of ['shared', 'per-customer'] as const) {
       const prepared = await inventory.prepareArbiter(isolation);
       expect(prepared.state, stepsOf(prepared)).toBe('done');
-      // Whoever is registered after the customer's own is prepared belongs to that.
+      // Clusters registered after the customer's own qnetd is prepared belong to it.
       if (isolation === 'shared') clusterId = await inventory.register('duo');
     }
     const onboarded = await inventory.onboard(clusterId);
@@ -84,20 +84,20 @@ describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
       'failed port_open_to_nodes_only arbiter:5403',
       'failed port_open_to_nodes_only arbiter:5410',
     ]);
-    // Its qnetd is shared: who reaches the port is not told with the cluster.
+    // Its qnetd is shared, so access to the port is not reported for the cluster.
     const cluster = await look('clusters');
     expect(failedIn(cluster)).toEqual([]);
     expect(cluster.state).toBe('conformant');
   });
 
-  it('is so of the ports with the rules that the checks give, and the vote stands on', async () => {
+  it('holds for the ports once the suggested rules are applied, and the vote stays', async () => {
     const { lab } = world();
     const { checks } = await look('arbiters');
     for (const { mend } of checks.filter(({ result }) => result === 'failed')) await mendBy(lab.arbiter, mend ?? '');
     const arbiter = await look('arbiters');
     expect(failedIn(arbiter)).toEqual([]);
     expect(arbiter.state).toBe('conformant');
-    // The rules hold: a node of the cluster gets through to its own qnetd, and not to the one of nobody.
+    // The rules hold: a node of the cluster gets through to its own qnetd, and not to the shared one.
     const reaches = async (port: number): Promise<boolean> =>
       (await first().run(`timeout 1 bash -c '</dev/tcp/${lab.arbiter.address}/${port}'`, { allowFailure: true }))
         .exitCode === 0;
@@ -109,7 +109,7 @@ describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
     ['key_file_private', `chmod o+r ${NODE}/key4.db`],
     ['no_foreign_ca', selfMade(NODE, 'Somebody', 'CN=Somebody', 12)],
     ['client_certificate_valid', `certutil -D -n 'Cluster Cert' -d sql:${NODE}`],
-  ])('%s of a node is found when it is broken, and met again when it is mended so', async (code, how) => {
+  ])('%s of a node fails when broken, and passes after the suggested fix', async (code, how) => {
     const node = second();
     await node.run(how);
     const broken = await look('clusters');
@@ -135,7 +135,7 @@ describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
       `sed -i 's/-s req/-s on/' /etc/default/corosync-qnetd && systemctl restart ${STOCK_UNIT}`,
     ],
     ['process_unprivileged', 'arbiter:5403', edit(STOCK_UNIT, 'User=root')],
-  ])('%s of %s is found when it is broken, and met again when it is mended so', async (code, subject, how) => {
+  ])('%s of %s fails when broken, and passes after the suggested fix', async (code, subject, how) => {
     const { arbiter } = world().lab;
     await arbiter.run(how);
     const broken = await look('arbiters');
@@ -149,7 +149,7 @@ describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
     expect(failedIn(await look('arbiters'))).toEqual([]);
   });
 
-  it('clients_verified, clients_known: a stranger from before TLS was demanded is found, and turned away by the mend', async () => {
+  it('clients_verified, clients_known: an unknown client from before TLS was required is found, and the fix rejects it', async () => {
     const { arbiter } = world().lab;
     await arbiter.run(`sed -i 's/-s req/-s on/' /etc/default/corosync-qnetd && systemctl restart ${STOCK_UNIT}`);
     const imposter = await Imposter.withoutTls('duo', 7, arbiter);
@@ -165,7 +165,7 @@ describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
     await imposter.leave();
   });
 
-  it('no_customer_key: what pvecm qdevice setup leaves behind is found, and taken without the keys beside it', async () => {
+  it('no_customer_key: what pvecm qdevice setup leaves behind is found, and removed without touching other keys', async () => {
     const { lab, client } = world();
     const { nodes } = await client.get<{ nodes: { name: string }[] }>(`/v1/clusters/${clusterId}`);
     const file = '/root/.ssh/authorized_keys';
@@ -197,7 +197,7 @@ describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
       "sed -i.kept '/^Package: corosync-qdevice$/,/^$/s/^Version: .*/Version: 2.4.4-1/' /var/lib/dpkg/status",
       'mv /var/lib/dpkg/status.kept /var/lib/dpkg/status',
     ],
-  ])('%s of a node is found where only a person can mend it', async (code, breaks, mends) => {
+  ])('%s of a node fails and needs a manual fix', async (code, breaks, mends) => {
     const node = second();
     await node.run(breaks);
     const broken = await look('clusters');
@@ -218,7 +218,7 @@ describeWorld('What must be true of an arbiter and of nodes', {}, (world) => {
     expect((await Promise.all([look('arbiters'), look('clusters')])).flatMap(failedIn)).toEqual([]);
   });
 
-  it('is told by an alert with the names of what has failed, which is resolved with the last of it', async () => {
+  it('raises an alert that names the failed checks and resolves when the last one passes', async () => {
     const { arbiter } = world().lab;
     const { client } = world();
     const open = async () =>

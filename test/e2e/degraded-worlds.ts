@@ -5,7 +5,7 @@ import type { World } from './world.ts';
 
 type Spoiling = Pick<BadWorld, 'spoil' | 'mend'>;
 
-/** A command that somebody else has running on a host, until it is mended. */
+/** A foreign command that runs on a host until the world is repaired. */
 const running = (host: string, line: string): Spoiling => ({
   spoil: ({ lab }) => lab.host(host).run(inBackground(line)),
   mend: ({ lab }) => lab.host(host).run(ENDED),
@@ -32,7 +32,7 @@ const withIdle = (host: string, name: string): Spoiling => {
 /** Holds the lock of dpkg as dpkg does: by fcntl(2). */
 const LOCKING = `python3 -c "import fcntl,time; f=open(\\"/var/lib/dpkg/lock-frontend\\",\\"a\\"); fcntl.lockf(f,fcntl.LOCK_EX); time.sleep(300)"`;
 
-/** A file or directory that is there until it is mended. */
+/** A file or directory that exists until the world is repaired. */
 const present = (host: string, path: string, content = 'somebody was here\n'): Spoiling => ({
   spoil: ({ lab }) => lab.host(host).writeFile(path, content),
   mend: ({ lab }) => lab.host(host).run(['rm', '-r', path.startsWith('/etc/pve/') ? '/etc/pve' : path]),
@@ -64,7 +64,7 @@ const corosync = (nodes: readonly LabHost[], verb: 'start' | 'stop') =>
 
 const SHUTDOWN = '/run/systemd/shutdown/scheduled';
 
-/** Worlds in which `duo` is whole on paper, or nearly, and must not be changed all the same. */
+/** Worlds in which `duo` looks healthy, or nearly so, but still must not be changed. */
 export const DEGRADED_WORLDS: readonly BadWorld[] = [
   {
     reason: 'corosync hangs on a node (invariant 28)',

@@ -6,17 +6,17 @@ const refusedFor = (error: string): string => `Unhandled error when reading from
 
 /** What qnetd writes into its log when it has judged a client. */
 export const JUDGED = {
-  /** Certificate and name are taken: all that is still missing is INIT, by which one joins. */
+  /** The certificate and name were accepted; only INIT, which registers a client, is missing. */
   accepted: 'Received echo request before init message. Sending error reply.',
   withoutTls: "TLS is required but doesn't started yet. Sending back error message",
   unknownCa: refusedFor("(-8179): Peer's Certificate issuer is not recognized."),
   ended: refusedFor("(-8181): Peer's Certificate has expired."),
-  /** Revoked at once: told to qnetd by name, and not only by the list of its CA. */
+  /** Revoked immediately: distrusted individually, not only through its CA's revocation list. */
   distrusted: refusedFor("(-8171): Peer's certificate has been marked as not trusted by the user."),
   wrongName: "Client doesn't sent certificate with valid CN. Disconnecting client",
 } as const;
 
-/** A qnetd that somebody tries to get into, and what it says about that: a client's own word would not tell who ended the connection. */
+/** Reads qnetd's own verdict on connection attempts, since a client cannot tell which side ended the connection. */
 export class Door {
   readonly #arbiter: LabHost;
   readonly port: number;

@@ -1,6 +1,6 @@
 import 'reflect-metadata';
 
-/** The built service's modules, under the types of their sources. */
+/** The built service's modules, with the types of their sources. */
 const built = <T>(path: string): Promise<T> =>
   import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
@@ -9,7 +9,7 @@ const { readConfig } = await built<typeof import('../../src/platform/config/conf
 
 /*
  * The built service, but one that dies by kill -9 at the moment that DIE_AT names: `MOMENT STEP SUBJECT-OR-* [do|undo]`.
- * Steps that must fail, so that their job is undone, are named by FAIL_AT: `STEP SUBJECT-OR-*`, several with commas between them.
+ * Steps that must fail, so that their job is undone, are named by FAIL_AT: `STEP SUBJECT-OR-*`, separated by commas.
  */
 const [moment, stepName, subject, direction = 'do'] = (process.env['DIE_AT'] ?? '').split(' ');
 const failing = (process.env['FAIL_AT'] ?? '').split(',').map((step) => step.split(' '));

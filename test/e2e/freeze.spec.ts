@@ -24,13 +24,13 @@ const untilUnderWay = async ({ client }: World, id: string, name: string): Promi
   }
 };
 
-/** The scripts of ours that run on each node now. */
+/** Our scripts that are currently running on each node. */
 const scriptsOn = ({ lab }: World): Promise<string[]> =>
   Promise.all(
     lab.cluster('duo').nodes.map(async (node) => (await node.run("pgrep -f '^sh -s -- cluster-' || true")).stdout),
   );
 
-/** Freezes an onboarding in the middle of its second device's start: how long it took, and what still ran on the hosts then. */
+/** Freezes an onboarding while its second device starts. Returns how long that took and what was still running on the hosts. */
 const frozen = async (world: World, clusterId: string) => {
   const { client } = world;
   const { id } = await client.post<JobView>('/v1/jobs', { kind: 'onboard', clusterId });
@@ -49,7 +49,7 @@ const frozen = async (world: World, clusterId: string) => {
 };
 
 describeWorld('A freeze', {}, (world) => {
-  it('ends what runs on the hosts within a second; undone, the cluster is as it was; retried, it is onboarded (invariants 1, 9, 29)', async () => {
+  it('stops work on the hosts within a second; an undo restores the cluster and a retry onboards it (invariants 1, 9, 29)', async () => {
     const { client, inventory, lab } = world();
     const prepared = await inventory.prepareArbiter();
     expect(prepared.state, stepsOf(prepared)).toBe('done');

@@ -10,13 +10,13 @@ export type Edit = (text: string) => string;
 export const onEach = <T>(nodes: readonly LabHost[], act: (node: LabHost) => Promise<T>): Promise<T[]> =>
   Promise.all(nodes.map(act));
 
-/** @throws Error where there is none */
+/** @throws Error if there is none */
 export const firstOf = ([first]: readonly LabHost[]): LabHost => {
   if (!first) throw new Error('a cluster has nodes');
   return first;
 };
 
-/** Writes what `edit` makes of each node's corosync.conf, whatever corosync thinks of it. */
+/** Applies `edit` to each node's corosync.conf, whether or not corosync accepts the result. */
 export const rewrite = (nodes: readonly LabHost[], edit: Edit): Promise<unknown> =>
   onEach(nodes, async (node) => node.writeFile(CONF, edit(await node.readFile(CONF))));
 
@@ -25,7 +25,7 @@ const versionOf = (text: string): number => Number(/config_version: (\d+)/.exec(
 /** Raises config_version by one. */
 export const newer: Edit = (text) => text.replace(/config_version: \d+/, `config_version: ${versionOf(text) + 1}`);
 
-/** Has every node run what `edit` makes of the first one's file, under the next version. */
+/** Applies `edit` to the first node's file and makes every node run the result under the next version. */
 export const reload = async (nodes: readonly LabHost[], edit: Edit = (text) => text): Promise<void> => {
   const text = newer(edit(await firstOf(nodes).readFile(CONF)));
   await onEach(nodes, (node) => node.writeFile(CONF, text));
@@ -41,7 +41,7 @@ export const untilItRunsItsFile = async (node: LabHost): Promise<void> => {
   });
 };
 
-/** Waits until a node's membership has so many members. */
+/** Waits until a node's membership has this many members. */
 export const untilItSees = (node: LabHost, members: number): Promise<void> =>
   until(`${node.name} sees ${members} nodes`, async () => {
     const { stdout } = await node.run('corosync-quorumtool -s', { allowFailure: true });
@@ -59,7 +59,7 @@ export const removeLine =
   (text) =>
     text.replace(`  ${line}\n`, '');
 
-/** Gives a cluster another name, which corosync takes at a start only. */
+/** Renames a cluster. corosync only reads the name at startup. */
 export const rename = async (nodes: readonly LabHost[], name: string): Promise<void> => {
   await rewrite(nodes, (text) => text.replace(/cluster_name: .*/, `cluster_name: ${name}`));
   await onEach(nodes, (node) => node.run('systemctl restart corosync'));

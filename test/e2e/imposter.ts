@@ -16,7 +16,7 @@ interface Stolen {
   readonly key: string;
 }
 
-/** Carries a node's certificate and key away, as somebody would who has been root there. */
+/** Copies a node's certificate and key, as anyone with root access there could. */
 const steal = async (node: LabHost): Promise<Stolen> => {
   const p12 = '/root/stolen.p12';
   await node.run(['pk12util', '-o', p12, '-d', `sql:${DATABASE}`, '-n', 'Cluster Cert', '-W', 'stolen', '-K', '']);
@@ -27,7 +27,7 @@ const steal = async (node: LabHost): Promise<Stolen> => {
   return { cert: pem.stdout, key: pem.stdout };
 };
 
-/** Somebody who speaks to qnetd from an address that is no node's, until `leave`. */
+/** A client that connects to qnetd from an address that is not a node's, until `leave`. */
 export class Imposter {
   readonly #socket: Socket;
 
@@ -36,7 +36,7 @@ export class Imposter {
     socket.on('error', () => undefined);
   }
 
-  /** Connects over TLS with the certificate of a node, and says that it is the node of this id. */
+  /** Connects over TLS with the certificate of a node, and claims this node id. */
   static async withCertificateOf(
     node: LabHost,
     clusterName: string,
@@ -61,7 +61,7 @@ export class Imposter {
 
   async leave(): Promise<void> {
     this.#socket.destroy();
-    // qnetd hears of it by the kernel's word, at once but for a moment.
+    // The kernel notifies qnetd almost at once.
     await wait(100);
   }
 }

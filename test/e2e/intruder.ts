@@ -5,14 +5,14 @@ import type { LabHost } from '../lab/host.ts';
 import type { Door } from './door.ts';
 import type { Authority } from './leaked-authority.ts';
 
-/** A node leaves at once when it does not trust qnetd's certificate. An intruder takes any (`-o`), so that it is qnetd who judges. */
+/** A node disconnects if it does not trust qnetd's certificate. The intruder accepts any (`-o`), so that qnetd decides. */
 const TRY = readFileSync(new URL('../../src/corosync/scripts/try-certificate.sh', import.meta.url), 'utf8').replace(
   "exec 'tstclnt', ",
   "exec 'tstclnt', '-o', ",
 );
 const OWN = '/etc/corosync/qdevice/net/nssdb';
 const HOME = '/root/intruder';
-/** So many connections at once, each of which says garbage: more than one qnetd may hold (LimitNOFILE=). */
+/** The number of concurrent connections that send garbage: more than one qnetd may hold (LimitNOFILE=). */
 const FLOOD = 6_000;
 
 /** PREINIT under a name and INIT right after it, without TLS; stays until qnetd has answered. */
@@ -29,7 +29,7 @@ sysread $qnetd, my $answer, 4096;
 
 const INIT = initMessage(1).toString('hex');
 
-/** Opens many connections, says garbage on each, and holds them for a while. */
+/** Opens many connections, sends garbage on each, and holds them for a while. */
 const FLOODING = `
 use IO::Socket::IP;
 my ($host, $port, $count) = @ARGV;
@@ -52,7 +52,7 @@ export interface Forgery {
   readonly hasEnded?: boolean;
 }
 
-/** A node of one customer, in the hands of somebody who wants the vote of another. */
+/** A node of one customer, controlled by an attacker who wants another customer's vote. */
 export class Intruder {
   readonly #node: LabHost;
 
@@ -75,7 +75,7 @@ export class Intruder {
     return this.tryWith(OWN, door, name);
   }
 
-  /** Says without TLS what a node of this name would say to join. @returns how qnetd judged it */
+  /** Tries to join under this name without TLS. @returns how qnetd judged it */
   tryPlain(door: Door, name: string): Promise<string> {
     return door.judges(() => this.#node.run(['perl', '-e', PLAIN, door.address, String(door.port), name, INIT]));
   }
@@ -96,7 +96,7 @@ export class Intruder {
     return this.tryWith(database, door, name);
   }
 
-  /** Carries another node's key and certificate off. @returns the database that holds them here */
+  /** Copies another node's key and certificate. @returns the database that holds them here */
   async steal(node: LabHost): Promise<string> {
     const database = `${HOME}/stolen`;
     const { stdout } = await node.run(`tar -C ${OWN}/ -ch . | base64 -w0`);

@@ -67,7 +67,7 @@ export class Inventory {
     return inventory;
   }
 
-  /** The same things in a service that was made from a copy of the first one's data. */
+  /** The same inventory in a service started from a copy of the first one's data. */
   through(client: Client): Inventory {
     const inventory = new Inventory(client, this.#lab, this.#user);
     inventory.#customerId = this.#customerId;

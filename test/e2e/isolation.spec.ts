@@ -26,7 +26,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     return (await client.get<{ instances: Instance[] }>(`/v1/arbiters/${inventory.arbiterId}`)).instances;
   };
   const socket = (port: number): string => `/run/umpire-qnetd/${port}/qnetd.sock`;
-  /** Who is connected to an instance, each with the port that its connection has: one that was made anew has another. */
+  /** The clients of an instance with their source ports, which change on a reconnect. */
   const clients = async (port: number): Promise<string[]> => {
     const { stdout } = await world().lab.arbiter.run(`corosync-qnetd-tool -p ${socket(port)} -l -v`);
     return [...stdout.matchAll(/Client address:\s+(\S+)/g)].map(([, address]) => address ?? '').toSorted();
@@ -53,7 +53,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
   };
   const voteOf = (name: string) => world().client.vote(ids.get(name) ?? '');
 
-  it('have each a qnetd of their own: unprivileged, demanding TLS, with its own port, database and user', async () => {
+  it('each have their own qnetd: unprivileged, requiring TLS, with its own port, database and user', async () => {
     const { inventory, lab } = world();
     others = await inventory.another('Another GmbH');
     for (const [customer, names] of [
@@ -78,11 +78,11 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     expect(uids).not.toContain('0');
     for (const pid of pids)
       expect((await lab.arbiter.run(`tr '\\0' ' ' </proc/${pid}/cmdline`)).stdout).toMatch(/ -s req /);
-    // Debian's own service, which takes anybody by default, serves nobody here and is not left running.
+    // Debian's own service accepts any client by default. It has none here and is stopped.
     expect((await lab.arbiter.run('systemctl is-active corosync-qnetd', { allowFailure: true })).stdout.trim()).toBe(
       'inactive',
     );
-    // What one instance's user may do, should somebody take that process over: not read the other's key.
+    // Even if one instance is compromised, its user cannot read the other's key.
     const [uid = ''] = uids;
     const read = (port: number) =>
       lab.arbiter.run(
@@ -92,7 +92,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     expect((await read(ports.theirs)).exitCode).not.toBe(0);
   });
 
-  it('are onboarded each to their own, and no moment is without quorum (invariant 1)', async () => {
+  it('are each onboarded to their own qnetd, with no inquorate moment (invariant 1)', async () => {
     const { inventory } = world();
     const { result: jobs } = await watched(world(), [...OURS, ...THEIRS], () =>
       Promise.all([...ids].map(([name, id]) => (OURS.includes(name) ? inventory : others).onboard(id))),
@@ -102,7 +102,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     for (const name of [...OURS, ...THEIRS]) await until(async () => (await voteOf(name)).state === 'ok');
   });
 
-  it('cannot take each other’s vote: qnetd itself refuses every way in that is known', async () => {
+  it('cannot take each other’s vote: qnetd itself refuses every known way in', async () => {
     const { inventory, lab, service } = world();
     const [ant] = lab.cluster('ant').nodes;
     if (!ant) throw new Error('no such node');
@@ -111,15 +111,15 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     await unmoved(async () => {
       expect(await intruder.tryPlain(theirs, 'bee')).toBe(JUDGED.withoutTls);
       for (const name of ['ant', 'bee', 'BEE']) expect(await intruder.tryOwn(theirs, name)).toBe(JUDGED.unknownCa);
-      // What the service would issue, should one customer call a cluster as the other does.
+      // What the service would issue if both customers used the same cluster name.
       const by = leakedAuthority(service, inventory.customerId);
       expect(await intruder.tryForged({ by, subject: 'bee' }, theirs, 'bee')).toBe(JUDGED.unknownCa);
     });
-    // The control: its own certificate opens its own door.
+    // Control: its own qnetd accepts its certificate.
     expect(await intruder.tryOwn(new Door(lab.arbiter, ports.ours), 'ant')).toBe(JUDGED.accepted);
   });
 
-  it('could not take it with most of what the other’s own CA might sign either', async () => {
+  it('cannot take it with most certificates that the other’s CA could sign either', async () => {
     const { lab, service } = world();
     const [ant] = lab.cluster('ant').nodes;
     if (!ant) throw new Error('no such node');
@@ -131,7 +131,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
       expect(await judged({ subject: 'bee' })).toBe(JUDGED.accepted);
       expect(await judged({ subject: 'bee', hasEnded: true })).toBe(JUDGED.ended);
       for (const subject of ['bat', '*', 'b*']) expect(await judged({ subject })).toBe(JUDGED.wrongName);
-      // NSS does not tell letter cases apart. So the service does not let two clusters of one CA differ in nothing else.
+      // NSS ignores case, so the service does not allow two clusters of one CA whose names differ only in case.
       expect(await judged({ subject: 'BEE' })).toBe(JUDGED.accepted);
       await expect(others.register('bee', { name: 'BEE' })).rejects.toThrow(/name_taken/);
     });
@@ -189,7 +189,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     for (const name of OURS) await until(async () => (await voteOf(name)).state === 'ok');
   });
 
-  it('reach each their own port only, once it has a firewall; whoever is onboarded after that is let through', async () => {
+  it('can only reach their own port once it has a firewall, which also admits clusters onboarded later', async () => {
     const { inventory, lab } = world();
     const asked = {
       kind: 'firewall',
@@ -242,7 +242,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     expect(await clients(ports.ours)).toHaveLength(2);
   });
 
-  it('do not notice when the other goes for good: its qnetd is retired with its key, and its port is free', async () => {
+  it('do not notice when the other leaves for good: its qnetd is retired with its key, and its port is free', async () => {
     const { client, inventory, lab } = world();
     const asked = {
       kind: 'retire-instance',
@@ -254,7 +254,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
       await inventory.offboard(ids.get('ant') ?? '');
       for (const name of OURS) await deleted(name);
     });
-    // The last cluster of an instance that runs leaves it running: who comes next finds it.
+    // A running instance outlives its last cluster, ready for the next one.
     expect(await instances()).toHaveLength(2);
     await unmoved(async () => {
       const job = await client.run(asked);

@@ -18,7 +18,7 @@ export const restoreNow = async (node: LabHost): Promise<void> => {
   if (name !== undefined) await node.run(['systemctl', 'start', name]);
 };
 
-/** Restores in the order of the clock: the followers, then the node that reloads, then those that had nothing to follow yet. */
+/** Restores in timer order: the followers, then the node that reloads, then those that had nothing to follow yet. */
 export const restoreAll = async (nodes: readonly LabHost[]): Promise<void> => {
   for (const node of [...nodes.toReversed(), ...nodes]) await restoreNow(node);
 };

@@ -6,15 +6,15 @@ import { Intruder } from './intruder.ts';
 import { clientsOf, movable, OWN, SHARED } from './two-qnetds.ts';
 import { configsAt, describeWorld, differencesSince, stepsOf, treesAt, watched } from './world.ts';
 
-/** Steps of a move whose failure leaves something else to be undone each; all of them are in the fault matrix. */
+/** Steps of a move whose failures each leave something different to undo. The fault matrix covers all steps. */
 const FAILING = ['stop-qdevice', 'reload', 'join-instance', 'record-rotation'];
 
-describeWorld('A move to a qnetd of its own', {}, (world) => {
+describeWorld('A move to a dedicated qnetd', {}, (world) => {
   const ids = new Map<string, string>();
   const move = (name: string, to: 'own' | 'shared'): Promise<JobView> =>
     world().client.run({ kind: 'move', clusterId: ids.get(name), options: { to } });
 
-  it('begins with clusters of a shared qnetd, beside which the customer is given its own', async () => {
+  it('starts with clusters on a shared qnetd and a new dedicated one for the customer', async () => {
     const { inventory } = world();
     const names = ['duo', 'trio', 'pve'];
     for (const name of names) ids.set(name, await inventory.register(name));
@@ -27,7 +27,7 @@ describeWorld('A move to a qnetd of its own', {}, (world) => {
   });
 
   it.each(['duo', 'trio', 'pve'])(
-    'takes %s along without a moment out of quorum, and never do two instances vote for it (invariants 1, 13)',
+    'moves %s with no inquorate moment, and never do two instances vote for it (invariants 1, 13)',
     async (name) => {
       const { client, lab } = world();
       const { nodes } = lab.cluster(name);
@@ -43,36 +43,36 @@ describeWorld('A move to a qnetd of its own', {}, (world) => {
       expect(job.state, stepsOf(job)).toBe('done');
       expect((await clientsOf(lab.arbiter, SHARED)).filter((address) => addresses.includes(address))).toEqual([]);
       expect((await clientsOf(lab.arbiter, OWN)).filter((address) => addresses.includes(address))).toEqual(addresses);
-      // One stretch without the arbiter's vote, while the devices change over: the nodes' own votes stand meanwhile.
+      // One gap in the arbiter's vote while the devices switch over; the nodes' own votes keep quorum meanwhile.
       for (const one of nodes) expect(record.withoutDeviceVote(one.name)).toHaveLength(1);
       await expect
         .poll(async () => (await client.vote(ids.get(name) ?? '')).state, { timeout: 30_000, interval: 250 })
         .toBe('ok');
       expect((await configsAt(lab, name)).map((text) => text.replace(/\n *port: 5410/, ''))).toEqual(configs);
-      // The certificate of before opens neither door any more.
+      // Neither qnetd accepts the old certificate any more.
       expect(await intruder.tryWith(before, shared, name)).toBe(JUDGED.distrusted);
       expect(await intruder.tryWith(before, own, name)).toBe(JUDGED.unknownCa);
       expect(await intruder.tryOwn(own, name)).toBe(JUDGED.accepted);
     },
   );
 
-  it('does nothing where the cluster is there already', async () => {
+  it('does nothing if the cluster is already there', async () => {
     const job = await move('duo', 'own');
     expect(job).toMatchObject({ state: 'done', steps: [] });
   });
 
-  it('leads back as well', async () => {
+  it('also works in reverse', async () => {
     const { result: job } = await watched(world(), ['duo'], () => move('duo', 'shared'));
     expect(job.state, stepsOf(job)).toBe('done');
     expect(await clientsOf(world().lab.arbiter, SHARED)).toHaveLength(2);
   });
 
-  it('leaves cluster and arbiter as they were but for config_version, whichever step fails (invariants 1, 9, 13)', async () => {
+  it('leaves cluster and arbiter as they were except for config_version, whichever step fails (invariants 1, 9, 13)', async () => {
     const { lab } = world();
     const { service, inventory, id, onboard } = await movable(lab);
     try {
       const pristine = await lab.arbiter.tree();
-      // What an instance leaves behind when it could not be prepared: nothing.
+      // An instance that could not be prepared leaves nothing behind.
       for (const step of ['install-certificate', 'start-qnetd', 'record-preparation']) {
         await service.restart({ FAIL_AT: `${step} *` });
         const job = await inventory.prepareArbiter('per-customer');

@@ -2,7 +2,7 @@ import { EventEmitter, once } from 'node:events';
 import type { Lab } from '../lab/lab.ts';
 import type { Service } from './service.ts';
 
-/** What the service of `timely-service.ts` is told: how far its clock is ahead of the computer's from now on. */
+/** The message to `timely-service.ts`: how far its clock is ahead of real time from now on. */
 export interface TimeOrder {
   readonly aheadMs: number;
 }
@@ -14,21 +14,21 @@ export class MovedTime {
   readonly #answers = new EventEmitter();
   #aheadMs = 1_000;
 
-  /** What the service reports; to be given to it as its listener. */
+  /** Receives the service's reports; pass it as the listener. */
   readonly listener = (report: unknown): void => void this.#answers.emit('followed', report);
 
-  /** Puts the lab's hosts on this clock. To be called before the daemons that are to follow it are started. */
+  /** Puts the lab's hosts on this clock. Call it before starting the daemons that should follow it. */
   async takeOver(lab: Lab, service: Service): Promise<void> {
     await this.#move(lab, service);
     await Promise.all(lab.allHosts.map((host) => host.letDaemonsFollowClock()));
   }
 
-  /** Milliseconds since 1970, as every host and the service have them. */
+  /** Milliseconds since 1970, as every host and the service see them. */
   now(): number {
     return Date.now() + this.#aheadMs;
   }
 
-  /** Jumps, hosts first, and returns when the service has looked at what is to be renewed by then. */
+  /** Jumps, hosts first, and returns when the service has checked for due renewals. */
   async forward(lab: Lab, service: Service, ms: number): Promise<void> {
     this.#aheadMs += Math.round(ms / 1_000) * 1_000;
     await this.#move(lab, service);

@@ -32,7 +32,7 @@ interface Problem {
 const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
 const NODE_LEAVES_MS = 15_000;
 
-/** What must be the same before an onboarding and after the offboarding that follows it, but for config_version. */
+/** What must be the same before an onboarding and after the offboarding that follows it, except for config_version. */
 const pictureOf = async ({ lab }: World, name: string) => ({
   trees: await treesAt(lab, name),
   configs: await configsAt(lab, name),
@@ -54,7 +54,7 @@ const clusterOf = (client: Client, id: string): Promise<ClusterView> => client.g
 const nodeIdOf = async ({ client, lab }: World, id: string, host: string): Promise<string> =>
   (await clusterOf(client, id)).nodes.find(({ address }) => address === lab.host(host).address)?.id ?? '';
 
-/** Every trial of the job came to its end: taken before, refused after, nothing passed on as a warning. */
+/** Every certificate test of the job finished: accepted before, refused after, no warnings. */
 const expectProven = (job: JobView, nodes: number): void => {
   const proofs = job.steps.filter(({ name }) => name === 'prove-refusal');
   expect(proofs.map(({ state, finding }) => [state, finding])).toEqual(
@@ -75,7 +75,7 @@ describeWorld('Offboarding', {}, (world) => {
     return ids[name];
   };
 
-  it('has an arbiter to begin with', async () => {
+  it('starts with an arbiter', async () => {
     const job = await world().inventory.prepareArbiter();
     expect(job.state, stepsOf(job)).toBe('done');
   });
@@ -86,10 +86,10 @@ describeWorld('Offboarding', {}, (world) => {
     // An odd number of nodes has an lms device.
     ['trio', 3, {}],
     ['pve', 2, {}],
-    // Nothing of the device was installed here: what came with it goes again.
+    // The device's packages were not installed here before, so they are removed again.
     ['raw', 2, { removePackages: true }],
   ])(
-    'leaves %s as it was before its onboarding but for config_version, with no inquorate moment, and its certificates refused (invariants 1, 2, 9, 13, 27)',
+    'leaves %s as it was before its onboarding except for config_version, with no inquorate moment, and its certificates refused (invariants 1, 2, 9, 13, 27)',
     async (name, nodes, options) => {
       const { inventory, client, lab } = world();
       const before = await pictureOf(world(), name);
@@ -101,7 +101,7 @@ describeWorld('Offboarding', {}, (world) => {
       for (const node of lab.cluster(name).nodes) {
         const { stdout } = await node.run('corosync-quorumtool -s', { allowFailure: true });
         expect(stdout).toMatch(/^Quorate: +Yes/m);
-        // A device that systemd had started once more without its section would stand here for as long as corosync runs.
+        // If systemd restarted a device without its section, it would be listed here for as long as corosync runs.
         expect(stdout).not.toMatch(/Qdevice/);
         expect((await node.run('ls /run/systemd/system', { allowFailure: true })).stdout).not.toMatch(/qdevice/);
       }
@@ -121,7 +121,7 @@ describeWorld('Offboarding', {}, (world) => {
   });
 
   it.each(DEGRADED_DEVICES.map((bad) => [bad.reason, bad.codes[0], bad] as const))(
-    'is refused where %s: %s, and no host is touched (invariants 1, 3)',
+    'is refused if %s: %s, and no host is touched (invariants 1, 3)',
     async (_, code, { spoil, mend, says, on = '' }) => {
       const { client, lab } = world();
       const asked = { kind: 'offboard', clusterId: ids['duo'] ?? '' };
@@ -165,7 +165,7 @@ describeWorld('Offboarding', {}, (world) => {
     }
   });
 
-  it('refuses to believe in the death of a node that lives', async () => {
+  it('refuses to treat a live node as dead', async () => {
     const id = await onboarded('quad');
     const answer = await world().client.ask<Problem>('POST', '/v1/jobs', {
       kind: 'offboard',
@@ -176,7 +176,7 @@ describeWorld('Offboarding', {}, (world) => {
     expect(codesOf(answer.body.findings)).toContain('absent_node_online');
   });
 
-  it('takes four nodes their device while one is dead, and what that one keeps when it is back (invariants 1, 2, 27)', async () => {
+  it('takes four nodes their device while one is dead, and cleans up that one when it is back (invariants 1, 2, 27)', async () => {
     const { inventory, client, lab } = world();
     const id = ids['quad'] ?? '';
     const dead = await nodeIdOf(world(), id, 'quad-4');
@@ -194,8 +194,8 @@ describeWorld('Offboarding', {}, (world) => {
       ...[null, null, null],
       { config: true, device: true, database: true, packages: [], agent: false },
     ]);
-    // Its configuration is the older one: corosync there ends itself whenever it meets the others, and the enabled device
-    // has systemd start both again. The others keep their quorum meanwhile.
+    // Its configuration is the older one: corosync there exits whenever it meets the others, and the enabled device makes systemd
+    // restart both. The others keep their quorum meanwhile.
     const sampler = lab.sampler(['quad']);
     await sampler.start();
     await back.powerOn();

@@ -19,7 +19,7 @@ interface Transcript {
 describeWorld('Onboarding', {}, (world) => {
   const ids: Record<string, string> = {};
 
-  it('prepares a fresh arbiter: TLS demanded, unprivileged, a certificate of our CA', async () => {
+  it('prepares a fresh arbiter: TLS required, unprivileged, a certificate from our CA', async () => {
     const { inventory, client, lab } = world();
     const plan = await client.post<{ allowed: boolean; steps: unknown[] }>('/v1/jobs', {
       kind: 'prepare-arbiter',
@@ -36,7 +36,7 @@ describeWorld('Onboarding', {}, (world) => {
     expect((await lab.arbiter.run('cat /root/.ssh/authorized_keys')).stdout.trim().split('\n')).toHaveLength(1);
   });
 
-  it('finds a prepared arbiter prepared, and does nothing', async () => {
+  it('does nothing for an arbiter that is already prepared', async () => {
     const { inventory, client } = world();
     const plan = await client.post<{ allowed: boolean; steps: unknown[]; findings: unknown }>('/v1/jobs', {
       kind: 'prepare-arbiter',
@@ -120,7 +120,7 @@ describeWorld('Onboarding', {}, (world) => {
     expect(text.trim().split('\n\n').at(-1)).toMatch(/event: job\ndata: .*"state":"done"/);
   });
 
-  it('lists each node’s certificate as installed, and nobody’s for a year too long', async () => {
+  it('lists each node’s certificate as installed, and none with too long a lifetime', async () => {
     const { client } = world();
     const { items } = await client.get<{
       items: { state: string; purpose: string; subject: string; notAfter: string }[];
@@ -170,7 +170,7 @@ describeWorld('Onboarding', {}, (world) => {
     expect(await second?.readFile('/etc/corosync/corosync.conf')).toBe(master);
   });
 
-  it('changes nothing of a cluster that is onboarded already', async () => {
+  it('changes nothing on a cluster that is already onboarded', async () => {
     const { client } = world();
     const before = await treesOf(world(), 'duo');
     const answer = await client.ask<Problem>('POST', '/v1/jobs', { kind: 'onboard', clusterId: ids['duo'] });
@@ -196,8 +196,8 @@ describeWorld('Onboarding', {}, (world) => {
       const record = await sampler.stop();
       expect(record.inquorate('duo-1')).toEqual([]);
       expect(record.count('duo-1')).toBeGreaterThan(40);
-      // While corosync forms the new membership and asks the device (up to quorum.device.sync_timeout, 30 s), its
-      // libraries answer nobody: for the time that the sampler cannot see, its own journal is the witness.
+      // While corosync forms the new membership and asks the device (up to quorum.device.sync_timeout, 30 s), its libraries do not
+      // answer. Its journal is the evidence for the time that the sampler cannot see.
       const { stdout } = await survivor.run(`journalctl -u corosync -o cat --no-pager --since @${since}`);
       expect(stdout).toMatch(/Sync left\[1\]: 2/);
       expect(stdout).not.toMatch(/non-primary component/);
@@ -212,7 +212,7 @@ describeWorld('Onboarding', {}, (world) => {
     const history = await client.get<{ items: { from: string | null; to: string }[] }>(
       `/v1/clusters/${id}/vote-history`,
     );
-    // Between the two the view of the node that is back may be the only thing that is missing: for that moment it is unknown.
+    // In between, only the returning node's view may be missing, which makes the state briefly unknown.
     const known = history.items.map(({ to }) => to).filter((to) => to !== 'unknown');
     expect(known.slice(0, 2)).toEqual(['ok', 'at-risk']);
   });
@@ -230,7 +230,7 @@ describeWorld('Onboarding', {}, (world) => {
   });
 });
 
-/** The keys of the lines that are in the one text and not in the other. */
+/** The keys of the lines that are in one text but not in the other. */
 const linesLost = (before: string, after: string): string[] => {
   const kept = new Set(after.split('\n').map((line) => line.trim()));
   return before
@@ -250,7 +250,8 @@ const voteBecomes = async (
   for (;;) {
     const vote = await look();
     if (asWanted(vote)) return;
-    if (performance.now() > until) throw new Error(`the vote did not become what was wanted: ${JSON.stringify(vote)}`);
+    if (performance.now() > until)
+      throw new Error(`the vote did not reach the expected state: ${JSON.stringify(vote)}`);
     await new Promise((resolve) => setTimeout(resolve, 500));
   }
 };

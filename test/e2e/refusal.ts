@@ -24,7 +24,7 @@ interface Asked {
   readonly options?: Record<string, unknown>;
 }
 
-/** A refusal must come before a person gives up waiting: ten seconds for a connection, fifteen for a look, and then some. */
+/** A refusal must come before a person gives up waiting: ten seconds for a connection, fifteen for a probe, and then some. */
 const ANSWER_MS = 60_000;
 
 /**
@@ -39,7 +39,7 @@ export const quorate = async (sampler: Sampler, nodes: readonly string[], work: 
   new SampleRecord(series, begun, record.end).assertNeverInquorate({ maxGapMs: 1_500, minPerSecond: 8 });
 };
 
-/** Takes every cluster out of a service's inventory; none of them is onboarded. */
+/** Removes every cluster from a service's inventory; none of them is onboarded. */
 export const forgetClusters = async (client: Client): Promise<void> => {
   const { items } = await client.get<{ items: { id: string }[] }>('/v1/clusters');
   for (const { id } of items) {
@@ -50,7 +50,7 @@ export const forgetClusters = async (client: Client): Promise<void> => {
   }
 };
 
-/** Registers a cluster, as the lab has it but for the changes, as the only one: each test begins alike. */
+/** Registers a lab cluster, with these changes, as the only cluster, so that each test starts from the same state. */
 export const registered = async (
   { client, inventory }: World,
   name: string,
@@ -61,8 +61,8 @@ export const registered = async (
 };
 
 /**
- * Asks for a job, and for its plan, and asserts that both are refused in time for the same reasons, that no job came of
- * it, and that the file trees of these hosts are what they were.
+ * Requests a job and its plan. Asserts that both are refused in time for the same reasons, that no job was created, and that the
+ * file trees of these hosts are unchanged.
  */
 export const refused = async (
   { client }: World,
@@ -85,7 +85,7 @@ export const refused = async (
   return answer.body.findings ?? [];
 };
 
-/** Asserts that a cluster, registered as it is, can be onboarded, at the latest when its nodes have found together again. */
+/** Asserts that a correctly registered cluster can be onboarded once its nodes have rejoined. */
 export const allowedAgain = async (world: World, cluster: string): Promise<void> => {
   const clusterId = await registered(world, cluster);
   const asked = { kind: 'onboard', clusterId, options: cluster === 'trio' ? ACCEPTED : {}, dryRun: true };

@@ -30,14 +30,14 @@ import { codesOf, describeWorld, stepsOf, type World } from './world.ts';
 describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
   let sampler: Sampler | undefined;
 
-  /** Does something while every node of a cluster stays quorate, but for those that the test takes down. */
+  /** Does something while every node of a cluster stays quorate, except those that the test takes down. */
   const steadily = async (cluster: string, down: readonly string[], work: () => Promise<void>): Promise<void> => {
     if (!sampler) throw new Error('nobody watches');
     const names = world()
       .lab.cluster(cluster)
       .nodes.map(({ name }) => name);
     const left = names.filter((name) => !down.includes(name));
-    // Where the test itself takes all of them down there is nobody left to watch.
+    // If the test takes all nodes down, there is nothing to watch.
     await (left.length === 0 ? work() : quorate(sampler, left, work));
   };
 
@@ -53,7 +53,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
   });
 
   it.each([...BAD_WORLDS, ...DEGRADED_WORLDS].map((bad) => [bad.reason, bad.codes[0], bad] as const))(
-    'where %s: %s (invariants 1, 3)',
+    'if %s: %s (invariants 1, 3)',
     async (_, code, bad) => {
       const { cluster = 'duo', registration, spoil, mend, down = [] } = bad;
       const { lab } = world();
@@ -77,7 +77,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     },
   );
 
-  it('where corosync.conf holds the cluster’s key: inline_key, and the key is kept nowhere (invariant 16)', async () => {
+  it('if corosync.conf holds the cluster’s key: inline_key, and the key is kept nowhere (invariant 16)', async () => {
     const key = randomBytes(128).toString('base64');
     await rewrite(duo(world()), addLine('totem', `key: ${key}`));
     try {
@@ -86,7 +86,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
       const findings = await refused(world(), { kind: 'onboard', clusterId }, duo(world()));
       expect(codesOf(findings)).toContain('inline_key');
       expect(JSON.stringify(findings)).toMatch(/Keep it in \/etc\/corosync\/authkey/);
-      // As it stands in the file, and as the file travels: base64 turns each three bytes into four.
+      // Both as it appears in the file and in transit: base64 turns every three bytes into four.
       const travelling = config.toString('base64').slice(Math.ceil(config.indexOf(key) / 3) * 4);
       for (const trace of [key.slice(0, 40), travelling.slice(0, 40)]) {
         const argv = ['grep', '-rlF', '-e', trace, world().service.dataDirectory];
@@ -102,7 +102,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
   it.each([
     ['nobody has confirmed the host keys', undefined, 'host_key_unconfirmed'],
     ['the hosts show other keys', `SHA256:${'A'.repeat(43)}`, 'host_key_mismatch'],
-  ])('where %s: no byte of authentication is sent', async (_, hostKeyFingerprint, code) => {
+  ])('if %s: no authentication data is sent', async (_, hostKeyFingerprint, code) => {
     const nodes = duo(world()).map((node) => ({ ...world().inventory.nodeOf(node), hostKeyFingerprint }));
     const clusterId = await registered(world(), 'duo', { nodes });
     const before = await onEach(duo(world()), authentications);
@@ -128,7 +128,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     expect(await client.post('/v1/jobs', { ...asked, dryRun: true })).toMatchObject({ allowed: true });
   });
 
-  it('where the name is registered, in whatever letter case: name_taken', async () => {
+  it('if the name is already registered, ignoring case: name_taken', async () => {
     const { client, inventory } = world();
     await registered(world(), 'duo');
     const otherId = await inventory.register('other');
@@ -146,7 +146,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     expect(patched).toMatchObject({ status: 409, body: { code: 'name_taken' } });
   });
 
-  it('where a cluster of that name, known to nobody here, is connected to qnetd: name_taken', async () => {
+  it('if an unregistered cluster of that name is connected to qnetd: name_taken', async () => {
     const { lab } = world();
     await rename(lab.cluster('other').nodes, 'DUO');
     await forgetClusters(world().client);
@@ -195,7 +195,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
   });
 
   it.each(DEGRADED_ARBITERS.map((bad) => [bad.reason, bad.code, bad] as const))(
-    'where an arbiter is to be prepared while %s: %s (invariants 3, 5)',
+    'if an arbiter is to be prepared while %s: %s (invariants 3, 5)',
     async (_, code, { spoil, mend }) => {
       const { lab, inventory } = world();
       const asked = { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId };
@@ -210,7 +210,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     },
   );
 
-  it('where a node is to be the arbiter: arbiter_is_a_node', async () => {
+  it('if a node is to be the arbiter: arbiter_is_a_node', async () => {
     const node = firstOf(duo(world()));
     await steadily('duo', [], async () => {
       const arbiterId = await arbiterAt(world(), 'a node', node);
@@ -221,7 +221,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     await allowedAgain(world(), 'duo');
   });
 
-  it('where another installation has a change under way: other_umpire; at its end the next may follow (invariant 6)', async () => {
+  it('if another installation has a change under way: other_umpire; the next change may start once that ends (invariant 6)', async () => {
     const { lab, client } = world();
     const other = await Service.start();
     try {
@@ -250,7 +250,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     await allowedAgain(world(), 'duo');
   });
 
-  it('where another change is under way: change_in_progress (invariant 6)', async () => {
+  it('if another change is under way: change_in_progress (invariant 6)', async () => {
     const { client } = world();
     await steadily('duo', [], async () => {
       const asked = { kind: 'onboard', clusterId: await registered(world(), 'duo') };
@@ -275,7 +275,7 @@ interface HostKey {
   readonly fingerprint: string;
 }
 
-/** How often anybody has tried to authenticate at a host's sshd, successfully or not; see auth.c of OpenSSH. */
+/** The number of authentication attempts at a host's sshd, successful or not; see auth.c of OpenSSH. */
 const authentications = async (host: LabHost): Promise<number> => {
   const { stdout } = await host.run('journalctl -u ssh -o cat --no-pager');
   return stdout.split('\n').filter((line) => /^(Accepted|Failed|Invalid user)|authenticating/.test(line)).length;

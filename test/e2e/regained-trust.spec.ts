@@ -29,7 +29,7 @@ const FAIL_AT = 'prove-refusal *,record-revocation *';
 describeWorld('An arbiter on Debian 13', { main: DYING_MAIN, env: { FAIL_AT } }, (world) => {
   let id = '';
 
-  /** Both nodes are connected again; what is known of a vote may be some seconds old. */
+  /** Both nodes are connected again; the vote state may be a few seconds old. */
   const voteIsBack = async (port: Port): Promise<void> => {
     await expect.poll(() => clientsOf(world().lab.arbiter, port), VOTE_BACK).toHaveLength(2);
     await expect.poll(async () => (await world().client.vote(id)).state, VOTE_BACK).toBe('ok');
@@ -42,18 +42,18 @@ describeWorld('An arbiter on Debian 13', { main: DYING_MAIN, env: { FAIL_AT } },
     const { checks } = await client.checked<{ checks: Check[] }>('arbiters', inventory.arbiterId);
     return checks.find(({ code, subject }) => code === 'trust_restorable' && subject === `arbiter:${port}`);
   };
-  /** Restarts a qnetd by this command; remembered as one that was meant, it need not run for a minute before the next job. */
+  /** Restarts qnetd with this command and marks the start as intended, so that the next job need not wait a minute. */
   const restart = async (port: Port, command = `systemctl restart ${UNITS[port].unit}`): Promise<void> => {
     const { unit, meant } = UNITS[port];
     await world().lab.arbiter.run(`${command} && systemctl show -p MainPID --value ${unit} >/run/umpire/${meant}`);
   };
-  /** Has a qnetd run as releases before the variable have started it. */
+  /** Runs qnetd without the variable, as older releases did. */
   const asOlderRelease = async (port: Port): Promise<void> => {
     await world().lab.arbiter.run(`sed -i /NSS_DISABLE_PKIX_VERIFY/d ${UNITS[port].settings}; systemctl daemon-reload`);
     await restart(port);
   };
 
-  it('has a qnetd that customers share, one of a customer’s own, and a cluster', async () => {
+  it('starts with a shared qnetd, a dedicated qnetd and a cluster', async () => {
     const { inventory } = world();
     id = await inventory.register('duo');
     for (const isolation of ['shared', 'per-customer'] as const) {
@@ -71,7 +71,7 @@ describeWorld('An arbiter on Debian 13', { main: DYING_MAIN, env: { FAIL_AT } },
     await voteIsBack(SHARED);
   });
 
-  it('that an older release has prepared is found, and the next restart of its qnetd cures it', async () => {
+  it('prepared by an older release is detected, and the next qnetd restart fixes it', async () => {
     const { client } = world();
     await asOlderRelease(OWN);
     expect(await check(OWN)).toMatchObject({ result: 'failed' });
@@ -98,7 +98,7 @@ describeWorld('An arbiter on Debian 13', { main: DYING_MAIN, env: { FAIL_AT } },
     await voteIsBack(OWN);
   });
 
-  it('is cured by a rotation as well, as conformance advises', async () => {
+  it('is also fixed by a rotation, as conformance advises', async () => {
     await asOlderRelease(SHARED);
     const failed = await check(SHARED);
     expect(failed).toMatchObject({ result: 'failed' });

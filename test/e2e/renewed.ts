@@ -2,7 +2,7 @@ import type { Shown } from './shown-certificates.ts';
 
 const DAY_MS = 86_400_000;
 
-/** What was renewed from one look at what all hosts show to the next. */
+/** Tracks renewals between successive readings of all hosts' certificates. */
 export class Renewed {
   readonly #shown = new Map<string, Shown>();
   readonly #times = new Map<string, number>();
@@ -12,7 +12,7 @@ export class Renewed {
     for (const one of shown) this.#shown.set(one.host, one);
   }
 
-  /** @param at when the last of them was renewed at the earliest, in milliseconds since 1970 */
+  /** @param at the earliest time at which the last of them was renewed, in milliseconds since 1970 */
   note(shown: readonly Shown[], at: number): void {
     for (const one of shown) {
       const before = this.#shown.get(one.host);
@@ -23,7 +23,7 @@ export class Renewed {
     }
   }
 
-  /** Whose certificate has ended by then. */
+  /** Hosts whose certificate has expired by then. */
   endedBy(now: number): string[] {
     return [...this.#shown.values()].filter(({ endsAt }) => endsAt <= now).map(({ host }) => host);
   }
@@ -32,12 +32,12 @@ export class Renewed {
     return this.#times.get(host) ?? 0;
   }
 
-  /** How long before its end that one of a host was renewed which was nearest to it, in milliseconds. */
+  /** The shortest remaining lifetime at which a host's certificate was renewed, in milliseconds. */
   leastLeftMs(host: string): number {
     return this.#leastLeftMs.get(host) ?? Infinity;
   }
 
-  /** For people. */
+  /** Human-readable. */
   spoken(): string {
     const days = (host: string) => (this.leastLeftMs(host) / DAY_MS).toFixed(1);
     return [...this.#times]

@@ -32,7 +32,7 @@ describe.skipIf(obstacle !== null)(
     let lab: Lab;
     let service: Service;
     let inventory: Inventory;
-    /** A copy of the service, which stays away from the beginning on while its nodes wait for their clocks. */
+    /** A copy of the service, which stays down from the start while its nodes wait for their timers. */
     let other: Service;
     let otherData: string;
     let byTheClock: Abandoned;
@@ -77,7 +77,7 @@ describe.skipIf(obstacle !== null)(
       return { nodes: lab.cluster(name).nodes, id, trees, configs };
     };
 
-    /** The service comes back, finds what the nodes did, and takes the rest back. */
+    /** The service comes back, finds what the nodes did, and undoes the rest. */
     const comeBack = async (id: string, to = service): Promise<JobView> => {
       await to.restart({ DIE_AT: '' });
       return to.client.jobEnd(id, { timeoutMs: 90_000 });
@@ -92,12 +92,12 @@ describe.skipIf(obstacle !== null)(
     ] as const;
 
     it.each(ABANDONED)(
-      'restore %s by themselves when nobody confirms what was done up to "%s", with no inquorate moment (invariants 1, 9, 14)',
+      'restore %s on their own if the work up to "%s" is not confirmed, with no inquorate moment (invariants 1, 9, 14)',
       async (name, moment) => {
         const { nodes, id, trees, configs } = await abandoned(name, moment);
         const sampler = lab.sampler([name]);
         await sampler.start();
-        // Their timers' work, without the wait: those that follow come first, as the clock would have it.
+        // Run the timers' work without waiting, in timer order: followers first.
         await restoreAll(nodes);
         expect(await hasNoTimers(nodes)).toBe(true);
         (await sampler.stop()).assertNeverInquorate(STRICTNESS);
@@ -115,7 +115,7 @@ describe.skipIf(obstacle !== null)(
       },
     );
 
-    it('put the very bytes back where the change never came into force, and the job can still go on (invariants 9, 14)', async () => {
+    it('restore the exact bytes if the change never took effect, and the job can still continue (invariants 9, 14)', async () => {
       const clusterId = await inventory.register('r4');
       const [first] = lab.cluster('r4').nodes as [LabHost];
       const before = await first.readFile(CONF);
@@ -128,7 +128,7 @@ describe.skipIf(obstacle !== null)(
       expect((await service.client.vote(clusterId)).state).toBe('ok');
     });
 
-    it('wait while a node is away, for a reload would part them, and restore when it is back; a reboot does not make it forget (invariants 4, 14)', async () => {
+    it('wait while a node is offline, since a reload would split them, and restore when it is back, even after a reboot (invariants 4, 14)', async () => {
       const { nodes, id, trees, configs } = await abandoned('r5', 'effected reload *');
       const [first, second] = nodes as [LabHost, LabHost];
       await second.powerOff();
@@ -153,7 +153,7 @@ describe.skipIf(obstacle !== null)(
       expect(await differencesSince(lab, 'r5', trees)).toEqual([]);
     });
 
-    it('let an edit by another hand stand (invariant 12)', async () => {
+    it('keep a manual edit (invariant 12)', async () => {
       const { nodes, id } = await abandoned('r6', 'effected reload *');
       await rewrite(nodes, addLine('totem', '# our own words'));
       await restoreAll(nodes);
@@ -184,7 +184,7 @@ describe.skipIf(obstacle !== null)(
   },
 );
 
-/** What the nodes said while they restored, for a message that helps. */
+/** What the nodes logged while restoring, for failure messages. */
 const told = async (nodes: readonly LabHost[]): Promise<string> =>
   (
     await Promise.all(

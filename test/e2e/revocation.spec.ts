@@ -17,7 +17,7 @@ interface Shown {
 const TRY = readFileSync(new URL('../../src/corosync/scripts/try-certificate.sh', import.meta.url), 'utf8');
 const NODE_DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const ARBITER_DATABASE = '/etc/corosync/qnetd/nssdb';
-/** The cache of NSS, and what a busy machine adds. */
+/** The lifetime of the NSS cache, plus a margin for a busy machine. */
 const EFFECTIVE_MS = 90_000;
 
 const tookMs = (job: JobView, step: string): number => {
@@ -41,7 +41,7 @@ describeWorld('A revocation', {}, (world) => {
     const words = ['sh', '-c', TRY, 'try', NODE_DATABASE, world().lab.arbiter.address, '5403', 'duo'];
     return (await node.run(words)).stdout;
   };
-  /** Each connection with its port: one that was made anew has another. */
+  /** Each connection with its port, which changes on a reconnect. */
   const connections = async (): Promise<string[]> => {
     const { stdout } = await world().lab.arbiter.run('corosync-qnetd-tool -l -v');
     return [...stdout.matchAll(/Client address:\s+(\S+)/g)].map(([, address]) => address ?? '');
@@ -60,7 +60,7 @@ describeWorld('A revocation', {}, (world) => {
     return client.jobEnd(jobId, { timeoutMs: 200_000 });
   };
 
-  it('has a cluster to begin with', async () => {
+  it('starts with a cluster', async () => {
     const { inventory } = world();
     const prepared = await inventory.prepareArbiter();
     expect(prepared.state, stepsOf(prepared)).toBe('done');
@@ -69,7 +69,7 @@ describeWorld('A revocation', {}, (world) => {
     expect(job.state, stepsOf(job)).toBe('done');
   });
 
-  it('that is stopped in the midst and undone leaves no list, and the certificate is taken (invariants 9, 29)', async () => {
+  it('that is stopped midway and undone leaves no list, and the certificate is accepted (invariants 9, 29)', async () => {
     const { client, lab } = world();
     const { id: certificateId } = await certificateOf('duo-1');
     const { id: jobId } = await client.post<JobView>(`/v1/certificates/${certificateId}/revoke`, {});
@@ -85,7 +85,7 @@ describeWorld('A revocation', {}, (world) => {
     expect(await tried(lab.host('duo-1'))).toBe('accepted\n');
   });
 
-  it('has new handshakes refused within about a minute, with no inquorate moment and no connection touched (invariants 1, 27)', async () => {
+  it('blocks new handshakes within about a minute, with no inquorate moment and no connection touched (invariants 1, 27)', async () => {
     const { lab } = world();
     const before = await connections();
     const { result: job, record } = await watched(world(), ['duo'], () => revoke('duo-1', { reason: 'keyCompromise' }));
@@ -102,7 +102,7 @@ describeWorld('A revocation', {}, (world) => {
     expect(await world().client.vote(id)).toMatchObject({ state: 'ok' });
   });
 
-  it('is over for a node that was given a new certificate: it comes back', async () => {
+  it('no longer affects a node with a new certificate, which reconnects', async () => {
     const { inventory, client } = world();
     const off = await inventory.offboard(id);
     expect(off.state, stepsOf(off)).toBe('done');
@@ -124,26 +124,26 @@ describeWorld('A revocation', {}, (world) => {
     expect(before).toContain(kept[0]);
     expect(kept[0]).toContain(lab.host('duo-2').address);
     expect(record.withoutDeviceVote('duo-2')).toEqual([]);
-    // The device tries again each few seconds, and is refused each time.
+    // The device retries every few seconds, and is refused each time.
     await new Promise((resolve) => setTimeout(resolve, 12_000));
     expect(await connections()).toEqual(kept);
     expect(await tried(lab.host('duo-2'))).toBe('accepted\n');
   });
 
-  it('is carried on the list of the CA, with what was off-boarded, and shown', async () => {
+  it('appears on the CA’s revocation list along with off-boarded certificates', async () => {
     const { client } = world();
     interface Authority {
       readonly revocationList: { number: number; entries: number; publishedAt: string | null };
     }
     const { items } = await client.get<{ items: Authority[] }>('/v1/authorities');
     expect(items).toHaveLength(1);
-    // Two of the first onboarding, one of them by its offboarding, and one now.
+    // Two from the first onboarding, one of them by its offboarding, and one now.
     expect(items[0]?.revocationList.entries).toBe(3);
     expect(items[0]?.revocationList.publishedAt).not.toBeNull();
     expect(await listNumber()).toBe(items[0]?.revocationList.number);
   });
 
-  it('and every certificate is seen where it stands, within a minute or two of the job', async () => {
+  it('is followed within a minute or two by a scan that locates every certificate', async () => {
     const { client, lab } = world();
     const until = performance.now() + 150_000;
     for (;;) {

@@ -7,10 +7,10 @@ import { spoken, voteGaps } from './vote-gaps.ts';
 import { describeWorld, stepsOf, watched } from './world.ts';
 
 const NAMES = Array.from({ length: 10 }, (_, index) => `g${index + 1}`);
-/** Enough for two waves: what ends a rollover midway is tried on these, before the others join them. */
+/** Enough for two waves. Interrupted rollovers are tested on these before the other clusters join. */
 const FIRST = NAMES.slice(0, 4);
 const PHASES = ['trust', 'clients', 'server', 'distrust'] as const;
-/** All of them are of one customer here. */
+/** All clusters belong to one customer here. */
 const PACE = { canaries: 3, perArbiter: 5, perCustomer: 5 };
 const ROLLOVER_MS = 300_000;
 const TRY = await readFile(new URL('../../src/corosync/scripts/try-certificate.sh', import.meta.url), 'utf8');
@@ -19,7 +19,7 @@ const ARBITERS_DATABASE = '/etc/corosync/qnetd/nssdb';
 /** A device whose connection fails tries again within 8 s. */
 const TRIES = 8;
 const PAUSE_MS = 1_000;
-/** Whoever tries without a pause takes a processor from the nodes. */
+/** Retrying without a pause would starve the nodes of CPU. */
 const BETWEEN_TRIES_MS = 500;
 
 interface RolloverView {
@@ -42,7 +42,7 @@ interface AuthorityView {
 
 const passes = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** The nicknames of the CAs in an NSS database that trust anything, with their flags. */
+/** The nicknames of the CAs in an NSS database that have any trust, with their flags. */
 const trustedOn = async (host: LabHost, directory: string): Promise<string[]> => {
   const { stdout } = await host.run(
     `certutil -L -d sql:${directory} | sed -n 's/^\\(QNet CA[ 0-9]*[^ ]\\)  */\\1 /p' | sort`,
@@ -67,7 +67,7 @@ describeWorld('A rollover of the CA', {}, (world) => {
       .lab.cluster(name)
       .nodes.map((node) => node.name);
 
-  /** Whether the node and qnetd accept each other now, as they would at a connection; tried again as a device does. */
+  /** Whether the node and qnetd accept each other now, as they would on connecting. Retries like a device. */
   const connects = async (name: string, node: LabHost): Promise<boolean> => {
     for (let tries = 1; tries <= TRIES; tries += 1) {
       const args = [NODES_DATABASE, world().lab.arbiter.address, '5403', name];
@@ -78,7 +78,7 @@ describeWorld('A rollover of the CA', {}, (world) => {
     return false;
   };
 
-  /** Has the nodes try to connect, two at a time and one after the other, for as long as the work lasts. */
+  /** Makes the nodes try to connect, two at a time and one after the other, for as long as the work lasts. */
   const whileAllConnect = async <T>(
     work: () => Promise<T>,
   ): Promise<{ result: T; tries: number; refused: string[] }> => {
@@ -113,7 +113,7 @@ describeWorld('A rollover of the CA', {}, (world) => {
     campaignOnce(world().client, id, isSo, ROLLOVER_MS);
   const isOver = ({ state }: RolloverView): boolean => state !== 'running';
 
-  /** Only the new generation is there, on the arbiter and on each node, and all that is shown was signed by it. */
+  /** Only the new generation is left on the arbiter and the nodes, and it signed every certificate in use. */
   const expectRolled = async (generation: number): Promise<void> => {
     const { client, lab } = world();
     const nickname = `QNet CA ${generation}`;
@@ -155,7 +155,7 @@ describeWorld('A rollover of the CA', {}, (world) => {
     await onboard(FIRST);
   });
 
-  it('goes on by itself where the service is killed in each of its phases (invariants 8, 18)', async () => {
+  it('resumes after the service is killed in each phase (invariants 8, 18)', async () => {
     const { client, service } = world();
     const { result } = await watched(world(), FIRST, () =>
       whileAllConnect(async () => {
@@ -176,7 +176,7 @@ describeWorld('A rollover of the CA', {}, (world) => {
     await watched(world(), FIRST, expectAllReturn);
   });
 
-  it('that is aborted before the old CA is distrusted leaves everybody taken, and the next one goes on with it (invariant 18)', async () => {
+  it('that is aborted before the old CA is distrusted leaves every node accepted, and the next one continues it (invariant 18)', async () => {
     const { client, inventory } = world();
     const { id, rollover } = await start(client);
     await once(
@@ -209,7 +209,7 @@ describeWorld('A rollover of the CA', {}, (world) => {
     await expectRolled(3);
   });
 
-  it('with ten clusters connected: whoever connects at any moment is taken, nobody is inquorate, and only the restart of qnetd costs a vote (invariants 1, 5, 18)', async () => {
+  it('with ten clusters connected: every connection is accepted throughout, no node is inquorate, and only the restart of qnetd costs a vote (invariants 1, 5, 18)', async () => {
     const { client } = world();
     await onboard(NAMES.slice(FIRST.length));
     const { result, record } = await watched(world(), NAMES, () =>

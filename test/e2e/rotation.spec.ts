@@ -22,13 +22,13 @@ interface CertificateView {
 const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
 const TRY = await readFile(new URL('../../src/corosync/scripts/try-certificate.sh', import.meta.url), 'utf8');
 const NODE_LEAVES_MS = 15_000;
-/** By then each node was looked at again. */
+/** By then each node has been read again. */
 const NODES_LOOK_MS = 75_000;
 const DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const ARBITER_DATABASE = '/etc/corosync/qnetd/nssdb';
 
 const passes = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-/** Without what the scans of the databases saw of them: one may come at any moment, and no job has to do with it. */
+/** Without the results of database scans, which can happen at any time, independently of jobs. */
 const certificatesOf = async (client: Client, query: string): Promise<readonly CertificateView[]> => {
   const { items } = await client.get<{ items: (CertificateView & { readonly sightings: unknown })[] }>(
     `/v1/certificates?limit=500&${query}`,
@@ -43,7 +43,7 @@ const serialOn = async (host: LabHost, directory: string, nickname: string, usag
   const { stdout } = await host.run(`certutil -V -u ${usage} -n '${nickname}' -d sql:${directory}`, {
     allowFailure: true,
   });
-  // With the least trust `certutil -V` calls each good certificate one of an untrusted issuer; what ends it is not that.
+  // With minimal trust, `certutil -V` reports an untrusted issuer even for a good certificate; a bad one fails differently.
   expect(stdout).not.toMatch(/expired|not found|bad signature/i);
   const shown = await host.run(
     `certutil -L -n '${nickname}' -d sql:${directory} -a | openssl x509 -noout -serial | cut -d= -f2`,
@@ -51,11 +51,11 @@ const serialOn = async (host: LabHost, directory: string, nickname: string, usag
   return shown.stdout.trim().toLowerCase();
 };
 
-/** Whether qnetd takes the certificate of this database, shown from this host. */
+/** Whether qnetd accepts the certificate of this database, presented from this host. */
 const trial = async ({ lab }: World, host: LabHost, directory: string, name: string): Promise<string> =>
   (await host.run(['sh', '-s', '--', directory, lab.arbiter.address, '5403', name], { input: TRY })).stdout;
 
-/** Has the arbiter refuse a certificate from its next handshake on. */
+/** Makes the arbiter refuse a certificate from its next handshake on. */
 const distrust = (arbiter: LabHost, nickname: string, pem: string) =>
   arbiter.run(`certutil -A -n ${nickname} -t p,, -a -d sql:${ARBITER_DATABASE} -f ${ARBITER_DATABASE}/pwdfile.txt`, {
     input: pem,
@@ -66,7 +66,7 @@ const listedOf = async ({ lab }: World, name: string): Promise<string> => {
   return stdout.split('Cluster "').find((part) => part.startsWith(`${name}":`)) ?? '';
 };
 
-/** On each node the new certificate stands and no other database; qnetd has verified each client. */
+/** Each node has the new certificate and no other database, and qnetd has verified each client. */
 const expectRotated = async (world: World, clusterId: string, name: string): Promise<void> => {
   const { lab, client } = world;
   const nodes = lab.cluster(name).nodes;
@@ -103,7 +103,7 @@ describeWorld('Rotation', {}, (world) => {
     }
   });
 
-  it.each(NAMES)('of %s by handshakes costs no vote for a moment, on no node (invariants 1, 7)', async (name) => {
+  it.each(NAMES)('of %s by handshakes never interrupts the vote on any node (invariants 1, 7)', async (name) => {
     const { client } = world();
     const id = ids[name] ?? '';
     const { result: job, record } = await watched(world(), NAMES, () => rotate(client, id));
@@ -130,7 +130,7 @@ describeWorld('Rotation', {}, (world) => {
     },
   );
 
-  it('by handshakes is what devices show that were not restarted since: with their old certificates refused all come back to a restarted qnetd (invariant 1)', async () => {
+  it('by handshakes takes effect without restarting devices: all reconnect to a restarted qnetd that refuses their old certificates (invariant 1)', async () => {
     const { lab, client } = world();
     const id = ids['quad'] ?? '';
     const nodes = lab.cluster('quad').nodes;
@@ -141,7 +141,7 @@ describeWorld('Rotation', {}, (world) => {
     expect(job.state, stepsOf(job)).toBe('done');
     for (const [index, pem] of old.entries()) await distrust(lab.arbiter, `old-quad-${index}`, pem);
     const { record } = await watched(world(), NAMES, async () => {
-      // Marked as meant, as the service's own are: nobody is to take it for a qnetd that comes and goes, and wait for a minute.
+      // Marked as intended, like the service's own restarts, so that jobs do not take qnetd for flapping and wait a minute.
       await lab.arbiter.run(
         'systemctl restart corosync-qnetd; systemctl show -p MainPID --value corosync-qnetd >/run/umpire/qnetd',
       );
@@ -201,7 +201,7 @@ describeWorld('Rotation', {}, (world) => {
   });
 
   it.each(DEGRADED_DEVICES.map((bad) => [bad.reason, bad.codes[0], bad] as const))(
-    'is refused where %s: %s, and no host is touched (invariants 1, 3)',
+    'is refused if %s: %s, and no host is touched (invariants 1, 3)',
     async (_, code, { spoil, mend, on = '' }) => {
       const { client, lab } = world();
       const asked = { kind: 'rotate', clusterId: ids['duo'] ?? '' };
@@ -225,7 +225,7 @@ describeWorld('Rotation', {}, (world) => {
   it('of the arbiter’s own certificate brings every cluster back with its vote, none inquorate, and forgets no revocation (invariants 1, 5, 27)', async () => {
     const { client, inventory, lab } = world();
     const node = lab.host('trio-1');
-    // A certificate that is revoked while its key is still somewhere.
+    // A revoked certificate whose key still exists.
     await node.run(`cp -rL ${DATABASE} /root/kept`);
     expect((await inventory.offboard(ids['trio'] ?? '')).state).toBe('done');
     expect(await trial(world(), node, '/root/kept', 'trio')).toMatch(/^closed/);
@@ -242,7 +242,7 @@ describeWorld('Rotation', {}, (world) => {
       process.stdout.write(
         `server certificate, ${name} without the device's vote: ${spoken(voteGaps(record, nodesOf(name)))}\n`,
       );
-      // The job has seen the votes itself; the state follows with the nodes' own next looks.
+      // The job has seen the votes itself; the state follows with the nodes' next readings.
       const isOk = async () => (await client.vote(ids[name] ?? '')).state === 'ok';
       await until(`the vote of ${name} is not ok`, isOk, { withinMs: NODES_LOOK_MS });
       expect(await listedOf(world(), name)).toMatch(/client certificate verified/);
@@ -284,7 +284,7 @@ describeWorld('Rotation', {}, (world) => {
 });
 
 describeWorld('A rotation that fails', {}, (world) => {
-  // Each leaves something else to be undone; every step, killed and undone at each moment, is in the fault matrix.
+  // Each leaves something different to undo. The fault matrix kills and undoes every step at every point.
   const FAILING = [
     'build-database *',
     'adopt-certificate 10.77.1.1',
@@ -311,7 +311,7 @@ describeWorld('A rotation that fails', {}, (world) => {
     await service.stop();
   });
 
-  /** By a service in which nothing fails any more. */
+  /** Uses a service with no more injected failures. */
   const verified = async (): Promise<void> => {
     await service.restart();
     const job = await service.client.run({ kind: 'verify', clusterId: id });
@@ -322,7 +322,7 @@ describeWorld('A rotation that fails', {}, (world) => {
     ...FAILING.map((step) => [step, 'handshake'] as const),
     ...['prove-certificate 10.77.1.2'].map((step) => [step, 'restart'] as const),
   ])(
-    'at %s (%s) has every byte of every database back, and the vote cast (invariants 1, 9)',
+    'at %s (%s) restores every database byte for byte, and the vote is cast (invariants 1, 9)',
     async (failing, proof) => {
       const { lab } = world();
       await service.restart();
@@ -339,7 +339,7 @@ describeWorld('A rotation that fails', {}, (world) => {
   );
 
   it.each(OF_THE_ARBITER)(
-    'at %s of the arbiter’s own certificate has qnetd run on the old one again, and every vote back (invariants 1, 5, 9)',
+    'at %s of the arbiter’s own certificate puts qnetd back on the old one, and every vote returns (invariants 1, 5, 9)',
     async (failing) => {
       const { lab } = world();
       const before = await treesOf([lab.arbiter]);
@@ -355,7 +355,7 @@ describeWorld('A rotation that fails', {}, (world) => {
     },
   );
 
-  it('is done when nothing fails any more', async () => {
+  it('succeeds once nothing fails any more', async () => {
     await service.restart();
     const job = await rotate(service.client, id);
     expect(job.state, stepsOf(job)).toBe('done');

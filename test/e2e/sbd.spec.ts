@@ -9,7 +9,7 @@ const SETTINGS = '/etc/default/sbd';
 const setTimeoutTo = (seconds: number): string =>
   `sed -i 's/^SBD_WATCHDOG_TIMEOUT=.*/SBD_WATCHDOG_TIMEOUT=${seconds}/' ${SETTINGS}`;
 
-/** What sbd has logged since it was started last. */
+/** What sbd has logged since it last started. */
 const SBD_JOURNAL = 'journalctl "_SYSTEMD_INVOCATION_ID=$(systemctl show --value -p InvocationID sbd)"';
 
 /** sbd resets a node one watchdog timeout of 5 s after it has lost its trust in the quorum. */
@@ -20,7 +20,7 @@ describeWorld('A Pacemaker cluster with diskless sbd', {}, (world) => {
   let booted: readonly (number | null)[] = [];
 
   const nodes = () => world().lab.cluster('duo').nodes;
-  /** The first process of each node: another one, or none, after a reset. */
+  /** The init process of each node, which differs or is missing after a reset. */
   const boots = () => Promise.all(nodes().map((node) => node.pid()));
   /** From then on sbd resets a node whose quorum it does not trust. */
   const sbdGuards = () =>
@@ -77,7 +77,7 @@ describeWorld('A Pacemaker cluster with diskless sbd', {}, (world) => {
     expect((await world().client.vote(clusterId)).state).toBe('ok');
   });
 
-  it('has an alert once the timeout is lowered; only the device can be taken away then', async () => {
+  it('raises an alert once the timeout is lowered; then only removing the device is allowed', async () => {
     const { client } = world();
     const alerts = async (): Promise<readonly string[]> =>
       (await client.get<{ items: AlertView[] }>('/v1/alerts?state=open&rule=sbd_resets_nodes')).items.flatMap(

@@ -7,23 +7,23 @@ import { Client } from './client.ts';
 
 const MAIN = new URL('../../dist/src/main.js', import.meta.url).pathname;
 const TOKEN = 'an-admin-token-for-tests-only-0123456789';
-/** It takes one or two seconds; beside other suites on a busy machine many more. */
+/** Startup takes a second or two, but much longer on a busy machine. */
 const READY_MS = 60_000;
 
 export interface ServiceOptions {
-  /** Beside the defaults, which are the embedded ones on a port that is free. */
+  /** Added to the defaults: embedded services on a free port. */
   readonly env?: Readonly<Record<string, string>>;
   /** Kept when given; made and removed otherwise. */
   readonly dataDirectory?: string;
-  /** A free port of the loopback by default. */
+  /** A free loopback port by default. */
   readonly listenOn?: { readonly host: string; readonly port: number };
-  /** Another program than the service's own, which starts the service in its own way. */
+  /** An alternative entry point that starts the service in its own way. */
   readonly main?: string;
-  /** Hears what such a program reports over its channel; see `tell`. */
+  /** Receives what such a program reports over its channel; see `tell`. */
   readonly listener?: (report: unknown) => void;
 }
 
-/** The built service as a process of its own, as `npm start` runs it, on a data directory that outlives its death. */
+/** The built service in a separate process, as `npm start` runs it, on a data directory that outlives it. */
 export class Service {
   readonly client: Client;
   readonly #options: ServiceOptions;
@@ -48,7 +48,7 @@ export class Service {
     return new Service(options, directory, port, process);
   }
 
-  /** Everything that it has logged, of all its lives. */
+  /** Everything it has logged, across restarts. */
   get log(): string {
     return this.#log;
   }
@@ -57,12 +57,12 @@ export class Service {
     return this.#process?.pid ?? 0;
   }
 
-  /** Sends an order to a program that was started with a listener; a dead one hears nothing. */
+  /** Sends a command to a program that was started with a listener; does nothing if it has exited. */
   tell(order: Readonly<Record<string, unknown>>): void {
     if (this.alive && this.#process?.connected) this.#process.send(order);
   }
 
-  /** Sends a signal and does not wait for what becomes of it. */
+  /** Sends a signal without waiting for its effect. */
   signal(signal: NodeJS.Signals): void {
     if (this.alive) this.#process?.kill(signal);
   }
@@ -75,12 +75,12 @@ export class Service {
     return this.#process !== null && this.#process.exitCode === null && this.#process.signalCode === null;
   }
 
-  /** kill -9: nothing is flushed, nothing is said. */
+  /** kill -9: nothing is flushed or logged. */
   async kill(): Promise<void> {
     await this.#end('SIGKILL');
   }
 
-  /** Waits until the process has ended by itself. */
+  /** Waits until the process exits on its own. */
   async died(): Promise<void> {
     if (this.#process && this.alive) await once(this.#process, 'exit');
   }
@@ -129,7 +129,7 @@ const launch = (
       UMPIRE_DATA: directory,
       UMPIRE_LISTEN: `${listenOn?.host ?? '127.0.0.1'}:${port}`,
       UMPIRE_ADMIN_TOKEN: TOKEN,
-      // Tests ask many times a second how far something is.
+      // Tests poll many times a second.
       UMPIRE_RATE_LIMIT_PER_MINUTE: '1000000',
       ...env,
     },

@@ -6,7 +6,7 @@ const TRY = await readFile(new URL('../../src/corosync/scripts/try-certificate.s
 const NODES_DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const ARBITERS_DATABASE = '/etc/corosync/qnetd/nssdb';
 
-/** A certificate as it lies in the NSS database from which its daemon shows it. */
+/** A certificate in the NSS database from which its daemon presents it. */
 export interface Shown {
   readonly host: string;
   readonly serial: string;
@@ -14,7 +14,7 @@ export interface Shown {
   readonly endsAt: number;
 }
 
-/** What each node of these clusters, and the arbiter, would show at a handshake now. */
+/** What each node of these clusters, and the arbiter, would present in a handshake now. */
 export const shownIn = (lab: Lab, clusters: readonly string[]): Promise<Shown[]> =>
   Promise.all([
     shownBy(lab.arbiter, ARBITERS_DATABASE, 'QNetd Cert'),
@@ -32,8 +32,8 @@ const shownBy = async (host: LabHost, database: string, nickname: string): Promi
 };
 
 /**
- * Has each node show its certificate to the running qnetd, and check the one that qnetd shows.
- * @returns what was said by node, `accepted` where both were taken
+ * Makes each node present its certificate to the running qnetd and verify qnetd's.
+ * @returns the result per node, `accepted` if both were accepted
  */
 export const handshakesOf = async (lab: Lab, clusters: readonly string[]): Promise<Readonly<Record<string, string>>> =>
   Object.fromEntries(

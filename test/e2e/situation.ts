@@ -12,44 +12,44 @@ export interface Scene {
   readonly two: LabHost;
 }
 
-/** Something that befalls a cluster, and what the service has to say of it. */
+/** Something that happens to a cluster, and what the service must report about it. */
 export interface Situation {
   readonly name: string;
-  /** Also tried by `npm test`. */
+  /** Also run by `npm test`. */
   readonly quick?: boolean;
   readonly cause: (scene: Scene) => Promise<unknown>;
   /** Undoes the cause; a node that was off is on again, but may still be on its way back. */
   readonly heal: (scene: Scene) => Promise<unknown>;
   /**
-   * When the fact is there to be seen: the clock runs from then on. Without it, from the end of the cause. A membership takes
-   * seconds to change, and qnetd some more to miss a client.
+   * Waits until the effect is observable, which starts the clock. By default it starts when the cause returns. A membership takes
+   * seconds to change, and qnetd a few more to miss a client.
    */
   readonly fact?: (scene: Scene) => Promise<boolean>;
   readonly states: readonly VoteView['state'][];
   /** All of these, as `code` or `code@host`; `a|b` is either, where one follows the other as more views come in. */
   readonly findings: readonly string[];
-  /** Codes that may not be among them: who follows their advice here makes it worse. */
+  /** Codes that must not appear, because following their advice would make things worse. */
   readonly never?: readonly string[];
-  /** What has to be known of the arbiter itself: codes of findings of its instance that are about this cluster, or about itself. */
+  /** The expected finding codes of the arbiter's instance, about this cluster or about itself. */
   readonly ofArbiter?: readonly string[];
   /** Rules of alerts that have to be open for the cluster, `rule@arbiter` for the instance, `a|b` for either; see `withoutDelays`. */
   readonly alerts: readonly string[];
-  /** From the fact to the answers of the API: `GET …/vote`, the fleet's summary, and the alerts. */
+  /** The time from the effect until the API shows it: `GET …/vote`, the fleet's summary, and the alerts. */
   readonly withinS: number;
-  /** For the alerts, where they need longer than that. */
+  /** For the alerts, if they need longer than that. */
   readonly alertsWithinS?: number;
 }
 
-/** What qnetd sees is told within two looks at it, five seconds apart. */
+/** What qnetd sees is reported within two probes, five seconds apart. */
 export const SOON = 10;
-/** Who answers nothing at all is waited for: five seconds after the begin of a look, which may begin five seconds later. */
+/** A silent host times out five seconds into a probe, which may itself start five seconds later. */
 export const SILENT = 13;
 /**
- * A node that loses qnetd, or its device, counts the vote for ten seconds more, and one that hangs holds up the look at the others: they
- * are asked again after five seconds, and after fifteen.
+ * A node that loses qnetd or its device counts the vote for ten more seconds, and a hung node delays the probe of the others. They
+ * are probed again after five seconds and after fifteen.
  */
 export const CUT_OFF = 25;
-/** What only a node sees is told within a look at it. */
+/** What only a node sees is reported within one probe of it. */
 export const NODES = 75;
 
 export const stdoutOf = async (host: LabHost, line: string): Promise<string> =>
@@ -72,7 +72,7 @@ export const isWithoutVote = async ({ one }: Scene): Promise<boolean> =>
 export const systemctl = (verb: string, unit: string, host: (scene: Scene) => LabHost) => (scene: Scene) =>
   host(scene).run(`systemctl ${verb} ${unit}`);
 
-/** Somebody who is there from a cause to its heal. */
+/** A client that stays connected from the cause until it is healed. */
 export const visits = (come: (scene: Scene) => Promise<Imposter>): Pick<Situation, 'cause' | 'heal'> => {
   const guests = new Map<string, Imposter>();
   return {

@@ -14,21 +14,21 @@ interface Measured {
   readonly situation: string;
   readonly cluster: string;
   readonly state: string;
-  /** From the begin of the cause until it is a fact, which is corosync's and qnetd's own time; the others are from the fact on. */
+  /** From the start of the cause until it takes effect, which depends on corosync and qnetd. The other times start there. */
   readonly factS: number;
-  /** Until the state, with what is found of the cluster and of the arbiter. */
+  /** Until the state and the findings of the cluster and the arbiter were reported. */
   readonly stateS: number | null;
   /** Until the last of the alerts was open. */
   readonly alertS: number | null;
   /** Until the ticket system had verified the notices of all of them. */
   readonly noticeS: number | null;
-  /** From the end of the heal until all is well again and seen to be so, with no alert left. */
+  /** From healing until everything is reported healthy, with no alert left. */
   readonly healedS: number;
   readonly codes: readonly string[];
   readonly alerts: readonly string[];
 }
 
-/** All that the service says of a cluster at one moment. */
+/** Everything the service reports about a cluster at one moment. */
 interface Said {
   readonly vote: VoteView;
   readonly ofArbiter: readonly Finding[];
@@ -40,18 +40,18 @@ const RESULTS = new URL('../../bench-results/situations.json', import.meta.url);
 
 /** A membership takes 6.5 s, and qnetd misses a client after some heartbeats. */
 const FACT_MS = 40_000;
-/** What is late is measured too, before it fails. */
+/** A late result is still measured before the test fails. */
 const GRACE_MS = 30_000;
 const HEALED_MS = 120_000;
 /** A notice is sent as soon as its alert is on record. */
 const NOTICE_S = 3;
 const EVERY_MS = 200;
-/** How soon is for a machine that does nothing else (`npm run e2e -- situations`); beside other suites only what does not come at all fails. */
+/** Time limits only apply on an idle machine (`npm run e2e -- situations`). Alongside other suites, only a missing result fails. */
 const PATIENCE = process.env['UMPIRE_BESIDE_OTHERS'] === undefined ? 1 : 3;
 
 const secondsFrom = (begun: number, end = performance.now()): number => Math.round((end - begun) / 100) / 10;
 
-/** `code` of anybody, `code@one` or `code@two` of that node; `a|b` is either. */
+/** `code` of any host, `code@one` or `code@two` of that node; `a|b` is either. */
 const tells = ({ findings }: VoteView, wanted: string, { one, two }: Scene): boolean =>
   wanted.split('|').some((either) => {
     const [code, host] = either.split('@');
@@ -76,7 +76,7 @@ const inWords = ({ vote, ofArbiter, alerts }: Said): string => {
   return `${vote.state}: ${list(vote.findings)}; of the arbiter: ${list(ofArbiter)}; alerts: ${alerts.map(nameOf).join(', ')}`;
 };
 
-describeWorld('The truth about the vote is told', { env: { UMPIRE_WEBHOOK_ALLOW: '127.0.0.0/8' } }, (world) => {
+describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '127.0.0.0/8' } }, (world) => {
   const ids = new Map<string, string>();
   const measured: Measured[] = [];
   let tickets: Tickets;
@@ -88,7 +88,7 @@ describeWorld('The truth about the vote is told', { env: { UMPIRE_WEBHOOK_ALLOW:
     return { lab, cluster, arbiter: lab.arbiter, one, two };
   };
 
-  /** What is about the other clusters is left out: they may be in situations of their own. */
+  /** Ignores findings about other clusters, which may be in situations of their own. */
   const said = async (name: string): Promise<Said> => {
     const { client } = world();
     const id = ids.get(name) ?? '';
@@ -118,13 +118,13 @@ describeWorld('The truth about the vote is told', { env: { UMPIRE_WEBHOOK_ALLOW:
     });
   };
 
-  /** When the notices of all these alerts had come; null while one has not. */
+  /** When the notices of all these alerts had arrived; null while one has not. */
   const noticedAt = (alerts: readonly AlertView[]): number | null => {
     const moments = alerts.map(({ id }) => tickets.arrivedAt(id));
     return moments.includes(null) ? null : Math.max(...moments.map(Number));
   };
 
-  /** Asks until all is told, or for so long that it will not be. */
+  /** Polls until everything is reported, or gives up. */
   const told = async (situation: Situation, scene: Scene) => {
     const isFact = performance.now();
     const end = isFact + situation.withinS * PATIENCE * 1_000 + GRACE_MS;
@@ -153,7 +153,7 @@ describeWorld('The truth about the vote is told', { env: { UMPIRE_WEBHOOK_ALLOW:
     try {
       const begun = performance.now();
       await situation.cause(scene);
-      if (fact) await until('it is a fact', () => fact(scene), { withinMs: FACT_MS, everyMs: 250 });
+      if (fact) await until('the cause has taken effect', () => fact(scene), { withinMs: FACT_MS, everyMs: 250 });
       const factS = secondsFrom(begun);
       const { last, stateS, alertS, noticeS } = await told(situation, scene);
       seen = {
@@ -213,19 +213,22 @@ describeWorld('The truth about the vote is told', { env: { UMPIRE_WEBHOOK_ALLOW:
   });
 
   const tagsOf = ({ quick }: Situation): string[] => (quick ? [] : ['thorough']);
-  /** Other suites run beside this one: whatever is late once may have waited for them, what is late twice is slow. */
+  /** Other suites run concurrently and may explain one late result; late twice means slow. */
   const retry = 1;
 
-  // A lane for each cluster, side by side: it meets every third of the situations that leave the others alone.
-  describe.concurrent.each(CLUSTERS.map((name, lane) => ({ name, lane })))('when to $name', ({ name, lane }) => {
-    const own = OF_A_CLUSTER.filter((_, at) => at % CLUSTERS.length === lane);
-    for (const situation of own)
-      it(`${situation.name} (invariant 21)`, { concurrent: false, retry, tags: tagsOf(situation) }, () =>
-        meet(situation, name),
-      );
-  });
+  // One concurrent lane per cluster, each running a third of the situations that affect only one cluster.
+  describe.concurrent.each(CLUSTERS.map((name, lane) => ({ name, lane })))(
+    'for the cluster $name:',
+    ({ name, lane }) => {
+      const own = OF_A_CLUSTER.filter((_, at) => at % CLUSTERS.length === lane);
+      for (const situation of own)
+        it(`${situation.name} (invariant 21)`, { concurrent: false, retry, tags: tagsOf(situation) }, () =>
+          meet(situation, name),
+        );
+    },
+  );
 
-  describe('when to the arbiter', () => {
+  describe('for the arbiter:', () => {
     for (const [at, situation] of OF_THE_ARBITER.entries())
       it(`${situation.name} (invariant 21)`, { retry, tags: tagsOf(situation) }, () =>
         meet(situation, CLUSTERS[at % CLUSTERS.length] ?? 'duo'),

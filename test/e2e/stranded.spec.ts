@@ -5,12 +5,12 @@ import type { JobView } from './client.ts';
 import { clientsOf, movable, OWN, SHARED } from './two-qnetds.ts';
 import { describeWorld, stepsOf } from './world.ts';
 
-describeWorld('A move that is broken off on both sides at once', {}, (world) => {
+describeWorld('A move that is interrupted on both sides at once', {}, (world) => {
   it.each([
     ['old', 'recorded stop-qdevice 10.77.1.2', SHARED],
     ['new', 'recorded reload *', OWN],
   ])(
-    'leaves a node the vote of the %s qnetd when the other loses its power in the midst (%s), and is undone when that is back',
+    'keeps one node’s vote from the %s qnetd when the other loses power midway (%s), and is undone when it returns',
     async (_, moment, port) => {
       const { lab } = world();
       const { service, id, onboard } = await movable(lab);
@@ -22,7 +22,7 @@ describeWorld('A move that is broken off on both sides at once', {}, (world) => 
         await service.died();
         await second.powerOff();
         await service.restart({ DIE_AT: '' });
-        // Corosync takes seconds to see that the other is gone, and stays quorate by both until then.
+        // Corosync takes seconds to see that the other is gone, and stays quorate on both votes until then.
         const standsAlone = async (): Promise<boolean> => {
           const { stdout } = await first.run('corosync-quorumtool -s', { allowFailure: true });
           const clients = await clientsOf(lab.arbiter, port);

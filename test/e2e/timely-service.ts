@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import type { Clock } from '../../src/kernel/time.ts';
 import type { TimeOrder } from './moved-time.ts';
 
-/** The built service's modules, under the types of their sources. */
+/** The built service's modules, with the types of their sources. */
 const built = <T>(path: string): Promise<T> =>
   import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
@@ -12,7 +12,7 @@ const { WatchRenewals } =
   await built<typeof import('../../src/renewal/watch-renewals.ts')>('renewal/watch-renewals.js');
 
 /*
- * The built service on a clock that is moved over its channel. Its timers keep true time, so what it does each minute for renewals is
+ * The built service on a clock that is moved over its channel. Its timers keep real time, so the periodic renewal check is
  * done once as soon as the clock was moved, and then reported: `{ followed: aheadMs }`.
  */
 let aheadMs = 0;
@@ -25,7 +25,7 @@ const watch = umpire.app.get(WatchRenewals);
 
 const follow = async (order: TimeOrder): Promise<void> => {
   ({ aheadMs } = order);
-  // The first may have been under way before.
+  // The first one may already have been running.
   await watch.pass();
   await watch.pass();
   process.send?.({ followed: order.aheadMs });

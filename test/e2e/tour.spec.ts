@@ -17,7 +17,7 @@ const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
 const PORT = 8750;
 const CLUSTERS = ['duo', 'pair', 'pve'];
 const CAMPAIGN_MS = 240_000;
-/** All clusters are of one customer: without this, a campaign would change one after another. */
+/** All clusters belong to one customer: without this, a campaign would change one after another. */
 const PACE = { canaries: 1, perArbiter: 3, perCustomer: 3 };
 
 interface Conformance {
@@ -31,7 +31,7 @@ interface CampaignView {
 
 const options = { main: DYING_MAIN, env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` } };
 
-describeWorld('The life of clusters', options, (world) => {
+describeWorld('The lifecycle of clusters', options, (world) => {
   const ids: Record<string, string> = {};
 
   const expectDone = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done');
@@ -73,7 +73,7 @@ describeWorld('The life of clusters', options, (world) => {
     await rewrite(edited, removeLine('token: 5000'));
   });
 
-  it('has nodes restore themselves after kill -9 of the service, which undoes the rest when it is back (invariants 1, 8, 9, 14)', async () => {
+  it('lets nodes restore themselves after kill -9 of the service, which undoes the rest when it is back (invariants 1, 8, 9, 14)', async () => {
     const { lab, service, client } = world();
     const { nodes } = lab.cluster('pair');
     const [trees, configs] = [await treesAt(lab, 'pair'), await configsAt(lab, 'pair')];
@@ -148,7 +148,7 @@ describeWorld('The life of clusters', options, (world) => {
     expect(await check()).toMatchObject({ state: 'conformant' });
   });
 
-  it('installs the agent, hears from it, and removes it without a trace', async () => {
+  it('installs the agent, receives its reports, and removes it without a trace', async () => {
     const { client, lab } = world();
     const clusterId = ids['duo'] ?? '';
     const before = await treesAt(lab, 'duo');

@@ -17,14 +17,14 @@ export const clientsOf = async (arbiter: LabHost, port: number): Promise<string[
   return [...stdout.matchAll(/Client address:\s+\S*?([\d.]+):\d+/g)].map(([, address]) => address ?? '').toSorted();
 };
 
-/** Duo and the arbiter as they were made, and a service that can be made to die or to fail at a step. */
+/** Duo and the arbiter in their initial state, and a service that can be made to die or fail at a step. */
 export const movable = async (lab: Lab) => {
   await lab.reset('arbiter');
   await lab.reset('duo');
   const service = await Service.start({ main: DYING_MAIN });
   const inventory = await Inventory.begin(service.client, lab);
   const id = await inventory.register('duo');
-  /** At the shared qnetd, beside which the customer has its own. */
+  /** On the shared qnetd; the customer also has a dedicated one. */
   const onboard = async (): Promise<void> => {
     for (const isolation of ['shared', 'per-customer'] as const)
       expect((await inventory.prepareArbiter(isolation)).state).toBe('done');

@@ -5,7 +5,7 @@ import { configsAt, describeWorld, differencesSince, packagesAt, stepsOf, treesA
 
 const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
 
-/** Steps whose failure leaves something else to be undone each, in the order of an onboarding; all of them are in the fault matrix. */
+/** Steps whose failures each leave something different to undo, in onboarding order. The fault matrix covers all steps. */
 const FAILING = ['request-key', 'install-certificate', 'write-config', 'reload', 'start-qdevice', 'record-onboarding'];
 
 describeWorld('Undo', {}, (world) => {
@@ -13,7 +13,7 @@ describeWorld('Undo', {}, (world) => {
     ['duo', {}, FAILING],
     ['trio', { acceptOddNodeRisk: true }, ['write-config', 'start-qdevice', 'confirm-vote']],
     ['pve', {}, ['write-config', 'await-config', 'start-qdevice']],
-    // Nothing of the device was installed here: what came with it goes again.
+    // The device's packages were not installed here before, so they are removed again.
     ['raw', {}, ['start-qdevice']],
   ])(
     'leaves %s exactly as it was but for config_version, whichever step fails (invariants 1, 9, 13)',

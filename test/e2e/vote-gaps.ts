@@ -1,10 +1,10 @@
 import type { Interval, SampleRecord } from '../lab/record.ts';
 
-/** How long nodes were without the device's vote: each stretch in milliseconds, shortest first. */
+/** How long nodes were without the device's vote: each gap in milliseconds, shortest first. */
 export interface VoteGaps {
   readonly nodes: number;
   readonly gapsMs: readonly number[];
-  /** All stretches of one node together; 0 for one that never was without. */
+  /** The total of each node's gaps; 0 if it had none. */
   readonly perNodeMs: readonly number[];
   /** Whether two nodes of one cluster were without it at the same moment. */
   readonly overlapping: boolean;
@@ -13,7 +13,7 @@ export interface VoteGaps {
 const lengthOf = ({ start, end }: Interval): number => end - start;
 const ascending = (values: readonly number[]): number[] => values.toSorted((a, b) => a - b);
 
-/** What a sampler's record says of these nodes, all of one cluster. */
+/** What a sampler's record shows for these nodes, all in one cluster. */
 export const voteGaps = (record: SampleRecord, nodes: readonly string[]): VoteGaps => {
   const perNode = nodes.map((node) => record.withoutDeviceVote(node));
   const inOrder = perNode.flat().toSorted((a, b) => a.start - b.start);
@@ -28,7 +28,7 @@ export const voteGaps = (record: SampleRecord, nodes: readonly string[]): VoteGa
   };
 };
 
-/** The value at a part of the way through; `NaN` of nothing. */
+/** The value at this quantile; `NaN` for an empty list. */
 export const quantile = (values: readonly number[], part: number): number =>
   ascending(values)[Math.min(values.length - 1, Math.floor(values.length * part))] ?? NaN;
 

@@ -10,7 +10,7 @@ export interface AlertView {
   readonly findings: readonly Finding[];
 }
 
-/** Somebody who keeps a list of what an alert's webhook brought, as a ticket system does, and believes only what is signed. */
+/** Records alert webhooks as a ticket system would, and accepts only signed ones. */
 export class Tickets {
   readonly #web: WebServer;
   readonly #arrived = new Map<string, number>();
@@ -50,12 +50,12 @@ export class Tickets {
   }
 }
 
-/** Those that wait before they open; how long is of no concern here, but what a cause leads to, and how fast that is weighed. */
+/** Rules that open after a delay. These tests check which alerts a cause leads to and how fast it is evaluated, not the delay. */
 const PATIENT = ['vote_at_risk', 'vote_unknown', 'arbiter_unreachable', 'arbiter_degraded', 'membership_differs'];
-/** Those that tell of a vote that is gone, or hangs by one failure: they open as they are shipped. */
+/** Rules about a vote that is lost, or one failure from it. They open with their default settings. */
 const OTHERS = ['vote_lost', 'vote_absent', 'imposter', 'next_failure_fatal'];
 
-/** Has every alert on votes and arbiters resolve as soon as it is weighed, and those that are patient open so too. */
+/** Makes all vote and arbiter alerts resolve without delay, and the delayed ones open without it too. */
 export const withoutDelays = async (client: Client): Promise<void> => {
   for (const rule of [...PATIENT, ...OTHERS]) {
     const shipped = await client.get<{ severity: string; afterSeconds: number }>(`/v1/alert-rules/${rule}`);
@@ -68,8 +68,8 @@ export const withoutDelays = async (client: Client): Promise<void> => {
 const MOST = 200;
 
 /**
- * All that is open of clusters and arbiters because of what happens to them. That the lab has no firewall is told all the time;
- * conformance has a suite of its own.
+ * The open alerts of clusters and arbiters, except for conformance, which always fires because the lab has no firewall and has its
+ * own suite.
  */
 export const openAlerts = async (client: Client): Promise<readonly AlertView[]> => {
   const { items } = await client.get<{ items: AlertView[] }>(`/v1/alerts?state=open&limit=${MOST}`);

@@ -17,11 +17,11 @@ export interface World {
 export interface WorldOptions extends ServiceOptions {
   /** The login on every host. */
   readonly user?: string;
-  /** Of the arbiter; one that all customers share when not said. */
+  /** The arbiter's mode; shared by default. */
   readonly isolation?: 'shared' | 'per-customer';
 }
 
-/** Two looks of the sampler are about 50 ms apart; a machine that is busy with many hosts lets it wait now and then. */
+/** Samples are about 50 ms apart, with occasional longer gaps on a busy machine. */
 export const STRICTNESS = { maxGapMs: 1_500, minPerSecond: 8 };
 
 /**
@@ -49,12 +49,12 @@ export const describeWorld = (title: string, options: WorldOptions, body: (world
 };
 
 const absent = (): never => {
-  throw new Error('the world is there in tests only');
+  throw new Error('the world is only available inside tests');
 };
 
 /**
  * Does something while every node of these clusters is watched, and asserts that none was inquorate for a moment (invariant 1).
- * @param only the nodes that are up, where not all are
+ * @param only the nodes that are up, if not all are
  */
 export const watched = async <T>(
   { lab }: World,
@@ -86,17 +86,17 @@ const COMPARED_APART = [
 ];
 const withoutVersion = (text: string): string => text.replace(/config_version: *\d+/, 'config_version: *');
 
-/** corosync.conf of each node, but for the one value that an undo has to change. */
+/** corosync.conf of each node, except for the one value that an undo has to change. */
 export const configsAt = async (lab: Lab, cluster: string): Promise<readonly string[]> =>
   Promise.all(
     lab.cluster(cluster).nodes.map(async (node) => withoutVersion(await node.readFile('/etc/corosync/corosync.conf'))),
   );
 
-/** The packages that each node has: dpkg's own files list them in the order of its last work, and so are no measure. */
+/** The packages on each node. dpkg's own files cannot be compared, because their order depends on its last run. */
 export const packagesAt = async (lab: Lab, cluster: string): Promise<readonly string[]> =>
   Promise.all(lab.cluster(cluster).nodes.map(async (node) => (await node.run('dpkg-query -W | sort')).stdout));
 
-/** What differs between then and now on any node, beside what `configsAt` and `packagesAt` compare. */
+/** What differs between then and now on any node, apart from what `configsAt` and `packagesAt` compare. */
 export const differencesSince = async (lab: Lab, cluster: string, before: Trees): Promise<string[]> => {
   const after = await treesAt(lab, cluster);
   return Object.entries(before)
@@ -104,7 +104,7 @@ export const differencesSince = async (lab: Lab, cluster: string, before: Trees)
     .filter((line) => !COMPARED_APART.some((path) => line.includes(`${path}:`)));
 };
 
-/** The file tree of each node of a cluster, as one digest a node. */
+/** The file tree of each node of a cluster, as one digest per node. */
 export const treesOf = async ({ lab }: World, cluster: string): Promise<Record<string, string>> => {
   const entries = await Promise.all(
     lab.cluster(cluster).nodes.map(async (node) => [node.name, await node.treeHash()] as const),
@@ -116,7 +116,7 @@ export const treesOf = async ({ lab }: World, cluster: string): Promise<Record<s
 export const codesOf = (findings: unknown): string[] =>
   Array.isArray(findings) ? findings.map((finding: { code: string }) => finding.code) : [];
 
-/** A job's steps in one line each, for a message that helps. */
+/** A job's steps, one per line, for failure messages. */
 export const stepsOf = (job: JobView): string =>
   [
     `${job.kind} ${job.state} ${job.finding?.message ?? ''}`,

@@ -9,9 +9,9 @@ import { codesOf, describeWorld, stepsOf } from './world.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** How many are gone through: in `npm test` for some minutes; three years are 1096, and take twenty. */
+/** The number of simulated days. The default takes a few minutes; three years (1096) take twenty. */
 const DAYS = Number(process.env['UMPIRE_YEARS_DAYS'] ?? 100);
-/** The arbiter's lives longer, for its renewal restarts qnetd, and that takes true time. */
+/** The arbiter's certificate lives longer, because renewing it restarts qnetd, which takes real time. */
 const LIFE_MS = { client: 14 * DAY_MS, server: 42 * DAY_MS };
 /** Not whole days, so that each half of the day has its turn, and less than the nodes' renewal window of 112 hours. */
 const STEP_MS = 84 * HOUR_MS;
@@ -30,13 +30,13 @@ interface RenewalView {
 const time = new MovedTime();
 const options = { main: new URL('./timely-service.ts', import.meta.url).pathname, listener: time.listener };
 
-describeWorld('Certificates of 14 days, and an arbiter’s of 42, while time runs,', options, (world) => {
+describeWorld('As time passes, 14-day node certificates and a 42-day arbiter certificate', options, (world) => {
   const ids: string[] = [];
   const nodes = () => NAMES.flatMap((name) => world().lab.cluster(name).nodes);
   const renewals = async (query = ''): Promise<readonly RenewalView[]> =>
     (await world().client.get<{ items: RenewalView[] }>(`/v1/renewals${query}`)).items;
 
-  /** Jumps, and waits until all that is due by then was done. */
+  /** Jumps, and waits until everything due by then is done. */
   const forward = async (ms: number): Promise<void> => {
     const { lab, service } = world();
     await time.forward(lab, service, ms);
@@ -62,7 +62,7 @@ describeWorld('Certificates of 14 days, and an arbiter’s of 42, while time run
     }
   });
 
-  it('end where nothing renews them, and the running qnetd refuses them from then on; renewed after all, it takes them (invariants 17, 29)', async () => {
+  it('expire if not renewed, and the running qnetd refuses them until they are (invariants 17, 29)', async () => {
     const { client, inventory, lab, service } = world();
     const qnetd = (await lab.arbiter.run(QNETD_PID)).stdout;
     const shown = await shownIn(lab, NAMES);
@@ -77,7 +77,7 @@ describeWorld('Certificates of 14 days, and an arbiter’s of 42, while time run
       everyNode(expect.stringMatching(/^closed[^]*SSL_ERROR_EXPIRED_CERT_ALERT/)),
     );
     expect((await lab.arbiter.run(QNETD_PID)).stdout).toBe(qnetd);
-    // A restart is all that these connections still need to end: nobody has qnetd restarted now.
+    // A restart would end these connections for good, so qnetd must not be restarted now.
     const { body } = await client.ask<Answered>('POST', '/v1/jobs', {
       kind: 'rotate',
       arbiterId: inventory.arbiterId,
@@ -95,7 +95,7 @@ describeWorld('Certificates of 14 days, and an arbiter’s of 42, while time run
   });
 
   it(
-    `are renewed in time for ${DAYS} days, each of them, and none is shown after its end; then qnetd is restarted, and every cluster returns (invariant 17)`,
+    `are all renewed in time for ${DAYS} days, and none is presented after it expires; then qnetd is restarted, and every cluster returns (invariant 17)`,
     { timeout: 240_000 + DAYS * 4_000 },
     async () => {
       const { client, lab } = world();
@@ -110,7 +110,7 @@ describeWorld('Certificates of 14 days, and an arbiter’s of 42, while time run
         await forward(STEP_MS);
         jumps += 1;
         renewed.note(await shownIn(lab, NAMES), before + STEP_MS);
-        // At the end of what has passed meanwhile, seconds of true time included.
+        // At the end of the elapsed period, including the seconds of real time.
         expect(renewed.endedBy(time.now())).toEqual([]);
         expect(await handshakesOf(lab, NAMES)).toEqual(everyNode('accepted'));
         if (jumps % JUMPS_PER_LINE === 0) process.stdout.write(`${new Date(time.now()).toISOString().slice(0, 10)}\n`);
@@ -118,8 +118,8 @@ describeWorld('Certificates of 14 days, and an arbiter’s of 42, while time run
       for (const { name } of [lab.arbiter, ...nodes()]) {
         const lifeMs = name === lab.arbiter.name ? LIFE_MS.server : LIFE_MS.client;
         expect(renewed.timesOf(name), name).toBeGreaterThanOrEqual(Math.floor((DAYS * DAY_MS) / lifeMs));
-        // A third of the life is the window. Nobody looks during a jump, so a whole one may be over when a renewal begins, and the
-        // true time since the look before it.
+        // The window is a third of the lifetime. Nothing is checked during a jump, so a renewal may start late by a whole jump plus
+        // the real time since the previous check.
         expect(renewed.leastLeftMs(name), name).toBeGreaterThanOrEqual(lifeMs / 3 - STEP_MS - BETWEEN_LOOKS_MS);
       }
 
@@ -129,7 +129,7 @@ describeWorld('Certificates of 14 days, and an arbiter’s of 42, while time run
         `/v1/audit/events?kind=rotation.asked&limit=500&from=${from}`,
       );
       expect(new Set(asked.items.map(({ data }) => data.reason))).toEqual(new Set(['renewal_due']));
-      // No device was started anew: those of the first day show what was renewed under them since.
+      // No device was restarted: the original processes present the renewed certificates.
       expect(await devices()).toEqual(devicesBefore);
 
       await lab.arbiter.run(`systemctl restart corosync-qnetd; ${QNETD_PID} >/run/umpire/qnetd`);

@@ -3,7 +3,7 @@ import type { Lab } from '../lab/lab.ts';
 import { DataDirectory } from './data-directory.ts';
 import { FaultyService } from './faulty.ts';
 
-/** A service's data from which every cell begins: everything is registered, and nothing onboarded. */
+/** The service data that every cell starts from: everything is registered, nothing onboarded. */
 export interface Base extends AsyncDisposable {
   readonly data: DataDirectory;
   readonly arbiterId: string;
@@ -22,12 +22,12 @@ export const makeBase = (lab: Lab): Promise<Base> =>
     await prepare('shared');
     const clusterIds = new Map<string, string>();
     for (const { name } of lab.clusters) clusterIds.set(name, await inventory.register(name));
-    // Whoever is registered after that belongs to the customer's own.
+    // Clusters registered after this belong to the customer's own qnetd.
     await prepare('per-customer');
     return { arbiterId: inventory.arbiterId, customerId: inventory.customerId, clusterIds };
   });
 
-/** Registers the arbiter that no cluster has, as it was made. */
+/** Registers the spare arbiter in its initial state. */
 export const makeSpareBase = (lab: Lab): Promise<Base> =>
   baseOf(async (service) => {
     const login = { user: 'umpire', arbiter: lab.spareArbiter };

@@ -31,7 +31,7 @@ describe('The cells', () => {
     ]);
   });
 
-  it('grow with a step, a kind, a shape or a fault that is added, and nobody lists them', () => {
+  it('grow automatically when a step, kind, shape or fault is added', () => {
     const rows = [...plan().rows, { step: 'new', part: 'node-2' }];
     const count = (plans: KindPlan[], faults: FaultKind[]) => cellsOf(plans, faults).length;
     expect(count([plan({ rows })], [fault()])).toBe(9);
@@ -40,18 +40,18 @@ describe('The cells', () => {
     expect(count([plan()], [fault(), fault({ name: 'reset' })])).toBe(12);
   });
 
-  it('are of both ways where a fault strikes an undo as well', () => {
+  it('cover both directions if a fault also strikes an undo', () => {
     const ways = cellsOf([plan()], [fault({ ways: ['do', 'undo'], moments: ['effected'] })]).map(({ way }) => way);
     expect(ways).toEqual(['do', 'do', 'undo', 'undo']);
   });
 
-  it('of a fault that strikes nodes are none where a job is about the arbiter alone', () => {
+  it('omit node faults for a job that only concerns the arbiter', () => {
     const faults = [fault({ needsCluster: true })];
     expect(cellsOf([plan({ onCluster: false })], faults)).toEqual([]);
     expect(cellsOf([plan()], faults)).not.toEqual([]);
   });
 
-  it('have names of their own', () => {
+  it('have unique names', () => {
     const cells = cellsOf(
       [plan(), plan({ shape: 'trio' })],
       [fault({ ways: ['do', 'undo'] }), fault({ name: 'reset' })],
@@ -60,7 +60,7 @@ describe('The cells', () => {
   });
 });
 
-describe('The part of a subject', () => {
+describe('The role of a subject', () => {
   const nodes = ['10.77.3.1', '10.77.3.2'];
 
   it.each([
@@ -73,7 +73,7 @@ describe('The part of a subject', () => {
     expect(subjectOf(part, 'lane3', nodes)).toBe(subject);
   });
 
-  it('is the arbiter where there is no cluster', () => {
+  it('is the arbiter if there is no cluster', () => {
     expect(partOf('arbiter', 'arbiter', [])).toBe('arbiter');
   });
 });

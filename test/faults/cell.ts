@@ -5,7 +5,7 @@ export const MOMENTS: readonly Moment[] = ['intended', 'effected', 'recorded'];
 /** Whether the step is being done or undone when the fault strikes. */
 export type Way = 'do' | 'undo';
 
-/** A step as a plan names it, its subject by its part in the job: `node-1`, `cluster` or `arbiter`. */
+/** A step as a plan names it, with its subject given by its role in the job: `node-1`, `cluster` or `arbiter`. */
 export interface PlannedRow {
   readonly step: string;
   readonly part: string;
@@ -22,7 +22,7 @@ export interface KindPlan {
   readonly rows: readonly PlannedRow[];
 }
 
-/** What the generator has to know of a fault. */
+/** What the generator needs to know about a fault. */
 export interface FaultKind {
   readonly name: string;
   readonly ways: readonly Way[];
@@ -47,8 +47,8 @@ export const idOf = ({ kind, shape, way, step, part, moment, fault }: Cell): str
   [kind, shape, way, `${step}@${part}`, moment, fault].join('/');
 
 /**
- * Every cell that there is: nobody lists them, a new step or a new kind brings its own.
- * @param plans as the service's dry runs answered
+ * Generates all cells, so a new step or kind is covered automatically.
+ * @param plans the results of the service's dry runs
  */
 export const cellsOf = (plans: readonly KindPlan[], faults: readonly FaultKind[]): Cell[] =>
   plans.flatMap(({ kind, shape, onCluster, rows }) =>
@@ -66,8 +66,8 @@ export const cellsOf = (plans: readonly KindPlan[], faults: readonly FaultKind[]
   );
 
 /**
- * The part that a step's subject plays, so that cells have one name on every cluster.
- * @param nodes addresses of the cluster's nodes, the first one first
+ * The role of a step's subject, so that a cell has the same name on every cluster.
+ * @param nodes the addresses of the cluster's nodes, in order
  */
 export const partOf = (subject: string, cluster: string, nodes: readonly string[]): string => {
   const index = nodes.indexOf(subject);
@@ -75,7 +75,7 @@ export const partOf = (subject: string, cluster: string, nodes: readonly string[
   return subject === cluster && nodes.length > 0 ? 'cluster' : subject;
 };
 
-/** The way back: the subject that plays this part. */
+/** The inverse: the subject that has this role. */
 export const subjectOf = (part: string, cluster: string, nodes: readonly string[]): string => {
   const index = /^node-(\d+)$/.exec(part)?.[1];
   if (index !== undefined) return nodes[Number(index) - 1] ?? part;

@@ -21,7 +21,7 @@ export const shuffled = <Item>(items: readonly Item[], chance: Chance): Item[] =
   return order;
 };
 
-/** One of them. @throws Error where there is none */
+/** Picks one. @throws Error if there are none */
 export const oneOf = <Item>(items: readonly Item[], chance: Chance): Item => {
   const item = items[Math.floor(chance() * items.length)];
   if (item === undefined) throw new Error('nothing to choose from');

@@ -14,7 +14,7 @@ const shares = (some: readonly Cell[], of: (cell: Cell) => string): number[] =>
   Object.values(Object.groupBy(some, of)).map((group) => group?.length ?? 0);
 
 describe('An even sample', () => {
-  it('is the same for the same seed, and another for another', () => {
+  it('is the same for the same seed, and differs for another', () => {
     const ids = (seed: number) => evenSample(cells, 100, seed).map(idOf);
     expect(ids(7)).toEqual(ids(7));
     expect(ids(7)).not.toEqual(ids(8));
@@ -26,7 +26,7 @@ describe('An even sample', () => {
     expect(evenSample(cells, cells.length * 2, 1)).toHaveLength(cells.length);
   });
 
-  it('leaves no fault, kind or moment out, and takes of each stratum about as many', () => {
+  it('covers every fault, kind and moment, with about as many cells from each stratum', () => {
     const sample = evenSample(cells, 300, 3);
     const strata = shares(sample, ({ fault, kind, moment }) => [fault, kind, moment].join());
     expect(new Set(sample.map(({ fault }) => fault)).size).toBe(FAULTS.length);
@@ -36,12 +36,12 @@ describe('An even sample', () => {
 
 describe('The subset of test:all', () => {
   const subset = subsetOf(cells);
-  /** The experiment, whatever node it is done to. */
+  /** The experiment, regardless of its node. */
   const experimentsOf = (some: readonly Cell[]) =>
     [...new Set(some.map((cell) => idOf({ ...cell, part: '' })))].toSorted();
   const isDeath = ({ fault, way }: Cell): boolean => fault === 'kill-9' && way === 'do';
 
-  it('has a death at the intent and after the effect of every step, and after the last one', () => {
+  it('kills the service at the intent and after the effect of every step, and after the last one', () => {
     const wanted = cells
       .filter((cell) => cell.shape === 'duo' && isDeath(cell))
       .filter(({ moment, step }) => moment !== 'recorded' || step === 'start-qdevice');

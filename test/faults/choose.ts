@@ -1,7 +1,7 @@
 import { idOf, type Cell } from './cell.ts';
 import { chanceOf, shuffled } from './chance.ts';
 
-/** The faults that find most, and need neither seconds to pass nor other lanes to wait: see docs/safety.md. */
+/** The faults that find the most bugs and need neither delays nor exclusive use of the lab; see docs/safety.md. */
 const IN_SUBSET = new Set(['kill-9', 'delivered-twice', 'redis-flushed', 'run-twice']);
 
 /**
@@ -26,15 +26,15 @@ export const sampleOf = (cells: readonly Cell[]): Cell[] =>
 const jobOf = ({ kind, shape }: Cell): string => `${kind}/${shape}`;
 
 /**
- * A death once the outcome is on record finds the hosts as the next step's intent does, and only the last step has no next one.
- * What the other faults leave is the same at each moment.
+ * A kill after the outcome is recorded leaves the same hosts as one at the next step's intent, so only the last step needs it. The
+ * other faults have the same effect at every moment.
  */
 const isMomentInSubset = ({ fault, way, moment }: Cell, isLast: boolean): boolean =>
   moment === 'effected' || (fault === 'kill-9' && way === 'do' && (moment === 'intended' || isLast));
 
 /**
- * An even random sample: of each fault, kind and moment about as many, whatever their share of all cells.
- * @returns so many cells, or all where there are no more; the same for the same seed
+ * A stratified random sample: about as many cells for each fault, kind and moment, whatever their share of the total.
+ * @returns this many cells, or all if there are fewer; the same for the same seed
  */
 export const evenSample = (cells: readonly Cell[], count: number, seed: number): Cell[] => {
   const chance = chanceOf(seed);

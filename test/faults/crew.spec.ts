@@ -18,16 +18,16 @@ describe('A cell is run alone', () => {
     ['its fault strikes the arbiter of all clusters', cell({})],
     ['its fault strikes everything', cell({ part: 'node-1', fault: 'disk-full' })],
     ['its fault strikes everything, and the spare arbiter first', cell({ shape: 'arbiter', fault: 'disk-full' })],
-  ])('where %s', (_, struck) => {
+  ])('if %s', (_, struck) => {
     expect(strikesAll(struck)).toBe(true);
   });
 
   it.each([
     ['a node of its own cluster', cell({ part: 'node-1' })],
-    ['the service, whatever that does at the arbiter', cell({ fault: 'kill-9' })],
-    ['what the service stands on', cell({ fault: 'database-locked' })],
+    ['the service, whatever it does on the arbiter', cell({ fault: 'kill-9' })],
+    ['the service’s infrastructure', cell({ fault: 'database-locked' })],
     ['the spare arbiter, which no cluster has', cell({ kind: 'prepare-arbiter', shape: 'arbiter' })],
-  ])('and beside others where its fault strikes %s', (_, struck) => {
+  ])('but alongside others if its fault strikes %s', (_, struck) => {
     expect(strikesAll(struck)).toBe(false);
   });
 });

@@ -6,7 +6,7 @@ import type { Lane } from './lane.ts';
 import { Passage } from './passage.ts';
 import { runCell, type CellResult } from './run-cell.ts';
 
-/** A cell that proved nothing because the machine was too busy is run so often. */
+/** The number of attempts for a cell that is inconclusive because the machine was too busy. */
 const TRIES = 3;
 
 export interface CrewOptions {
@@ -14,7 +14,7 @@ export interface CrewOptions {
   readonly told: (result: CellResult) => void;
 }
 
-/** Has cells run on lanes, side by side, until none is left or somebody stops it at a cell's border. */
+/** Runs cells on concurrent lanes until none is left or the run is stopped between cells. */
 export const runCells = async (
   lab: Lab,
   lanes: readonly Lane[],
@@ -34,7 +34,7 @@ export const runCells = async (
   );
 };
 
-/** What strikes the arbiter strikes every cluster, for all of them have the same one; the spare one is nobody's. */
+/** A fault on the arbiter affects every cluster, since they all share it. No cluster uses the spare one. */
 export const strikesAll = ({ fault, part, shape }: Cell): boolean => {
   const { everywhere = false, sparesHosts = false } = faultNamed(fault);
   return everywhere || (part === 'arbiter' && shape !== ARBITER.name && !sparesHosts);
@@ -48,7 +48,7 @@ const seenClearly = async (lab: Lab, lane: Lane, cell: Cell): Promise<CellResult
   }
 };
 
-/** The harness itself could not go on: the cell has failed, and its lane begins anew. */
+/** The harness itself failed: the cell fails, and its lane is reset. */
 const broken = (lane: Lane, cell: Cell, thrown: unknown): CellResult => {
   lane.stage = null;
   const says = thrown instanceof Error ? thrown.message : String(thrown);
@@ -67,7 +67,7 @@ const broken = (lane: Lane, cell: Cell, thrown: unknown): CellResult => {
   };
 };
 
-/** The next cell of this lane's shape, rather one that begins near where the last one ended and needs the service as it is. */
+/** The next cell of this lane's shape, preferably one that begins near where the last one ended and needs the service as it is. */
 const takeFor = (lane: Lane, open: Cell[]): Cell | undefined => {
   const fits = open.filter(({ shape }) => shape === lane.shape.name);
   const cost = (cell: Cell): number =>

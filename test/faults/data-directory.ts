@@ -6,7 +6,7 @@ import { command } from '../lab/command.ts';
 /** Room for a service's database many times over, and quickly filled. */
 const SIZE = '96m';
 
-/** A data directory that is a file system of its own, so that it can be full and nothing else with it. */
+/** A data directory on its own file system, so that it can fill up without affecting anything else. */
 export class DataDirectory implements AsyncDisposable {
   readonly path: string;
 
@@ -20,7 +20,7 @@ export class DataDirectory implements AsyncDisposable {
     return new DataDirectory(path);
   }
 
-  /** Makes it what another one is; no service may be running on either. */
+  /** Replaces its contents with another directory's; no service may be running on either. */
   async become(other: DataDirectory): Promise<void> {
     for (const name of await readdir(this.path)) await rm(join(this.path, name), { recursive: true });
     await cp(other.path, this.path, { recursive: true, preserveTimestamps: true });

@@ -7,7 +7,7 @@ import { Service } from '../e2e/service.ts';
 import { chanceOf } from './chance.ts';
 
 const WRITERS = 8;
-/** A kill comes so long after the service is ready. */
+/** The delay between the service being ready and the kill. */
 const LIVES_MS = { least: 50, most: 600 };
 
 export interface DurabilityOptions {
@@ -24,15 +24,15 @@ export interface DurabilityReport {
   readonly kills: number;
   /** Writes that were answered with success. */
   readonly acknowledged: number;
-  /** Those of them that were gone after a kill. */
+  /** Acknowledged writes that were missing after a kill. */
   readonly lost: readonly string[];
-  /** What SQLite's integrity check said of a database after a kill, where it was not "ok". */
+  /** Results of SQLite's integrity check after a kill, other than "ok". */
   readonly damages: readonly string[];
 }
 
 /**
- * Kills the service with -9 again and again while several callers write over its API, and looks after each death whether every
- * write that it had acknowledged is there (invariant 24) and whether the database is whole.
+ * Repeatedly kills the service with -9 while several callers write through its API. After each kill, checks that every acknowledged
+ * write is present (invariant 24) and that the database is intact.
  */
 export const surviveKills = async (options: DurabilityOptions): Promise<DurabilityReport> => {
   const { kills, seed, say, stop, main } = options;
@@ -75,7 +75,7 @@ const write = async (service: Service, name: string, acknowledged: Set<string>):
   }
 };
 
-/** Reads the dead service's database, past the service: its write-ahead log is replayed as at any start. */
+/** Reads the dead service's database directly. Its write-ahead log is replayed as at any start. */
 const look = (directory: string, acknowledged: ReadonlySet<string>, lost: Set<string>, damages: string[]): void => {
   using database = closing(new Sqlite(join(directory, 'umpire.sqlite')));
   const says = database.pragma('integrity_check', { simple: true });

@@ -16,7 +16,7 @@ describe('The estimate', () => {
     [12_400, '12 s'],
     [180_000, '3 min'],
     [3_900_000, '1 h 5 min'],
-  ])('%i ms is said as %s', (ms, says) => {
+  ])('%i ms is printed as %s', (ms, says) => {
     expect(spoken(ms)).toBe(says);
   });
 });

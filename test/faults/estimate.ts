@@ -1,10 +1,10 @@
-/** What is known of the time that cells take, from those that were run. */
+/** The duration of a cell that has run. */
 export interface Timing {
   readonly fault: string;
   readonly ms: number;
 }
 
-/** What nobody has measured yet. */
+/** The default before anything has been measured. */
 const GUESS_MS = 12_000;
 
 /**

@@ -5,7 +5,7 @@ import type { AnyStep } from '../../src/changes/step.ts';
 import type { Way } from './cell.ts';
 import type { Numbered, Order, Report } from './orders.ts';
 
-/** The built service's modules, under the types of their sources. */
+/** The built service's modules, with the types of their sources. */
 const built = <T>(path: string): Promise<T> =>
   import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
@@ -21,7 +21,7 @@ const { Database } = await built<typeof import('../../src/platform/database/data
 const { WorkQueue } = await built<typeof import('../../src/platform/queue/queue.ts')>('platform/queue/queue.js');
 
 /*
- * The built service, but with somebody at each moment of each step who obeys the orders of a fault test (orders.ts): it stops
+ * The built service, with a hook at each moment of each step that obeys the orders of a fault test (orders.ts): it stops
  * there and waits, dies there by kill -9, fails, works twice, or gets its work delivered twice.
  */
 const read = readConfig(process.env);
@@ -42,7 +42,7 @@ const isThere = (moment: StepMoment, step: JobStep, way: Way): boolean =>
   stop.point.step === step.name &&
   stop.point.subject === step.subject;
 
-/** Once only: a second runner that comes here meets nobody. */
+/** Only once: a second runner passes this point undisturbed. */
 const standStill = async (): Promise<void> => {
   if (stop?.then === 'die') process.kill(process.pid, 'SIGKILL');
   stop = null;
@@ -52,7 +52,7 @@ const standStill = async (): Promise<void> => {
   await promise;
 };
 
-/** Of the steps from which there is a way back. */
+/** Among the steps that can be undone. */
 const isLast = async (step: JobStep): Promise<boolean> => {
   const all = await app.get(JobsStore).stepsOf(app.get(Database).read, step.jobId);
   const steps = all.filter(({ lasting }) => lasting !== true);
@@ -67,7 +67,7 @@ app.get(StepWatch).observe(async (moment, step, way) => {
 
 const doubled: { readonly step: AnyStep; readonly way: Way }[] = [];
 
-/** By an own property of the one instance, which stands before the method of its class. */
+/** Sets an own property on the instance, which shadows the method of its class. */
 const runTwice = (step: AnyStep, way: Way): void => {
   // A step without an undo has nothing to run twice.
   if (step[way] === null) return;

@@ -5,10 +5,10 @@ import { until } from '../lab/waiting.ts';
 import type { Order, Report } from './orders.ts';
 
 const MAIN = new URL('./faulty-service.ts', import.meta.url).pathname;
-/** What V8 made of the service's modules is kept between its many starts, which cost most of a cell's time otherwise. */
+/** V8's compile cache is kept between the service's many starts, which would otherwise take most of a cell's time. */
 const COMPILED = join(tmpdir(), 'umpire-faults-compiled');
 
-/** The service under test from outside: it obeys orders (orders.ts) and says when it stands where it was to stop. */
+/** Controls the service under test, which obeys orders (orders.ts) and reports when it reaches its stop point. */
 export class FaultyService {
   readonly process: Service;
   readonly #heard: Heard;
@@ -41,12 +41,12 @@ export class FaultyService {
     });
   }
 
-  /** Lets it go on, if it is able to hear that: a service that is paused hears it when it wakes up. */
+  /** Lets it continue. A paused service gets the message when it wakes up. */
   goOn(): void {
     this.process.tell({ kind: 'go-on', number: (this.#number += 1) });
   }
 
-  /** How often it stood where it was to stop. */
+  /** How often it reached its stop point. */
   get timesReached(): number {
     return this.#heard.reached;
   }

@@ -38,7 +38,7 @@ describe('A cell', () => {
     ['frozen', { end: 'frozen' as const, thawed: 'undone' as const, vote: null }],
     ['done', { givesVote: false, vote: null }],
     ['done', { editStands: true }],
-  ])('ends %s where everything is as it must be: %j', (expected, changes) => {
+  ])('ends %s if everything is correct: %j', (expected, changes) => {
     expect(judge(evidence(changes))).toEqual({ outcome: expected, troubles: [], losses: 0, blind: false });
   });
 
@@ -51,11 +51,11 @@ describe('A cell', () => {
     ['files differ (invariants 9, 13)', { differences: ['duo-1: /etc/x: a → b'] }],
     ['a hand edit is gone (invariant 12)', { editStands: false }],
     ['the fault never came', { mishaps: ['the moment of the fault never came'] }],
-  ])('has failed where %s', (_, changes) => {
+  ])('fails if %s', (_, changes) => {
     expect(outcome(changes)).toBe('FAILED');
   });
 
-  it('has failed where a node lost its quorum by our own hand (invariant 1), and says so', () => {
+  it('fails if the service cost a node its quorum (invariant 1), and says so', () => {
     const [one] = series(50);
     const samples = (one?.samples ?? []).map((sample, index) =>
       index === 40 && sample.quorum ? { ...sample, quorum: { ...sample.quorum, quorate: false } } : sample,
@@ -65,11 +65,11 @@ describe('A cell', () => {
     expect(verdict.troubles[0]).toMatch(/^a was not quorate for 50 ms by our own hand, 2000 ms after the start/);
   });
 
-  it('proves nothing where the sampler looked too rarely', () => {
+  it('is inconclusive if there were too few samples', () => {
     expect(judge(evidence({ series: series(2_500) }))).toMatchObject({ outcome: 'FAILED', blind: true });
   });
 
-  it('may have gaps while a membership changes that the fault itself has changed', () => {
+  it('may have gaps during a membership change that the fault caused', () => {
     expect(outcome({ series: series(2_500), removal: { nodes: ['b'], from: 0, to: 5_000 } })).toBe('done');
   });
 });

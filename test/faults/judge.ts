@@ -4,23 +4,23 @@ import { lossesOfOurs, type Loss, type Removal } from './quorum-loss.ts';
 export type JobEnd = 'done' | 'undone' | 'cancelled' | 'frozen';
 export type Outcome = 'done' | 'undone' | 'frozen' | 'FAILED';
 
-/** What was seen of one cell. */
+/** The observations from one cell. */
 export interface Evidence {
-  /** How the job ended by itself; null where it did not in time. */
+  /** How the job ended without intervention; null if it did not end in time. */
   readonly end: JobEnd | null;
-  /** How it ended after the fault was over and a person asked to go on; null where nobody had to, or it did not end. */
+  /** How it ended when resumed after the fault; null if that was unnecessary or it did not end. */
   readonly thawed: JobEnd | null;
   readonly series: readonly NodeSamples[];
   readonly from: number;
   readonly to: number;
   readonly removal: Removal | null;
-  /** The vote after a job that gave the cluster its device; null where the cluster is to have none. */
+  /** The vote after a job that gave the cluster its device; null if the cluster should have none. */
   readonly vote: string | null;
-  /** Whether the end of this kind of job is a vote. */
+  /** Whether this kind of job should end with a vote. */
   readonly givesVote: boolean;
-  /** What differs from the files that a job of this end leaves, one line each. */
+  /** Differences from the files expected for this outcome, one per line. */
   readonly differences: readonly string[];
-  /** Whether what a person wrote by hand was still there when the job had ended; null where nobody wrote. */
+  /** Whether a manual edit survived the job; null if there was none. */
   readonly editStands: boolean | null;
   /** What the harness itself could not do. */
   readonly mishaps: readonly string[];
@@ -29,18 +29,18 @@ export interface Evidence {
 export interface Verdict {
   readonly outcome: Outcome;
   readonly troubles: readonly string[];
-  /** How often a node lost its quorum by our own hand. */
+  /** How often the service cost a node its quorum. */
   readonly losses: number;
-  /** Nothing but that the sampler did not look often enough: the machine was too busy, the cell proves nothing. */
+  /** The only problem is too few samples: the machine was too busy, so the cell is inconclusive. */
   readonly blind: boolean;
 }
 
-/** Two looks of the sampler are about 50 ms apart; beside other labs on two cores it waits now and then. */
+/** Samples are about 50 ms apart, with occasional longer gaps when labs share two cores. */
 const LOOKED = { maxGapMs: 2_000, minPerSecond: 6 };
 
 /**
- * Judges a cell. While a membership changes, corosync's libraries answer nobody (up to quorum.device.sync_timeout, 30 s): where
- * the fault changed it, a gap between two looks is no trouble.
+ * Judges a cell. corosync's libraries do not answer during a membership change (up to quorum.device.sync_timeout, 30 s), so a gap
+ * between samples is acceptable if the fault caused one.
  */
 export const judge = (evidence: Evidence): Verdict => {
   const blindness = evidence.removal === null ? blindSpots(evidence) : [];

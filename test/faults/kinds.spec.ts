@@ -5,21 +5,21 @@ import { KINDS, shapeNamed, wayBetween, type Stage } from './kinds.ts';
 const kindsBetween = (from: Stage, to: Stage) => wayBetween(from, to)?.map(({ kind }) => kind) ?? null;
 
 describe('The kinds of the matrix', () => {
-  it.each(JOB_KINDS)('have a row for %s, which the service takes jobs of', (kind) => {
+  it.each(JOB_KINDS)('have a row for the job kind %s', (kind) => {
     expect(KINDS.filter((row) => row.kind === kind)).toHaveLength(1);
   });
 
-  it('are none that the service does not know', () => {
+  it('are all known to the service', () => {
     expect(
       KINDS.map(({ kind, asks }) => asks ?? kind).filter((kind) => !JOB_KINDS.some((known) => known === kind)),
     ).toEqual([]);
   });
 
-  it.each(KINDS)('can begin a $kind: jobs lead there from hosts as they were made', ({ from, on }) => {
+  it.each(KINDS)('can reach the starting stage of $kind from fresh hosts', ({ from, on }) => {
     expect(wayBetween(on === 'arbiter' ? 'fresh' : 'plain', from)).not.toBeNull();
   });
 
-  it('ask for what fits the place', () => {
+  it('request options that fit their target', () => {
     const reportTo = 'http://10.77.0.1:8751';
     const place = { reportTo, nextCaId: 'ca-2', customerId: 'customer-1' };
     const optionsOn = (shape: string) =>
@@ -39,14 +39,14 @@ describe('The kinds of the matrix', () => {
   });
 });
 
-describe('The way between two stages', () => {
-  it('is the jobs that lead there, in their order, and none where one is there already', () => {
+describe('The path between two stages', () => {
+  it('lists the jobs in order, and is empty for the same stage', () => {
     expect(kindsBetween('plain', 'reporting')).toEqual(['onboard', 'install-agent']);
     expect(kindsBetween('reporting', 'plain')).toEqual(['remove-agent', 'offboard']);
     expect(kindsBetween('onboarded', 'onboarded')).toEqual([]);
   });
 
-  it('is not there where no job leads back: an arbiter stays prepared', () => {
+  it('does not exist if no job leads back: an arbiter stays prepared', () => {
     expect(kindsBetween('prepared', 'fresh')).toBeNull();
   });
 });

@@ -1,7 +1,7 @@
 /**
- * What a cluster, or the arbiter, is before and after a job. A cluster that is `reporting` has an agent on each node, one that is
+ * The state of a cluster or the arbiter before and after a job. A cluster that is `reporting` has an agent on each node, one that is
  * `overlapping` trusts two generations of the CA, one that is `moved` is served by its customer's own qnetd. An arbiter that is
- * `isolated` has a qnetd of one customer, and none that customers share; `firewalled` is one whose port admits nobody but nodes.
+ * `isolated` has a dedicated qnetd and no shared one; `firewalled` is one whose port admits only nodes.
  */
 export type Stage =
   | 'fresh'
@@ -20,21 +20,21 @@ export interface Place {
   readonly shape: Shape;
   /** The URL under which the hosts reach the service. */
   readonly reportTo: string;
-  /** The next generation of the arbiter's CA, where the kind needs one. */
+  /** The next generation of the arbiter's CA, if the kind needs one. */
   readonly nextCaId: string;
-  /** Whose the clusters are. */
+  /** The customer that owns the clusters. */
   readonly customerId: string;
 }
 
-/** A job kind, as the matrix has to know it: where it begins and where it leads. Its steps are asked of the service. */
+/** A job kind with its start and end stages. Its steps come from the service. */
 export interface JobKindRow {
   readonly kind: string;
-  /** What the service calls it, where that is another name: a kind that is about clusters and arbiters has a row for each. */
+  /** The service's name for it, if different: a kind that is about clusters and arbiters has a row for each. */
   readonly asks?: string;
   readonly on: 'arbiter' | 'cluster';
   readonly from: Stage;
   readonly to: Stage;
-  /** Whether its end is a vote. */
+  /** Whether it should end with a vote. */
   readonly givesVote: boolean;
   /** Whether there has to be a next generation of the CA. */
   readonly needsNextCa?: boolean;
@@ -106,14 +106,14 @@ export const KINDS: readonly JobKindRow[] = [
     options: ({ reportTo }) => ({ reportTo }),
   },
   { kind: 'remove-agent', on: 'cluster', from: 'reporting', to: 'onboarded', givesVote: true, options: () => ({}) },
-  // From a stage back to it: only the names of what was made differ.
+  // Starts and ends at the same stage: only generated names differ.
   {
     kind: 'rotate',
     on: 'cluster',
     from: 'onboarded',
     to: 'onboarded',
     givesVote: true,
-    // Three nodes stand for the other proof.
+    // Three-node clusters cover the other proof.
     options: ({ shape }) => ({ proof: shape.nodes === 3 ? 'restart' : 'auto' }),
   },
   {
@@ -143,7 +143,7 @@ export const KINDS: readonly JobKindRow[] = [
     needsNextCa: true,
     options: ({ nextCaId }) => ({ caId: nextCaId }),
   },
-  // What came with the onboarding goes with it, so that a cluster is again what it was before.
+  // Also remove what the onboarding installed, to restore the cluster's original state.
   {
     kind: 'offboard',
     on: 'cluster',
@@ -164,8 +164,8 @@ export const KINDS: readonly JobKindRow[] = [
 ];
 
 /**
- * The jobs that lead from one stage to another, as few as can be.
- * @returns none where it is the same stage; null where no jobs lead there
+ * The shortest sequence of jobs from one stage to another.
+ * @returns an empty list for the same stage; null if there is no path
  */
 export const wayBetween = (from: Stage, to: Stage, kinds = KINDS): readonly JobKindRow[] | null => {
   if (from === to) return [];
@@ -177,7 +177,7 @@ export const wayBetween = (from: Stage, to: Stage, kinds = KINDS): readonly JobK
   return ways.toSorted((one, other) => one.length - other.length)[0] ?? null;
 };
 
-/** @throws Error where there is no such kind */
+/** @throws Error if there is no such kind */
 export const kindNamed = (name: string): JobKindRow => {
   const found = KINDS.find(({ kind }) => kind === name);
   if (!found) throw new Error(`there is no kind "${name}"`);
@@ -200,10 +200,10 @@ export const SHAPES: readonly Shape[] = [
   { name: 'bare', nodes: 2, spec: ':2:bare' },
 ];
 
-/** The arbiter stands for itself where a job is about it alone. */
+/** The shape for jobs that only concern the arbiter. */
 export const ARBITER: Shape = { name: 'arbiter', nodes: 0, spec: '' };
 
-/** @throws Error where there is no such shape */
+/** @throws Error if there is no such shape */
 export const shapeNamed = (name: string): Shape => {
   const found = SHAPES.find((shape) => shape.name === name);
   if (!found) throw new Error(`there is no shape "${name}"; there are ${SHAPES.map((shape) => shape.name).join(', ')}`);

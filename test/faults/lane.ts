@@ -16,18 +16,18 @@ import type { Base } from './base.ts';
 import { KINDS, wayBetween, type JobKindRow, type Shape, type Stage } from './kinds.ts';
 import { snapshotOf, type Snapshot } from './snapshot.ts';
 
-/** After so many cells the sampler begins a new file: each look at its record reads all of it. */
+/** The sampler starts a new file after this many cells, because its record is always read in full. */
 const CELLS_PER_RECORD = 25;
-/** The service takes a young qnetd for one that comes and goes for ten seconds, and for a minute where systemd had to start it. */
+/** The service treats a new qnetd as flapping for ten seconds, or for a minute if systemd had to restart it. */
 const SETTLES_MS = 75_000;
-/** The lab's network has nobody else in it: a lane's service listens at this port and the number of its cluster. */
+/** The lab's network is private, so a lane's service can listen on this port plus its cluster's number. */
 const FIRST_PORT = 8_750;
 
 /** One cluster, or the arbiter, with a service of its own: cells run on it one after another. */
 export class Lane {
   readonly shape: Shape;
   readonly name: string;
-  /** What its cluster is now; null after a cell that left nobody knows what. */
+  /** The cluster's current stage; null if a cell left it in an unknown state. */
   stage: Stage | null;
   readonly #lab: Lab;
   readonly #base: Base;
@@ -50,7 +50,7 @@ export class Lane {
   }
 
   /**
-   * @param name of a cluster of the lab as it was made, or of an arbiter
+   * @param name the name of a fresh lab cluster or of an arbiter
    * @param base the service's data before any cell
    */
   static async open(lab: Lab, base: Base, name: string, shape: Shape): Promise<Lane> {
@@ -73,7 +73,7 @@ export class Lane {
     return this.shape.nodes === 0 ? [this.#lab.host(this.name)] : this.#lab.cluster(this.name).nodes;
   }
 
-  /** The service, with a Redis for its queue or without; started when it is not running so. */
+  /** The service, with or without a Redis queue. Starts it unless it is already running that way. */
   async service({ redis = false } = {}): Promise<FaultyService> {
     const isSo = this.#service?.process.alive && (this.#redis !== null) === redis;
     if (this.#service && isSo) return this.#service;
@@ -84,7 +84,7 @@ export class Lane {
     } else this.#redis ??= await RedisServer.start();
     this.#service = await FaultyService.start({
       dataDirectory: this.#data.path,
-      // Agents on nodes are to find it where it was, and from outside.
+      // Agents on nodes need a stable address that is reachable from outside.
       listenOn: { host: '0.0.0.0', port: this.#port },
       env: this.#redis ? { REDIS_URL: this.#redis.url } : {},
     });
@@ -120,7 +120,7 @@ export class Lane {
     return subjectOf(part, this.name, this.nodeAddresses);
   }
 
-  /** The arbiter of its cluster, or the one that it is itself. */
+  /** The cluster's arbiter, or the lane's own if it has no cluster. */
   get arbiter(): LabHost {
     return this.shape.nodes === 0 ? this.#lab.host(this.name) : this.#lab.arbiter;
   }
@@ -140,12 +140,12 @@ export class Lane {
     return FIRST_PORT + Number(this.hosts[0]?.address.split('.')[2]);
   }
 
-  /** What the hosts hold now; they are not looked at again while nothing was done to them. */
+  /** A snapshot of the hosts, cached until something is done to them. */
   async look(): Promise<Snapshot> {
     return (this.#looked ??= await snapshotOf(this.hosts));
   }
 
-  /** What the hosts hold at a stage: as they were made, or as the first job without a fault left them. */
+  /** The reference snapshot of a stage: the initial state, or what the first job without a fault left. */
   async expected(stage: Stage): Promise<Snapshot> {
     const known = this.#expected.get(stage);
     if (known) return known;
@@ -157,12 +157,12 @@ export class Lane {
     return seen;
   }
 
-  /** How many jobs it takes to bring the cluster to a stage; more than any way has where only fresh disks lead there. */
+  /** How many jobs it takes to bring the cluster to a stage; more than any path if only fresh disks lead there. */
   distanceTo(stage: Stage): number {
     return this.#wayTo(stage)?.length ?? KINDS.length;
   }
 
-  /** Brings the cluster to a stage: by the product where it can, and by fresh disks and the data from before otherwise. */
+  /** Brings the cluster to a stage: with jobs if possible, otherwise with fresh disks and the base data. */
   async bring(stage: Stage): Promise<void> {
     if (this.#wayTo(stage) === null) await this.#makeNew();
     const way = this.#wayTo(stage);
@@ -179,12 +179,12 @@ export class Lane {
     return this.stage === null ? null : wayBetween(this.stage, stage);
   }
 
-  /** A job of this kind, to its end. */
+  /** Runs a job of this kind to its end. */
   async carried(row: JobKindRow): Promise<JobView> {
     return this.client.jobEnd((await this.ask(row)).id);
   }
 
-  /** Asks for a job of this kind. What the fault before has left may take a moment to settle, and is refused until then, rightly. */
+  /** Requests a job of this kind. It may rightly be refused until the previous fault's effects have settled. */
   async ask(row: JobKindRow): Promise<JobView> {
     this.#looked = null;
     const until = Date.now() + SETTLES_MS;
@@ -196,14 +196,14 @@ export class Lane {
     }
   }
 
-  /** Fresh disks for its hosts, and no service; the next one knows nothing of what was. */
+  /** Gives the hosts fresh disks and stops the service. The next one starts from the base data. */
   async #makeNew(): Promise<void> {
     this.#looked = null;
     await this.#service?.process.kill();
     this.#service = null;
     await this.#redis?.stop();
     this.#redis = null;
-    // qnetd hears a goodbye: of nodes that lose their power it keeps the name for seconds, and no other may have it.
+    // Disconnect cleanly: after a power cut, qnetd keeps the name reserved for several seconds.
     await Promise.all(
       this.hosts.map(async (host) => {
         if ((await host.pid()) !== null) await host.run('systemctl stop corosync-qdevice', { allowFailure: true });
@@ -211,7 +211,7 @@ export class Lane {
     );
     await this.#lab.reset(this.name);
     if (this.shape.nodes > 0) await untilFormed(this.hosts);
-    // The data is that of an earlier day, whose fencing numbers the arbiter would refuse, and rightly.
+    // The data is older, so the arbiter would rightly refuse its fencing numbers.
     if (this.clusterId !== null)
       await this.#lab.arbiter.run(['rm', '-f', `/run/umpire/cluster-${this.clusterId}.fence`]);
     await this.#data.become(this.#base.data);
@@ -241,7 +241,7 @@ export class Lane {
   }
 }
 
-/** The generation of the arbiter's CA that follows the first: of a rollover that was begun while nothing may, and aborted. */
+/** The second generation of the arbiter's CA, from a rollover that was started while work was blocked and then aborted. */
 const nextCaOf = async (client: Client, arbiterId: string): Promise<string> => {
   const { items } = await client.get<{ items: { id: string; generation: number }[] }>('/v1/authorities');
   const there = items.find(({ generation }) => generation === 2);

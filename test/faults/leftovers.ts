@@ -3,8 +3,8 @@ import type { JobKindRow } from './kinds.ts';
 import type { Lane } from './lane.ts';
 
 /**
- * What a job that is done had to leave on a node that was away is taken by another one, as its warning says.
- * @returns why something is left all the same; null where nothing is
+ * Runs another job to remove what a finished job had to leave on an offline node, as its warning advises.
+ * @returns why something is still left; null if nothing is
  */
 export const clearLeftovers = async (lane: Lane, row: JobKindRow, job: JobView): Promise<string | null> => {
   if ((await leftBy(lane, job)) === 0) return null;
@@ -13,7 +13,7 @@ export const clearLeftovers = async (lane: Lane, row: JobKindRow, job: JobView):
   return (await leftBy(lane, next)) === 0 ? null : `leftovers are still there: ${state} ${finding?.message ?? ''}`;
 };
 
-/** An offboarding keeps what it left with the node, the removal of an agent tells of it in its step. */
+/** An offboarding records its leftovers with the node; an agent removal reports them in its step. */
 const leftBy = async ({ client, clusterId }: Lane, { steps }: JobView): Promise<number> => {
   if (clusterId === null) return 0;
   const { nodes } = await client.get<{ nodes: { leftovers: unknown }[] }>(`/v1/clusters/${clusterId}`);

@@ -16,14 +16,14 @@ import { matrixTable, withTable } from './table.ts';
 const SAFETY = join(PROJECT, 'docs', 'safety.md');
 
 export interface MatrixOptions {
-  /** Which of all cells are to be run. */
+  /** Selects the cells to run. */
   readonly choose: (cells: readonly Cell[]) => Cell[];
-  /** The kinds of jobs that are planned; all of them where undefined. */
+  /** The kinds of jobs that are planned; all of them if undefined. */
   readonly kinds: readonly string[] | undefined;
   /** A shape for each lane; lanes of one shape share its cells. */
   readonly lanes: readonly string[];
   readonly results: string;
-  /** Whether cells that stand in the results are left out. */
+  /** Whether to skip cells that already have a result. */
   readonly goOn: boolean;
   readonly writeTable: boolean;
   readonly stop: AbortSignal;
@@ -47,7 +47,7 @@ export const runMatrix = async (options: MatrixOptions): Promise<boolean> => {
     const base = bases.use(await makeBase(lab));
     const spareBase = bases.use(await makeSpareBase(lab));
     const opening = options.lanes.map((shape, index) => Lane.open(lab, base, `lane${index + 1}`, shapeNamed(shape)));
-    // Beside the clusters' cells, not after them: no cluster has the arbiter that these cells change.
+    // These run concurrently with the clusters' cells, since no cluster uses the arbiter that they change.
     opening.push(Lane.open(lab, spareBase, lab.spareArbiter.name, ARBITER));
     lanes.push(...(await Promise.all(opening)));
     const plans = await plansOf(lanes, say, options.kinds);
@@ -60,7 +60,7 @@ export const runMatrix = async (options: MatrixOptions): Promise<boolean> => {
   }
 };
 
-/** What is to be run of all cells, and does not stand in the results already. */
+/** The selected cells that have no result yet. */
 const chosenOf = ({ choose, goOn, results }: MatrixOptions, plans: readonly KindPlan[]): Cell[] => {
   const ran = new Set(goOn ? readResults(results).map(({ id }) => id) : []);
   return choose(cellsOf(plans, FAULTS)).filter((cell) => !ran.has(idOf(cell)));

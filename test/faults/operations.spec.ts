@@ -7,10 +7,10 @@ const plans = ['offboard', 'onboard'].flatMap((kind) =>
   ['duo', 'trio'].map((shape) => ({ kind, shape, onCluster: true, rows })),
 );
 
-describe('Operations at random', () => {
+describe('Random operations', () => {
   const operations = operationsOf(plans, ['duo', 'trio'], 1_000, chanceOf(5));
 
-  it('are as many as were asked for, of each shape in turn onboard and offboard', () => {
+  it('match the requested count, and alternate between onboard and offboard for each shape', () => {
     expect(operations).toHaveLength(1_000);
     for (const shape of ['duo', 'trio']) {
       const kinds = operations.filter((cell) => cell.shape === shape).map(({ kind }) => kind);
@@ -18,7 +18,7 @@ describe('Operations at random', () => {
     }
   });
 
-  it('have a fault in about a tenth', () => {
+  it('have a fault in about one in ten', () => {
     const faulty = operations.filter(({ fault }) => fault !== 'none').length;
     expect(faulty).toBeGreaterThan(60);
     expect(faulty).toBeLessThan(140);

@@ -9,7 +9,7 @@ import { KINDS, shapeNamed } from './kinds.ts';
 import { Lane } from './lane.ts';
 import { plansOf } from './plans.ts';
 
-/** A fault in so many operations. */
+/** How often an operation gets a fault. */
 const FAULT_IN = 10;
 
 export interface OperationsOptions {
@@ -22,8 +22,8 @@ export interface OperationsOptions {
 }
 
 /**
- * Leads clusters of several shapes through all that can be done to a cluster again and again, with a fault in a tenth of the
- * operations, until there were so many or the time is over, and says how far it came.
+ * Repeatedly takes clusters of several shapes through their lifecycle, with a fault in a tenth of the operations, until the count
+ * or the time limit is reached. Reports how far it got.
  * @returns whether nothing failed
  */
 export const runOperations = async (options: OperationsOptions): Promise<boolean> => {
@@ -57,10 +57,10 @@ export const runOperations = async (options: OperationsOptions): Promise<boolean
   }
 };
 
-/** The kinds stand in the order of a cluster's life. */
+/** The kinds are in lifecycle order. */
 const inLife = ({ kind }: KindPlan): number => KINDS.findIndex((row) => row.kind === kind);
 
-/** So many operations, spread over the lanes' shapes: each the next kind in the life of a cluster, a tenth with a fault. */
+/** This many operations, spread over the lanes' shapes: each the next kind in the life of a cluster, a tenth with a fault. */
 export const operationsOf = (
   plans: readonly KindPlan[],
   shapes: readonly string[],

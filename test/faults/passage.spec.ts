@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Passage } from './passage.ts';
 
 describe('The passage', () => {
-  it('lets many through together, and one alone only while nobody else is inside', async () => {
+  it('admits shared work concurrently, and exclusive work only when empty', async () => {
     const passage = new Passage();
     let inside = 0;
     let most = 0;
@@ -26,7 +26,7 @@ describe('The passage', () => {
     expect(besideAlone).toBe(0);
   });
 
-  it('is open again after work that failed', async () => {
+  it('reopens after failed work', async () => {
     const passage = new Passage();
     await expect(passage.alone(() => Promise.reject(new Error('no')))).rejects.toThrow('no');
     await expect(passage.together(() => Promise.resolve(1))).resolves.toBe(1);

@@ -1,4 +1,4 @@
-/** Lets work through together, or one piece alone: what strikes the whole lab waits for all others to end, and they for it. */
+/** A shared/exclusive lock: a fault that strikes the whole lab waits for all other work to end, and blocks it in turn. */
 export class Passage {
   #inside = 0;
   #aloneWaiting = 0;
@@ -33,7 +33,7 @@ export class Passage {
     }
   }
 
-  /** Looks and enters in one go: between the two nobody else may come in. */
+  /** Check and enter in one step, so that nothing can get in between. */
   async #enter(isOpen: () => boolean, enter: () => unknown): Promise<void> {
     while (!isOpen()) await new Promise<void>((resolve) => this.#waiting.push(resolve));
     enter();

@@ -24,14 +24,14 @@ describe('A loss of quorum (invariant 1)', () => {
     expect(nodesOf(seen('a', look(2, 2), look(1, 2), look(2, 2)), null)).toEqual(['a']);
   });
 
-  it('is told from its first look to the first that was quorate again, with the votes before and then', () => {
+  it('is reported from its first sample to the next quorate one, with the votes before and during it', () => {
     const series = seen('a', look(2, 1), look(2, 3), look(2, 3), look(2, 2));
     expect(lossesOfOurs([series], null)).toEqual([
       { node: 'a', start: 1_000, end: 3_000, before: look(2, 1), first: look(2, 3) },
     ]);
   });
 
-  it('of the very node that lost its power is the world’s, also while it boots', () => {
+  it('of the node that lost power is due to the fault, even while it boots', () => {
     expect(nodesOf(seen('a', look(2, 2), null, look(1, 2), look(2, 2)), away('a'))).toEqual([]);
   });
 
@@ -39,13 +39,13 @@ describe('A loss of quorum (invariant 1)', () => {
     expect(nodesOf(seen('a', look(1, 2), look(2, 2)), away('a'))).toEqual(['a']);
   });
 
-  it('of a node that did not come back is ours in the end', () => {
+  it('of a node that did not come back eventually counts as ours', () => {
     const late: Sample = { at: 63_000, steady: 63_000, quorum: look(1, 2) };
     const series = seen('a', look(2, 2), look(1, 2));
     expect(nodesOf({ ...series, samples: [...series.samples, late] }, away('a'))).toEqual(['a']);
   });
 
-  it('for want of exactly the votes that the fault took is the world’s: the device did not vote yet', () => {
+  it('with exactly the votes missing that the fault took is due to the fault: the device was not voting yet', () => {
     expect(nodesOf(seen('a', look(2, 2), look(1, 2), look(2, 2)), away('b'))).toEqual([]);
   });
 
@@ -53,15 +53,15 @@ describe('A loss of quorum (invariant 1)', () => {
     expect(nodesOf(seen('a', look(1, 1), look(1, 2), look(2, 2)), away('b'))).toEqual(['a']);
   });
 
-  it('because the device’s vote went as well is ours', () => {
+  it('because the device’s vote was also lost is ours', () => {
     expect(nodesOf(seen('a', look(2, 2, 1), look(1, 2, 0), look(2, 2)), away('b'))).toEqual(['a']);
   });
 
-  it('for want of more votes than the fault took is ours', () => {
+  it('with more votes missing than the fault took is ours', () => {
     expect(nodesOf(seen('a', look(3, 2), look(1, 2), look(3, 2)), away('b'))).toEqual(['a']);
   });
 
-  it('where corosync of a node that nothing happened to does not answer is ours', () => {
+  it('because corosync does not answer on an unaffected node is ours', () => {
     expect(nodesOf(seen('a', look(2, 2), null, look(2, 2)), away('b'))).toEqual(['a']);
   });
 });

@@ -5,27 +5,27 @@ export interface Removal {
   /** Nodes without power or cut off; each had one vote. */
   readonly nodes: readonly string[];
   readonly from: number;
-  /** When the world was whole again. */
+  /** When the fault ended. */
   readonly to: number;
 }
 
-/** A loss with the last quorate look before it, and the first look that showed it. */
+/** A loss, with the last quorate sample before it and the first sample that showed it. */
 export interface Loss extends Interval {
   readonly before: QuorumSample | null;
   readonly first: QuorumSample | null;
 }
 
-/** A node that has its power or its network back is no member yet: it boots, and a membership forms. */
+/** A node that has its power or its network back is not a member yet: it boots, and a membership forms. */
 const RETURN_MS = 60_000;
 
 /**
- * The losses of quorum that are of our own hand: what is left when those are taken away that the fault explains.
+ * The losses of quorum that the service caused: all that the fault does not explain.
  *
- * The fault explains that a node is inquorate
- * 1. where it took down or cut off that very node: from then until that node was quorate again, at most RETURN_MS after its end;
- * 2. where it took others away, from then until RETURN_MS after its end, and by arithmetic nothing else did it: compared with the
- *    last quorate look before, the votes needed did not rise, the device's vote did not go, and no more node votes are missing than
- *    the fault took. A reload on a degraded cluster raises the votes needed, a stopped device takes its vote: both are ours.
+ * The fault explains an inquorate node
+ * 1. if it took down or cut off that node: until the node is quorate again, at most RETURN_MS after the fault ended;
+ * 2. if it took other nodes away and the numbers show no other cause, until RETURN_MS after it ended. Compared with the last
+ *    quorate sample, the votes needed did not rise, the device's vote was not lost, and no more node votes are missing than
+ *    the fault took. A reload on a degraded cluster raises the votes needed, and a stopped device loses its vote: both are ours.
  */
 export const lossesOfOurs = (series: readonly NodeSamples[], removal: Removal | null): Loss[] =>
   series.flatMap(({ node, samples }) =>
@@ -37,7 +37,7 @@ export const lossesOfOurs = (series: readonly NodeSamples[], removal: Removal | 
   );
 
 interface Stretch {
-  /** The last quorate look before it. */
+  /** The last quorate sample before it. */
   readonly before: QuorumSample | null;
   readonly bad: readonly Sample[];
   readonly end: number;

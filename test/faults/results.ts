@@ -5,7 +5,7 @@ import type { CellResult } from './run-cell.ts';
 
 export const RESULTS = join(PROJECT, 'test-results', 'faults.jsonl');
 
-/** One line of JSON for each cell that was run; of a cell that was run again the last one counts. */
+/** One line of JSON per cell run. If a cell ran more than once, the last line counts. */
 export const readResults = (file: string): CellResult[] => {
   if (!existsSync(file)) return [];
   const lines = readFileSync(file, 'utf8').split('\n').filter(Boolean);

@@ -19,14 +19,14 @@ const END_MS = 120_000;
 const REACH_MS = 90_000;
 const VOTE_MS = 60_000;
 
-/** What one cell came to, as one line of the results. */
+/** The outcome of one cell, as one line of the results. */
 export interface CellResult extends Verdict {
   readonly id: string;
   readonly cell: Cell;
   readonly ms: number;
   readonly end: JobEnd | null;
   readonly thawed: JobEnd | null;
-  /** The code of what went wrong in the job, where something did. */
+  /** The job's error code, if any. */
   readonly finding: string | null;
   readonly jobId: string;
 }
@@ -69,7 +69,7 @@ type Run = Pick<Evidence, 'end' | 'thawed' | 'removal' | 'editStands' | 'mishaps
   readonly jobId: string;
 };
 
-/** The job from its request to its end, with the fault in its midst. */
+/** The job from its request to its end, with the fault injected along the way. */
 const carried = async (
   lab: Lab,
   lane: Lane,
@@ -121,7 +121,7 @@ const otherThan = (host: LabHost, hosts: readonly LabHost[]): LabHost => {
   return other;
 };
 
-/** Whether the service came to the moment of the fault. A job that has ended before will never come there. */
+/** Whether the service reached the moment of the fault. A job that has already ended never will. */
 const reached = async (
   service: FaultyService,
   { stop }: Fault,
@@ -150,7 +150,7 @@ const reached = async (
 const endOf = (lane: Lane, jobId: string): Promise<JobView | null> =>
   lane.client.jobEnd(jobId, { timeoutMs: END_MS, everyMs: 50 }).catch(() => null);
 
-/** What a person does with a frozen job once the fault is over. */
+/** What an operator does with a frozen job once the fault is over. */
 const thaw = async (lane: Lane, jobId: string): Promise<JobEnd | null> => {
   await lane.client.post(`/v1/jobs/${jobId}/retry`);
   return ((await endOf(lane, jobId))?.state as JobEnd | undefined) ?? null;
@@ -161,7 +161,7 @@ const causeOf = (job: JobView | null): string | null =>
     ? (job.steps.find(({ state }) => state === 'undo-failed')?.finding?.code ?? 'job_frozen')
     : (job?.finding?.code ?? null);
 
-/** The vote once it is ok, or what it still is after a while: after a power cut a node comes back late. */
+/** The vote once it is ok, or its last state on timeout: after a power cut a node comes back late. */
 const voteOf = async (lane: Lane): Promise<string> => {
   let state = 'unknown';
   const { clusterId } = lane;

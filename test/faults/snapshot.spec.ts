@@ -14,7 +14,7 @@ const host = (entries: Record<string, string>, changes: Partial<HostSnapshot> = 
 });
 
 describe('Two snapshots', () => {
-  it('are alike but for what every job makes anew', () => {
+  it('match despite the files that every job regenerates', () => {
     const one = host({ [`/etc/corosync/qdevice/net/nssdb.umpire-${ID}/key4.db`]: `file 600 0:0 ${HASH}` });
     const other = host({
       [`/etc/corosync/qdevice/net/nssdb.umpire-${OTHER}/key4.db`]: `file 600 0:0 ${'b'.repeat(64)}`,
@@ -23,14 +23,14 @@ describe('Two snapshots', () => {
     expect(differencesOf([one], [other])).toHaveLength(2);
   });
 
-  it('are alike but for the token of an agent, whose mode and owner count', () => {
+  it('match despite a different agent token, whose mode and owner still count', () => {
     const agent = (hash: string, mode = '600') => host({ '/etc/umpire-agent/curl.conf': `file ${mode} 0:0 ${hash}` });
     const other = 'b'.repeat(64);
     expect(differencesOf([agent(HASH)], [agent(other)], { alike: true })).toEqual([]);
     expect(differencesOf([agent(HASH)], [agent(other, '644')], { alike: true })).toHaveLength(1);
   });
 
-  it('are alike whatever an agent has written by itself, but not where all of it is left behind', () => {
+  it('match whatever an agent has written, unless its whole directory is left behind', () => {
     const directory = { '/var/lib/umpire-agent': 'dir 700 0:0' };
     const one = host({ ...directory, '/var/lib/umpire-agent/sequence': `file 644 0:0 ${HASH}` });
     expect(differencesOf([one], [host(directory)], { alike: true })).toEqual([]);
@@ -51,12 +51,12 @@ describe('Two snapshots', () => {
     expect(differencesOf([host({})], [found], { alike: true }).join()).toMatch(says);
   });
 
-  it('leave corosync.conf to its own comparison, which does not mind the version', () => {
+  it('leave corosync.conf to its own comparison, which ignores the version', () => {
     const found = host({ '/etc/corosync/corosync.conf': 'file 644 0:0 2' });
     expect(differencesOf([host({})], [found])).toEqual([]);
   });
 
-  it('of a host that was not looked at are no proof', () => {
+  it('of a host that was not read prove nothing', () => {
     expect(differencesOf([host({})], [])).toEqual(['duo-1: not looked at']);
   });
 });

@@ -5,9 +5,9 @@ import { treeDiff, type FileTree } from '../lab/tree.ts';
 export interface HostSnapshot {
   readonly host: string;
   readonly tree: FileTree;
-  /** corosync.conf but for the value that every reload has to raise; empty on an arbiter. */
+  /** corosync.conf except for the value that every reload has to raise; empty on an arbiter. */
   readonly config: string;
-  /** dpkg's own files list the packages in the order of its last work, and so are no measure. */
+  /** dpkg's own files cannot be compared, because their order depends on its last run. */
   readonly packages: string;
 }
 
@@ -48,9 +48,9 @@ export const differencesOf = (expected: Snapshot, found: Snapshot, { alike = fal
     ].map((line) => `${one.host}: ${line}`);
   });
 
-/** Places of what each job makes anew: keys and certificates, an agent's token. */
+/** Paths that each job regenerates: keys and certificates, an agent's token. */
 const OF_ITS_OWN = ['/nssdb', '/etc/umpire-agent/curl.conf'];
-/** An agent writes here with each report by itself, if it can: only whether the directory is there comes from a job. */
+/** An agent writes here with each report, if it can. A job only determines whether the directory exists. */
 const OF_THE_AGENT = '/var/lib/umpire-agent/';
 const UUID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 

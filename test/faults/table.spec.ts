@@ -31,7 +31,7 @@ describe('The table', () => {
     expect(table).toMatch(/^4 cells, 3 run: 1 done, 0 undone, 1 frozen, 1 failed; 1 not run\.$/m);
   });
 
-  it('takes its place between its markers, again and again', () => {
+  it('replaces the text between its markers, repeatably', () => {
     const text = `# Safety\n\n${BEGIN}\n\nold\n\n${END}\n\nafter\n`;
     const once = withTable(text, table);
     expect(once).not.toContain('old');
@@ -39,7 +39,7 @@ describe('The table', () => {
     expect(withTable(once, table)).toBe(once);
   });
 
-  it('is not written where there is no place for it', () => {
+  it('is not written if the markers are missing', () => {
     expect(() => withTable(`${END} ${BEGIN}`, table)).toThrow(/no place/);
   });
 });

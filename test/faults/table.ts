@@ -12,7 +12,7 @@ export interface Ran {
 /**
  * The matrix as Markdown, one table for each kind: faults down, steps across, in each field how the cells ended and how many were
  * not run.
- * @param cells all that there are, each with its id
+ * @param cells all cells, each with its id
  */
 export const matrixTable = (cells: readonly (Cell & { readonly id: string })[], ran: readonly Ran[]): string => {
   const outcomes = new Map(ran.map(({ id, outcome }) => [id, outcome]));
@@ -71,7 +71,7 @@ const countsOf = (
 
 /**
  * Puts a table between its two markers.
- * @throws Error where the text has not both of them
+ * @throws Error if a marker is missing
  */
 export const withTable = (text: string, table: string): string => {
   const begin = text.indexOf(BEGIN);

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startApp, type TestApp } from './app.ts';
 
-describe('what holds for every route', () => {
+describe('conventions of every route', () => {
   let app: TestApp;
   beforeAll(async () => {
     app = await startApp();
@@ -29,7 +29,7 @@ describe('what holds for every route', () => {
   });
 
   it.each(['{"name": "A"', 'name=A', '"A"', '7', 'null', '{"name": "A",}', '{name: "A"}'])(
-    '%s is no JSON object: 400',
+    '%s is not a JSON object: 400',
     async (body) => {
       const refused = await post(body).expect(400);
       expect(refused.headers['content-type']).toMatch(/^application\/problem\+json/);
@@ -37,7 +37,7 @@ describe('what holds for every route', () => {
     },
   );
 
-  it('a body that cannot be read is not repeated, neither to the caller nor in the log', async () => {
+  it('an unreadable body is neither echoed to the caller nor logged', async () => {
     const refused = await post('{"privateKey": "hunter2').expect(400);
     expect(refused.text).not.toContain('hunter2');
     expect(app.logged()).not.toContain('hunter2');
@@ -52,7 +52,7 @@ describe('what holds for every route', () => {
     },
   );
 
-  it('a body in another encoding is 415, and a bomb in gzip is 413', async () => {
+  it('a body in another encoding is 415, and a gzip bomb is 413', async () => {
     const { gzipSync } = await import('node:zlib');
     expect((await post('x', { 'Content-Encoding': 'compress' }).expect(415)).body).toMatchObject({
       code: 'unsupported_encoding',
@@ -62,17 +62,17 @@ describe('what holds for every route', () => {
     await post(gzipSync('{"name":"Zipped"}'), { 'Content-Encoding': 'gzip' }).expect(201);
   });
 
-  it('a POST that needs no body needs no type either', async () => {
+  it('a POST that needs no body needs no content type either', async () => {
     await app.admin.post('/v1/host-keys/01900000-0000-7000-8000-000000000000/confirm').expect(404);
   });
 
-  it('fields that would reach the prototype are dropped before anybody looks', async () => {
+  it('fields that would reach the prototype are dropped before any processing', async () => {
     const made = await post('{"name":"A","__proto__":{"polluted":true}}').expect(201);
     expect(made.body).not.toHaveProperty('polluted');
     expect(({} as { polluted?: boolean }).polluted).toBeUndefined();
   });
 
-  it('a request’s id is taken, echoed and told in problems', async () => {
+  it('a request id is accepted, echoed and included in problems', async () => {
     const answer = await app.admin.get('/v1/customers/x').set('X-Request-Id', 'abc-1.2_3').expect(400);
     expect(answer.headers['x-request-id']).toBe('abc-1.2_3');
     expect(answer.body).toMatchObject({ requestId: 'abc-1.2_3' });
@@ -100,7 +100,7 @@ describe('what holds for every route', () => {
     expect(own).toEqual([expect.objectContaining({ msg: 'GET /v1/customers 200' })]);
   });
 
-  it('a path that is not there is 404 with a problem, with or without a token', async () => {
+  it('an unknown path is 404 with a problem, with or without a token', async () => {
     for (const agent of [app.admin, app.nobody]) {
       const answer = await agent.get('/v2/customers').expect(404);
       expect(answer.body).toMatchObject({ code: 'not_found', detail: 'There is nothing at this path.' });
@@ -115,7 +115,7 @@ describe('what holds for every route', () => {
     expect((await app.nobody.get('/healthz')).headers['etag']).toBeUndefined();
   });
 
-  it('nothing tells what the service is made of, and browsers are told to be careful', async () => {
+  it('responses do not reveal the technology stack, and carry security headers', async () => {
     const { headers } = await app.nobody.get('/healthz');
     expect(headers['x-powered-by']).toBeUndefined();
     expect(headers['x-content-type-options']).toBe('nosniff');
@@ -123,7 +123,7 @@ describe('what holds for every route', () => {
     expect(headers['content-security-policy']).not.toContain('upgrade-insecure-requests');
   });
 
-  it('a fault of ours is 500 without detail, and the log has the detail under the same id', async () => {
+  it('an internal error is 500 without detail, and the log has the detail under the same id', async () => {
     await app.database.write((tx) => tx.manager.query('ALTER TABLE customers RENAME TO customers_away'));
     const answer = await app.admin.get('/v1/customers').set('X-Request-Id', 'fault-1').expect(500);
     await app.database.write((tx) => tx.manager.query('ALTER TABLE customers_away RENAME TO customers'));
@@ -141,7 +141,7 @@ describe('what holds for every route', () => {
     });
   });
 
-  it('an address that somebody claims in a header is not believed', async () => {
+  it('a client address claimed in a header is not trusted', async () => {
     const made = await app.admin
       .post('/v1/customers')
       .set('X-Forwarded-For', '203.0.113.9')

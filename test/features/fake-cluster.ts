@@ -31,13 +31,13 @@ export interface FakeNode {
   runningVersion: string;
   readonly packages: Set<string>;
   hasCertificates: boolean;
-  /** The directory in which what stands in qdevice's NSS database was made, and the one before, while that is kept. */
+  /** The directory in which qdevice's NSS database was staged, and the previous one while it is kept. */
   database: string | null;
   databaseBefore: string | null;
   /** How often its device was restarted. */
   restarts: number;
   runsDevice: boolean;
-  /** The qnetd instance that its device asks, as scripts are told of it, and the one that the running configuration names. */
+  /** The qnetd instance that its device connects to, as named in script arguments, and the one that the running configuration names. */
   instance: string;
   named: string;
   /** systemd would not start the device again. */
@@ -58,12 +58,12 @@ const configText = (nodeCount: number): string => {
   return `totem {\n  cluster_name: ${CLUSTER_NAME}\n  config_version: 7\n}\nnodelist {\n${nodes}}\nquorum {\n  provider: corosync_votequorum\n${twoNode}}\n`;
 };
 
-/** As scripts are told of the instance at the port in a file. */
+/** The script argument for the instance whose port a file names. */
 export const instanceIn = (config: string): string => /\bport: (\d+)/.exec(config)?.[1] ?? STOCK_INSTANCE.key;
 
 export const versionIn = (config: string): string => /config_version: (\d+)/.exec(config)?.[1] ?? '?';
 
-/** qnetd lists a cluster only while a client of it is connected. */
+/** qnetd lists a cluster only while one of its clients is connected. */
 const onlyConnected = withClusters((clusters) => clusters.filter(({ clients }) => clients.length > 0));
 
 /** A cluster and its arbiter that exist in this process only, and print what real ones would. */
@@ -78,11 +78,11 @@ export class FakeCluster {
   readonly qnetd = { database: 'nssdb.umpire-1', before: null as string | null, restarts: 0 };
   /** PKCS#10 of the key that the arbiter made, in base64. */
   readonly serverRequest = certificateRequest();
-  /** What `gather-certificates.sh` prints, by address; nothing where a host has no database. */
+  /** What `gather-certificates.sh` prints, by address; nothing if a host has no database. */
   readonly databases = new Map<string, string>();
   /** The list of revoked certificates in qnetd's database. */
   revocations: (RevocationListReading & { readonly der: Uint8Array }) | null = null;
-  /** Nodes whose connection to qnetd has ended, and which it takes back no more. */
+  /** Nodes whose connection to qnetd has ended, and which it no longer accepts. */
   readonly disconnected = new Set<number>();
   private readonly nodeCount: number;
 
@@ -129,7 +129,7 @@ export class FakeCluster {
     return { quorum: told(printQuorumStatus(view.quorum.value, FORMAT)), device: deviceOutput(view) };
   }
 
-  /** What `corosync-qnetd-tool -s -v` and `-l -v` print on the arbiter of one of its instances. */
+  /** What `corosync-qnetd-tool -s -v` and `-l -v` print on the arbiter for one of its instances. */
   arbiterView(instance: string = STOCK_INSTANCE.key): Record<'status' | 'clients', ToolOutput> {
     const { arbiter } = faults(this.stillConnected(instance), onlyConnected, withStatus({}))(this.evidence());
     if (arbiter?.status?.kind !== 'known' || arbiter.reading.kind !== 'known') throw new Error('no arbiter here');

@@ -27,7 +27,7 @@ export interface Call {
   readonly payload: Payload;
 }
 
-/** Stands before a script: an answer takes its place, none lets it run. */
+/** Intercepts a script: a returned result replaces it, otherwise it runs. */
 export type Interference = (call: Call) => Promise<ToolOutput | void> | ToolOutput | void;
 
 const LOOKS = [
@@ -44,12 +44,12 @@ const LOOKS = [
   'look-conformance-node.sh',
 ];
 const WAITS = ['await-config.sh', 'try-certificate.sh'];
-/** Changes nothing but what the host remembers of us. */
+/** Only changes the host's record of our jobs. */
 const REMEMBERED = ['raise-fence.sh', 'leave.sh'];
 /** Reads under the host's lock, so that nothing changes meanwhile. */
 const READS = ['read-revocations.sh'];
 
-/** A changing script's way to say no (see change.sh). */
+/** The refusal of a changing script (see change.sh). */
 export const refusing = (code: string, sentence = 'it cannot be'): ToolOutput => ({
   exitCode: 70,
   stdout: '',
@@ -63,18 +63,18 @@ const endingsOn = (address: HostAddress) => ({
 
 const flat = (address: string): string => sha256(address).slice(0, 32);
 
-/** The hosts of one cluster and its arbiter, behind the port of SSH: each script does here to the state what it would there. */
+/** Fakes the SSH port for one cluster and its arbiter. Each script changes the state as it would on a real host. */
 export class FakeHosts {
   readonly calls: Call[] = [];
-  /** Every address that somebody logged in to. */
+  /** Every address that was logged in to. */
   readonly logins: string[] = [];
   readonly cluster: FakeCluster;
-  /** What else a host prints, or in the place of what it would, by its address and section. */
+  /** Additional or replacement output, by host address and section. */
   readonly printed = new Map<string, Readonly<Record<string, ToolOutput>>>();
-  /** Nodes have nothing by which they could show a certificate. */
+  /** Nodes lack the tools to test a certificate. */
   withoutMeans = false;
   private readonly clock: Clock;
-  /** The highest fencing number that each host has seen of each subject. */
+  /** The highest fencing number that each host has seen for each subject. */
   private readonly fences = new Map<string, number>();
   private readonly interferences = new Map<string, Interference>();
 
@@ -83,12 +83,12 @@ export class FakeHosts {
     this.clock = clock;
   }
 
-  /** What changed anything, in order. */
+  /** The runs that changed something, in order. */
   get changes(): readonly Call[] {
     return this.calls.filter(({ script }) => ![...LOOKS, ...WAITS, ...REMEMBERED, ...READS].includes(script));
   }
 
-  /** Has somebody stand before a script, on each host or on one. */
+  /** Intercepts a script on every host or on one. */
   before(script: string, interfere: Interference, address?: string): void {
     this.interferences.set(script, (call) =>
       address === undefined || call.address === address ? interfere(call) : undefined,
@@ -123,7 +123,7 @@ export class FakeHosts {
     { payload = {}, ...limits }: ScriptOptions,
   ): Promise<FinishedCommand> {
     const call = { address, script: name, args, payload };
-    // As over SSH: at its deadline or at the signal we let go, and a script that would begin after it never does.
+    // As over SSH: the deadline or the signal aborts the run, and no script starts after that.
     const output = await within(limits, endingsOn(address), async () => {
       this.calls.push(call);
       const instead = await this.interferences.get(name)?.(call);
@@ -189,7 +189,7 @@ export class FakeHosts {
     return Object.fromEntries(sections);
   }
 
-  /** @param instance the last thing that a look at an arbiter is told; its nonce where it is about the host itself */
+  /** @param instance the last argument of an arbiter probe; the nonce if the probe is about the host itself */
   private ofArbiter(instance = ''): Record<string, ToolOutput> {
     return {
       ...this.ofHost(ARBITER_ADDRESS, ['corosync-qnetd', 'libnss3-tools']),
@@ -217,7 +217,7 @@ export class FakeHosts {
       hash: told(`${sha256(bytes)}  -\n`),
       running: told(version),
       ...this.cluster.viewOf(node),
-      // Also where it is registered under another address, as behind the SSH servers of `ssh-hosts.ts`.
+      // Even if it is registered under another address, as behind the SSH servers of `ssh-hosts.ts`.
       ownAddresses: { exitCode: 0, stdout: `${node.address} \n`, stderr: '' },
     };
   }
@@ -339,7 +339,7 @@ export class FakeHosts {
       }
       case 'reload.sh':
         if (has !== first) return refusing('config_changed');
-        // As demand_votes does: each node has one, and all of them have to be there where that counts.
+        // Like demand_votes: each node has one vote, and all must be online if that is required.
         if (this.cluster.online < Math.max(...args.slice(2, 4).map(Number))) return refusing('votes_missing');
         for (const each of this.cluster.nodes)
           Object.assign(each, { runningVersion: versionIn(each.config), named: instanceIn(each.config) });
@@ -356,7 +356,7 @@ export class FakeHosts {
         node.held = script.startsWith('hold');
         return told('');
       case 'try-certificate.sh':
-        // One that is refused is all that devices show: the arbiter is told of every certificate of its cluster at once.
+        // One refused certificate stands for all devices, because all certificates of a cluster are distrusted together.
         return told(
           this.refuses && first === DatabaseDirectory.qdevice
             ? 'closed\nSSL_ERROR_ACCESS_DENIED_ALERT\n'
@@ -392,7 +392,7 @@ export class FakeHosts {
 const listIn = (payload: Payload): NonNullable<FakeCluster['revocations']> => {
   const der = Buffer.from(textOf(payload['PAYLOAD_CRL']), 'base64');
   const read = readRevocationList(der, 'list');
-  if (!read.ok) throw new Error('the arbiter was given what is no list');
+  if (!read.ok) throw new Error('the arbiter was given an invalid list');
   return { ...read.value, der };
 };
 

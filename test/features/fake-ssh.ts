@@ -2,13 +2,13 @@ import type { HostAddress, HostKeyFingerprint } from '../../src/kernel/names.ts'
 import type { OfferedHostKey } from '../../src/platform/ssh/host-key.ts';
 import type { ConnectOptions, Ssh, SshConnection, SshTarget } from '../../src/platform/ssh/ssh.ts';
 
-/** Hosts that exist in this process only. What is not named here cannot be reached. */
+/** Hosts that exist in this process only. Any host not listed here is unreachable. */
 export class FakeSsh implements Ssh {
-  /** The host key that each address shows. */
+  /** The host key that each address presents. */
   readonly shown = new Map<string, string>();
   /** Every address whose key was read, in order. */
   readonly looks: string[] = [];
-  /** How a login goes; a test that needs one puts it here. */
+  /** The login behaviour, set by tests that need it. */
   answer: (target: SshTarget, options: ConnectOptions) => Promise<SshConnection> = (target) =>
     Promise.reject(new Error(`no login on ${target.address} in this test`));
 

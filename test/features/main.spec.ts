@@ -50,7 +50,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
       .filter(Boolean)
       .map((line) => JSON.parse(line) as { level: number; msg: string });
 
-  it('prints one line when it is ready, with the port that it really has, and logs JSON on stderr', async () => {
+  it('prints one line when it is ready, with its actual port, and logs JSON on stderr', async () => {
     const run = start();
     const url = await run.listening();
     expect(run.stdout).toBe(`listening on ${url}\n`);
@@ -62,13 +62,13 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     expect(run.stderr).not.toContain(ADMIN);
   });
 
-  it('listens on IPv6, and says so in a form that a browser takes', async () => {
+  it('listens on IPv6, and prints a URL that a browser accepts', async () => {
     const url = await start({ UMPIRE_LISTEN: '[::1]:0' }).listening();
     expect(url).toMatch(/^http:\/\/\[::1\]:\d+$/);
     await supertest(url).get('/healthz').expect(200);
   });
 
-  it.each(['SIGTERM', 'SIGINT'] as const)('ends with 0 on %s, and gives everything back', async (signal) => {
+  it.each(['SIGTERM', 'SIGINT'] as const)('exits with 0 on %s, and releases everything', async (signal) => {
     const run = start();
     await run.listening();
     expect(await run.end(signal)).toBe(0);
@@ -78,7 +78,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     expect(await again.end('SIGTERM')).toBe(0);
   });
 
-  it('finishes the request that is under way before it ends', async () => {
+  it('finishes a request in progress before it exits', async () => {
     const run = start();
     const url = await run.listening();
     const posting = Array.from({ length: 20 }, (_, index) =>
@@ -97,7 +97,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     expect(items.length).toBeGreaterThanOrEqual(acknowledged);
   });
 
-  it('killed with -9 after an answer, it still knows what it answered (invariants 8 and 24)', async () => {
+  it('keeps acknowledged data after kill -9 (invariants 8 and 24)', async () => {
     const run = start();
     const url = await run.listening();
     const answer = await supertest(url).post('/v1/customers').auth(ADMIN, { type: 'bearer' }).send({ name: 'Kept' });
@@ -107,7 +107,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     expect(again.body).toMatchObject({ items: [answer.body] });
   });
 
-  it('tells every problem of its configuration, one on a line, and ends with 78', async () => {
+  it('prints every configuration problem, one per line, and exits with 78', async () => {
     const run = start({ UMPIRE_LISTEN: 'nowhere', UMPIRE_ADMIN_TOKEN: 'short-secret', UMPIRE_ROLE: 'boss' });
     expect(await run.ended).toBe(78);
     const lines = run.stderr
@@ -120,7 +120,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     expect(readdirSync(data)).toEqual([]);
   });
 
-  it('does not start beside another on the same data, and ends with 75; a killed one leaves no lock', async () => {
+  it('exits with 75 if another process uses the same data; a killed one leaves no lock', async () => {
     const first = start();
     const url = await first.listening();
     const second = start();
@@ -133,7 +133,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     await start().listening();
   });
 
-  it('does not hang when the port is taken: it says so and ends', async () => {
+  it('does not hang when the port is taken: it says so and exits', async () => {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
@@ -144,7 +144,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     server.close();
   });
 
-  it('makes an admin token when it has none, and tells it once', async () => {
+  it('creates an admin token if it has none, and prints it once', async () => {
     const first = start({ UMPIRE_ADMIN_TOKEN: '' });
     const url = await first.listening();
     const token = /^admin token, shown this once: (ump_\S+)$/m.exec(first.stdout)?.[1] ?? '';
@@ -163,7 +163,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
         .auth(ADMIN, { type: 'bearer' })
         .send({ name: 'n', user: 'root', generate: true });
 
-    it('is made at first boot for the owner alone, with a warning, and read ever after', async () => {
+    it('is created at first start, readable only by its owner and with a warning, and reused afterwards', async () => {
       const first = start();
       await first.listening();
       await first.end('SIGTERM');
@@ -181,7 +181,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
       expect(first.stderr + second.stderr).not.toContain(key.trim());
     });
 
-    it('that others may read is used with a warning', async () => {
+    it('is used with a warning if others can read it', async () => {
       const first = start();
       await first.listening();
       await first.end('SIGTERM');
@@ -192,7 +192,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
       expect(second.stderr).toContain('chmod 600');
     });
 
-    it('that is no key stops the boot with 78', async () => {
+    it('stops startup with 78 if it is invalid', async () => {
       writeFileSync(join(data, 'kek'), 'some-secret-but-no-key', { mode: 0o600 });
       const run = start();
       expect(await run.ended).toBe(78);
@@ -200,7 +200,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
       expect(run.stderr).not.toContain('some-secret');
     });
 
-    it('that is missing is not made anew over secrets that only it opens: 78, and nothing is changed', async () => {
+    it('is not recreated if it is missing while sealed secrets exist: 78, and nothing is changed', async () => {
       const first = start();
       await credential(await first.listening()).expect(201);
       await first.end('SIGTERM');
@@ -211,7 +211,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
       expect(existsSync(join(data, 'kek'))).toBe(false);
     });
 
-    it('that is another than the secrets were sealed with stops the boot with 78', async () => {
+    it('stops startup with 78 if the secrets were sealed with a different one', async () => {
       const first = start();
       await credential(await first.listening()).expect(201);
       await first.end('SIGTERM');

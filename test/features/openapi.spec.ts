@@ -15,7 +15,7 @@ interface Operation {
   readonly requestBody: { content: Record<string, { schema: object }> } | undefined;
 }
 
-/** What these answer is no JSON: figures in Prometheus’ format, a stream of events, and files. */
+/** These do not return JSON, but Prometheus metrics, an event stream or files. */
 const NOT_JSON = ['get /metrics', 'get /v1/jobs/{id}/events', 'get /v1/audit/export', 'get /v1/reports/{id}/file'];
 
 const METHODS = ['get', 'post', 'patch', 'put', 'delete'];
@@ -41,7 +41,7 @@ const textOf = (path: unknown): string =>
   (typeof path === 'string' && path !== '/' ? `/${path}` : '').replace(/\/+/g, '/');
 
 /** Every route of every controller, as Nest serves it. */
-/** Of a prototype's own methods and of those that it inherits, as Nest serves both. */
+/** Covers both own and inherited methods, since Nest serves both. */
 const namesOf = (prototype: object | null): string[] =>
   prototype === null || prototype === Object.prototype
     ? []
@@ -95,26 +95,26 @@ describe('the OpenAPI document', () => {
     expect(operations.length).toBeGreaterThan(15);
   });
 
-  it('each route says whom it is for: a scope, the agents on nodes, or everybody', () => {
+  it('each route declares who may call it: a scope, the agents on nodes, or everybody', () => {
     const undecided = routes.filter(
       ({ scope, open, agents }) => [scope, open, agents].filter((said) => said !== undefined).length !== 1,
     );
     expect(idsOf(undecided)).toEqual([]);
   });
 
-  it('a route is open to all only where that was meant: health', () => {
+  it('only the health routes are public', () => {
     const open = routes.filter((route) => route.open !== undefined);
     expect(idsOf(open)).toEqual(['get /healthz', 'get /readyz']);
     for (const { route } of open)
       expect(operations.find((operation) => operation.route === route)?.security).toBeUndefined();
   });
 
-  it('a token may be left out only where that was meant: the figures', () => {
+  it('a token is optional only for the metrics', () => {
     const optional = operations.filter(({ security = [] }) => security.some((one) => Object.keys(one).length === 0));
     expect(idsOf(optional)).toEqual(['get /metrics']);
   });
 
-  it('a route is for agents only where that was meant: their reports', () => {
+  it('agents can only use the routes for their reports', () => {
     const forAgents = routes.filter(({ agents }) => agents !== undefined);
     expect(idsOf(forAgents)).toEqual(['post /v1/clusters/{id}/readings']);
     for (const { route } of forAgents)
@@ -131,7 +131,7 @@ describe('the OpenAPI document', () => {
     expect(document.components?.securitySchemes).toMatchObject({ bearer: { type: 'http', scheme: 'bearer' } });
   });
 
-  it('each route tells what it answers when all is well, with its schema', () => {
+  it('each route documents its success response, with a schema', () => {
     for (const { route, responses } of operations) {
       const good = Object.entries(responses).filter(([status]) => status.startsWith('2'));
       expect(good.length, route).toBeGreaterThan(0);
@@ -143,7 +143,7 @@ describe('the OpenAPI document', () => {
     }
   });
 
-  it('each fault is a problem of RFC 9457', () => {
+  it('each error is an RFC 9457 problem', () => {
     for (const { route, responses } of operations) {
       expect(Object.keys(responses), route).toContain('default');
       const faults = Object.entries(responses).filter(([status]) => !status.startsWith('2'));
@@ -159,7 +159,7 @@ describe('the OpenAPI document', () => {
     });
   });
 
-  it('each POST takes an Idempotency-Key, each PATCH and DELETE demands If-Match, and says what becomes without', () => {
+  it('each POST takes an Idempotency-Key, each PATCH and DELETE requires If-Match, and documents the error without it', () => {
     for (const { route, method, parameters, responses } of operations) {
       const header = (name: string) =>
         parameters.filter((parameter) => parameter.in === 'header' && parameter.name.toLowerCase() === name);
@@ -174,7 +174,7 @@ describe('the OpenAPI document', () => {
     }
   });
 
-  it('each body is closed: it names its fields, and takes no other', () => {
+  it('each body is closed: it names its fields, and accepts no others', () => {
     for (const { route, requestBody } of operations) {
       const schema = requestBody?.content['application/json']?.schema;
       // A body of several kinds is one of several objects, each closed.
@@ -183,7 +183,7 @@ describe('the OpenAPI document', () => {
     }
   });
 
-  it('each list takes limit and cursor, and answers items and nextCursor', () => {
+  it('each list takes limit and cursor, and returns items and nextCursor', () => {
     const lists = operations.filter(({ method, responses }) => {
       const schema = Object.values(responses['200']?.content ?? {})[0]?.schema as { properties?: object } | undefined;
       return method === 'get' && schema?.properties !== undefined && 'nextCursor' in schema.properties;
@@ -195,7 +195,7 @@ describe('the OpenAPI document', () => {
     }
   });
 
-  it('every parameter of a path is described', () => {
+  it('every path parameter is described', () => {
     for (const { route, parameters } of operations) {
       const inPath = [...route.matchAll(/\{(\w+)\}/g)].map(([, name]) => name).sort();
       const described = parameters.filter((parameter) => parameter.in === 'path').map(({ name }) => name);
@@ -203,7 +203,7 @@ describe('the OpenAPI document', () => {
     }
   });
 
-  it('refers to nothing that it does not hold', () => {
+  it('has no dangling references', () => {
     const refs = [...JSON.stringify(document).matchAll(/"#\/components\/schemas\/([^"]+)"/g)].map(
       ([, name]) => name ?? '',
     );
@@ -211,7 +211,7 @@ describe('the OpenAPI document', () => {
     for (const name of new Set(refs)) expect(document.components?.schemas, name).toHaveProperty(name);
   });
 
-  it('is there to browse, under a policy that lets its scripts run', async () => {
+  it('can be browsed, under a policy that lets its scripts run', async () => {
     const page = await app.nobody.get('/docs').expect(200);
     expect(page.headers['content-type']).toMatch(/^text\/html/);
     expect(page.text).not.toMatch(/<script>[^<]/);

@@ -50,7 +50,7 @@ const guarantees = (): void => {
     }
   });
 
-  it('the API processes serve one set of things, and one token opens both', async () => {
+  it('the API processes serve the same data, and one token works on both', async () => {
     const made = await supertest(await url(0))
       .post('/v1/customers')
       .auth(ADMIN, { type: 'bearer' })
@@ -62,7 +62,7 @@ const guarantees = (): void => {
     expect(read.body).toEqual(made.body);
   });
 
-  it('an Idempotency-Key counts across them', async () => {
+  it('an Idempotency-Key applies across them', async () => {
     const post = async (index: number) =>
       supertest(await url(index))
         .post('/v1/customers')
@@ -89,7 +89,7 @@ const guarantees = (): void => {
     expect(files.filter((name) => name.includes('sqlite'))).toEqual([]);
   });
 
-  it('each ends with 0 when it is told to', async () => {
+  it('each exits with 0 when told to stop', async () => {
     expect(await Promise.all(runs.map((run) => run.end('SIGTERM')))).toEqual([0, 0, 0]);
   });
 };

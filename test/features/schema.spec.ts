@@ -23,13 +23,13 @@ const guarantees = (open: () => Promise<DataSource>): void => {
 
   afterAll(() => source.destroy());
 
-  it('the migrations make exactly what the entities say: tables, columns, keys and indices', async () => {
+  it('the migrations create exactly what the entities declare: tables, columns, keys and indices', async () => {
     const missing = await source.driver.createSchemaBuilder().log();
     expect(missing.upQueries.map(({ query }) => query)).toEqual([]);
     expect(declaredColumns(source).length).toBeGreaterThan(100);
   });
 
-  it('the comparison sees a column that is missing', async () => {
+  it('the comparison detects a missing column', async () => {
     const runner = source.createQueryRunner();
     await runner.renameColumn('customers', 'name', 'nmae');
     const missing = await source.driver.createSchemaBuilder().log();
@@ -38,7 +38,7 @@ const guarantees = (open: () => Promise<DataSource>): void => {
     expect(missing.upQueries.length).toBeGreaterThan(0);
   });
 
-  it('no row goes while another needs it', async () => {
+  it('a referenced row cannot be deleted', async () => {
     const insertCustomer =
       "INSERT INTO customers (id, name, version, created_at, updated_at) VALUES ('c', 'n', 1, 0, 0)";
     await source.query(insertCustomer);
@@ -48,7 +48,7 @@ const guarantees = (open: () => Promise<DataSource>): void => {
     await source.query("DELETE FROM customers WHERE id = 'c'");
   });
 
-  it('history outlives what it tells of', () => {
+  it('history outlives its subject', () => {
     const history = [
       'jobs',
       'job_steps',
@@ -68,12 +68,12 @@ const guarantees = (open: () => Promise<DataSource>): void => {
     expect(keys.filter((table) => history.includes(table) || table === 'vote_transitions')).toEqual([]);
   });
 
-  it('each key that holds a row refuses, and never cascades', () => {
+  it('each foreign key that protects a row restricts deletion and never cascades', () => {
     const keys = source.entityMetadatas.flatMap((entity) => entity.foreignKeys);
     expect(new Set(keys.map((key) => key.onDelete))).toEqual(new Set(['RESTRICT']));
   });
 
-  it('the migrations can be taken back to an empty database', async () => {
+  it('the migrations can be reverted to an empty database', async () => {
     for (let undone = 0; undone < MIGRATIONS.length; undone += 1) await source.undoLastMigration();
     const runner = source.createQueryRunner();
     for (const { tableName } of source.entityMetadatas) expect(await runner.hasTable(tableName)).toBe(false);

@@ -22,7 +22,7 @@ import { startJobsApp, type JobsApp } from './changes/jobs-app.ts';
 import { ALLOWED, registerAt } from './alerts/delivery/receiver.ts';
 import { ask, ended, fileOf } from './reports/reports-app.ts';
 
-/** Every form in which a text could stand somewhere by accident. */
+/** Every encoding in which a text could leak. */
 const formsOf = (secret: string): string[] => {
   const bytes = Buffer.from(secret, 'utf8');
   return [
@@ -34,20 +34,20 @@ const formsOf = (secret: string): string[] => {
   ];
 };
 
-/** On PostgreSQL with Redis as its queue, as several processes have it. */
+/** On PostgreSQL with Redis as its queue, as in a multi-process setup. */
 onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
   const isEmbedded = start === startApp;
   let app: JobsApp;
   let redis: RedisServer | null = null;
   let jobId: string;
-  /** What must not be found, by what it is. */
+  /** The secrets that must not be found, by description. */
   const planted = new Map<string, string>();
 
   let web: WebServer;
   let clock: TestClock;
   let issuer: TestIssuer;
 
-  /** What people and machines show, what reaches other servers, and the key to all. */
+  /** Credentials of users and machines, credentials for other servers, and the key-encryption key. */
   const plantMore = async (): Promise<void> => {
     planted.set('the key-encryption key', readFileSync(app.config.kekFile, 'utf8').trim());
     planted.set('the mail server’s password', 'planted-mail-password');
@@ -70,7 +70,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     await app.as(agent).post(`/v1/clusters/${randomUUIDv7()}/readings`).send({}).expect(401);
   };
 
-  /** A job that ran on hosts, with the keys that it logged in and signed by. */
+  /** A job that ran on hosts, with the keys that it used to log in and to sign. */
   const runJob = async (): Promise<void> => {
     jobId = await app.onboard();
     expect(await app.ended(jobId)).toMatchObject({ state: 'done' });
@@ -116,7 +116,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     await app.as('ump_wrong_token-that-somebody-tried').get('/v1/customers').expect(401);
     planted.set('a secret in a query', 'secret-in-a-query');
     await app.admin.get('/v1/customers?token=secret-in-a-query').expect(400);
-    planted.set('a secret in a field that is none', 'secret-in-a-wrong-field');
+    planted.set('a secret in an unknown field', 'secret-in-a-wrong-field');
     await app.admin.post('/v1/customers').send({ name: 'N', password: 'secret-in-a-wrong-field' }).expect(400);
     planted.set('a secret in a field of another type', 'secret-in-a-number');
     await app.admin.post('/v1/arbiters').send({ name: 'N', sshPort: 'secret-in-a-number' });
@@ -144,7 +144,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     await redis?.stop();
   });
 
-  /** Every file, and what stands on servers. */
+  /** Every file, and the data on servers. */
   const stored = async (): Promise<Buffer> => {
     const { manager } = app.database.read;
     const tables = isEmbedded ? [] : manager.connection.entityMetadatas.map(({ tableName }) => tableName);
@@ -181,14 +181,14 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     expect(foundIn(bytes)).toEqual([]);
   });
 
-  it('nor in the log, which told of each request and of the fault', () => {
+  it('nor in the log, which recorded each request and the error', () => {
     const log = Buffer.from(app.logged());
     expect(log.includes('POST /v1/ssh-credentials 500')).toBe(true);
     expect(log.includes('GET /v1/customers 400')).toBe(true);
     expect(foundIn(log)).toEqual([]);
   });
 
-  // A test that does not apply is not there, rather than skipped: a skipped one says that something is missing.
+  // A test that does not apply is omitted, not skipped: a skipped test means that something is missing.
   const itWithFiles = isEmbedded ? it : () => undefined;
   itWithFiles('nor in a backup', async () => {
     const file = join(app.config.dataDirectory, 'backup.sqlite');
@@ -223,7 +223,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     expect(foundIn(Buffer.from(texts.join('')))).toEqual([]);
   });
 
-  it('nor in the audit log or the figures, as they are read over HTTP', async () => {
+  it('nor in the audit log or the metrics, as they are read over HTTP', async () => {
     const audit = await app.admin.get('/v1/audit/events?limit=500').expect(200);
     const metrics = await app.nobody.get('/metrics').expect(200);
     expect(foundIn(Buffer.from(audit.text + metrics.text))).toEqual([]);

@@ -17,7 +17,7 @@ export interface HostPlace {
 /** Longer than any test: the deadline that counts is the service's own. */
 const FOR_EVER_MS = 600_000;
 
-/** Hosts in the test's hand, behind real SSH servers on the loopback: for a service that runs in a process of its own. */
+/** Fake hosts behind real SSH servers on loopback, for a service that runs in a separate process. */
 export class SshHosts implements AsyncDisposable {
   readonly #servers: ReadonlyMap<string, HostileServer>;
 
@@ -34,7 +34,7 @@ export class SshHosts implements AsyncDisposable {
     return new SshHosts(new Map(await Promise.all(servers)));
   }
 
-  /** Where a host of the fake cluster, by its address there, is reached. */
+  /** Maps a host's address in the fake cluster to where it can be reached. */
   placeOf(address: string): HostPlace {
     const server = this.#servers.get(address);
     if (!server) throw new Error(`no host at ${address}`);
@@ -47,7 +47,7 @@ export class SshHosts implements AsyncDisposable {
   }
 }
 
-/** All of 127.0.0.0/8 is the loopback's: each host has an address of its own there. */
+/** All of 127.0.0.0/8 is loopback, so each host gets its own address. */
 const onLoopback = (address: string): HostAddress => valid(hostAddress(address.replace(/^10\./, '127.')));
 
 const carryOut = (hosts: FakeHosts, address: string, channel: ServerChannel, line: string): void => {
@@ -90,11 +90,11 @@ const scriptIn = (input: string): Script => {
   const found = Object.values(SCRIPTS).find(({ text }) =>
     input.includes(`\nexec 3<&-\n${Buffer.from(text).toString('latin1')}\n)\n`),
   );
-  if (!found) throw new Error('none of our scripts');
+  if (!found) throw new Error('not one of our scripts');
   return found;
 };
 
-/** What `quoted` has made of each word. */
+/** Each word as `quoted` writes it. */
 const argsIn = (line: string): string[] => {
   const words = line.match(/'(?:[^']|'\\'')*'|\S+/g) ?? [];
   const plain = words.map((word) => (word.startsWith("'") ? word.slice(1, -1).replaceAll("'\\''", "'") : word));

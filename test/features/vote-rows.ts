@@ -20,7 +20,7 @@ interface Whose {
   readonly customerId: string;
 }
 
-/** Writes the vote's history of a cluster as the watch would. */
+/** Writes the vote history of a cluster as the watch would. */
 export const putTransition = (
   { database }: TestApp,
   { clusterId, customerId }: Whose,
@@ -68,7 +68,7 @@ export const putState = (
     await tx.manager.upsert(VoteStateRow, row, ['clusterId']);
   });
 
-/** Writes down how an instance was found to be, and the newest look at it, which may have found the same as one long before. */
+/** Records an instance's state and its latest reading, which may repeat a much older one. */
 export const putInstanceState = (
   { database, clock }: TestApp,
   { instanceId, arbiterId }: Pick<InstanceStateRow, 'instanceId' | 'arbiterId'>,
@@ -95,7 +95,7 @@ export const putInstanceState = (
     await tx.manager.upsert(InstanceStateRow, { instanceId, arbiterId, state, ...known, ...columns }, ['instanceId']);
   });
 
-/** Takes a cluster for onboarded, as its job would leave it on record. */
+/** Records a cluster as onboarded, as its job would. */
 export const takeForOnboarded = ({ database }: TestApp, clusterId: string): Promise<void> =>
   database.write(async (tx) => {
     await tx.manager.update(

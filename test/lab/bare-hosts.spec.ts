@@ -26,7 +26,7 @@ describeInOwnLab('bare hosts', { clusters: ['bare:1:bare', 'mix:1:pve:bare'], ar
     expect(stdout).toContain(`${program}\n`);
   });
 
-  it('an arbiter that installs qnetd gets what the postinst makes: a CA of its own and a running service', async () => {
+  it('an arbiter that installs qnetd gets what the postinst creates: its own CA and a running service', async () => {
     const { stdout } = await lab().arbiter.run('systemctl is-enabled corosync-qnetd; ls /etc/corosync/qnetd/nssdb');
     expect(stdout).toMatch(/^enabled\n/);
     expect(stdout).toContain('qnetd-cacert.crt\n');
@@ -36,7 +36,7 @@ describeInOwnLab('bare hosts', { clusters: ['bare:1:bare', 'mix:1:pve:bare'], ar
 });
 
 describeInOwnLab('a stock arbiter', { clusters: [], arbiter: 'stock' }, (lab) => {
-  it('runs qnetd with a CA that was made for it alone', async () => {
+  it('runs qnetd with its own newly generated CA', async () => {
     const { stdout } = await lab().arbiter.run(
       'systemctl is-active corosync-qnetd; certutil -L -d /etc/corosync/qnetd/nssdb',
     );

@@ -29,7 +29,7 @@ program
   .action(async () => {
     const labs = existsSync(LABS_DIRECTORY) ? await readdir(LABS_DIRECTORY, { withFileTypes: true }) : [];
     const up = labs.filter((entry) => entry.isDirectory()).map((entry) => entry.name);
-    // The hosts' file systems lie over the machine's: it must not change beneath them.
+    // The hosts' file systems overlay the machine's, which must not change beneath them.
     if (up.length > 0) throw new Error(`Not while a lab is up: ${up.join(', ')}.`);
     process.exitCode = await runInPlace(['sh', join(SCRIPTS, 'install.sh'), PACKAGE_CACHE]);
   });
@@ -39,7 +39,7 @@ program
   .description('boot the arbiter and the clusters, and wait until these have formed')
   .option(
     '--clusters <specs...>',
-    'name:nodes[:pve][:bare][:trixie] or name:nodes:sbd, parted by commas or blanks',
+    'name:nodes[:pve][:bare][:trixie] or name:nodes:sbd, separated by commas or spaces',
     DEFAULT_CLUSTERS,
   )
   .option('--arbiter <kind>', 'bare, fresh or stock; fresh:trixie runs Debian 13', 'fresh')
@@ -52,7 +52,7 @@ program
 
 program
   .command('down')
-  .description('take the lab away without a trace, also after an interrupted "up"')
+  .description('remove the lab without a trace, even after an interrupted "up"')
   .action(async () => {
     const progress = spokenProgress();
     await Lab.down(defaultLabName(), progress);
@@ -139,7 +139,7 @@ program
     process.exitCode = await runInPlace(lab.network.inController(ssh));
   });
 
-/** The `--` that parts our words from the command's is left in by commander where options are passed through. */
+/** When options are passed through, commander keeps the `--` that separates our arguments from the command's. */
 function withoutDashes(argv: readonly string[]): readonly string[] {
   return argv[0] === '--' ? argv.slice(1) : argv;
 }

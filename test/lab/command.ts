@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 
-/** What a finished process left behind. `exitCode` is 128 + n where signal n ended it, as in a shell. */
+/** The result of a finished process. `exitCode` is 128 + n where signal n ended it, as in a shell. */
 export interface Output {
   exitCode: number;
   stdout: string;
@@ -17,7 +17,7 @@ export interface CommandOptions {
   env?: NodeJS.ProcessEnv;
 }
 
-/** A command ended with another exit code than 0, or not in time. */
+/** A command exited with a non-zero code or timed out. */
 export class CommandFailed extends Error {
   readonly output: Output;
 
@@ -31,7 +31,7 @@ export class CommandFailed extends Error {
 const SIGNAL_NUMBERS: Partial<Record<NodeJS.Signals, number>> = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
 
 /**
- * Runs a program of this machine to its end.
+ * Runs a local program and waits for it to exit.
  * @returns exit code and output
  * @throws CommandFailed when it fails (unless `allowFailure`) or does not end in time
  */
@@ -67,7 +67,7 @@ export function command(argv: readonly string[], options: CommandOptions = {}): 
   });
 }
 
-/** Kills the process group that `pid` leads; does nothing where it is gone already. */
+/** Kills the process group that `pid` leads; does nothing if it has already exited. */
 function killGroup(pid: number | undefined): void {
   if (pid === undefined) return;
   try {

@@ -36,7 +36,7 @@ describe('the configuration with a device', () => {
     expect(text).toContain('config_version: 3\n');
   });
 
-  it('uses ffsplit with one vote where the nodes are even, lms where they are odd (corosync-qdevice(8))', () => {
+  it('uses ffsplit with one vote for an even node count, and lms for an odd one (corosync-qdevice(8))', () => {
     expect(withDevice(conf('quad:4'), { ...device, nodes: 4 })).toMatch(/algorithm: ffsplit\n[^}]*}\n {4}votes: 1\n/);
     const odd = withDevice(conf('trio:3'), { ...device, nodes: 3 });
     expect(odd).toContain('algorithm: lms');
@@ -51,8 +51,8 @@ describe('the configuration with a device', () => {
   });
 });
 
-describe('the configuration without the device again', () => {
-  it('is the one before, but for two_node and a higher version', () => {
+describe('the configuration after removing the device', () => {
+  it('is the original, except for two_node and a higher version', () => {
     for (const spec of ['duo:2:pve', 'trio:3', 'quad:4']) {
       const plain = conf(spec);
       const nodes = Number(/\d/.exec(spec)?.[0]);

@@ -2,7 +2,7 @@ import type { PlannedCluster } from './plan.ts';
 import { hostsOf } from './plan.ts';
 
 /**
- * The corosync.conf of a cluster without a device, in the layout in which Proxmox VE writes it (sections sorted, two blanks).
+ * The corosync.conf of a cluster without a device, in the layout in which Proxmox VE writes it (sections sorted, two-space indent).
  * A plain cluster of two has `two_node: 1` as votequorum(5) recommends; Proxmox VE does not set it.
  */
 export function corosyncConf(cluster: PlannedCluster): string {
@@ -46,12 +46,12 @@ totem {
 /** The device of a configuration. */
 export interface Device {
   host: string;
-  /** Nodes of the cluster, by which the algorithm is chosen. */
+  /** The cluster's node count, which determines the algorithm. */
   nodes: number;
 }
 
 /**
- * Puts a net device into a corosync.conf written by `corosyncConf`, raises config_version and takes `two_node` away.
+ * Puts a net device into a corosync.conf written by `corosyncConf`, raises config_version and removes `two_node`.
  * corosync-qdevice(8): ffsplit is for an even number of nodes and has one vote; lms for an odd one, its votes left to corosync.
  */
 export function withDevice(conf: string, device: Device): string {
@@ -72,7 +72,7 @@ ${even ? '    votes: 1\n' : ''}  }
     .replace(/config_version: (\d+)/, (_, version: string) => `config_version: ${Number(version) + 1}`);
 }
 
-/** Takes the device of `withDevice` out again and raises config_version. `two_node` stays away, as by the vendor's tools. */
+/** Removes the device that `withDevice` added and raises config_version. Like the vendor's tools, it does not restore `two_node`. */
 export function withoutDevice(conf: string): string {
   return conf
     .replace(/^ {2}device \{\n[^]*?^ {2}\}\n/m, '')

@@ -9,26 +9,26 @@ import type { Power } from './power.ts';
 import type { FileTree } from './tree.ts';
 import { DEFAULT_TREE_PATHS, readTree } from './tree.ts';
 
-/** What a host of the lab is tied to. */
+/** The dependencies of a lab host. */
 export interface HostWiring {
   paths: LabPaths;
   network: Network;
   power: Power;
-  /** Of its file system, topmost first. */
+  /** Its file system layers, topmost first. */
   layers: readonly Layer[];
   /** SHA256 fingerprint of its SSH host key. */
   fingerprint: string;
 }
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-/** What root has in its environment on a host, and nothing of ours. */
+/** Root's environment on a host; nothing is inherited from ours. */
 export const HOST_ENVIRONMENT = { PATH, HOME: '/root', LANG: 'C.UTF-8', USER: 'root', SHELL: '/bin/bash' };
 const FAKETIME_LIBRARY = '/usr/$LIB/faketime/libfaketime.so.1';
-/** Each file comes whole: a daemon may read it at any moment. */
+/** Each file is written atomically, since a daemon may read it at any moment. */
 const SET_CLOCK =
   'cd /etc && printf %s "$1" >faketimerc.lab && mv faketimerc.lab faketimerc && printf %s "$2" >ld.so.preload.lab && mv ld.so.preload.lab ld.so.preload';
 
-/** One host of the lab, with the hands a person in front of it would have. */
+/** One lab host, with everything that someone with physical access could do to it. */
 export class LabHost {
   readonly name: string;
   readonly address: string;
@@ -71,7 +71,7 @@ export class LabHost {
     return ['nsenter', '-t', String(pid), '-m', '-u', '-i', '-n', '-p', '-C', '-r', '-w', '--', ...argv];
   }
 
-  /** A true power cut: no process says goodbye, the disk stays as it is. */
+  /** A real power cut: no process shuts down cleanly, and the disk stays as it is. */
   powerOff(): Promise<void> {
     return this.wiring.power.off(this.name);
   }
@@ -93,7 +93,7 @@ export class LabHost {
 
   /**
    * Moves the wall clock for every process started from now on, by libfaketime; running daemons keep their time. 0 moves it back.
-   * @param seconds ahead of the true time, or behind where negative
+   * @param seconds ahead of real time, or behind if negative
    */
   async setClockOffset(seconds: number): Promise<void> {
     if (seconds === 0) {
@@ -105,8 +105,8 @@ export class LabHost {
   }
 
   /**
-   * Has every daemon that systemd starts from now on see `setClockOffset` move the clock while it runs. Its timers, which go by the
-   * monotonic clock, keep true time. Until the host is booted again; before the first move the clock must have an offset, be it of a second.
+   * Makes every daemon that systemd starts from now on follow `setClockOffset` while it runs, until the next boot. Timers use the
+   * monotonic clock and keep real time. The clock must already have an offset, even of one second, before the first move.
    */
   async letDaemonsFollowClock(): Promise<void> {
     const settings = [
@@ -143,12 +143,12 @@ export class LabHost {
     return readTree(this.wiring.paths, this.name, this.wiring.layers, below);
   }
 
-  /** Stops a unit's main process in its tracks (SIGSTOP): its connections stay open and say nothing. */
+  /** Pauses a unit's main process (SIGSTOP): its connections stay open but silent. */
   async pause(unit: string): Promise<void> {
     await this.run(['systemctl', 'kill', '--kill-whom=main', '--signal=STOP', unit]);
   }
 
-  /** Lets a paused unit go on. */
+  /** Resumes a paused unit. */
   async resume(unit: string): Promise<void> {
     await this.run(['systemctl', 'kill', '--kill-whom=main', '--signal=CONT', unit]);
   }

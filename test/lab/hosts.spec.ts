@@ -25,7 +25,7 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     expect((await lab().host('trio-2').run('systemctl is-active corosync ssh')).stdout).toBe('active\nactive\n');
   });
 
-  it('has formed its clusters, with two_node where there are two', async () => {
+  it('has formed its clusters, with two_node on the two-node cluster', async () => {
     expect(await quorum('duo-1')).toMatch(/Nodes: +2\n[\s\S]*2Node Quorate/);
     expect(await quorum('trio-3')).toMatch(/Nodes: +3\n[\s\S]*Quorum: +2 /);
   });
@@ -35,7 +35,7 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     expect(stdout).toBe('done\n');
   });
 
-  it('knows nothing of the machine: no projects, no homes, no package sources, no qnetd on nodes', async () => {
+  it('inherits nothing from the machine: no projects, no homes, no package sources, no qnetd on nodes', async () => {
     const line = 'ls -A /root /home /usr/local/bin /var/lib/apt/lists; ls /; cat /etc/apt/sources.list; env';
     const { stdout } = await lab().host('duo-1').run(line);
     expect(stdout).not.toMatch(/^(work|old_root|\.bashrc|\.npmrc)$|pyenv|deb\.debian\.org/m);
@@ -51,20 +51,20 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     expect(stdout).toBe('Status: install ok installed\ndisabled\n');
   });
 
-  it("opens to the lab's key for root, for a sudoer and for a user without rights", async () => {
+  it("accepts the lab's key for root, a sudoer and an unprivileged user", async () => {
     expect(await ssh('duo-1', 'id -un')).toBe('root\n');
     expect(await ssh('umpire@duo-1', 'sudo -n id -un')).toBe('root\n');
     expect(await ssh('nosudo@duo-1', 'sudo -n id -un 2>&1 || id -un')).toMatch(/password is required\nnosudo\n$/);
   });
 
-  it('shows to SSH the fingerprint that the library tells', async () => {
+  it('presents the SSH fingerprint that the library reports', async () => {
     const host = lab().host('duo-2');
     const { stdout } = await command(lab().network.inController(['ssh-keyscan', '-t', 'ed25519', host.address]));
     const scanned = execFileSync('ssh-keygen', ['-l', '-f', '-'], { input: stdout, encoding: 'utf8' });
     expect(scanned.split(' ')[1]).toBe(host.fingerprint);
   });
 
-  it('lists its hosts with power and plugs', async () => {
+  it('lists its hosts with their power and link state', async () => {
     await lab().host('duo-2').cut();
     const hosts = await listing(lab());
     await lab().host('duo-2').plug();
@@ -79,7 +79,7 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     expect(asTable(hosts).split('\n')[3]).toMatch(/^duo-2 +10\.77\.1\.2 +\d+ +on +duo +cut$/);
   });
 
-  it('shares SSH connections and keeps what was said', async () => {
+  it('shares SSH connections and records the commands', async () => {
     const session = new SshSession(lab());
     await session.open(['duo-1', 'duo-2']);
     await lab().host('duo-1').run('printf "\\000\\377" >/root/bytes');
@@ -103,7 +103,7 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     expect(Math.abs(await skew())).toBeLessThan(5);
   });
 
-  it('tells every change of a file tree, and only changes', async () => {
+  it('detects every change to a file tree, and only changes', async () => {
     const host = lab().host('duo-1');
     const before = await host.tree();
     await host.run('touch /etc/passwd /etc/corosync/corosync.conf; corosync-quorumtool -s; systemctl restart ssh');
@@ -118,7 +118,7 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     ]);
   });
 
-  it('pauses a unit so that its connections stay and say nothing', async () => {
+  it('pauses a unit so that its connections stay open but silent', async () => {
     const host = lab().host('duo-1');
     await host.pause('ssh');
     const state = 'ps -o state= -p "$(systemctl show -p MainPID --value ssh)"';
@@ -142,7 +142,7 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     expect(await probe(2)).toBe(0);
   });
 
-  it('loses power at once: peers hear no goodbye, memory is gone, the disk stays', async () => {
+  it('loses power at once: peers are not notified, memory is lost, the disk stays', async () => {
     const [one, two] = lab().cluster('duo').nodes;
     if (one === undefined || two === undefined) throw new Error('duo has two nodes');
     await two.run('echo kept >/root/disk; sync; echo lost >/run/memory; echo lost >/dev/shm/memory');
@@ -166,7 +166,7 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     await until('trio is whole', async () => /Nodes: +3\n/.test(await quorum('trio-1')), { everyMs: 300 });
   });
 
-  it('gives a cluster fresh disks on demand, the same hosts otherwise', async () => {
+  it('gives a cluster fresh disks on demand, keeping the identity of its hosts', async () => {
     const host = lab().host('duo-2');
     await host.run('echo old >/etc/leftover');
     const identity = (await host.run('cat /etc/machine-id')).stdout;
@@ -176,7 +176,7 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     expect(await ssh('duo-2', 'hostname')).toBe('duo-2\n');
   });
 
-  it('takes a cluster in and out while it is up', async () => {
+  it('adds and removes a cluster while it is up', async () => {
     const added = await lab().addCluster('solo:1');
     expect(await ssh('solo-1', 'hostname')).toBe('solo-1\n');
     expect(added.nodes[0]?.address).toBe('10.77.3.1');

@@ -24,7 +24,7 @@ import { eachOf } from './waiting.ts';
 export { labObstacle } from './machine.ts';
 export { DEFAULT_CLUSTERS } from './plan.ts';
 
-/** More at once only wait for each other: a booting host keeps half a core busy. */
+/** Booting more at once gains nothing: each booting host keeps half a core busy. */
 const HOSTS_AT_ONCE = 4;
 
 export interface LabOptions {
@@ -33,7 +33,7 @@ export interface LabOptions {
   /** Such as `duo:2` or `pve:2:pve:bare`. Default: duo:2, quad:4, trio:3, pve:2:pve. */
   clusters?: readonly (string | ClusterSpec)[];
   arbiter?: ArbiterKind;
-  /** Whether there is a second arbiter, which no cluster is to have. */
+  /** Whether there is a second arbiter, which no cluster uses. */
   spareArbiter?: boolean;
   progress?: Progress;
 }
@@ -63,8 +63,8 @@ export class Lab {
   }
 
   /**
-   * Brings a lab up and returns when all of its clusters have formed. What a failure leaves is taken down again.
-   * @throws Error where the machine cannot run a lab, or one of this name is there already
+   * Brings a lab up and returns when all of its clusters have formed. Cleans up on failure.
+   * @throws Error if the machine cannot run a lab, or one of this name already exists
    */
   static async up(options: LabOptions = {}): Promise<Lab> {
     const obstacle = labObstacle();
@@ -87,7 +87,7 @@ export class Lab {
     return lab;
   }
 
-  /** The lab of this name that is up already. */
+  /** The running lab of this name. */
   static async attach(name = defaultLabName()): Promise<Lab> {
     const paths = new LabPaths(name);
     const lab = new Lab(paths, readState(paths), silentProgress);
@@ -95,18 +95,18 @@ export class Lab {
     return lab;
   }
 
-  /** Takes a lab away, complete or not; does nothing where there is none. */
+  /** Removes a lab, even an incomplete one; does nothing if there is none. */
   static async down(name = defaultLabName(), progress: Progress = silentProgress): Promise<void> {
     const paths = new LabPaths(name);
     await tearDown(paths, new Network(paths), progress);
   }
 
-  /** Takes the lab away without a trace. */
+  /** Removes the lab without a trace. */
   down(): Promise<void> {
     return Lab.down(this.paths.lab, this.progress);
   }
 
-  /** @throws Error where there is no such host */
+  /** @throws Error if there is no such host */
   host(name: string): LabHost {
     const host = this.hosts.get(name);
     if (host === undefined) throw new Error(`there is no host ${name}; there are ${[...this.hosts.keys()].join(', ')}`);
@@ -117,12 +117,12 @@ export class Lab {
     return this.host('arbiter');
   }
 
-  /** @throws Error where the lab was made without one */
+  /** @throws Error if the lab was made without one */
   get spareArbiter(): LabHost {
     return this.host('spare');
   }
 
-  /** @throws Error where there is no such cluster */
+  /** @throws Error if there is no such cluster */
   cluster(name: string): LabCluster {
     const cluster = this.planned(name);
     return { name, pve: cluster.pve, nodes: hostsOf(cluster).map((host) => this.host(host.name)) };
@@ -137,7 +137,7 @@ export class Lab {
     return [...this.hosts.values()];
   }
 
-  /** The file of the SSH key that opens every host for root, umpire (a sudoer) and nosudo. */
+  /** The SSH key file that logs in to every host as root, umpire (a sudoer) and nosudo. */
   get privateKey(): string {
     return this.paths.privateKey;
   }
@@ -158,12 +158,12 @@ export class Lab {
     );
   }
 
-  /** Lets all packets from and to a host vanish; its plug stays in. */
+  /** Drops all packets from and to a host; its link stays up. */
   async blackHole(name: string): Promise<void> {
     await this.network.swallow(this.address(name));
   }
 
-  /** Lets a host answer TCP to one of its ports with a reset. */
+  /** Makes a host answer TCP to one of its ports with a reset. */
   async refuse(name: string, port: number): Promise<void> {
     await this.network.refuse(name, port);
   }
@@ -178,7 +178,7 @@ export class Lab {
     }
   }
 
-  /** Something that watches the quorum of all nodes of these clusters, or of every cluster. */
+  /** A sampler that watches the quorum of all nodes of these clusters, or of every cluster. */
   sampler(clusterNames = this.state.clusters.map(({ name }) => name)): Sampler {
     return new Sampler(clusterNames.map((name) => this.cluster(name)));
   }

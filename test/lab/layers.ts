@@ -20,10 +20,10 @@ const KEPT = new Set(
     'var',
   ]),
 );
-/** Grown on the machine, of no use to a host, and too large to delete file by file. `root`'s .bashrc alone cost 0.3 s a call. */
+/** Accumulated on the machine, of no use to a host, and too large to delete file by file. `root`'s .bashrc alone cost 0.3 s a call. */
 const HIDDEN = ['/usr/local', '/var/lib/apt/lists', '/var/cache/apt', '/var/cache/man', '/var/log', '/var/tmp'];
 
-/** The script that makes a layer, where it is not named after it. */
+/** The script that makes a layer, if it is not named after it. */
 const SCRIPT_OF: Record<string, string> = { 'bare-pve': 'pve' };
 
 /** The read-only directories a host's file system is stacked from, topmost first, as overlayfs wants them. */

@@ -12,7 +12,7 @@ export interface ListedHost {
   fingerprint: string;
 }
 
-/** How the hosts of a lab are at this moment. */
+/** The current state of a lab's hosts. */
 export async function listing(lab: Lab): Promise<ListedHost[]> {
   const ports = await lab.network.ports();
   return Promise.all(

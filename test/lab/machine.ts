@@ -9,8 +9,8 @@ import { SCRIPTS } from './paths.ts';
 const PROGRAMS = ['ip', 'nft', 'nsenter', 'unshare', 'ssh-keygen', 'corosync', 'corosync-qnetd', 'sudo'];
 
 /**
- * Why this machine cannot run a lab, in one sentence; null where it can.
- * Asks for root, Debian, the kernel's overlay, cgroup2 and namespaces, and the packages that `install` brings.
+ * Why this machine cannot run a lab, in one sentence; null if it can.
+ * Requires root, Debian, the kernel's overlay, cgroup2 and namespaces, and the packages that `install` installs.
  */
 export function labObstacle(): string | null {
   const absent = PROGRAMS.find((program) => !isInstalled(program));
@@ -19,9 +19,9 @@ export function labObstacle(): string | null {
   );
 }
 
-/** The same, packages aside: why no package would make this machine run a lab. */
+/** The same, ignoring packages: an obstacle that no package can fix. */
 export function machineObstacle(): string | null {
-  if (process.getuid?.() !== 0) return 'The lab needs root: it makes namespaces and mounts.';
+  if (process.getuid?.() !== 0) return 'The lab needs root: it creates namespaces and mounts.';
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
   if (!/^ID=debian$/m.test(release)) return 'The lab needs Debian: its hosts are made from the machine itself.';
   const missing = missingKernelFeature();
@@ -49,14 +49,14 @@ function isInstalled(program: string): boolean {
 
 /**
  * Makes the lab's run directory, and what the machine needs while any lab is up (see host/footprint.sh).
- * @throws Error where a lab of this name is there already
+ * @throws Error if a lab of this name already exists
  */
 export async function claimMachine(paths: LabPaths): Promise<void> {
   try {
     await command(['sh', join(SCRIPTS, 'footprint.sh'), 'claim', paths.lab]);
   } catch (failure) {
     if (!(failure instanceof CommandFailed) || failure.output.exitCode !== 3) throw failure;
-    throw new Error(`A lab named ${paths.lab} is there already: use it, or take it "down" first.`, { cause: failure });
+    throw new Error(`A lab named ${paths.lab} already exists: use it, or take it "down" first.`, { cause: failure });
   }
 }
 

@@ -8,7 +8,7 @@ export const NETWORK_NAMESPACES = '/run/netns';
 const SWITCH = 'sw';
 const CONTROLLER = 'ctl';
 
-/** Drops IP only: neighbours still resolve, as behind a router that went mad. */
+/** Drops IP only: neighbours still resolve, as behind a broken router. */
 const SWITCH_RULES = `
 table bridge lab {
   set apart { type ipv4_addr . ipv4_addr; }
@@ -32,7 +32,7 @@ export class Network {
     this.paths = paths;
   }
 
-  /** Makes the switch and the controller, who owns 10.77.0.1 and, for the package repository, 10.77.0.3. */
+  /** Creates the switch and the controller, which owns 10.77.0.1 and, for the package repository, 10.77.0.3. */
   async create(): Promise<void> {
     const sw = this.namespace(SWITCH);
     const controller = this.namespace(CONTROLLER);
@@ -44,20 +44,20 @@ export class Network {
     await this.ip(CONTROLLER, [`addr add ${REPOSITORY_ADDRESS}/16 dev eth0`]);
   }
 
-  /** Gives a host a namespace with loopback and an eth0 that hangs on the switch port of its name. */
+  /** Gives a host a namespace with loopback and an eth0 connected to the switch port of its name. */
   async addHost(name: string, address: string): Promise<void> {
     await command(['ip', 'netns', 'add', this.namespace(name)]);
     await this.connect(name, address);
   }
 
-  /** Takes a host's namespace away, and with it every socket in it: no FIN is sent, as in a power cut. */
+  /** Removes a host's namespace, and with it every socket in it: no FIN is sent, as in a power cut. */
   async removeHost(name: string): Promise<void> {
-    // The port goes first: with its peer's namespace it would go as well, but some time later.
+    // Delete the port first: removing its peer's namespace would delete it too, but only later.
     await command(['ip', '-netns', this.namespace(SWITCH), 'link', 'del', name], { allowFailure: true });
     await command(['ip', 'netns', 'del', this.namespace(name)], { allowFailure: true });
   }
 
-  /** Pulls the plug out of a switch port or puts it in: the host sees its carrier go and come. */
+  /** Unplugs or reconnects a switch port: the host loses or regains its carrier. */
   async setPort(name: string, state: PortState): Promise<void> {
     await this.ip(SWITCH, [`link set ${name} ${state === 'up' ? 'up' : 'down'}`]);
   }
@@ -108,7 +108,7 @@ export class Network {
     return ['nsenter', `--net=${this.file(CONTROLLER)}`, '--', ...argv];
   }
 
-  /** The file that stands for a host's network namespace. */
+  /** The file that represents a host's network namespace. */
   file(name: string): string {
     return `${NETWORK_NAMESPACES}/${this.namespace(name)}`;
   }

@@ -32,7 +32,7 @@ export function describeInOwnLab(
       await lab?.down();
     });
     body(() => {
-      if (lab === undefined) throw new Error('the lab is up in tests only');
+      if (lab === undefined) throw new Error('the lab is only available inside tests');
       return lab;
     });
   });

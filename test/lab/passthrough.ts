@@ -4,7 +4,7 @@ import { constants } from 'node:os';
 const FORWARDED = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'] as const;
 
 /**
- * Runs a program in our place: our terminal and standard streams are its own, signals sent to us reach it.
+ * Runs a program with our terminal and standard streams, and forwards signals to it.
  * @returns its exit code, 128 + n where signal n ended it
  */
 export function runInPlace(argv: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<number> {
@@ -13,7 +13,7 @@ export function runInPlace(argv: readonly string[], env: NodeJS.ProcessEnv = pro
     const child = spawn(program, args, { stdio: 'inherit', env });
     for (const signal of FORWARDED) {
       process.on(signal, () => {
-        // A terminal's Ctrl-C reaches the whole foreground group by itself; twice does no harm where the child handles it.
+        // A terminal's Ctrl-C already reaches the whole foreground group; a second one is harmless if the child handles it.
         child.kill(signal);
       });
     }

@@ -6,12 +6,12 @@ import type { Layer } from './plan.ts';
 export const LABS_DIRECTORY = '/run/umpire-lab';
 /** Debian's own packages for bare hosts; kept between labs. */
 export const PACKAGE_CACHE = '/var/cache/umpire-lab';
-/** A root file system for each Debian release that hosts run beside the machine's own; kept between labs. */
+/** A root file system for each Debian release that hosts run other than the machine's own; kept between labs. */
 export const ROOTS_DIRECTORY = '/var/cache/umpire-lab-roots';
 /** Shell and Python files that run on hosts, in chroots or on the machine. */
 export const SCRIPTS = join(import.meta.dirname, 'host');
 
-/** The lab that commands and tests mean unless told otherwise. */
+/** The default lab for commands and tests. */
 export function defaultLabName(): string {
   return process.env['UMPIRE_LAB'] ?? 'lab';
 }
@@ -26,7 +26,7 @@ export class LabPaths {
 
   constructor(lab: string) {
     if (!/^[a-z][a-z0-9]{0,11}$/.test(lab)) {
-      throw new Error(`"${lab}" is no lab name: at most 12 of a-z and 0-9, a letter first`);
+      throw new Error(`"${lab}" is not a valid lab name: at most 12 of a-z and 0-9, a letter first`);
     }
     this.lab = lab;
     this.run = join(LABS_DIRECTORY, lab);

@@ -57,10 +57,10 @@ describe('a cluster of the lab is described by name, size and options', () => {
   });
 
   it.each(['arbiter:2', 'spare:2', 'controller:2'])('refuses %s, which names something else', (text) => {
-    expect(() => parseClusterSpec(text)).toThrow(/no cluster name/);
+    expect(() => parseClusterSpec(text)).toThrow(/not a valid cluster name/);
   });
 
-  it('refuses an unknown option by its name', () => {
+  it('refuses an unknown option and names it', () => {
     expect(() => parseClusterSpec('duo:2:pev')).toThrow('"pev"');
   });
 
@@ -96,7 +96,7 @@ describe('the address plan', () => {
     ]);
   });
 
-  it('never gives a name, an address or a hardware address twice', () => {
+  it('never assigns a name, an address or a hardware address twice', () => {
     fc.assert(
       fc.property(specs, (wanted) => {
         const hosts = [arbiterHost(), spareArbiterHost(), ...placeClusters(wanted).flatMap(hostsOf)];
@@ -112,7 +112,7 @@ describe('the address plan', () => {
     expect(placeClusters([plain('new', 2), plain('newer', 2)], left).map(({ index }) => index)).toEqual([2, 4]);
   });
 
-  it('refuses two clusters of one name', () => {
+  it('refuses two clusters with the same name', () => {
     expect(() => placeClusters([plain('duo', 2), plain('duo', 3)])).toThrow('two clusters named duo');
     expect(() => placeClusters([plain('duo', 2)], placeClusters([plain('duo', 2)]))).toThrow('duo');
   });
@@ -139,7 +139,7 @@ describe('the layers of a host', () => {
     expect(host && layersOf(host, 'fresh:trixie')).toEqual(names.map((name) => ({ name, release: null })));
   });
 
-  it("of the arbiter follow its kind, and its release is none of the nodes' business", () => {
+  it('of the arbiter follow its kind, and its release does not affect the nodes', () => {
     const layers = (kind: ArbiterKind) => layersOf(arbiterHost(), kind).map(({ name, release }) => [name, release]);
     expect(layers('stock')).toEqual([
       ['arbiter-stock', null],

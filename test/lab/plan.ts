@@ -8,17 +8,17 @@ export interface ClusterSpec {
   bare: boolean;
   /** Runs Pacemaker and diskless sbd as Debian configures them. */
   sbd: boolean;
-  /** The Debian release of its nodes, where it is not the machine's own. */
+  /** The Debian release of its nodes, if it is not the machine's own. */
   release?: Release;
 }
 
-/** Debian releases that a host can run beside the machine's own; each has a root file system made for it once (`releases.ts`). */
+/** Debian releases that a host can run besides the machine's own; each has a root file system made for it once (`releases.ts`). */
 export const RELEASES = ['trixie'] as const;
 export type Release = (typeof RELEASES)[number];
 
 /**
- * How the arbiter is found: without the package, with it but without certificates, or as Debian's postinst leaves it; and its Debian
- * release, where it is not the machine's own. Bare hosts install the machine's own packages, so they cannot run another release.
+ * The arbiter's initial state: without the package, with it but without certificates, or as Debian's postinst leaves it; and its Debian
+ * release, if it is not the machine's own. Bare hosts install the machine's own packages, so they cannot run another release.
  */
 export type ArbiterKind = 'bare' | 'fresh' | 'stock' | `${'fresh' | 'stock'}:${Release}`;
 
@@ -55,7 +55,7 @@ const isRelease = (text: string): text is Release => (RELEASES as readonly strin
 export function parseClusterSpec(text: string): ClusterSpec {
   const [name = '', count = '', ...options] = text.split(':');
   if (!CLUSTER_NAME.test(name) || RESERVED_NAMES.includes(name)) {
-    throw new Error(`"${name}" is no cluster name: at most 12 of a-z, 0-9 and inner hyphens, a letter first`);
+    throw new Error(`"${name}" is not a valid cluster name: at most 12 of a-z, 0-9 and inner hyphens, a letter first`);
   }
   const nodes = Number(count);
   if (!/^\d+$/.test(count) || nodes < 1 || nodes > 99) throw new Error(`"${text}": 1 to 99 nodes, as in duo:2`);
@@ -73,7 +73,7 @@ export function parseClusterSpec(text: string): ClusterSpec {
   return { name, nodes, pve, bare, sbd, ...(release === undefined ? {} : { release }) };
 }
 
-/** @throws Error where `text` is no kind of arbiter */
+/** @throws Error if `text` is not a kind of arbiter */
 export function parseArbiterKind(text: string): ArbiterKind {
   const [kind = '', release, ...rest] = text.split(':');
   if (rest.length === 0) {
@@ -87,8 +87,8 @@ export function parseArbiterKind(text: string): ArbiterKind {
 }
 
 /**
- * Gives clusters their places, after those that have one already.
- * @throws Error where a name is taken twice or the address plan is full
+ * Assigns address ranges to clusters, after those that already have one.
+ * @throws Error if a name is taken twice or the address plan is full
  */
 export function placeClusters(specs: readonly ClusterSpec[], placed: readonly PlannedCluster[] = []): PlannedCluster[] {
   const taken = new Set(placed.map((cluster) => cluster.index));
@@ -116,12 +116,12 @@ export function arbiterHost(): PlannedHost {
   return { name: 'arbiter', address: ARBITER_ADDRESS };
 }
 
-/** Another arbiter of the same kind, which no cluster of the lab is to have: it may be changed while they run. */
+/** Another arbiter of the same kind, which no cluster of the lab uses, so it may be changed while they run. */
 export function spareArbiterHost(): PlannedHost {
   return { name: 'spare', address: SPARE_ARBITER_ADDRESS };
 }
 
-/** A hardware address that stays the same over power cuts, so that no neighbour remembers a stale one. */
+/** A hardware address that stays the same across power cuts, so that no neighbour remembers a stale one. */
 export function hardwareAddress(address: string): string {
   const bytes = address.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'));
   return ['02', '00', ...bytes].join(':');

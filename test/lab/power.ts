@@ -25,7 +25,7 @@ export class Power {
   }
 
   /**
-   * Boots a host on what it had on its disk, and waits until sshd listens.
+   * Boots a host from its existing disk, and waits until sshd listens.
    * @param layers of its file system, topmost first
    */
   async on(host: PlannedHost, layers: readonly Layer[]): Promise<void> {
@@ -41,7 +41,7 @@ export class Power {
   }
 
   /**
-   * A true power cut: the plug is pulled first, so that no peer hears a goodbye from the dying kernel.
+   * A real power cut: the plug is pulled first, so that the kernel cannot notify any peer.
    * What the host had written is still on its disk.
    */
   async off(name: string): Promise<void> {
@@ -59,7 +59,7 @@ export class Power {
   async pid(name: string): Promise<number | null> {
     const pid = Number(await readFile(join(this.paths.host(name), 'pid'), 'utf8').catch(() => ''));
     if (!pid) return null;
-    // The cgroup tells our host's PID 1 from a stranger who was given the same number later.
+    // The cgroup distinguishes our host's PID 1 from a later process that reused the pid.
     const cgroups = await readFile(`/proc/${pid}/cgroup`, 'utf8').catch(() => '');
     return cgroups.includes(`/umpire-lab-${this.paths.lab}/${name}`) ? pid : null;
   }

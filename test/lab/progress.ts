@@ -1,4 +1,4 @@
-/** Says how far a long step is. */
+/** Reports the progress of a long step. */
 export type Progress = (line: string) => void;
 
 /** One line per step on standard error, with the seconds since the beginning. */
@@ -10,7 +10,7 @@ export function spokenProgress(): Progress {
   };
 }
 
-/** For tests, which have their own words. */
+/** For tests, which have their own output. */
 export function silentProgress(): void {
-  // nothing to say
+  // nothing to print
 }

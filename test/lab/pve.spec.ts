@@ -31,7 +31,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] },
     });
   });
 
-  it('has no two_node, and a .members of its own on every node', async () => {
+  it('has no two_node, and a separate .members on every node', async () => {
     expect(await one().readFile(MASTER)).not.toContain('two_node');
     const members = async (host: ReturnType<typeof one>): Promise<unknown> =>
       JSON.parse(await host.readFile('/etc/pve/.members'));
@@ -43,7 +43,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] },
     expect(await members(one())).toMatchObject({ nodename: 'pve-1' });
   });
 
-  it('carries a higher config_version to every node and reloads about a second later by itself', async () => {
+  it('copies a higher config_version to every node and reloads about a second later', async () => {
     const begin = performance.now();
     await write('s/config_version: 2/config_version: 3/');
     await untilOnBoth(version, 'config_version: 3', 1500);
@@ -54,14 +54,14 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] },
     expect(await onBoth(`stat -c '%U:%G %a' ${MASTER}`)).toEqual(['root:www-data 640', 'root:www-data 640']);
   });
 
-  it('carries another content of the same version, but does not reload', async () => {
+  it('copies different content with the same version, but does not reload', async () => {
     await write('s/debug: off/debug: on/');
     await untilOnBoth(`grep -c 'debug: on' ${LOCAL}`, '1', 1500);
     await new Promise((resolve) => setTimeout(resolve, 1500));
     expect(await onBoth("corosync-cmapctl -g logging.debug | sed 's/.*= //'")).toEqual(['off', 'off']);
   });
 
-  it('keeps the local files where the version is lower or cannot be read', async () => {
+  it('keeps the local files if the version is lower or cannot be read', async () => {
     await write('s/config_version: 3/config_version: 1/');
     await new Promise((resolve) => setTimeout(resolve, 700));
     expect(await onBoth(version)).toEqual(['config_version: 3', 'config_version: 3']);
@@ -90,7 +90,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] },
     await until('/etc/pve is writable', async () => (await touch()) === 0, { everyMs: 300 });
   });
 
-  it('has its first /etc/pve back after a reset', async () => {
+  it('has its initial /etc/pve back after a reset', async () => {
     await lab().reset('pve');
     expect(await one().readFile(MASTER)).toContain('config_version: 2\n');
     expect(await onBoth('ls /etc/pve/priv')).toEqual(['', '']);

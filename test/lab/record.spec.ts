@@ -7,7 +7,10 @@ import { parseSample, SampleRecord } from './record.ts';
 const STEP = 50;
 const quorum = { quorate: true, expectedVotes: 3, totalVotes: 3, quorum: 2, deviceVotes: 1, flags: 450 };
 
-/** One look every 50 ms from time 0, one character each: `q` quorate with vote, `n` quorate without, `-` inquorate, `x` corosync down, blank for no look. */
+/**
+ * One sample every 50 ms from time 0, one character each: `q` quorate with vote, `n` quorate without, `-` inquorate, `x` corosync
+ * down, blank for no sample.
+ */
 function looks(pattern: string): Sample[] {
   return [...pattern].flatMap((mark, index): Sample[] => {
     const at = index * STEP;
@@ -44,14 +47,14 @@ describe('a line of the sampler', () => {
   });
 
   it.each(['1795396585008 7001 1 3 2', '17953', '1795396585008 70', '1795396585008 7001 dow'])(
-    'cut short by a power cut is no look: %j',
+    'cut short by a power cut is not a sample: %j',
     (line) => {
       expect(parseSample(line)).toBeNull();
     },
   );
 
   it.each(['x 1 1 3 2 2 1 450', '1 1 1 3 2 2 1 450 9', '1 1 yes 3 2 2 1 450'])(
-    'of another form is an error: %j',
+    'in another format is an error: %j',
     (line) => {
       expect(() => parseSample(line)).toThrow('not a line of the sampler');
     },
@@ -59,7 +62,7 @@ describe('a line of the sampler', () => {
 });
 
 describe('intervals', () => {
-  it('reach from the first look that shows them to the first that no longer does', () => {
+  it('extend from the first sample that shows them to the first that no longer does', () => {
     const record = recordOf({ 'duo-1': 'qq--q-q' });
     expect(record.inquorate()).toEqual([
       { node: 'duo-1', start: 100, end: 200 },
@@ -84,7 +87,7 @@ describe('intervals', () => {
     expect(() => record.inquorate('duo-3')).toThrow('duo-3 was not watched');
   });
 
-  it('cover exactly the looks that are bad', () => {
+  it('cover exactly the bad samples', () => {
     fc.assert(
       fc.property(fc.stringMatching(/^[qn\-x]{1,40}$/), (pattern) => {
         const intervals = recordOf({ 'duo-1': `${pattern}q` }).inquorate();
@@ -97,14 +100,14 @@ describe('intervals', () => {
   });
 });
 
-describe('a vote that is away', () => {
-  it('is told from a lost quorum', () => {
+describe('a missing vote', () => {
+  it('is distinguished from a lost quorum', () => {
     const record = recordOf({ 'duo-1': 'qnnq' });
     expect(record.withoutDeviceVote()).toEqual([{ node: 'duo-1', start: 50, end: 150 }]);
     expect(record.inquorate()).toEqual([]);
   });
 
-  it('on all nodes at once is what their intervals share', () => {
+  it('on all nodes at once is the intersection of their intervals', () => {
     const record = recordOf({ 'duo-1': 'qnnnqqnq', 'duo-2': 'qqqnnqqq' });
     expect(record.simultaneouslyWithoutVote('duo')).toEqual([{ node: 'duo', start: 150, end: 200 }]);
   });
@@ -120,13 +123,13 @@ describe('a vote that is away', () => {
 });
 
 describe('gaps', () => {
-  it('are none where only the clock was set', () => {
+  it('are not caused by setting the clock', () => {
     const samples = looks('qqqqqq').map((look, index) => (index < 3 ? look : { ...look, at: look.at + 1_700 }));
     const record = new SampleRecord([{ node: 'duo-1', cluster: 'duo', samples }], 0, 5 * STEP + 1_700);
     expect(record.largestGapMs()).toBe(STEP);
   });
 
-  it('are the longest time without a look', () => {
+  it('are the longest time without a sample', () => {
     expect(recordOf({ 'duo-1': 'qqq   qq' }).largestGapMs()).toBe(200);
   });
 
@@ -135,11 +138,11 @@ describe('gaps', () => {
     expect(recordOf({ 'duo-1': 'qq    ', 'duo-2': 'qqqqqq' }).largestGapMs('duo-1')).toBe(200);
   });
 
-  it('are the whole record where there was no look', () => {
+  it('span the whole record if there was no sample', () => {
     expect(recordOf({ 'duo-1': ' ', 'duo-2': 'qqqqq' }).largestGapMs('duo-1')).toBe(200);
   });
 
-  it('are those of the worst node where none is named', () => {
+  it('are those of the worst node if none is named', () => {
     expect(recordOf({ 'duo-1': 'qqqqq', 'duo-2': 'q   q' }).largestGapMs()).toBe(200);
   });
 });
@@ -152,7 +155,7 @@ describe('a record', () => {
     expect(record.inquorate()).toEqual([]);
   });
 
-  it('counts looks, of one node or of all', () => {
+  it('counts samples, of one node or of all', () => {
     const record = recordOf({ 'duo-1': 'qq q', 'duo-2': 'qqqq' });
     expect([record.count('duo-1'), record.count()]).toEqual([3, 7]);
   });
@@ -161,7 +164,7 @@ describe('a record', () => {
 describe('the assertion that no node was ever inquorate', () => {
   const second = 'q'.repeat(21);
 
-  it('passes where every node was seen quorate all the time', () => {
+  it('passes if every node was seen quorate all the time', () => {
     expect(() => {
       recordOf({ 'duo-1': second, 'duo-2': second }).assertNeverInquorate();
     }).not.toThrow();
@@ -181,21 +184,21 @@ describe('the assertion that no node was ever inquorate', () => {
     }).not.toThrow();
   });
 
-  it('fails where nobody looked for too long, as there a loss may have been', () => {
+  it('fails on a long gap between samples, which could hide a loss', () => {
     const record = recordOf({ 'duo-1': `${second}${' '.repeat(25)}${second}` });
     expect(() => {
       record.assertNeverInquorate();
     }).toThrow('duo-1 was not looked at for 1300 ms, more than 1000 ms');
   });
 
-  it('fails where there were too few looks', () => {
+  it('fails if there were too few samples', () => {
     const record = recordOf({ 'duo-1': 'q         q         q' });
     expect(() => {
       record.assertNeverInquorate();
     }).toThrow('duo-1 was looked at 3 times, less than 10');
   });
 
-  it('fails where nothing was watched at all', () => {
+  it('fails if nothing was watched at all', () => {
     expect(() => {
       new SampleRecord([], 0, 1000).assertNeverInquorate();
     }).toThrow('no node was watched');
@@ -204,7 +207,7 @@ describe('the assertion that no node was ever inquorate', () => {
     }).toThrow('looked at 0 times');
   });
 
-  it('cannot pass where one look shows a loss, wherever it is', () => {
+  it('fails if any sample shows a loss', () => {
     fc.assert(
       fc.property(fc.nat({ max: 40 }), fc.constantFrom('-', 'x'), (place, mark) => {
         const pattern = [...'q'.repeat(41)].map((look, index) => (index === place ? mark : look)).join('');

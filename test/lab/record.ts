@@ -1,10 +1,10 @@
-/** One look at a node's quorum. */
+/** One sample of a node's quorum. */
 export interface Sample {
-  /** Epoch milliseconds, by the machine's true clock. */
+  /** Epoch milliseconds, by the machine's real clock. */
   at: number;
-  /** The same moment on the clock that nobody sets, in milliseconds since some other one: how long nobody looked is told by this. */
+  /** The same moment on the monotonic clock, in milliseconds. Gaps between samples are measured with it. */
   steady: number;
-  /** Null where corosync did not answer. */
+  /** Null if corosync did not answer. */
   quorum: QuorumSample | null;
 }
 
@@ -14,13 +14,13 @@ export interface QuorumSample {
   expectedVotes: number;
   totalVotes: number;
   quorum: number;
-  /** Votes the device casts at this moment: 0 where it casts none or there is none. */
+  /** Votes the device casts at this moment: 0 if it casts none or there is none. */
   deviceVotes: number;
   /** VOTEQUORUM_INFO_* of votequorum.h. */
   flags: number;
 }
 
-/** A stretch of time on one node: from the first look that showed it to the first that no longer did. Epoch milliseconds. */
+/** An interval on one node: from the first sample that showed it to the first that no longer did. Epoch milliseconds. */
 export interface Interval {
   node: string;
   start: number;
@@ -31,13 +31,13 @@ export interface Interval {
 export interface Strictness {
   /** Only these nodes; all otherwise. */
   nodes?: readonly string[];
-  /** Fails where two looks are further apart (default 1000 ms). */
+  /** Fails if two samples are further apart (default 1000 ms). */
   maxGapMs?: number;
-  /** Fails where a node was looked at less often (default 10 looks a second). */
+  /** Fails if a node was sampled less often (default 10 times a second). */
   minPerSecond?: number;
 }
 
-/** The looks of one node, oldest first. */
+/** The samples of one node, oldest first. */
 export interface NodeSamples {
   node: string;
   cluster: string;
@@ -45,8 +45,8 @@ export interface NodeSamples {
 }
 
 /**
- * Reads one line of the sampler; null where it is incomplete, as the last one after a power cut may be.
- * @throws Error where it is something else
+ * Reads one line of the sampler; null if it is incomplete, as the last one after a power cut may be.
+ * @throws Error if it is malformed
  */
 export function parseSample(line: string): Sample | null {
   const fields = line.trim().split(' ');
@@ -81,12 +81,12 @@ export class SampleRecord {
     return this.series.map(({ node }) => node);
   }
 
-  /** The looks of a node, oldest first. */
+  /** The samples of a node, oldest first. */
   samples(node: string): readonly Sample[] {
     return this.select(node).flatMap(({ samples }) => samples);
   }
 
-  /** How many looks there were, at one node or at all. */
+  /** The number of samples of one node, or of all. */
   count(node?: string): number {
     return this.select(node).reduce((sum, { samples }) => sum + samples.length, 0);
   }
@@ -109,7 +109,7 @@ export class SampleRecord {
     return perNode.reduce(overlaps).map(({ start, end }) => ({ node: cluster, start, end }));
   }
 
-  /** The longest time without a look, edges of the record included; in milliseconds. The whole record where there was none. */
+  /** The longest time without a sample in milliseconds, including the record's edges. The whole record if there was no sample. */
   largestGapMs(node?: string): number {
     const gaps = this.select(node).map(({ samples }) => {
       const [first, last] = [samples[0], samples.at(-1)];
@@ -121,7 +121,7 @@ export class SampleRecord {
   }
 
   /**
-   * Passes only where every node was watched closely and seen quorate every time.
+   * Passes only if every node was watched closely and seen quorate every time.
    * @throws Error that names node and interval, or says why the record proves nothing
    */
   assertNeverInquorate(strictness: Strictness = {}): void {

@@ -12,7 +12,7 @@ import { until } from './waiting.ts';
 
 /**
  * Starts the HTTP server from which hosts install Debian's packages: the controller's 10.77.0.3, port 80.
- * It runs in a cgroup of the lab, by which `down` ends it.
+ * It runs in a cgroup of the lab, so that `down` can stop it.
  */
 export async function startRepository(paths: LabPaths, network: Network): Promise<void> {
   if (!existsSync(join(PACKAGE_CACHE, 'complete'))) {

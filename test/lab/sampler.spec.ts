@@ -11,14 +11,14 @@ describeInOwnLab('the sampler on a cluster of three', { clusters: ['trio:3'], qu
     for (const name of nodes) {
       const look = async (): Promise<boolean> => {
         const { stdout } = await lab().host(name).run('corosync-quorumtool -s', { allowFailure: true });
-        // The membership stands a moment before the nodes have told each other their votes.
+        // The membership forms a moment before the nodes have exchanged their votes.
         return /Nodes: +3\n/.test(stdout) && /Quorate: +Yes\n/.test(stdout);
       };
       await until(`${name} sees three nodes`, look, { everyMs: 300 });
     }
   };
 
-  it('looks at least ten times a second at every node, and passes a quiet cluster', async () => {
+  it('samples every node at least ten times a second, and passes a quiet cluster', async () => {
     const sampler = lab().sampler(['trio']);
     await sampler.start();
     await pause(3000);
@@ -32,7 +32,7 @@ describeInOwnLab('the sampler on a cluster of three', { clusters: ['trio:3'], qu
       quorum: 2,
       deviceVotes: 0,
     });
-    // No cluster has a device here: its vote is away all the time, on all nodes.
+    // No cluster has a device here: its vote is missing all the time, on all nodes.
     expect(record.simultaneouslyWithoutVote('trio')).toHaveLength(1);
   });
 
@@ -70,7 +70,7 @@ describeInOwnLab('the sampler on a cluster of three', { clusters: ['trio:3'], qu
     expect(record.samples('trio-2').some(({ quorum }) => quorum === null)).toBe(true);
   });
 
-  it('goes on by itself after a power cut, and the time without power is a gap, not a pass', async () => {
+  it('resumes after a power cut, and the time without power is a gap, not a pass', async () => {
     const sampler = lab().sampler();
     await sampler.start();
     await lab().host('trio-3').powerOff();
@@ -88,7 +88,7 @@ describeInOwnLab('the sampler on a cluster of three', { clusters: ['trio:3'], qu
     }).toThrow(/trio-3 was not looked at/);
   });
 
-  it('notices when corosync answers nobody', async () => {
+  it('notices when corosync stops answering', async () => {
     const sampler = lab().sampler();
     await sampler.start();
     await lab().host('trio-1').pause('corosync');
@@ -100,7 +100,7 @@ describeInOwnLab('the sampler on a cluster of three', { clusters: ['trio:3'], qu
     record.assertNeverInquorate({ nodes: ['trio-2', 'trio-3'] });
   });
 
-  it('stamps true time on a host whose clock was moved', async () => {
+  it('records real time on a host whose clock was moved', async () => {
     await lab().host('trio-1').setClockOffset(3600);
     const sampler = lab().sampler();
     await sampler.start();

@@ -13,7 +13,7 @@ const FLAG = 'sampling';
 
 /**
  * Watches the quorum of all nodes of some clusters, about every 50 ms, from a unit on each node.
- * It goes on when corosync or the host is started again. One sampler at a time per cluster: a second takes the nodes over.
+ * It survives a restart of corosync or the host. One sampler at a time per cluster: a second takes the nodes over.
  */
 export class Sampler {
   private readonly clusters: readonly LabCluster[];
@@ -24,7 +24,7 @@ export class Sampler {
     this.clusters = clusters;
   }
 
-  /** Begins to watch; returns when every node with power has been looked at. */
+  /** Starts watching; returns once every running node has been sampled. */
   async start(): Promise<void> {
     await Promise.all(this.nodes.map((node) => this.startOn(node)));
     this.startedAt = Date.now();
@@ -54,7 +54,7 @@ export class Sampler {
 
   private async startOn(node: LabHost): Promise<void> {
     const left = (await readdir(node.shared)).filter((name) => name.startsWith('samples-'));
-    for (const file of left) await rm(join(node.shared, file)); // of a test that ended without stopping its sampler
+    for (const file of left) await rm(join(node.shared, file)); // left by a test that ended without stopping its sampler
     await writeFile(join(node.shared, FLAG), this.file);
     if ((await node.pid()) === null) return;
     await node.run(['systemctl', 'restart', UNIT]);

@@ -12,7 +12,7 @@ import { ARBITER_ADDRESS, hostsOf } from './plan.ts';
 
 const LOGINS = { root: '/root', umpire: '/home/umpire', nosudo: '/home/nosudo' };
 
-/** Makes the lab's own SSH key, which opens every host. */
+/** Creates the lab's SSH key, which every host accepts. */
 export async function makeLabKey(paths: LabPaths): Promise<void> {
   await command(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-C', `lab ${paths.lab}`, '-f', paths.privateKey]);
 }
@@ -24,7 +24,7 @@ export async function seedCluster(paths: LabPaths, cluster: PlannedCluster): Pro
   if (cluster.pve) await seedPve(paths, cluster);
 }
 
-/** Puts a Proxmox-shaped cluster's /etc/pve back to its first state. */
+/** Resets a Proxmox-shaped cluster's /etc/pve to its initial state. */
 export async function seedPve(paths: LabPaths, cluster: PlannedCluster): Promise<void> {
   const directory = paths.pve(cluster.name);
   await mkdir(directory, { recursive: true });
@@ -55,7 +55,7 @@ export async function seedHost(paths: LabPaths, host: PlannedHost): Promise<void
   await emptyHost(paths, host);
 }
 
-/** Throws away all that a host has changed since it was made; it must be without power. */
+/** Discards all changes to a host since it was created. It must be powered off. */
 export async function emptyHost(paths: LabPaths, host: PlannedHost): Promise<void> {
   const directory = paths.host(host.name);
   for (const part of ['upper', 'work', 'seeded']) await rm(join(directory, part), { recursive: true, force: true });

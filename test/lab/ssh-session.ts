@@ -23,24 +23,21 @@ export class SshSession {
   async open(hosts: readonly string[]): Promise<void> {
     await Promise.all(
       hosts.map(async (host) => {
-        // -f returns when the connection stands; its own output streams would keep ours open.
+        // -f returns when the connection is established; its own output streams would keep ours open.
         await command(this.ssh(['-o', 'ControlMaster=yes', '-o', 'LogLevel=QUIET', '-f', '-N', host]));
         this.opened.push(host);
       }),
     );
   }
 
-  /** Runs a line in a shell of root on a host, and returns what it printed. */
+  /** Runs a line in a root shell on a host, and returns what it printed. */
   async run(host: string, line: string, input?: string | Uint8Array): Promise<string> {
     const { call, stdout } = await this.call(host, line, input);
     this.calls.push({ ...call, stdout });
     return stdout;
   }
 
-  /**
-   * Carries a file from one host to others; bytes stay bytes by way of base64.
-   * The record has no content of it: a p12 file holds a private key.
-   */
+  /** Copies a file from one host to others, as base64. Its content is not recorded, since a p12 file holds a private key. */
   async carry(from: string, file: string, to: readonly string[], target: string): Promise<void> {
     const { call, stdout } = await this.call(from, `base64 ${file}`);
     const content = Buffer.from(stdout, 'base64');

@@ -5,14 +5,14 @@ import { LabPaths } from './paths.ts';
 import type { ArbiterKind, PlannedCluster, PlannedHost } from './plan.ts';
 import { arbiterHost, hostsOf, spareArbiterHost } from './plan.ts';
 
-/** What a lab is made of, as written to its run directory. What changes by itself (pids, ports) is looked up instead. */
+/** What a lab is made of, as written to its run directory. Volatile state (pids, ports) is looked up instead. */
 export interface LabState {
   arbiter: ArbiterKind;
   hasSpareArbiter: boolean;
   clusters: PlannedCluster[];
 }
 
-/** @throws Error where there is no such lab, or it is not complete */
+/** @throws Error if there is no such lab, or it is not complete */
 export function readState(paths: LabPaths): LabState {
   if (!existsSync(paths.state)) {
     const started = existsSync(paths.run) ? 'was not brought up completely; take it "down" first' : 'is not up';

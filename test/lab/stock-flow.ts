@@ -16,10 +16,7 @@ export interface StockFlow {
   calls: readonly RecordedCall[];
 }
 
-/**
- * Gives the arbiter its certificates with the vendor's tool, where it has none, and starts qnetd; as an administrator would,
- * after corosync-qnetd-certutil(8).
- */
+/** Creates the arbiter's certificates with the vendor's tool, if it has none, and starts qnetd, following corosync-qnetd-certutil(8). */
 export async function prepareStockArbiter(lab: Lab): Promise<void> {
   await lab.arbiter.run(
     // The tool takes the database's owner from the directory, which Debian leaves to root while qnetd runs as coroqnetd.
@@ -30,8 +27,8 @@ export async function prepareStockArbiter(lab: Lab): Promise<void> {
 }
 
 /**
- * Sets a cluster up with the arbiter by the vendor's tools over SSH, step by step as corosync-qdevice(8) describes it:
- * the yardstick for anything better. The certificate's private key travels between the nodes in a p12 file.
+ * Sets a cluster up with the arbiter using the vendor's tools over SSH, step by step as corosync-qdevice(8) describes it:
+ * the baseline for comparisons. The certificate's private key travels between the nodes in a p12 file.
  * @returns when every node casts the device's vote
  */
 export async function setUpByStockFlow(lab: Lab, clusterName: string): Promise<StockFlow> {
@@ -52,7 +49,7 @@ export async function setUpByStockFlow(lab: Lab, clusterName: string): Promise<S
 }
 
 /**
- * Takes a cluster's device away as `pvecm qdevice remove` does (PVE/CLI/pvecm.pm): the file, the certificates, then the daemons. With
+ * Removes a cluster's device as `pvecm qdevice remove` does (PVE/CLI/pvecm.pm): the file, the certificates, then the daemons. With
  * `setUpByStockFlow` after it this is how certificates are replaced by the vendor's tools.
  */
 export async function removeByStockFlow(lab: Lab, clusterName: string): Promise<void> {
@@ -100,7 +97,7 @@ async function changeConfig(session: SshSession, cluster: LabCluster, change: (t
   const file = cluster.pve ? '/etc/pve/corosync.conf' : '/etc/corosync/corosync.conf';
   const after = change(await session.run(first, `cat ${file}`));
   const write = `cat >${file}.new && mv ${file}.new ${file}`;
-  // Proxmox VE carries the file to the other nodes and reloads by itself.
+  // Proxmox VE copies the file to the other nodes and reloads automatically.
   await Promise.all((cluster.pve ? [first] : names).map((name) => session.run(name, write, after)));
   if (!cluster.pve) await session.run(first, 'corosync-cfgtool -R');
 }

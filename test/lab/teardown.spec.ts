@@ -11,7 +11,7 @@ import { until } from './waiting.ts';
 
 const CLI = join(import.meta.dirname, 'cli.ts');
 
-/** Everything by which a lab of this name could be noticed on the machine. */
+/** Every trace that a lab of this name could leave on the machine. */
 async function traces(name: string): Promise<string[]> {
   const mounts = readFileSync('/proc/self/mounts', 'utf8')
     .split('\n')
@@ -65,7 +65,7 @@ describe.skipIf(labObstacle() !== null)(
       for (const name of [first, second]) await Lab.down(name);
     });
 
-    it('leaves no trace, and a lab beside it alone', async () => {
+    it('leaves no trace, and does not affect another lab', async () => {
       const neighbour = await Lab.up({ name: second, clusters: ['duo:1'] });
       const lab = await Lab.up({ name: first, clusters: ['duo:2'] });
       await lab.host('duo-2').powerOff();
@@ -79,7 +79,7 @@ describe.skipIf(labObstacle() !== null)(
       expect(await traces(second)).toEqual([]);
     });
 
-    it('gives the machine its routes, mounts, settings and files back after the last lab', async () => {
+    it('restores the machine’s routes, mounts, settings and files after the last lab', async () => {
       const { stdout } = await command([
         'unshare',
         '--mount',
@@ -105,15 +105,13 @@ describe.skipIf(labObstacle() !== null)(
       up.kill('SIGKILL');
       await ended;
       await command([process.execPath, CLI, 'down'], { env });
-      // A shell that the killed process had started may need a moment to find its ground gone.
+      // A shell that the killed process had started may need a moment to notice that the lab is gone.
       await until('no trace is left', async () => (await traces(first)).length === 0, { withinMs: 5000 });
     });
 
     it('a second "up" of the same name is refused and harms nothing', async () => {
       const lab = await Lab.up({ name: first, clusters: ['duo:1'] });
-      await expect(Lab.up({ name: first, clusters: ['duo:1'] })).rejects.toThrow(
-        `A lab named ${first} is there already`,
-      );
+      await expect(Lab.up({ name: first, clusters: ['duo:1'] })).rejects.toThrow(`A lab named ${first} already exists`);
       expect((await lab.host('duo-1').run('systemctl is-active corosync')).stdout).toBe('active\n');
     });
 

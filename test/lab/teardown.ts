@@ -10,7 +10,7 @@ import type { Progress } from './progress.ts';
 import { until } from './waiting.ts';
 
 /**
- * Takes away everything of a lab, also of one that was never completed: it asks the kernel what is there, not the lab's own notes.
+ * Removes all of a lab, even an incomplete one, based on what the kernel reports rather than on the lab's state file.
  * Processes that others started in the controller's network are named and left alone.
  */
 export async function tearDown(paths: LabPaths, network: Network, say: Progress): Promise<void> {

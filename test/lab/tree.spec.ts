@@ -10,8 +10,8 @@ import { treeDiff } from './tree.ts';
 
 const tree = (entries: Record<string, string>): FileTree => ({ digest: '', entries });
 
-describe('the difference of two trees', () => {
-  it('names what came, went and changed, sorted by path', () => {
+describe('the difference between two trees', () => {
+  it('lists added, removed and changed files, sorted by path', () => {
     const before = tree({ '/b': 'file 644 0:0 aa', '/c': 'dir 755 0:0' });
     const after = tree({ '/a': 'absent', '/b': 'file 600 0:0 aa' });
     expect(treeDiff(before, after)).toEqual([
@@ -81,7 +81,7 @@ describe.skipIf(labObstacle() !== null)('the reader of an overlay', () => {
     expect(differences()).toEqual(['/etc/hosts\tabsent']);
   });
 
-  it('sees what a directory that was deleted and made again no longer shows', () => {
+  it('sees the files lost when a directory is deleted and recreated', () => {
     makeOpaque('upper/etc/apt');
     expect(differences()).toEqual(['/etc/apt/sources\tabsent']);
   });
@@ -94,7 +94,7 @@ describe.skipIf(labObstacle() !== null)('the reader of an overlay', () => {
     expect(differences()).toEqual([]);
   });
 
-  it('leaves out what changes by itself', () => {
+  it('leaves out volatile paths', () => {
     mkdirSync(join(top, 'upper/var/lib/corosync'), { recursive: true });
     mkdirSync(join(top, 'bottom/var/lib/corosync'), { recursive: true });
     mkdirSync(join(top, 'upper/var/log'), { recursive: true });

@@ -48,7 +48,7 @@ async function differences(upper: string, lower: string, below: readonly string[
   return stdout.split('\n').filter(Boolean);
 }
 
-/** The paths in which two trees of one host differ, one line each: `<path>: <before> → <after>`. */
+/** The paths at which two trees of one host differ, one line each: `<path>: <before> → <after>`. */
 export function treeDiff(before: FileTree, after: FileTree): string[] {
   const paths = [...new Set([...Object.keys(before.entries), ...Object.keys(after.entries)])].sort();
   const asMade = 'as it was made';

@@ -4,19 +4,19 @@ import { command, CommandFailed } from './command.ts';
 import { eachOf, until } from './waiting.ts';
 
 describe('until', () => {
-  it('returns as soon as the look says true', async () => {
+  it('returns as soon as the condition is true', async () => {
     let looks = 0;
     await until('three looks', () => (looks += 1) === 3, { everyMs: 1 });
     expect(looks).toBe(3);
   });
 
-  it('names what it waited for in vain', async () => {
+  it('says what it was waiting for when it times out', async () => {
     await expect(until('the rain', () => false, { withinMs: 20, everyMs: 5 })).rejects.toThrow('in vain: the rain');
   });
 });
 
 describe('eachOf', () => {
-  it('does all items, never more at once than allowed', async () => {
+  it('processes all items, never more at once than allowed', async () => {
     let running = 0;
     let most = 0;
     const done: number[] = [];
@@ -31,7 +31,7 @@ describe('eachOf', () => {
     expect(most).toBe(3);
   });
 
-  it('throws the first failure, starts nothing after it, and waits for what runs', async () => {
+  it('throws the first failure, starts nothing after it, and waits for running items', async () => {
     const done: number[] = [];
     const act = async (item: number): Promise<void> => {
       if (item === 1) throw new Error('one');
@@ -50,7 +50,7 @@ describe('command', () => {
     expect(output).toEqual({ exitCode: 3, stdout: 'in', stderr: 'bad\n' });
   });
 
-  it('throws where the command fails, with what it said', async () => {
+  it('throws with the output if the command fails', async () => {
     await expect(command(['sh', '-c', 'echo no >&2; exit 3'])).rejects.toThrow(/exit 3.*\nno/);
   });
 
@@ -59,15 +59,15 @@ describe('command', () => {
     expect(output.exitCode).toBe(143);
   });
 
-  it('kills what takes too long, and all that it started', async () => {
+  it('kills a command that takes too long, and its children', async () => {
     const begin = performance.now();
-    // The grandchild holds the output open: only the death of the whole group lets the call end.
+    // The grandchild holds the output open: only killing the whole group lets the call end.
     const slow = command(['sh', '-c', 'sleep 60 & sleep 60'], { timeoutMs: 100, allowFailure: true });
     await expect(slow).rejects.toBeInstanceOf(CommandFailed);
     expect(performance.now() - begin).toBeLessThan(5000);
   });
 
-  it('rejects where there is no such program', async () => {
+  it('rejects if there is no such program', async () => {
     await expect(command(['/no/such/program'])).rejects.toThrow('ENOENT');
   });
 });

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
 /**
- * Looks every `everyMs` until `look` says true.
+ * Polls every `everyMs` until `look` returns true.
  * @throws Error that names `what` after `withinMs`
  */
 export async function until(

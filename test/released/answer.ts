@@ -22,7 +22,7 @@ const READERS: Readonly<Record<string, (text: string) => unknown>> = {
   'text/plain': linesOf,
 };
 
-/** Prometheus figures: the type of each metric by its name. */
+/** Prometheus metrics: the type of each metric by its name. */
 const metricsOf = (text: string): Record<string, string> =>
   Object.fromEntries([...text.matchAll(/^# TYPE (\S+) (\S+)$/gm)].map(([, name = '', type = '']) => [name, type]));
 

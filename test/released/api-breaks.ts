@@ -57,7 +57,7 @@ const variantBreaks = (was: Schema, is: Schema, at: string, direction: Direction
 
 const schemaBreaks = (was: Schema, is: Schema, at: string, direction: Direction): string[] => {
   const breaks = variantsOf(was).flatMap((variant) => {
-    // Whatever a variant is called, it lives on in the one that it differs least from.
+    // Match each variant with the most similar one, regardless of its name.
     const each = variantsOf(is).map((today) => variantBreaks(variant, today, at, direction));
     return each.reduce((least, other) => (other.length < least.length ? other : least));
   });
@@ -69,7 +69,7 @@ const schemaBreaks = (was: Schema, is: Schema, at: string, direction: Direction)
 const jsonIn = (content: Content = {}): Schema | undefined => content['application/json']?.schema;
 
 const parameterBreaks = (was: Operation, is: Operation): string[] => {
-  // A parameter of a path has its place, whatever it is called.
+  // A path parameter is identified by its position, not its name.
   const named = ({ parameters = [] }: Operation): Map<string, Parameter> =>
     new Map(
       parameters

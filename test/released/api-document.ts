@@ -1,4 +1,4 @@
-/** The parts of an OpenAPI 3.0 document that decide whether a program goes on working. */
+/** The parts of an OpenAPI 3.0 document that decide whether a program keeps working. */
 export interface ApiDocument {
   readonly paths: Readonly<Record<string, Readonly<Partial<Record<Method, Operation>>>>>;
 }

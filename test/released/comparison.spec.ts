@@ -52,7 +52,7 @@ describe('a program breaks when', () => {
     expect(apiBreaks(was, is)).toEqual([`POST /v1/jobs/{id}: ${reason}`]);
   });
 
-  it('a stored row goes, or one of its values changes', () => {
+  it('a stored row disappears, or one of its values changes', () => {
     const answer = (...items: object[]) => ({ '/v1/jobs': { status: 200, body: { items } } });
     const was = answer({ id: 'a', state: 'done' }, { id: 'b', state: 'done' });
     expect(answerDifferences(was, answer({ id: 'b', state: 'undone' }))).toEqual([
@@ -62,8 +62,8 @@ describe('a program breaks when', () => {
   });
 });
 
-describe('a program goes on working when', () => {
-  it('the API takes and gives more than before', () => {
+describe('a program keeps working when', () => {
+  it('the API accepts and returns more than before', () => {
     const was = fields({ a: { ...text, enum: ['a'] } }, 'a');
     const is = fields({ a: { ...text, enum: ['a', 'b'] }, b: text }, 'a');
     expect([...apiBreaks(taking(was), taking(is)), ...apiBreaks(giving(was), giving(is))]).toEqual([]);

@@ -16,7 +16,7 @@ const asJson = (rows: readonly Row[]): string =>
     ),
   );
 
-/** Replaces the rows of a PostgreSQL database by those of an SQLite file with the same schema. */
+/** Replaces the rows of a PostgreSQL database with those of an SQLite file with the same schema. */
 export const copyToPostgres = async (file: string, url: string): Promise<void> => {
   const from = new Sqlite(file, { readonly: true });
   const to = new Client({ connectionString: url });

@@ -19,7 +19,7 @@ export interface OfflineOptions {
   readonly databaseUrl?: string | undefined;
 }
 
-/** As another user than root, the network namespace needs a user namespace around it. */
+/** For a non-root user, the network namespace needs a user namespace around it. */
 const UNSHARE = process.getuid?.() === 0 ? ['--net'] : ['--map-root-user', '--net'];
 
 export const canRunOffline = (): boolean => spawnSync('unshare', [...UNSHARE, 'true']).status === 0;

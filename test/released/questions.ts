@@ -59,7 +59,7 @@ export const askEverything = async (service: OfflineService, document: ApiDocume
       ),
     );
   };
-  // Lists come before what lies below them.
+  // Lists come before their subresources.
   const routes = Object.keys(document.paths)
     .filter((route) => document.paths[route]?.get !== undefined && !/proofs|export/.test(route))
     .sort((one, other) => one.split('/').length - other.split('/').length);

@@ -21,7 +21,7 @@ const read = (release: string, name: string): Buffer =>
   brotliDecompressSync(readFileSync(join(folderOf(release), `${name}.br`)));
 
 const write = (release: string, name: string, content: Buffer | string): void => {
-  // The default window is smaller than these files, in which much repeats far apart.
+  // The default window is smaller than these files, which have many distant repeats.
   const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
   writeFileSync(join(folderOf(release), `${name}.br`), brotliCompressSync(content, { params }));
 };

@@ -16,7 +16,7 @@ const { readConfig } = (await import(
 
 const read = readConfig(process.env);
 if (!read.ok) throw new Error(read.problems.join('\n'));
-// A worker would look for the hosts, miss them, and change what is stored.
+// A worker would probe the hosts, fail to reach them, and change what is stored.
 const config = { ...read.config, role: 'api' } as const;
 const umpire = await createApp(config, { clock: { now: () => Number(time) as Instant } });
 await umpire.app.listen(socket);

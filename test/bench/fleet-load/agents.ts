@@ -4,14 +4,14 @@ import { percentiles } from './percentiles.ts';
 import type { AgentSeed, Generated } from './messages.ts';
 import { conditionNow, secondOfDay } from './world.ts';
 
-/** Each node reports so often. */
+/** The interval between a node's reports. */
 const EVERY_MS = 60_000;
 const TICK_MS = 25;
 const CONNECTIONS = 128;
 /** Coprime to every count of nodes that ends in zeros: neighbours do not report one after the other. */
 const STRIDE = 7_919;
 
-/** The agents of all nodes, each reporting once a minute at a moment of its own, over connections that stay open. */
+/** The agents of all nodes, each reporting once a minute at its own offset, over connections that stay open. */
 export class SimulatedAgents {
   private readonly url: URL;
   private readonly agents: readonly AgentSeed[];
@@ -38,7 +38,7 @@ export class SimulatedAgents {
     this.latencies = [];
   }
 
-  /** Sends no more, and waits for every answer. */
+  /** Stops sending, and waits for every answer. */
   async end(): Promise<Omit<Generated, 'looks' | 'cpuMs'>> {
     if (this.timer) clearInterval(this.timer);
     while (this.underWay > 0) await new Promise((resolve) => setTimeout(resolve, TICK_MS));

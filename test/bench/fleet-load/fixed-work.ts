@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 
-/* A fixed piece of work each 5 s, which tells how many milliseconds it took. */
+/* A fixed piece of work every 5 s, which reports how many milliseconds it took. */
 const EVERY_MS = 5_000;
 const ROUNDS = 3_000_000;
 const WARM = 5;

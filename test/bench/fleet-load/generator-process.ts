@@ -39,7 +39,7 @@ export class GeneratorProcess {
 
   private async next<K extends GeneratorReport['kind']>(kind: K): Promise<Extract<GeneratorReport, { kind: K }>> {
     const [told] = (await once(this.child, 'message')) as [GeneratorReport];
-    if (told.kind !== kind) throw new Error(`the generator told ${told.kind} instead of ${kind}`);
+    if (told.kind !== kind) throw new Error(`the generator sent ${told.kind} instead of ${kind}`);
     return told as Extract<GeneratorReport, { kind: K }>;
   }
 }

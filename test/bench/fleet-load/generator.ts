@@ -4,7 +4,7 @@ import { SimulatedHosts } from './hosts.ts';
 import type { AgentSeed, GeneratorOrder, GeneratorReport } from './messages.ts';
 import { beginOutage } from './world.ts';
 
-/* The fleet, in a process of its own: its hosts behind SSH, and the agents that report. `node generator.ts CLUSTERS`, obeying over the channel. */
+/* The fleet, in a process of its own: its hosts behind SSH, and the agents that report. `node generator.ts CLUSTERS`, controlled over IPC. */
 const hosts = new SimulatedHosts(Number(process.argv[2]));
 let agents: SimulatedAgents | null = null;
 let usedBefore = process.cpuUsage();

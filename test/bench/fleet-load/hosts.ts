@@ -9,13 +9,13 @@ import { addressOf, arbiterTools, nodeTools } from '../readings/fleet.ts';
 import type { HostsPlace } from './messages.ts';
 import { clustersOf, conditionNow, hostsByAddress, secondOfDay, type Host } from './world.ts';
 
-/** See `scriptInput`: with this the script has come whole. */
+/** See `scriptInput`: this marks the end of the script. */
 const END_OF_SCRIPT = 'exit "$umpire_status"\n}\n';
 const NONCE = /[0-9a-f]{32}/;
-/** The last argument of a look at an arbiter: each of these has a single instance. */
+/** The last argument of an arbiter probe: each of these has a single instance. */
 const INSTANCE = /\w+(?='?$)/;
 
-/** All arbiters and nodes behind one SSH server on every address of the loopback: who is asked is told by the address that was called. */
+/** All arbiters and nodes behind one SSH server on every loopback address. The destination address identifies the host. */
 export class SimulatedHosts {
   readonly looks = { arbiter: 0, node: 0 };
   private readonly hosts: ReadonlyMap<string, Host>;

@@ -5,7 +5,7 @@ const PATHS = ['/v1/clusters?limit=50', '/v1/fleet/summary', '/v1/alerts'];
 const EVERY_MS = 200;
 const SCRAPE_EVERY_MS = 15_000;
 
-/** What people and Prometheus ask meanwhile: five lists a second in turn, and a scrape each 15 s. */
+/** Concurrent load from users and Prometheus: five lists a second in turn, and a scrape every 15 s. */
 export class Lists {
   private readonly took = new Map<string, number[]>();
   private readonly timers: NodeJS.Timeout[] = [];

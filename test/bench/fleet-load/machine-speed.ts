@@ -2,8 +2,8 @@ import { Worker } from 'node:worker_threads';
 import { percentiles, type Percentiles } from './percentiles.ts';
 
 /**
- * How fast the machine is while something else is measured: on a virtual one the same work takes twice as long in one hour as in
- * another, and two results can be compared only with that beside them. In a thread of its own, so that it delays nothing that is timed here.
+ * Measures the machine's speed during a benchmark. A virtual machine's speed can vary twofold from hour to hour, so results are
+ * only comparable with this figure. Runs in its own thread, so that it delays nothing that is timed.
  */
 export class MachineSpeed {
   private readonly times: number[] = [];

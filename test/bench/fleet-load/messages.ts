@@ -1,6 +1,6 @@
 import type { StatementTime } from './statement-times.ts';
 
-/** What the processes of the benchmark tell each other. */
+/** Messages between the benchmark's processes. */
 
 /** One agent, as it was seeded: the `node`-th of the `cluster`-th cluster. */
 export interface AgentSeed {
@@ -27,13 +27,13 @@ export type GeneratorReport =
   ({ readonly kind: 'hosts' } & HostsPlace) | { readonly kind: 'measuring' } | ({ readonly kind: 'ended' } & Generated);
 
 export interface Generated {
-  /** Since the beginning, the time before the measurement included: on record must be all of them. */
+  /** Since the start, including the warm-up: all of them must be stored. */
   readonly sent: number;
   readonly acknowledged: number;
   readonly failures: Readonly<Record<string, number>>;
   /** The number of each agent's last acknowledged report. */
   readonly sequences: Readonly<Record<string, number>>;
-  /** Of those since `measure`: from the moment at which a report was due to its answer. */
+  /** For reports since `measure`: the time from when each was due until its response. */
   readonly pushMs: { readonly p50: number; readonly p99: number; readonly max: number };
   readonly measured: number;
   readonly looks: { readonly arbiter: number; readonly node: number };
@@ -51,14 +51,14 @@ export interface ServiceReport {
   readonly heapMb: number;
   readonly externalMb: number;
   readonly cpuMs: number;
-  /** Of the event loop, since `measure`, in milliseconds; a timer of 10 ms measures it, as for `nodejs_eventloop_lag_seconds`. */
+  /** Event loop lag since `measure`, in milliseconds; a timer of 10 ms measures it, as for `nodejs_eventloop_lag_seconds`. */
   readonly lag: { readonly p50: number; readonly p99: number; readonly max: number };
-  /** The main thread's own time between two turns of a timer of 10 ms: what it holds others up, whoever else is on the machine. */
+  /** The main thread's CPU time between two ticks of a 10 ms timer: how long it blocks, regardless of other load on the machine. */
   readonly ownLag: { readonly p50: number; readonly p99: number; readonly max: number };
   /** Pauses of the garbage collector since `measure`, in milliseconds, by their kind. */
   readonly collections: Readonly<
     Record<string, { readonly count: number; readonly p50: number; readonly p99: number; readonly max: number }>
   >;
-  /** With `--profile`: which statements of SQLite took longest together. */
+  /** With `--profile`: the SQLite statements with the highest total time. */
   readonly statements: readonly StatementTime[];
 }

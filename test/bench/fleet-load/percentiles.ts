@@ -4,7 +4,7 @@ export interface Percentiles {
   readonly max: number;
 }
 
-/** Of milliseconds, to a tenth. */
+/** In milliseconds, rounded to a tenth. */
 export const percentiles = (values: readonly number[]): Percentiles => {
   const sorted = values.toSorted((a, b) => a - b);
   const at = (share: number): number =>

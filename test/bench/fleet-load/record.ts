@@ -3,10 +3,10 @@ import Sqlite from 'better-sqlite3';
 import type { Generated } from './messages.ts';
 
 export interface OnRecord {
-  /** Reports that stand in `readings`, those that said the same again counted too. */
+  /** Reports stored in `readings`, including repeats. */
   readonly looks: number;
   readonly sequences: number;
-  /** Agents of which an acknowledged report is not on record. */
+  /** Agents with an acknowledged report that was not stored. */
   readonly behind: number;
   readonly states: Readonly<Record<string, number>>;
   readonly transitions: number;
@@ -18,7 +18,7 @@ interface Token {
   readonly sequence: number;
 }
 
-/** What a service that was stopped has on record, held against what it acknowledged. */
+/** Compares what a stopped service has stored with what it acknowledged. */
 export const onRecord = (dataDirectory: string, { sequences }: Generated): OnRecord => {
   const file = new Sqlite(join(dataDirectory, 'umpire.sqlite'), { readonly: true });
   const one = (sql: string): number => (file.prepare(sql).pluck().get() as number | null) ?? 0;

@@ -17,7 +17,7 @@ import { arbiterAddress, CLUSTERS_OF_AN_INSTANCE, conditionNow, secondOfDay } fr
 const CLUSTERS_OF_A_CUSTOMER = 20;
 
 /**
- * Writes the fleet into a fresh data directory, as if it had been onboarded long ago and each node looked at just now.
+ * Writes the fleet into a fresh data directory, as if it had been onboarded long ago and each node probed just now.
  * @returns the agents, in the order of their nodes
  */
 export const seed = async (dataDirectory: string, clusters: number, hosts: HostsPlace): Promise<AgentSeed[]> => {
@@ -47,7 +47,7 @@ interface SealedKey {
   readonly sealed: string;
 }
 
-/** The one login that every host takes. */
+/** The one login that every host accepts. */
 const sealedKey = async (file: Sqlite.Database, dataDirectory: string): Promise<SealedKey> => {
   const { id } = file.prepare('SELECT id FROM ssh_credentials').get() as { id: string };
   const place = { table: 'ssh_credentials', column: 'sealed_private_key', id };
@@ -62,7 +62,7 @@ const makeReachable = (file: Sqlite.Database, { port, hostKeyFingerprint }: Host
   file.prepare('UPDATE arbiters SET ssh_port = ?').run(port);
 };
 
-/** Gives every so many clusters to a customer of their own. */
+/** Assigns each batch of clusters to its own customer. */
 const shareOut = (file: Sqlite.Database, nodes: readonly RegisteredNode[]): void => {
   const insert = file.prepare(
     'INSERT INTO customers (id, name, version, created_at, updated_at) VALUES (?, ?, 1, 0, 0)',
@@ -108,7 +108,7 @@ const insertLooks = (file: Sqlite.Database): void => {
   }
 };
 
-/** Certificates and conformance are looked at once a day: each cluster was, and its next time is at some moment of the next. */
+/** Certificates and conformance are checked daily. Each cluster has been checked, and is next due within a day. */
 const insertDailyLooks = (file: Sqlite.Database): void => {
   const next = `${Date.now()} + abs(random()) % ${DAY_MS}`;
   file.exec(`

@@ -52,7 +52,7 @@ export class StatementTimes {
     this.spent.clear();
   }
 
-  /** Those that took longest together. */
+  /** Those with the highest total time. */
   longest(count: number): readonly StatementTime[] {
     return [...this.spent]
       .toSorted(([, a], [, b]) => b.ms - a.ms)

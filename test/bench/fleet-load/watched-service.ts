@@ -5,7 +5,7 @@ import type { ServiceOrder, ServiceReport } from './messages.ts';
 import { percentiles } from './percentiles.ts';
 import { StatementTimes } from './statement-times.ts';
 
-/* The built service, which tells how it is when asked over the channel. */
+/* The built service, which reports its measurements on request over IPC. */
 const delay = monitorEventLoopDelay({ resolution: 10 });
 const profiler = new Session();
 const statements = new StatementTimes();
@@ -15,7 +15,7 @@ let usedBefore = process.cpuUsage();
 const ms = (nanoseconds: number): number => Number((nanoseconds / 1e6).toFixed(1));
 const mb = (bytes: number): number => Math.round(bytes / 1e6);
 
-/** The main thread's own time from one turn of a timer of 10 ms to the next: as the lag, but a busy machine does not count. */
+/** The main thread's CPU time between two ticks of a 10 ms timer: like the lag, but unaffected by a busy machine. */
 let turns: number[] = [];
 const ownMs = (): number => {
   const { user, system } = process.threadCpuUsage();
@@ -28,7 +28,7 @@ setInterval(() => {
   turnedAt = now;
 }, 10).unref();
 
-/** Pauses of the garbage collector, by what it calls them. */
+/** Pauses of the garbage collector, by kind. */
 const COLLECTIONS: Readonly<Record<number, string>> = { 1: 'young', 4: 'full', 8: 'incremental', 16: 'weak' };
 type GcEntry = PerformanceEntry & { readonly detail: { readonly kind: number } };
 let pauses: Record<string, number[]> = {};

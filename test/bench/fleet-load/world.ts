@@ -1,6 +1,6 @@
 import { addressOf, mostDays, NODES_OF_ONE, type Condition } from '../readings/fleet.ts';
 
-/** The simulated fleet: which hosts there are, and how each cluster is at a moment. */
+/** The simulated fleet: its hosts, and each cluster's condition over time. */
 export const CLUSTERS_OF_AN_INSTANCE = 200;
 const MINUTE_MS = 60_000;
 
@@ -9,8 +9,8 @@ export const arbiterAddress = (instance: number): string =>
   `127.250.${Math.floor(instance / 250)}.${(instance % 250) + 1}`;
 
 /**
- * How a cluster is now: what its nodes and its arbiter say of it. It changes at most once a minute, each cluster at a second of its own:
- * customers' nodes do not fail by the clock.
+ * A cluster's current condition, as its nodes and arbiter report it. It changes at most once a minute, at a per-cluster offset,
+ * since real nodes do not all fail at the same instant.
  */
 export const conditionNow = (cluster: number): Condition =>
   isOutage ? 'without-arbiter' : mostDays(cluster, Math.floor((Date.now() + phaseMs(cluster)) / MINUTE_MS));
@@ -21,7 +21,7 @@ export const beginOutage = (): void => {
   isOutage = true;
 };
 
-/** 37 has no divisor with 60, so that neighbours are far apart. */
+/** 37 is coprime to 60, so that neighbours are far apart. */
 const phaseMs = (cluster: number): number => ((cluster * 37) % 60) * 1000;
 
 export const secondOfDay = (): number => Math.floor(Date.now() / 1000) % 86_400;
@@ -33,7 +33,7 @@ export const clustersOf = (instance: number, clusters: number): readonly number[
   return Array.from({ length: count }, (_, index) => first + index);
 };
 
-/** Who answers at an address. */
+/** The host at an address. */
 export type Host =
   | { readonly kind: 'arbiter'; readonly instance: number }
   | { readonly kind: 'node'; readonly cluster: number; readonly node: number };

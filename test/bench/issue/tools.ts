@@ -6,7 +6,7 @@ import { join } from 'node:path';
 const STOCK = '/usr/bin/corosync-qnetd-certutil';
 const TIMES = 20;
 
-/** Certificates that a tool makes in a second of processor, its children included; null where it is not installed. */
+/** Certificates that a tool issues per CPU second, including its children; null if it is not installed. */
 export interface ToolRates {
   readonly openssl: number | null;
   readonly stock: number | null;
@@ -34,7 +34,7 @@ const OPENSSL: Flow = {
   once: 'openssl x509 -req -in node.csr -CA ca.pem -CAkey ca.key -set_serial 0x$RANDOM$RANDOM -days 9 -sha256 -out node.pem',
 };
 
-/** The script as it is, but for the directory that is compiled into it. */
+/** The original script, except for its hard-coded directory. */
 const STOCK_FLOW: Flow = {
   prepare: `mkdir config && sed "s#^CONFIG_DIR=.*#CONFIG_DIR=$PWD/config#" ${STOCK} >certutil.sh && bash certutil.sh -i &&
     head -c 64 /dev/urandom >noise && certutil -R -s CN=lab1 -d config/nssdb -f config/nssdb/pwdfile.txt -z noise -o node.crq`,

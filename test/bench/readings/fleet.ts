@@ -10,7 +10,7 @@ export type Condition = 'well' | 'without-arbiter';
 /** Which cluster is without the arbiter in which minute. */
 export type Fortune = (cluster: number, minute: number) => Condition;
 
-/** Of one cluster in fifty something else is said in each minute, and of those before that all is well again. */
+/** Each minute, one cluster in fifty changes its condition, and the previous ones recover. */
 export const mostDays: Fortune = (cluster, minute) => (cluster % 50 === minute % 50 ? 'without-arbiter' : 'well');
 
 export const CLUSTERS_OF_ONE = 100;
@@ -23,11 +23,11 @@ const told = (stdout: string): ToolOutput => ({ exitCode: 0, stdout, stderr: '' 
 const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
 export const nameOf = (cluster: number): string => `cluster-${cluster}`;
-/** Of the loopback, so that whoever connects to one leaves the machine in no case. */
+/** Loopback addresses, so that no connection can leave the machine. */
 export const addressOf = (cluster: number, node: number): string =>
   `127.${Math.floor(cluster / 250)}.${cluster % 250}.${node}`;
 
-/** The printed cluster of the test's worlds, as another one. */
+/** Rewrites the test cluster's output for another cluster. */
 const renamed = (text: string, cluster: number): string =>
   text
     .replaceAll('10.77.1.', `127.${Math.floor(cluster / 250)}.${cluster % 250}.`)
@@ -49,7 +49,7 @@ const textsOf = (condition: Condition, node: number) => {
   return made;
 };
 
-/** What a node says of itself at a moment, with that moment in it as the tools print it. */
+/** A node's output at a given time, with the timestamps that the tools print. */
 export const nodeTools = (cluster: number, node: number, condition: Condition, second: number) => {
   const { quorum, device } = textsOf(condition, node);
   const clock = `${twoDigits(Math.floor(second / 3600) % 24)}:${twoDigits(Math.floor(second / 60) % 60)}:${twoDigits(second % 60)}`;
@@ -69,7 +69,7 @@ if (ofArbiter?.status?.kind !== 'known' || ofArbiter.reading.kind !== 'known') t
 const STATUS = ofArbiter.status.value;
 const LISTED = printQnetdList(ofArbiter.reading.value.filter(({ name }) => name === CLUSTER));
 
-/** What the qnetd of these clusters says; those that are without it are not connected. */
+/** The output of these clusters' qnetd; clusters that have lost it are not connected. */
 export const arbiterTools = (clusters: readonly { readonly cluster: number; readonly condition: Condition }[]) => {
   const connected = clusters.filter(({ condition }) => condition === 'well');
   const status = {

@@ -7,11 +7,11 @@ import type { Database } from '../../../src/platform/database/database.ts';
 import { addressOf, CLUSTERS_OF_ONE, nameOf, NODES_OF_ONE } from './fleet.ts';
 import { RecordedStatements } from './statements.ts';
 
-/** Node runs no decorators, so the service is the built one; the types are those of its source. */
+/** Node cannot run decorators, so the service is the built one; the types are those of its source. */
 const DIST = join(import.meta.dirname, '../../../dist');
 const built = async <T>(path: string): Promise<T> => (await import(join(DIST, path))) as T;
 
-/** A clock that stands until it is moved. */
+/** A clock that only moves when told to. */
 export class StandingClock implements Clock {
   private at: Instant = instant(Date.UTC(2025, 10, 22, 10));
   now(): Instant {
@@ -22,7 +22,7 @@ export class StandingClock implements Clock {
   }
 }
 
-/** What of TypeORM's data source is needed to listen to it. */
+/** The part of TypeORM's data source that is needed to observe it. */
 interface Writer {
   readonly driver: { readonly databaseConnection: Parameters<RecordedStatements['listenTo']>[0] };
   createQueryRunner(): { readonly stmtCache: Map<string, unknown> };
@@ -45,11 +45,11 @@ export interface Pipeline {
   readonly statements: RecordedStatements;
   readonly keep: import('../../../src/votes/keep-readings.ts').KeepReadings;
   readonly freshness: import('../../../src/votes/watch-freshness.ts').WatchFreshness;
-  /** Milliseconds spent in each part of the way since it was last emptied. */
+  /** Milliseconds spent in each stage of the pipeline since the last reset. */
   readonly spent: Map<string, number>;
 }
 
-/** Has the time be taken that a method is at work; one that is called by another of them is counted in both. */
+/** Times a method. A nested call to another timed method counts towards both. */
 const timed = (spent: Map<string, number>, name: string, owner: object, method: string): void => {
   const methods = owner as Record<string, (...args: unknown[]) => Promise<unknown>>;
   const original = methods[method]?.bind(owner);
@@ -64,7 +64,7 @@ const timed = (spent: Map<string, number>, name: string, owner: object, method: 
   };
 };
 
-/** The readings' way through the service, put together as its module does, on a database of its own. */
+/** The service's readings pipeline, wired as in its module, on its own database. */
 export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => {
   const { openDatabase } = await built<typeof import('../../../src/platform/database/open-database.ts')>(
     'src/platform/database/open-database.js',
@@ -101,7 +101,7 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const database = await openDatabase({ url: null, dataDirectory, entities: ENTITIES, migrations: MIGRATIONS });
   const statements = new RecordedStatements();
   const { writer } = (database as unknown as { sources: { writer: Writer } }).sources;
-  // What TypeORM has prepared already would go by unheard.
+  // Statements that TypeORM has already prepared would not be recorded.
   writer.createQueryRunner().stmtCache.clear();
   statements.listenTo(writer.driver.databaseConnection);
 
@@ -128,7 +128,7 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
 const id = (kind: number, number: number): string =>
   `00000000-0000-7000-8000-${String(kind).padStart(2, '0')}${String(number).padStart(10, '0')}`;
 
-/** Registers so many onboarded clusters of two nodes, so many on each instance, all of one customer. */
+/** Registers onboarded two-node clusters for one customer, with the given number on each instance. */
 export const register = async (database: Database, clusters: number, clustersOfOne = CLUSTERS_OF_ONE) => {
   const instances: RegisteredInstance[] = [];
   const nodes: RegisteredNode[] = [];

@@ -14,12 +14,12 @@ interface Connection {
   prepare(sql: string): Statement;
 }
 
-/** TypeORM's own BEGIN, which the service takes back to begin for writing, is none of them. */
+/** Excludes TypeORM's own BEGIN, which the service replaces with a write transaction. */
 const CHANGES = /^\s*(INSERT|UPDATE|DELETE|BEGIN IMMEDIATE|COMMIT)/i;
 
 /**
- * Writes down every change that goes over a connection, so that just these rows can be written once more in as many transactions.
- * Reads and savepoints are no rows and are left out.
+ * Records every write on a connection, so that the same rows can be replayed in the same number of transactions. Reads and
+ * savepoints are left out.
  */
 export class RecordedStatements {
   readonly said: Said[] = [];
@@ -46,7 +46,7 @@ export class RecordedStatements {
     return this.said.filter(({ sql }) => /^\s*COMMIT/i.test(sql)).length;
   }
 
-  /** The changes of rows by the table they are in. */
+  /** Row changes by table. */
   get rows(): Readonly<Record<string, number>> {
     const counts: Record<string, number> = {};
     for (const { sql } of this.said) {

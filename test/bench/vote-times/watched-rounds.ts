@@ -5,25 +5,25 @@ import { Lab, labObstacle } from '../../lab/lab.ts';
 import { spokenProgress } from '../../lab/progress.ts';
 
 /*
- * What benchmarks of a lab share that tell how long nodes are without the device's vote. A sampler looks at each node twenty times a second;
- * a stretch counts from the first look without the vote to the first with it.
+ * Shared by the lab benchmarks that measure how long nodes are without the device's vote. Each node is sampled twenty times a second;
+ * a gap lasts from the first sample without the vote to the first with it.
  */
 
-/** The vote has to be seen back by the sampler before its record ends. */
+/** The sampler must see the vote return before its record ends. */
 const SETTLES_MS = 1_000;
 
 export interface Measured {
   readonly wallMs: readonly number[];
-  /** Of each node in each round, the time without the vote. */
+  /** The time without the vote, per node and round. */
   readonly perNodeMs: readonly number[];
-  /** Of each cluster in each round: how many had two nodes without it at once. */
+  /** How often, across clusters and rounds, two nodes lacked the vote at once. */
   readonly overlapping: number;
   readonly inquorateMs: number;
 }
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Does something in some rounds, each watched from its begin to its end on every node of these clusters. */
+/** Runs an action for several rounds, watching every node of these clusters throughout each. */
 export const watchedRounds = async (
   lab: Lab,
   clusters: readonly string[],
@@ -75,7 +75,7 @@ export const line = (title: string, { perNodeMs, wallMs, overlapping, inquorateM
     `inquorate ${inquorateMs} ms`,
   ].join(', ');
 
-/** Brings a lab up and runs the benchmark again inside of it, where it is told `inside`. */
+/** Brings a lab up and runs the benchmark again inside it, with the argument `inside`. */
 export const inLab = async (clusters: readonly string[], file: string, inside: () => Promise<void>): Promise<void> => {
   if (process.argv[2] === 'inside') return inside();
   const obstacle = labObstacle();

@@ -7,7 +7,7 @@ import { STORE_FAULTS } from './store-faults.ts';
 
 const sparingHosts = (faults: readonly Fault[]): Fault[] => faults.map((known) => ({ ...known, sparesHosts: true }));
 
-/** Everything that the world does to a job; a fault that is added here gets its column and its cells. */
+/** Every fault that can hit a job. A fault added here gets its column and cells automatically. */
 export const FAULTS: readonly Fault[] = [
   ...sparingHosts(SERVICE_FAULTS),
   ...NETWORK_FAULTS,
@@ -16,10 +16,10 @@ export const FAULTS: readonly Fault[] = [
   ...PEOPLE_FAULTS,
 ];
 
-/** What operations are most of the time. */
+/** No fault, as in most operations. */
 export const NO_FAULT = fault({ name: 'none', moments: ['effected'], stop: 'none', strike: () => Promise.resolve() });
 
-/** @throws Error where there is none of this name */
+/** @throws Error if no fault has this name */
 export const faultNamed = (name: string): Fault => {
   const found = [...FAULTS, NO_FAULT].find((known) => known.name === name);
   if (!found) throw new Error(`there is no fault "${name}"; there are ${FAULTS.map((known) => known.name).join(', ')}`);

@@ -5,40 +5,40 @@ import type { RedisServer } from '../../unit/platform/queue/redis-server.ts';
 import type { Cell, FaultKind } from '../cell.ts';
 import type { FaultyService } from '../faulty.ts';
 
-/** Where a fault strikes: the service stands at the cell's moment and waits. */
+/** Where a fault strikes: the service is paused at the cell's moment. */
 export interface Scene {
   readonly lab: Lab;
   readonly cell: Cell;
   readonly service: FaultyService;
   readonly redis: RedisServer | null;
   readonly jobId: string;
-  /** The host that the step works on, or speaks of; the cluster's first node where it is about all of them. */
+  /** The host that the step works on or refers to; the first node for a cluster-wide step. */
   readonly host: LabHost;
-  /** The one that the job is about, or that the cluster has. */
+  /** The job's arbiter, or the cluster's. */
   readonly arbiter: LabHost;
-  /** Another node of the cluster. @throws Error where the job is about an arbiter alone */
+  /** Another node of the cluster. @throws Error if the job is about an arbiter alone */
   readonly other: () => LabHost;
-  /** Lets the service go on. */
+  /** Lets the service continue. */
   readonly goOn: () => void;
 }
 
-/** What the world does to a job. */
+/** An outside event that disrupts a job. */
 export interface Fault extends FaultKind {
-  /** `die`: the service kills itself at the moment, as exactly as no signal from outside could. */
+  /** `die`: the service kills itself at that moment, more precisely than an external signal could. */
   readonly stop: 'die' | 'wait' | 'none';
   /** Votes that it takes from the cluster as long as it lasts. */
   readonly takes?: 'host' | 'other';
-  /** Whether it strikes all clusters of the lab, so that nothing else may run beside it. */
+  /** Whether it strikes all clusters of the lab, so that nothing else may run concurrently. */
   readonly everywhere?: boolean;
-  /** Whether it strikes the service alone, or what that stands on, and no host: whoever shares the host notices nothing. */
+  /** Whether it strikes only the service or its infrastructure, so that other lanes sharing a host are unaffected. */
   readonly sparesHosts?: boolean;
-  /** Whether the service's queue is to be a Redis. */
+  /** Whether the service must use Redis as its queue. */
   readonly redis?: boolean;
-  /** What is ordered before the job is asked for. */
+  /** Orders sent before the job is requested. */
   readonly prepare?: (service: FaultyService, cell: Cell) => Promise<void>;
-  /** Does it, and has it over when this returns. */
+  /** Injects the fault, which is over when this returns. */
   readonly strike: (scene: Scene) => Promise<void>;
-  /** What a person left on the host: whether it is still there when the job has ended, and how the person takes it back. */
+  /** A manual change on the host: whether it survived the job, and how to revert it. */
   readonly leaves?: {
     readonly stands: (scene: Scene) => Promise<boolean>;
     readonly takeBack: (scene: Scene) => Promise<void>;
@@ -49,7 +49,7 @@ const ALL_MOMENTS = ['intended', 'effected', 'recorded'] as const;
 
 type Given = Pick<Fault, 'name' | 'strike'> & Partial<Fault>;
 
-/** A fault with what most faults are: at every moment of every step that is done. */
+/** A fault with the defaults: it strikes at every moment of every forward step. */
 export const fault = (given: Given): Fault => ({
   ways: ['do'],
   moments: ALL_MOMENTS,

@@ -6,20 +6,20 @@ import { lasting, type Fault } from './fault.ts';
 
 const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
 const SUDO_RULE = '/etc/sudoers.d/umpire';
-/** A place that no file tree is read from (test/lab/host/tree.py). */
+/** A location excluded from file trees (test/lab/host/tree.py). */
 const ASIDE = '/run/aside';
 
-/** Long enough for corosync to miss a dead node: 6.5 s of two nodes, 9.5 s of four (test/lab/README.md). */
+/** Long enough for corosync to miss a dead node: 6.5 s with two nodes, 9.5 s with four (test/lab/README.md). */
 const MISSED_MS = 10_000;
 
-/** The hosts' disks lie on one tmpfs: it is left so little room, or gets its room back. */
+/** Limits or restores the free space of the tmpfs that holds all hosts' disks. */
 const leaveFree = async (lab: Lab, freeKiB: number | null): Promise<void> => {
   const { stdout } = await command(['df', '--output=used', '-k', lab.paths.run]);
   const size = freeKiB === null ? '50%' : `${Number(stdout.split('\n')[1]) + freeKiB}k`;
   await command(['mount', '-o', `remount,size=${size}`, lab.paths.run]);
 };
 
-/** Ends sshd's sessions: who is logged in has to log in again. */
+/** Ends all SSH connections, forcing clients to log in again. */
 const dropSessions = (host: LabHost): Promise<unknown> => host.run("pkill -KILL -f '^sshd: '", { allowFailure: true });
 
 /** What may happen to a host of the job. */
@@ -92,7 +92,7 @@ export const HOST_FAULTS: readonly Fault[] = [
     name: 'qnetd-stopped',
     everywhere: true,
     forMs: 3_000,
-    // A preparation may not have got so far that there is one.
+    // The preparation may not have created one yet.
     begin: ({ arbiter }) =>
       arbiter.run('systemctl is-active -q corosync-qnetd && touch /run/aside-qnetd; systemctl stop corosync-qnetd', {
         allowFailure: true,

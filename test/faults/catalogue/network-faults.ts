@@ -8,7 +8,7 @@ export const NETWORK_FAULTS: readonly Fault[] = [
     begin: ({ lab, host }) => lab.partition(['controller'], [host.name]),
     end: ({ lab, host }) => lab.rejoin(['controller'], [host.name]),
   }),
-  // Longer than any look waits (15 s); a change waits 45 s.
+  // Longer than any probe waits (15 s); a change waits 45 s.
   lasting({
     name: 'black-hole',
     forMs: 20_000,

@@ -6,7 +6,7 @@ import { fault, type Fault } from './fault.ts';
 const MASTER = '/etc/pve/corosync.conf';
 const NOTE = '# a note of the administrator';
 
-/** The file that people edit: on Proxmox VE the master copy, for pmxcfs writes over the other. */
+/** The file that people edit: on Proxmox VE the master copy, since pmxcfs overwrites the other. */
 const pathOn = async (host: LabHost): Promise<string> => {
   const { exitCode } = await host.run(['test', '-e', MASTER], { allowFailure: true });
   return exitCode === 0 ? MASTER : CONF;
@@ -15,9 +15,9 @@ const pathOn = async (host: LabHost): Promise<string> => {
 const edit = async (host: LabHost, change: (text: string) => string): Promise<void> => {
   const path = await pathOn(host);
   const text = await host.readFile(path);
-  // In place, as an editor does that keeps owner and mode.
+  // In place, like an editor that keeps owner and mode.
   await host.run(['sh', '-c', 'cat >"$1"', 'sh', path], { input: change(text) });
-  // pmxcfs looks at the master copy four times a second, on each node.
+  // pmxcfs polls the master copy four times a second, on each node.
   if (path === MASTER) await pause(1_500);
 };
 

@@ -12,7 +12,7 @@ const queueOf = ({ redis }: Scene) => {
   return redis;
 };
 
-/** SQLite's write lock in the hands of another process: a backup tool, somebody with a shell. */
+/** Another process, such as a backup tool or a shell, holds SQLite's write lock. */
 const lockedDatabase = (): Fault => {
   let holder: InstanceType<typeof Sqlite> | null = null;
   return lasting({
@@ -31,7 +31,7 @@ const lockedDatabase = (): Fault => {
 
 const fillerIn = ({ service }: Scene): string => join(service.process.dataDirectory, 'filler');
 
-/** What may happen to what the service stands on. */
+/** Faults in the service's infrastructure. */
 export const STORE_FAULTS: readonly Fault[] = [
   lockedDatabase(),
   lasting({

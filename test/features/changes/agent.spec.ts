@@ -22,7 +22,7 @@ const reportFrom = async (address: string): Promise<number> => {
   return status;
 };
 
-/** The service with a cluster that has its device, and nodes whose agents find the way to it. */
+/** The service with a cluster that has its device, and nodes whose agents can reach the service. */
 const onboarded = async (wishes: Wishes = {}): Promise<void> => {
   app = await startJobsApp(wishes);
   expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
@@ -46,7 +46,7 @@ const auditKinds = async (): Promise<string[]> =>
   (await app.admin.get('/v1/audit/events?limit=500').expect(200)).body.items.map(({ kind }: { kind: string }) => kind);
 
 describe('install-agent', () => {
-  it('gives each node an agent with a token of its own, started once that counts, and is done when each was heard', async () => {
+  it('gives each node an agent with its own token, starts it once the token is valid, and is done when all have reported', async () => {
     await onboarded();
     const job = await install();
     expect(job).toMatchObject({ state: 'done', finding: null });
@@ -74,7 +74,7 @@ describe('install-agent', () => {
     }
   });
 
-  it('installs no package where curl is there', async () => {
+  it('installs no package if curl is present', async () => {
     await onboarded();
     for (const node of app.hosts.cluster.nodes) node.packages.add('curl');
     await install();
@@ -82,8 +82,13 @@ describe('install-agent', () => {
   });
 
   it.each([
-    ['a node cannot be written to', 'install-agent.sh', () => refusing('agent_not_written'), 'agent_not_written'],
-    ['a node’s reports find no way', 'start-agent.sh', () => refusing('agent_not_heard'), 'agent_not_heard'],
+    ['a node is not writable', 'install-agent.sh', () => refusing('agent_not_written'), 'agent_not_written'],
+    [
+      'a node’s reports cannot reach the service',
+      'start-agent.sh',
+      () => refusing('agent_not_heard'),
+      'agent_not_heard',
+    ],
     ['a node’s reports end up elsewhere', 'start-agent.sh', () => undefined, 'agent_heard_elsewhere'],
   ])('is undone when %s: no agent and no token is left', async (_, script, answer, code) => {
     await onboarded();
@@ -96,7 +101,7 @@ describe('install-agent', () => {
     expect(await tokens()).toEqual([]);
   });
 
-  it('is refused where there is no device of ours, and where there is an agent already', async () => {
+  it('is refused without a managed device, or if an agent is already installed', async () => {
     app = await startJobsApp();
     expect(await refusedCodes({ reportTo: REPORT_TO })).toEqual(['409', 'not_onboarded']);
     await app.close();
@@ -126,7 +131,7 @@ describe('install-agent', () => {
 });
 
 describe('remove-agent', () => {
-  it('ends the access, then takes the agents off the nodes', async () => {
+  it('revokes access, then removes the agents from the nodes', async () => {
     await onboarded();
     await install();
     const token = agents()[0]?.token ?? '';
@@ -144,7 +149,7 @@ describe('remove-agent', () => {
     expect((await auditKinds()).filter((kind) => kind === 'agent-token.revoked')).toHaveLength(2);
   });
 
-  it('ends the access of a node that is away as well, and says what is left there', async () => {
+  it('also revokes the access of an offline node, and reports what is left there', async () => {
     await onboarded();
     await install();
     app.hosts.before('remove-agent.sh', ({ address }) => {
@@ -162,7 +167,7 @@ describe('remove-agent', () => {
     expect(agents()).toEqual([null, null]);
   });
 
-  it('does nothing where there is nothing, and makes room for another one', async () => {
+  it('does nothing if there is no agent, and allows a new installation', async () => {
     await onboarded();
     expect(await remove()).toMatchObject({ state: 'done' });
     expect(await install()).toMatchObject({ state: 'done' });
@@ -172,7 +177,7 @@ describe('remove-agent', () => {
 });
 
 describe('an offboarding of nodes with agents', () => {
-  it('ends their access and takes them off (invariant 27)', async () => {
+  it('revokes their access and removes them (invariant 27)', async () => {
     await onboarded();
     await install();
     const job = await app.ended(await app.offboard());
@@ -182,7 +187,7 @@ describe('an offboarding of nodes with agents', () => {
     expect(await tokens()).toEqual([]);
   });
 
-  it('ends the access of a dead node at once, and takes its agent when it is back', async () => {
+  it('revokes the access of a dead node at once, and removes its agent when it is back', async () => {
     await onboarded({ nodeCount: 4 });
     await install();
     const dead = addressOf(4);
@@ -200,7 +205,7 @@ describe('an offboarding of nodes with agents', () => {
     expect(agents().map((agent) => agent !== null)).toEqual([false, false, false, true]);
   });
 
-  it('has no such step where there are none', async () => {
+  it('has no such step if there are no agents', async () => {
     await onboarded();
     const job = await app.ended(await app.offboard());
     expect(job.steps.map(({ name }) => name)).not.toContain('revoke-agents');

@@ -21,7 +21,7 @@ const NO_SPACE: Fault = {
   sql: "CREATE TRIGGER broken BEFORE INSERT ON audit_events BEGIN SELECT RAISE(ABORT, 'no space'); END",
   mend: 'DROP TRIGGER broken',
 };
-/** Each of them from some moment on. */
+/** Each of these starts at a given moment. */
 const FAULTS: readonly Fault[] = [
   NO_SPACE,
   {
@@ -30,18 +30,18 @@ const FAULTS: readonly Fault[] = [
     mend: 'ALTER TABLE away RENAME TO audit_tree',
   },
   {
-    what: 'no place in it can be given',
+    what: 'no position in it can be assigned',
     sql: "CREATE TRIGGER broken BEFORE UPDATE ON audit_tree BEGIN SELECT RAISE(ABORT, 'no place'); END",
     mend: 'DROP TRIGGER broken',
   },
   {
-    what: 'the row of its size is gone',
+    what: 'the row with its size is missing',
     sql: "UPDATE audit_tree SET key = 'away'",
     mend: "UPDATE audit_tree SET key = 'this'",
   },
 ];
 const scripts = () => app.hosts.calls.map(({ script }) => script);
-/** Wakes the runner again and again, as each second does and each sweep. */
+/** Wakes the runner repeatedly, as the one-second timer and the sweep do. */
 const wake = (id: string) => app.umpire.app.get(WorkQueue, { strict: false }).wake(RUN_JOB, id);
 const tryOften = async (id: string): Promise<void> => {
   for (let tries = 0; tries < 3; tries += 1) {
@@ -55,7 +55,7 @@ const endedByItself = async (id: string) => {
 };
 
 describe('while the audit log cannot be written (invariant 22)', () => {
-  it.each(FAULTS)('no job is taken on, and no host is changed: $what', async ({ sql }) => {
+  it.each(FAULTS)('no job is accepted, and no host is changed: $what', async ({ sql }) => {
     await query(sql);
     await app.admin.post('/v1/jobs').send({ kind: 'onboard', clusterId: app.clusterId }).expect(500);
     expect(await jobsOnRecord(app)).toBe(0);
@@ -66,7 +66,7 @@ describe('while the audit log cannot be written (invariant 22)', () => {
     app.hosts.before('install-packages.sh', () => {
       throw new Error('this must not run');
     });
-    // What asks for the job may be written, and no intent of a step.
+    // The job request can be written, but no step intent.
     await query(
       "CREATE TRIGGER broken BEFORE INSERT ON audit_events WHEN NEW.kind LIKE 'step.%' BEGIN SELECT RAISE(ABORT, 'no space'); END",
     );
@@ -87,7 +87,7 @@ describe('while the audit log cannot be written (invariant 22)', () => {
     })),
     ...FAULTS.slice(1).map((fault) => ({ ...fault, script: 'install-certificates.sh' })),
   ])(
-    'a job that runs stops after $script, whose intent was written: no changing command runs, not even the raising of a fence: $what',
+    'a running job stops after $script, whose intent was written: no changing command runs, not even the raising of a fence: $what',
     async ({ script, sql, mend }) => {
       let ran = 0;
       app.hosts.before(script, async () => {
@@ -96,7 +96,7 @@ describe('while the audit log cannot be written (invariant 22)', () => {
       });
       const id = await app.onboard();
       while (ran === 0) await wait(10);
-      // What was begun beside it has its intent on record, and comes to its end.
+      // A concurrent step has already recorded its intent, and finishes.
       await wait(500);
       const calls = scripts().length;
       await tryOften(id);

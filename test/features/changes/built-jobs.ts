@@ -7,14 +7,14 @@ import type { FakeHosts } from '../fake-hosts.ts';
 import type { SshHosts } from '../ssh-hosts.ts';
 import { created, eventually, takeForPrepared, type ShownJob } from './jobs-app.ts';
 
-/** The machine's own time: a process of its own has no other. */
+/** Real time, the only clock that a separate process has. */
 export class MachineClock extends TestClock {
   override now(): Instant {
     return instant(Date.now());
   }
 }
 
-/** Where a service keeps its things. */
+/** Where a service keeps its data. */
 export interface Places {
   readonly dataDirectory: string;
   readonly kekFile: string;
@@ -22,7 +22,7 @@ export interface Places {
   readonly redisUrl: string | null;
 }
 
-/** Puts an arbiter that is prepared and one cluster on record, before any process of the built service is there. */
+/** Records a prepared arbiter and one cluster before any process of the built service starts. */
 export const registerHosts = async (
   { dataDirectory, kekFile, databaseUrl }: Places,
   { cluster: { nodes } }: FakeHosts,

@@ -50,7 +50,7 @@ const start = (places: Places): BuiltService => {
   return service;
 };
 
-/** Has the first run of a script on the second node last for ever, and answers once it has begun. */
+/** Makes the first run of a script on the second node hang, and resolves once it has started. */
 const hangIn = (script: string): Promise<void> => {
   const begun = Promise.withResolvers<void>();
   let runs = 0;
@@ -69,7 +69,7 @@ const hangIn = (script: string): Promise<void> => {
 const scripts = () => hosts.calls.map(({ script }) => script).filter((script) => !script.startsWith('look-'));
 
 describe('the service as a process, told to stop while a step hangs', { timeout: 120_000 }, () => {
-  it('ends with 0 within 30 s, and its next start runs that step again and goes on to the job’s end (invariants 8 and 10)', async () => {
+  it('exits with 0 within 30 s, then repeats that step and finishes the job at its next start (invariants 8 and 10)', async () => {
     const places = placesIn('data');
     const clusterId = await registerHosts(places, hosts, front);
     const first = start(places);
@@ -98,14 +98,14 @@ const twoInstances = (): void => {
     await postgres.stop();
   });
 
-  it('stops the work of the other within a second: what runs is cut off, nothing more begins, and after the release it goes on (invariant 29)', async () => {
+  it('stops the other within a second: running work is aborted, nothing new starts, and it resumes after the release (invariant 29)', async () => {
     const shared = { databaseUrl: postgres.createDatabase(), redisUrl: redis.url };
     const clusterId = await registerHosts(placesIn('first', shared), hosts, front);
     const worker = start(placesIn('second', shared));
     const begun = hangIn('start-qdevice.sh');
     const id = await worker.onboard(clusterId);
     await begun;
-    // It comes later, so the job is not in its hands.
+    // It starts later, so it does not own the job.
     const other = start(placesIn('third', shared));
     await other.run.listening();
     const changes = hosts.changes.length;
@@ -121,13 +121,13 @@ const twoInstances = (): void => {
     expect(await other.until(id, 'done', 'undone', 'frozen')).toMatchObject({ state: 'done' });
   });
 
-  it('stops the other before its next changing command, where none was in hand (invariant 29)', async () => {
+  it('stops the other before its next changing command, if none was running (invariant 29)', async () => {
     const shared = { databaseUrl: postgres.createDatabase(), redisUrl: redis.url };
     const clusterId = await registerHosts(placesIn('first', shared), hosts, front);
     const worker = start(placesIn('second', shared));
     const looking = Promise.withResolvers<void>();
     const go = Promise.withResolvers<void>();
-    // A look in the midst of the job: the next command would be the reload.
+    // A probe in the middle of the job: the next command would be the reload.
     hosts.before('look-gates.sh', async () => {
       looking.resolve();
       await go.promise;
@@ -146,7 +146,7 @@ const twoInstances = (): void => {
   });
 };
 
-describe('a freeze that is set at one of two instances', { timeout: 120_000 }, () => {
+describe('a freeze set on one of two instances', { timeout: 120_000 }, () => {
   if (findRedis() !== null) onPostgres(twoInstances);
   else if (process.env['CI'] === undefined) it.skip(`skipped: ${REDIS_MISSING}`, () => undefined);
   else {

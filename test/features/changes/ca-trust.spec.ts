@@ -32,7 +32,7 @@ const planned = async (kind: string) => {
 };
 
 describe('the trust of a cluster in the next CA', () => {
-  it('is looked up by the one nickname, however much stands beside it', async () => {
+  it('is looked up by its nickname, however much else the database holds', async () => {
     const line = `${Buffer.from('QNet CA 2').toString('base64')} C,, ${new X509Certificate(next.pem).raw.toString('base64')}\n`;
     for (const node of [1, 2]) app.hosts.cluster.databases.set(addressOf(node), line);
     const { steps } = await planned('distrust-ca');
@@ -44,7 +44,7 @@ describe('the trust of a cluster in the next CA', () => {
     ]);
   });
 
-  it('is not changed where a node does not tell what its database holds', async () => {
+  it('is not changed if a node does not report what its database holds', async () => {
     const unreadable = { exitCode: 255, stdout: '', stderr: 'certutil: function failed: SEC_ERROR_BAD_DATABASE' };
     app.hosts.printed.set(addressOf(2), { certificates: unreadable });
     const { findings } = await planned('distrust-ca');

@@ -9,7 +9,7 @@ beforeEach(async () => {
 });
 afterEach(() => app.close());
 
-it('a job that is cancelled just when a runner is to begin it stays cancelled, and no host is changed', async () => {
+it('a job that is cancelled just as a runner is about to start it stays cancelled, and no host is changed', async () => {
   const context = app.umpire.app.get(JobContext, { strict: false });
   const targetOf = context.targetOf.bind(context);
   const cancelled = Promise.withResolvers<string>();

@@ -7,7 +7,7 @@ beforeAll(async () => {
 });
 afterAll(() => app.close());
 
-it('a fault of the service is undone like any other, told in its log, and not to whoever asks', async () => {
+it('an internal error is undone like any failure, and is logged but not shown to the caller', async () => {
   app.hosts.before('start-qdevice.sh', () => {
     throw new TypeError('a fault with something private in it');
   });

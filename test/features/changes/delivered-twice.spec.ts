@@ -10,13 +10,13 @@ const LATER = { againInMs: 1_000 };
 const never = new AbortController().signal;
 type Process = Pick<TestApp, 'umpire'>;
 
-/** Past the queue, which has one process work on a job once at a time: as if it had forgotten to whom it gave the job. */
+/** Bypasses the queue, which never runs a job twice at once, as if it had forgotten which process has the job. */
 const deliver = ({ umpire }: Process, jobId: string) =>
   umpire.app.get(RunJob, { strict: false }).run(jobId, { signal: never });
 
 const leasesOf = ({ umpire }: Process): Leases => umpire.app.get(Leases, { strict: false });
 
-/** Has a job come to a stop in the midst of a step. */
+/** Pauses a job in the middle of a step. */
 const standAt = (app: JobsApp, script: string) => {
   const there = Promise.withResolvers<void>();
   const go = Promise.withResolvers<void>();
@@ -27,7 +27,7 @@ const standAt = (app: JobsApp, script: string) => {
   return { there: there.promise, goOn: go.resolve };
 };
 
-/** Every step was begun once, every change made once, and nobody took the job over from anybody. */
+/** Every step was begun once, every change made once, and the job was never taken over. */
 const expectOneRunner = async (app: JobsApp, id: string): Promise<void> => {
   const job = await app.ended(id);
   expect(job).toMatchObject({ state: 'done', finding: null });
@@ -36,7 +36,7 @@ const expectOneRunner = async (app: JobsApp, id: string): Promise<void> => {
   expect(await app.database.read.manager.countBy(AuditEventRow, { kind: 'job.taken-over' })).toBe(0);
 };
 
-/** @param processes who works on the jobs of this app, itself among them */
+/** @param processes the processes that run this app's jobs, including itself */
 const guarantees = (appAndProcesses: () => { readonly app: JobsApp; readonly processes: readonly Process[] }): void => {
   it('at the same moment: each effect once (invariants 6 and 10)', async () => {
     const { app, processes } = appAndProcesses();
@@ -45,7 +45,7 @@ const guarantees = (appAndProcesses: () => { readonly app: JobsApp; readonly pro
     await expectOneRunner(app, id);
   });
 
-  it('in the midst of a step: whoever comes later is sent away, and the one runner goes on (invariants 6 and 10)', async () => {
+  it('in the middle of a step: the later runner is rejected and the first continues (invariants 6 and 10)', async () => {
     const { app, processes } = appAndProcesses();
     const { there, goOn } = standAt(app, 'start-qdevice.sh');
     const id = await app.onboard();
@@ -58,7 +58,7 @@ const guarantees = (appAndProcesses: () => { readonly app: JobsApp; readonly pro
     await expectOneRunner(app, id);
   });
 
-  it('has one lease, however many come for it at once and whoever was first (invariant 6)', async () => {
+  it('has one lease, however many runners compete for it and whichever is first (invariant 6)', async () => {
     const { app, processes } = appAndProcesses();
     const id = await app.onboard();
     await app.ended(id);
@@ -92,7 +92,7 @@ describe('a job that is delivered to two processes', { timeout: 60_000 }, () => 
     beforeEach(async () => {
       const databaseUrl = server.createDatabase();
       app = await startJobsApp({ app: { config: { databaseUrl } } });
-      // A queue of its own: the two know of each other by the database alone.
+      // A separate queue: the two share only the database.
       other = await startApp({ config: { databaseUrl, kekFile: app.config.kekFile }, clock: app.clock });
       other.ssh.answer = (target, options) => app.hosts.connect(target, options);
     });

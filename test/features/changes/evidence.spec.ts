@@ -13,7 +13,7 @@ interface Command {
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
-/** Computed once more, by other means than the service's own: keys in order, no blanks, one line each. */
+/** Recomputed independently of the service: sorted keys, no whitespace, one line each. */
 const digestOf = (commands: readonly Command[]): string =>
   sha256(
     commands
@@ -42,7 +42,7 @@ describe('the evidence of a job', () => {
 
   const evidence = async (agent = app.admin) => (await agent.get(`/v1/jobs/${jobId}/evidence`).expect(200)).body;
 
-  it('names for each command its login, its script and what came out, and who asked from where', async () => {
+  it('lists the login, script and result of each command, and who requested the job from where', async () => {
     const { askedBy, approvedBy, commands, state } = await evidence();
     expect({ state, approvedBy }).toEqual({ state: 'done', approvedBy: null });
     expect(askedBy).toMatchObject({ kind: 'token', remoteAddress: expect.stringContaining('127.0.0.1') as string });
@@ -56,21 +56,21 @@ describe('the evidence of a job', () => {
     const { body: transcript } = await app.admin.get(`/v1/jobs/${jobId}/transcript?limit=100`).expect(200);
     const short = (transcript.items as { id: string; stdout: string }[]).filter(({ stdout }) => stdout.length < 1_000);
     const shown = new Map((commands as Command[]).map(({ id, stdoutSha256 }) => [id, stdoutSha256]));
-    // Whoever has the output can tell that it is the very one.
+    // Anyone who has the output can verify it.
     for (const { id, stdout } of short) if (!/\uFFFD/u.test(stdout)) expect(shown.get(id)).toBe(sha256(stdout));
   });
 
-  it('is anchored in the audit log with the job’s end', async () => {
+  it('is anchored in the audit log when the job ends', async () => {
     const { commands, sha256: digest } = await evidence();
     expect(digest).toBe(digestOf(commands));
     const { body } = await app.admin.get('/v1/audit/events?kind=job.ended').expect(200);
     const { evidence: anchored } = body.items[0].data;
     expect(anchored.commands).toBeGreaterThan(10);
-    // What is said to hosts after the end, that it is over, is not part of it.
+    // The commands that release the hosts after the job are not included.
     expect(anchored.sha256).toBe(digestOf(commands.slice(0, anchored.commands)));
   });
 
-  it('is another digest as soon as anything of it is another', async () => {
+  it('has a different digest if any part changes', async () => {
     const { commands, sha256: digest } = await evidence();
     const [first, ...others] = commands as Command[];
     if (!first) throw new Error('no commands');
@@ -81,7 +81,7 @@ describe('the evidence of a job', () => {
     expect(digestOf(others)).not.toBe(digest);
   });
 
-  it('names who asked for the campaign that a job is part of, and who approved that, also to the customer', async () => {
+  it('names who requested and who approved the job’s campaign, to the customer too', async () => {
     const path = `/v1/customers/${app.customerId}`;
     await app.admin.patch(path).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
     const [asker, second] = [await app.tokenFor({ scopes: ['operate'] }), await app.tokenFor({ scopes: ['operate'] })];
@@ -97,7 +97,7 @@ describe('the evidence of a job', () => {
     await app.ended(job?.id ?? '');
   });
 
-  it('is nobody else’s', async () => {
+  it('is hidden from other customers', async () => {
     const stranger = await app.customer('A stranger');
     const { agent } = await app.tokenFor({ scopes: ['read'], customerId: stranger });
     await agent.get(`/v1/jobs/${jobId}/evidence`).expect(404);

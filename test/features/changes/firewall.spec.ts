@@ -10,7 +10,7 @@ import { created, type JobsApp } from './jobs-app.ts';
 const NODES = [addressOf(1), addressOf(2)];
 const TRANSLATION = '198.51.100.4';
 const NAMED = '203.0.113.7';
-/** From where the process came that put the firewall; the one that looks comes from another address. */
+/** The source address of the process that installed the firewall. The probing process has a different one. */
 const OTHER_PROCESS = '10.77.0.9';
 
 let app: JobsApp;
@@ -24,7 +24,7 @@ beforeEach(async () => {
 });
 afterEach(() => app.close());
 
-/** The arbiter has nft, by whose rules these reach the port and nobody else. */
+/** The arbiter has nft rules that admit only these addresses to the port. */
 const rulesAdmit = (...addresses: readonly string[]): void => {
   const closed = { match: { op: '==', left: { meta: { key: 'nfproto' } }, right: 'ipv6' } };
   app.hosts.printed.set(ARBITER_ADDRESS, {
@@ -39,7 +39,7 @@ const rulesAdmit = (...addresses: readonly string[]): void => {
   });
 };
 
-/** Whom the rules are told to admit, after a job with these options. */
+/** The admitted addresses after a job with these options. */
 const put = async (options: object = {}): Promise<readonly string[]> => {
   const { arbiterId, admin, hosts } = app;
   const id = await created(admin, '/v1/jobs', { kind: 'firewall', arbiterId, options }, 202);
@@ -49,7 +49,7 @@ const put = async (options: object = {}): Promise<readonly string[]> => {
   return String(call?.payload['PAYLOAD_ADMITTED']).split('\n');
 };
 
-/** The nodes connect through a translation, and then their line is cut. */
+/** The nodes connect through NAT, then their link goes down. */
 const loseTranslatedLine = async (): Promise<void> => {
   app.clock.advance(SECOND_MS);
   await keep(
@@ -66,8 +66,8 @@ const portCheck = async () => {
   return (shown.body as ShownConformance).checks.find(({ code }) => code === 'port_open_to_nodes_only');
 };
 
-describe('a firewall that is put while the line of a customer is down', () => {
-  it('admits the address from which the nodes came last, and conforms', async () => {
+describe('a firewall installed while a customer’s link is down', () => {
+  it('admits the nodes’ last source address, and conforms', async () => {
     await loseTranslatedLine();
     expect(await put()).toEqual([...NODES, TRANSLATION]);
     rulesAdmit(...NODES, TRANSLATION, OTHER_PROCESS);
@@ -75,8 +75,8 @@ describe('a firewall that is put while the line of a customer is down', () => {
   });
 });
 
-describe('an address that a person has named', () => {
-  it('stays admitted when the job is repeated without it, and conforms; it goes when it is taken from the list', async () => {
+describe('an address that a user has named', () => {
+  it('stays admitted when the job is repeated without it, and conforms, until it is removed from the list', async () => {
     expect(await put({ admit: [NAMED] })).toEqual([...NODES, NAMED]);
     expect(await put()).toEqual([...NODES, NAMED]);
     const shown = await app.admin.get(`/v1/arbiters/${app.arbiterId}`).expect(200);
@@ -87,7 +87,7 @@ describe('an address that a person has named', () => {
     expect(await portCheck()).toMatchObject({ result: 'failed', evidence: { admits: [`${NAMED} over IPv4`] } });
   });
 
-  it('is admitted again, and on record, where the job that takes it away is undone', async () => {
+  it('is admitted and recorded again if the job that removes it is undone', async () => {
     await put({ admit: [NAMED] });
     const { arbiterId, admin, hosts } = app;
     hosts.before('put-firewall.sh', () => refusing('firewall_not_put'));

@@ -20,7 +20,7 @@ const release = () => app.admin.delete('/v1/freeze').set('If-Match', '*').expect
 const scripts = () => app.hosts.calls.map(({ script }) => script);
 const devices = () => app.hosts.cluster.nodes.map(({ runsDevice }) => runsDevice);
 
-/** Has the next run of a script on the second node last for ever, and answers once it has begun. */
+/** Makes the next run of a script on the second node hang, and resolves once it has started. */
 const hangIn = (script: string): Promise<void> => {
   const begun = Promise.withResolvers<void>();
   let runs = 0;
@@ -37,7 +37,7 @@ const hangIn = (script: string): Promise<void> => {
   return begun.promise;
 };
 
-/** An onboarding whose script hangs on the second node, cut off by a freeze; and how long that took until it was on record. */
+/** An onboarding whose script hangs on the second node, aborted by a freeze, and how long it took to record that. */
 const frozenIn = async (script: string, stop: () => Promise<unknown> = freeze) => {
   const begun = hangIn(script);
   const id = await app.onboard();
@@ -48,7 +48,7 @@ const frozenIn = async (script: string, stop: () => Promise<unknown> = freeze) =
   return { id, job, tookMs: performance.now() - before };
 };
 
-/** As another instance that shares the database sets it: no word of it reaches this process. */
+/** Sets it as another instance on the same database would, without notifying this process. */
 const freezeElsewhere = async (): Promise<void> => {
   await app.database.write((tx) =>
     tx.manager.update(Freeze, { name: 'service' }, { frozen: true, reason: 'set elsewhere', version: 2 }),
@@ -56,7 +56,7 @@ const freezeElsewhere = async (): Promise<void> => {
 };
 
 describe('a freeze', () => {
-  it('cuts off what runs on hosts and freezes the job within a second (invariant 29)', async () => {
+  it('aborts work on hosts and freezes the job within a second (invariant 29)', async () => {
     const { job, tookMs } = await frozenIn('start-qdevice.sh');
     expect(tookMs).toBeLessThan(1_000);
     expect(job).toMatchObject({ state: 'frozen', finding: { code: 'service_frozen' } });
@@ -72,7 +72,7 @@ describe('a freeze', () => {
     expect(job).toMatchObject({ state: 'frozen', finding: { code: 'service_frozen' } });
   });
 
-  it('lets nothing more begin on any host, and keeps the cluster for the job', async () => {
+  it('lets nothing more begin on any host, and keeps the cluster reserved for the job', async () => {
     const { id } = await frozenIn('start-qdevice.sh');
     const ran = scripts().length;
     await app.umpire.app.get(WorkQueue, { strict: false }).wake(RUN_JOB, id);
@@ -96,7 +96,7 @@ describe('a freeze', () => {
     expect(scripts()).not.toContain('reload.sh');
   });
 
-  it('refuses every new job with 409 and looks at no host for it; a dry run goes on', async () => {
+  it('refuses every new job with 409 without probing a host, but allows a dry run', async () => {
     await freeze();
     const asked = { kind: 'onboard', clusterId: app.clusterId };
     const refused = await app.admin.post('/v1/jobs').send(asked).expect(409);
@@ -112,14 +112,14 @@ describe('a freeze', () => {
     expect(app.hosts.changes).toEqual([]);
   });
 
-  it('that comes while a job is planned refuses it all the same', async () => {
+  it('set while a job is being planned still refuses it', async () => {
     app.hosts.before('gather-arbiter.sh', freezeElsewhere);
     const asked = await app.admin.post('/v1/jobs').send({ kind: 'onboard', clusterId: app.clusterId }).expect(409);
     expect(asked.body).toMatchObject({ code: 'service_frozen' });
     expect(await jobsOnRecord(app)).toBe(0);
   });
 
-  it('leaves a queued job in the queue; released, it goes on by itself', async () => {
+  it('leaves a queued job in the queue, and the job starts after the release', async () => {
     const queue = app.umpire.app.get(WorkQueue, { strict: false });
     const begun = Promise.withResolvers<void>();
     const wake = queue.wake.bind(queue);
@@ -151,7 +151,7 @@ describe('a job that a freeze has stopped', () => {
     expect(await app.job(id)).toMatchObject({ state: 'frozen' });
   });
 
-  it('retried, does what was under way again, goes on to done, and has nothing left to explain', async () => {
+  it('repeats the interrupted steps when retried, ends done, and has no findings left', async () => {
     const { id } = await frozenIn('start-qdevice.sh');
     await release();
     const answer = await app.admin.post(`/v1/jobs/${id}/retry`).expect(202);
@@ -164,7 +164,7 @@ describe('a job that a freeze has stopped', () => {
     expect(devices()).toEqual([true, true]);
   });
 
-  it('told to undo, puts back all that it began and ends undone; what stopped it stays its reason', async () => {
+  it('undoes all started steps on request, ends undone, and keeps the freeze as its reason', async () => {
     const { id } = await frozenIn('start-qdevice.sh');
     await release();
     const answer = await app.admin.post(`/v1/jobs/${id}/undo`).expect(202);
@@ -180,7 +180,7 @@ describe('a job that a freeze has stopped', () => {
     expect(items.map(({ kind }) => kind)).toContain('job.undo-requested');
   });
 
-  it('while it undid goes on undoing, by retry as by undo, and says again why it had turned back', async () => {
+  it('during its undo continues undoing on retry or undo, and reports the original failure again', async () => {
     app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'), SECOND);
     const { id, job } = await frozenIn('stop-qdevice.sh');
     expect(job.steps.map(({ state }) => state)).toContain('undoing');

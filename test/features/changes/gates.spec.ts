@@ -15,28 +15,28 @@ const failedStep = (job: ShownJob) => job.steps.find(({ finding }) => finding !=
 const addressesOf = (calls: readonly Call[], script: string) =>
   calls.filter((call) => call.script === script).map(({ address }) => address);
 
-/** A glance at a node that shows nothing but an editor at work. */
+/** A node probe whose only finding is a running editor. */
 const edited = ({ args, address }: Call) => {
   const { quorum } = app.hosts.cluster.viewOf(app.hosts.cluster.node(address));
   const signs = told('editing /etc/corosync/.corosync.conf.swp\n');
   return told(report({ quorum, hash: told(`${'a'.repeat(64)}  -\n`), signs }, args[0] ?? ''));
 };
 
-describe('before each step that can touch quorum', () => {
+describe('before each step that can affect quorum', () => {
   it('every node is looked at once more, after the step’s intent and before its effect (invariant 2)', async () => {
     await app.ended(await app.onboard());
     const order = app.hosts.calls
       .map(({ script, address }) => `${script} ${address}`)
       .filter((call) => /^(look-gates|reload|start-qdevice)/.test(call));
     const looks = [`look-gates.sh 10.77.1.1`, `look-gates.sh ${SECOND}`];
-    // A device that starts only adds a vote: nothing is asked before it.
+    // Starting a device only adds a vote, so nothing is checked first.
     expect(order).toEqual([
       ...[...looks, 'reload.sh 10.77.1.1'],
       ...['start-qdevice.sh 10.77.1.1', `start-qdevice.sh ${SECOND}`],
     ]);
   });
 
-  it('a gate that is shut fails the step, and the job is undone without that effect (invariants 3 and 12)', async () => {
+  it('a closed gate fails the step, and the job is undone without that effect (invariants 3 and 12)', async () => {
     app.hosts.before('look-gates.sh', edited, SECOND);
     const job = await app.ended(await app.onboard());
     expect(job).toMatchObject({ state: 'undone', finding: { code: 'configs_differ' } });
@@ -45,7 +45,7 @@ describe('before each step that can touch quorum', () => {
     expect(app.hosts.cluster.nodes.map(({ runningVersion }) => runningVersion)).toEqual(['7', '7']);
   });
 
-  it('a gate that opens again by itself stops nothing: a membership that forms shows what does not last', async () => {
+  it('a gate that reopens on its own stops nothing, since a forming membership shows transient states', async () => {
     let looks = 0;
     app.hosts.before('look-gates.sh', (call) => ((looks += 1) === 1 ? edited(call) : undefined), SECOND);
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
@@ -64,7 +64,7 @@ describe('before each step that can touch quorum', () => {
 });
 
 describe('before the undo of a device’s start', () => {
-  it('its node is looked at, and where quorum needs the device the job freezes instead (invariants 2 and 4)', async () => {
+  it('its node is probed, and if quorum needs the device the job freezes instead (invariants 2 and 4)', async () => {
     app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'), SECOND);
     let undoing = false;
     app.hosts.before('look-gates.sh', (call) => {
@@ -81,7 +81,7 @@ describe('before the undo of a device’s start', () => {
 });
 
 describe('the reload that an undo needs', () => {
-  it('is refused on the node where votes are missing: the job freezes, and a retry ends it once they are back (invariants 4 and 9)', async () => {
+  it('is refused on the node if votes are missing: the job freezes, and a retry finishes it once they are back (invariants 4 and 9)', async () => {
     app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'), SECOND);
     let reloads = 0;
     app.hosts.before('reload.sh', () => ((reloads += 1) === 1 ? undefined : refusing('votes_missing')));
@@ -97,7 +97,7 @@ describe('the reload that an undo needs', () => {
 });
 
 describe('the mark that a job leaves on its hosts', () => {
-  it('names this installation, the same in each command, and is taken away at the job’s end', async () => {
+  it('names this installation, the same in each command, and is removed when the job ends', async () => {
     await app.ended(await app.onboard());
     const installations = new Set(app.hosts.changes.map(({ args }) => args[2]));
     expect(installations.size).toBe(1);
@@ -109,14 +109,14 @@ describe('the mark that a job leaves on its hosts', () => {
     expect(app.hosts.calls.at(-1)?.script).toMatch(/^(leave|look-)/);
   });
 
-  it('stays where a job froze: a person must come first', async () => {
+  it('stays if the job froze, until an operator steps in', async () => {
     app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'), SECOND);
     app.hosts.before('stop-qdevice.sh', () => refusing('votes_missing'), SECOND);
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'frozen' });
     expect(addressesOf(app.hosts.calls, 'leave.sh')).toEqual([]);
   }, 60_000);
 
-  it('keeps no job from its end when a host does not answer any more', async () => {
+  it('does not keep a job from ending when a host stops answering', async () => {
     app.hosts.before('leave.sh', () => refusing('change_in_progress'));
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done', finding: null });
   });

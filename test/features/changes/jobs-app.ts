@@ -9,7 +9,7 @@ import { FakeHosts } from '../fake-hosts.ts';
 
 export const FINGERPRINT = `SHA256:${'A'.repeat(43)}`;
 
-/** A job as the API shows it, as far as tests look. */
+/** The fields of a job in the API that tests use. */
 export interface ShownJob {
   readonly id: string;
   readonly state: string;
@@ -25,18 +25,18 @@ export interface ShownJob {
   }[];
 }
 
-/** The service with one arbiter and one registered cluster, on hosts in the test's hand. */
+/** The service with one arbiter and one registered cluster, on fake hosts. */
 export interface JobsApp extends TestApp {
   readonly hosts: FakeHosts;
   readonly customerId: string;
   readonly credentialId: string;
   readonly arbiterId: string;
   readonly clusterId: string;
-  /** Asks for an onboarding, and answers its id. */
+  /** Requests an onboarding and returns its id. */
   onboard(): Promise<string>;
-  /** Asks for an offboarding, and answers its id. */
+  /** Requests an offboarding and returns its id. */
   offboard(options?: object): Promise<string>;
-  /** Asks for new certificates of the cluster's nodes, or of the arbiter, and answers the job's id. */
+  /** Requests new certificates for the cluster's nodes or the arbiter, and returns the job's id. */
   rotate(options?: object): Promise<string>;
   rotateServer(): Promise<string>;
   job(id: string): Promise<ShownJob>;
@@ -50,11 +50,11 @@ export interface JobsApp extends TestApp {
 
 export interface Wishes {
   readonly nodeCount?: number;
-  /** Whether the arbiter is taken for prepared. */
+  /** Whether the arbiter is recorded as prepared. */
   readonly prepared?: boolean;
-  /** Whether a person vouched for the host keys. */
+  /** Whether the host keys are confirmed. */
   readonly confirmed?: boolean;
-  /** How the service is started, and by whom where it is on another database. */
+  /** Start options, and the start function to use for another database. */
   readonly app?: TestOptions;
   readonly start?: (options: TestOptions) => Promise<TestApp>;
 }
@@ -117,7 +117,7 @@ export const created = async (agent: Agent, path: string, body: object, status =
   return (answer.body as { id: string }).id;
 };
 
-/** Asks again and again until the answer is good. */
+/** Polls until the result is acceptable. */
 export const eventually = async <T>(ask: () => Promise<T>, isGood: (value: T) => boolean): Promise<T> => {
   const until = performance.now() + PATIENCE_MS;
   for (;;) {
@@ -128,7 +128,7 @@ export const eventually = async <T>(ask: () => Promise<T>, isGood: (value: T) =>
   }
 };
 
-/** As a prepare-arbiter job would leave it on record. */
+/** Records what a prepare-arbiter job would. */
 export const takeForPrepared = async (app: TestApp, arbiterId: string): Promise<void> => {
   const arbiters = app.umpire.app.get(ArbitersStore, { strict: false });
   const [instance] = await arbiters.instancesOf(app.database.read, EVERYTHING, arbiterId);
@@ -136,7 +136,7 @@ export const takeForPrepared = async (app: TestApp, arbiterId: string): Promise<
   await app.database.write((tx) => arbiters.updateInstance(tx, { ...instance, state: 'prepared' }));
 };
 
-/** How many jobs there are on record. */
+/** The number of stored jobs. */
 export const jobsOnRecord = (app: TestApp): Promise<number> => app.database.read.manager.count(Job);
 
 /** Every change of an onboarding was made on each node exactly once; only the first node reloads. */

@@ -8,7 +8,7 @@ import type { Session } from '../../../src/platform/database/database.ts';
 const LEASE: Lease = { subject: 'cluster-1', jobId: 'j', holder: 'h', fence: 1, expiresAt: instant(0) };
 const SESSION = {} as Session;
 
-/** Leases in a database that a test takes away and gives back. */
+/** Leases in a database that a test can take offline. */
 class Rows implements LeaseRows {
   answer: () => Promise<void> = () => Promise.resolve();
   renewals = 0;
@@ -46,8 +46,8 @@ afterEach(async () => {
 
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 
-describe('the keeper of a lease', () => {
-  it('renews it for as long as the work lasts, and gives it back afterwards', async () => {
+describe('the lease keeper', () => {
+  it('renews the lease while the work lasts, and releases it afterwards', async () => {
     await pass(100 * LEASE_MS);
     expect(rows.renewals).toBe((100 * LEASE_MS) / RENEW_MS);
     expect(keeper.signal.aborted).toBe(false);
@@ -82,7 +82,7 @@ describe('the keeper of a lease', () => {
     await late[Symbol.asyncDispose]();
   });
 
-  it('bears a database that is away for less', async () => {
+  it('tolerates a shorter database outage', async () => {
     rows.answer = away;
     await pass(LEASE_MS - 1);
     rows.answer = () => Promise.resolve();
@@ -90,7 +90,7 @@ describe('the keeper of a lease', () => {
     expect(keeper.signal.aborted).toBe(false);
   });
 
-  it('does not take a renewal that comes too late for a good one', async () => {
+  it('does not accept a renewal that arrives too late', async () => {
     const slow = Promise.withResolvers<void>();
     rows.answer = () => slow.promise;
     await pass(LEASE_MS);
@@ -102,20 +102,20 @@ describe('the keeper of a lease', () => {
     expect(rows.released).toBe(false);
   });
 
-  it('refuses a runner that wakes from a long pause before any timer has rung (invariant 11)', async () => {
+  it('refuses a runner that wakes from a long pause before any timer has fired (invariant 11)', async () => {
     const asleep = new LeaseKeeper(rows, LEASE, performance.now() - LEASE_MS);
     await expect(asleep.demand(SESSION)).rejects.toBeInstanceOf(LeaseLost);
     expect(asleep.signal.aborted).toBe(true);
     await asleep[Symbol.asyncDispose]();
   });
 
-  it('stops all work as soon as anybody who asks is told that it is lost', async () => {
+  it('stops all work as soon as any check finds the lease lost', async () => {
     rows.answer = () => Promise.reject(new LeaseLost('cluster-1'));
     await expect(keeper.demand(SESSION)).rejects.toBeInstanceOf(LeaseLost);
     expect(keeper.signal.aborted).toBe(true);
   });
 
-  it('hands on, at a demand, that the database cannot be asked, and keeps the lease', async () => {
+  it('passes a database error on to an explicit check, and keeps the lease', async () => {
     rows.answer = away;
     await expect(keeper.demand(SESSION)).rejects.toThrow('the database is away');
     expect(keeper.signal.aborted).toBe(false);

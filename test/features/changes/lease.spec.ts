@@ -29,7 +29,7 @@ const CHANGES = [
   'forget-packages.sh',
 ];
 
-/** What is committed at the moment in which a host is about to change: the step under way, and the audit of its intent. */
+/** What is committed when a host is about to change: the step under way, and the audit of its intent. */
 const onRecordBefore = async ({ address }: Call): Promise<string> => {
   const { manager } = app.database.read;
   const { items } = (await app.admin.get('/v1/jobs').expect(200)).body as { items: { id: string }[] };
@@ -66,7 +66,7 @@ describe('before a host is changed', () => {
   });
 });
 
-/** Until no runner of this process has a job in hand any more. */
+/** Waits until no runner in this process is working on a job. */
 const untilNobodyWorks = () =>
   eventually(
     () => app.umpire.app.get(WorkQueue, { strict: false }).counts(),
@@ -74,8 +74,8 @@ const untilNobodyWorks = () =>
       counts.ok && counts.value.some(({ name, active, waiting }) => name === RUN_JOB && active + waiting === 0),
   );
 
-describe('a runner whose lease went to another', () => {
-  /** Gives the cluster's lease to another runner, as one would take it that found it expired. */
+describe('a runner whose lease was taken over', () => {
+  /** Gives the cluster's lease to another runner, as if that one had found it expired. */
   const takeLease = async (): Promise<void> => {
     const subject = `cluster-${app.clusterId}`;
     await app.database.write(async (tx) => {
@@ -93,7 +93,7 @@ describe('a runner whose lease went to another', () => {
     });
     const id = await app.onboard();
     await untilNobodyWorks();
-    // The two writes of one stage are side by side: both were under way.
+    // The two writes of one stage are concurrent, so both had started.
     expect(app.hosts.changes.length).toBeLessThanOrEqual(after + 1);
     expect(app.hosts.calls.map(({ script }) => script)).not.toContain('reload.sh');
     const steps = await app.stepsOnRecord(id);
@@ -104,7 +104,7 @@ describe('a runner whose lease went to another', () => {
     expect(await app.job(id)).toMatchObject({ state: 'running' });
   });
 
-  it('is followed, once that lease has expired too, by one that goes on from the journal under a higher number (invariant 8)', async () => {
+  it('is followed, once that lease has expired too, by one that resumes from the journal under a higher number (invariant 8)', async () => {
     let isTaken = false;
     app.hosts.before('reload.sh', async () => {
       if (!isTaken) await takeLease();
@@ -125,7 +125,7 @@ describe('a runner whose lease went to another', () => {
     expect(number).toBeGreaterThan(Number(app.hosts.changes[before - 1]?.args[1]) + 1);
   });
 
-  it('finds the new number on every host of the job before its successor does anything else; a host that is away is no obstacle', async () => {
+  it('is fenced off on every host before its successor does anything else; an offline host does not block this', async () => {
     let isTaken = false;
     app.hosts.before('reload.sh', async () => {
       if (!isTaken) await takeLease();
@@ -153,7 +153,7 @@ describe('a runner whose lease went to another', () => {
     expect(audit.map(({ data }) => data)).toEqual([{ jobId: id, jobKind: 'onboard', fence }]);
   });
 
-  it('lets go of a script that would never end once the next renewal is refused (invariant 11)', async () => {
+  it('aborts a hung script once the next renewal is refused (invariant 11)', async () => {
     app.hosts.before('install-certificates.sh', async ({ address }) => {
       if (address === '10.77.1.1') return undefined;
       await takeLease();

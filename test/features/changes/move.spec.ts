@@ -19,14 +19,14 @@ afterEach(() => app.close());
 const move = (to: 'own' | 'shared' = 'own') =>
   created(app.admin, '/v1/jobs', { kind: 'move', clusterId: app.clusterId, options: { to } }, 202);
 const devices = () => app.hosts.cluster.nodes.map(({ runsDevice, instance }) => (runsDevice ? instance : null));
-/** Switches the second node off when a script comes to it, or to another host. */
+/** Switches the second node off when a script runs on it, or on another host. */
 const dieAt = (script: string, address: string) =>
   app.hosts.before(script, () => void app.hosts.cluster.down.add(2), address);
 const stateOf = (job: ShownJob, name: string) =>
   job.steps.filter((step) => step.name === name).map(({ state }) => state);
 
 describe('a move', () => {
-  it('stops every device before one asks the other instance: never do two vote for one cluster', async () => {
+  it('stops every device before any connects to the other instance, so two never vote for one cluster', async () => {
     const asked: (readonly (string | null)[])[] = [];
     app.hosts.before('start-qdevice.sh', () => void asked.push(devices()));
     expect(await app.ended(await move())).toMatchObject({ state: 'done' });
@@ -34,7 +34,7 @@ describe('a move', () => {
     expect(devices()).toEqual([String(own.port), String(own.port)]);
   });
 
-  it('touches no device where a node has no way to the new port, and says what to open', async () => {
+  it('touches no device if a node cannot reach the new port, and says what to open', async () => {
     const before = app.hosts.changes.length;
     const closed = ({ args }: Call) =>
       args.includes(String(own.port)) ? told(`failed\nno connection to 10.77.0.2:${own.port}: timed out\n`) : undefined;
@@ -46,7 +46,7 @@ describe('a move', () => {
     expect([...scripts]).toEqual(['request-key.sh', 'complete-database.sh', 'remove-certificates.sh']);
   });
 
-  it('that cannot go on has every device ask the old instance again', async () => {
+  it('that cannot continue points every device back at the old instance', async () => {
     app.hosts.before('start-qdevice.sh', () => (devices().includes('stock') ? undefined : refusing('vote_not_cast')));
     app.hosts.before('remove-certificates.sh', () => app.hosts.leave('start-qdevice.sh'));
     expect(await app.ended(await move())).toMatchObject({ state: 'undone', finding: { code: 'vote_not_cast' } });
@@ -54,7 +54,7 @@ describe('a move', () => {
   });
 });
 
-describe('a node that dies in the midst of a move leaves the other its vote, of', () => {
+describe('if a node dies during a move, the other keeps its vote from', () => {
   it.each([
     ['the old instance, before its own device has stopped', 'stop-qdevice.sh', SECOND],
     ['the old instance, before corosync runs the new configuration', 'reload.sh', FIRST],
@@ -90,12 +90,12 @@ describe('a node that dies in the midst of a move leaves the other its vote, of'
   };
 });
 
-describe('both qnetd of a move are held until its end', () => {
+describe('both qnetd instances are reserved until a move ends', () => {
   const retire = () =>
     app.admin
       .post('/v1/jobs')
       .send({ kind: 'retire-instance', arbiterId: app.arbiterId, options: { customerId: app.customerId } });
-  /** Asks for the end of the customer's own instance in the midst of a move. */
+  /** Requests the retirement of the customer's own instance during a move. */
   const retiredDuring = async (script: string, to: 'own' | 'shared') => {
     let answer = { status: 0, code: '' };
     app.hosts.before(script, async () => {
@@ -108,11 +108,11 @@ describe('both qnetd of a move are held until its end', () => {
     return answer;
   };
 
-  it('the one that is to serve the cluster, before it does', async () => {
+  it('the target, before it serves the cluster', async () => {
     expect(await retiredDuring('stop-qdevice.sh', 'own')).toEqual({ status: 409, code: 'change_in_progress' });
   });
 
-  it('the one that has served it, while there is a way back', async () => {
+  it('the source, while the move can still be undone', async () => {
     await app.ended(await move());
     expect(await retiredDuring('start-qdevice.sh', 'shared')).toEqual({ status: 409, code: 'change_in_progress' });
     await retire().expect(202);

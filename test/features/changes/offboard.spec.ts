@@ -41,7 +41,7 @@ const changes = () => app.hosts.changes.map(({ address, script }) => `${address}
 
 describe('an offboarding', () => {
   it.each([2, 3, 4])(
-    'of %i nodes ends done: the text of before under a higher version, no device, no database, certificates revoked (invariants 9, 27)',
+    'of %i nodes ends done: the original text under a higher version, no device, no database, certificates revoked (invariants 9, 27)',
     async (nodeCount) => {
       await onboarded({ nodeCount });
       await putState(app, app, 'ok');
@@ -78,21 +78,21 @@ describe('an offboarding', () => {
     expect(scripts.lastIndexOf('set-aside-database.sh')).toBeLessThan(scripts.indexOf('delete-database.sh'));
   });
 
-  it('shows each node’s certificate to the arbiter before and after, and then passes nothing on', async () => {
+  it('tests each node’s certificate against the arbiter before and after, and reports no warnings', async () => {
     await onboarded();
     const job = await app.ended(await app.offboard());
     expect(app.hosts.calls.filter(({ script }) => script === 'try-certificate.sh')).toHaveLength(4);
     expect(stepsNamed(job, 'prove-refusal').map(({ finding }) => finding)).toEqual([null, null]);
   });
 
-  it('keeps the packages, unless their removal is asked for', async () => {
+  it('keeps the packages, unless their removal is requested', async () => {
     await onboarded();
     await app.ended(await app.offboard());
     expect(changes().filter((change) => change.endsWith('purge-packages.sh'))).toEqual([]);
     expect(app.hosts.cluster.nodes[0]?.packages).toContain('corosync-qdevice');
   });
 
-  it('removes those that an onboarding brought, also when one before the last did', async () => {
+  it('removes the packages that an onboarding installed, even an earlier one', async () => {
     await onboarded();
     await app.ended(await app.offboard());
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
@@ -108,7 +108,7 @@ describe('an offboarding', () => {
     expect((await certificateStates()).toSorted()).toEqual(['installed', 'installed', 'revoked', 'revoked']);
   });
 
-  it('is refused where there is nothing to take away, and where the device is somebody else’s', async () => {
+  it('is refused if there is no device, or the device is not managed by Umpire', async () => {
     app = await startJobsApp();
     expect(await refusedCodes({})).toContain('not_onboarded');
     await app.ended(await app.onboard());
@@ -123,7 +123,7 @@ describe('an offboarding', () => {
 describe('an offboarding whose arbiter is gone for good', () => {
   const gone = { arbiterGone: true };
 
-  it('takes the device away and asks that host for nothing', async () => {
+  it('removes the device without contacting that host', async () => {
     await onboarded();
     expect(await refusedCodes(gone)).toEqual(['arbiter_not_gone']);
     app.hosts.cluster.arbiterIsDown = true;
@@ -134,7 +134,7 @@ describe('an offboarding whose arbiter is gone for good', () => {
     expect(await cluster()).toMatchObject({ state: 'registered', device: null });
   });
 
-  it('has the devices run again when it is undone, though they have no vote to cast', async () => {
+  it('restarts the devices when it is undone, though they have no vote to cast', async () => {
     await onboarded();
     app.hosts.cluster.arbiterIsDown = true;
     app.hosts.before('stop-qdevice.sh', () => refusing('qdevice_not_stopped'), SECOND);
@@ -147,7 +147,7 @@ describe('an offboarding whose arbiter is gone for good', () => {
   });
 });
 
-describe('an offboarding of which a step fails', () => {
+describe('an offboarding with a failing step', () => {
   it.each(['hold-qdevice.sh', 'write-config.sh', 'reload.sh', 'stop-qdevice.sh', 'set-aside-database.sh'])(
     'at %s on the last node puts everything back and ends undone (invariants 1, 9)',
     async (script) => {
@@ -177,7 +177,7 @@ describe('an offboarding of which a step fails', () => {
     },
   );
 
-  it('because the arbiter goes on taking a certificate: everything is put back (invariant 27)', async () => {
+  it('because the arbiter still accepts a certificate: everything is put back (invariant 27)', async () => {
     await onboarded();
     app.hosts.before('try-certificate.sh', () => ({ exitCode: 0, stdout: 'accepted\n', stderr: '' }));
     expect(await app.ended(await app.offboard())).toMatchObject({
@@ -188,7 +188,7 @@ describe('an offboarding of which a step fails', () => {
     expect(app.hosts.cluster.nodes.map(({ runsDevice }) => runsDevice)).toEqual([true, true]);
   });
 
-  it('only in the proof goes on, and says that nothing is proven', async () => {
+  it('in the proof alone continues, and reports that nothing was proven', async () => {
     await onboarded();
     app.hosts.before('try-certificate.sh', () => ({ exitCode: 0, stdout: 'failed\nno connection\n', stderr: '' }));
     const job = await app.ended(await app.offboard());
@@ -217,7 +217,7 @@ describe('past the point of no return', () => {
     expect(answers).toEqual([409, 409]);
   });
 
-  it('what a node does not let be taken stays on record, is told, and is taken by the next offboarding', async () => {
+  it('what cannot be removed from a node is recorded, reported, and removed by the next offboarding', async () => {
     await onboarded();
     app.hosts.before(
       'delete-database.sh',
@@ -245,8 +245,8 @@ describe('past the point of no return', () => {
   });
 });
 
-describe('an offboarding with a node that is dead', () => {
-  it('does not contact it, and remembers what it keeps', async () => {
+describe('an offboarding with a dead node', () => {
+  it('does not contact it, and records what is left on it', async () => {
     await onboarded({ nodeCount: 4 });
     const dead = (await cluster()).nodes[3];
     app.hosts.cluster.down.add(4);
@@ -263,7 +263,7 @@ describe('an offboarding with a node that is dead', () => {
     expect(await certificateStates()).toEqual(Array(4).fill('revoked'));
   });
 
-  it('of two says which votes are missing, and what to do', async () => {
+  it('out of two says which votes are missing, and what to do', async () => {
     await onboarded();
     const dead = (await cluster()).nodes[1];
     app.hosts.cluster.down.add(2);

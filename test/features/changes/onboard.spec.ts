@@ -57,7 +57,7 @@ describe('an onboarding', () => {
     expect(scripts.filter((script) => script === 'reload.sh')).toHaveLength(1);
   });
 
-  it('shows on each changing script whose right it is: the cluster’s lease and its fencing number (invariant 6)', async () => {
+  it('passes the cluster’s lease and fencing number to each changing script (invariant 6)', async () => {
     await start();
     await app.ended(await app.onboard());
     expect(app.hosts.changes.length).toBeGreaterThan(8);
@@ -78,7 +78,7 @@ describe('an onboarding', () => {
     expect(JSON.stringify(items)).not.toMatch(/PRIVATE KEY/);
   });
 
-  it('issues one certificate a node, and marks them installed once it is done', async () => {
+  it('issues one certificate per node, and marks them installed once it is done', async () => {
     await start();
     const id = await app.onboard();
     await app.ended(id);
@@ -103,7 +103,7 @@ describe('an onboarding', () => {
     expect(await app.ended(verify.body.id as string)).toMatchObject({ state: 'done' });
   });
 
-  it('takes a step up again when the connection broke under it, and says how often it tried', async () => {
+  it('retries a step after a broken connection, and reports the number of attempts', async () => {
     await start();
     let broken = 0;
     app.hosts.before('request-key.sh', async () => {
@@ -124,7 +124,7 @@ describe('an onboarding', () => {
 });
 
 describe('the audit log of an onboarding', () => {
-  it('tells who asked, each step before it was done, each certificate before it was signed, and the end (invariant 22)', async () => {
+  it('records the requester, each step before it was done, each certificate before it was signed, and the end (invariant 22)', async () => {
     await start();
     const id = await app.onboard();
     const { steps } = await app.ended(id);

@@ -10,13 +10,13 @@ afterEach(() => app.close());
 const ask = (kind: string) =>
   app.admin.post('/v1/jobs').set('Idempotency-Key', `the ${kind}`).send({ kind, clusterId: app.clusterId });
 
-/** Leaves the key as a death between the job's commit and its answer does: claimed, and without an answer. */
+/** Leaves the key as a crash between the job's commit and its answer does: claimed, and without an answer. */
 const dieBeforeTheAnswer = () =>
   vi
     .spyOn(app.umpire.app.get(IdempotencyStore, { strict: false }), 'remember')
     .mockRejectedValueOnce(new Error('the process died here'));
 
-it('a POST whose service died after the commit and before the answer gets the same job, also when it has ended (invariant 24)', async () => {
+it('a POST whose service died between the commit and the answer gets the same job, also when it has ended (invariant 24)', async () => {
   app = await startJobsApp();
   dieBeforeTheAnswer();
   await ask('onboard').expect(500);
@@ -31,7 +31,7 @@ it('a POST whose service died after the commit and before the answer gets the sa
   expect((await ask('onboard').expect(202)).text).toBe(again.text);
 });
 
-it('a second job is not made even where nothing else would stand in its way: a verification changes nothing', async () => {
+it('no second job is created even if nothing else prevents it, as with a read-only verification', async () => {
   app = await startJobsApp();
   await app.ended(await app.onboard());
   dieBeforeTheAnswer();
@@ -41,7 +41,7 @@ it('a second job is not made even where nothing else would stand in its way: a v
   expect(await jobsOnRecord(app)).toBe(2);
 });
 
-it('a first try that was only slow, while a second one took over, answers with the one job as well', async () => {
+it('a slow first attempt that a second one took over returns the same job', async () => {
   app = await startJobsApp();
   const { promise: goOn, resolve: letGo } = Promise.withResolvers<void>();
   app.hosts.before('gather-node.sh', () => goOn);

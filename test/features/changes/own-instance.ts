@@ -5,7 +5,7 @@ import { theJob } from '../../../src/kernel/actor.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import type { TestApp } from '../app.ts';
 
-/** Gives a customer its own instance, as a prepare-arbiter job would leave it on record. */
+/** Gives a customer its own instance, as a prepare-arbiter job would record it. */
 export const takeOwnForPrepared = async (
   { umpire, database }: TestApp,
   arbiterId: string,

@@ -16,7 +16,7 @@ const HEALTHY = {
   space: told('Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sda 9999999 1 9999998 1% /\n'),
 };
 
-/** The arbiter as it shows itself, instead of the prepared one of these hosts. */
+/** Overrides what the arbiter reports; by default it is prepared. */
 const shows = (sections: object): void =>
   app.hosts.before('gather-arbiter.sh', ({ args }) =>
     told(report({ ...HEALTHY, clock: told(`${app.clock.now()}\n`), ...sections }, args[0] ?? '')),
@@ -30,7 +30,7 @@ const plan = async () =>
   ).body;
 
 describe('the plan to prepare an arbiter', () => {
-  it('installs what is missing, proves qnetd from outside, and writes down last that it serves', async () => {
+  it('installs what is missing, tests qnetd from outside, and finally records it as serving', async () => {
     app = await startJobsApp({ prepared: false });
     shows({});
     const { steps, allowed, quorum } = await plan();
@@ -48,7 +48,7 @@ describe('the plan to prepare an arbiter', () => {
     expect(app.hosts.changes).toEqual([]);
   });
 
-  it('installs nothing where the packages are there', async () => {
+  it('installs nothing if the packages are present', async () => {
     app = await startJobsApp({ prepared: false });
     shows({ packages: told('corosync-qnetd installed 3.0.3-1\nlibnss3-tools installed 2:3.87\n') });
     const names = (await plan()).steps.map(({ name }: { name: string }) => name);
@@ -56,7 +56,7 @@ describe('the plan to prepare an arbiter', () => {
     expect(names).not.toContain('forget-packages');
   });
 
-  it('has a new database refuse what was revoked before qnetd reads it (invariant 27)', async () => {
+  it('adds existing revocations to a new database before qnetd reads it (invariant 27)', async () => {
     app = await startJobsApp();
     await app.ended(await app.onboard());
     await app.ended(await app.offboard());
@@ -68,7 +68,7 @@ describe('the plan to prepare an arbiter', () => {
     ]);
   });
 
-  it('is empty, and says so, for one that is prepared and serves with what is ours', async () => {
+  it('is empty, and says so, if the arbiter is already prepared and runs with our setup', async () => {
     app = await startJobsApp();
     expect(await plan()).toMatchObject({
       allowed: true,

@@ -7,7 +7,7 @@ import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 
 type Work = StepWork<{ address: string; port: number; clusterName: string }, Trial>;
 
-/** Undoes the proof on a node whose trials end so, one after another. @returns how many were made */
+/** Undoes the proof on a node whose attempts have these outcomes, in order. @returns the number of attempts */
 const undo = async (before: Trial | null, ...printed: readonly (string | Error)[]): Promise<number> => {
   let tries = 0;
   const wait = (): Promise<string> => {
@@ -46,11 +46,11 @@ describe('a certificate that was accepted before, and is trusted again', () => {
     });
   });
 
-  it('is waited for while qnetd still goes by a list that was withdrawn', async () => {
+  it('is waited for while qnetd still uses a withdrawn list', async () => {
     expect(await undo(ACCEPTED, LISTED, LISTED, 'accepted\n')).toBe(3);
   });
 
-  it('is left unproven where the trial comes to no end, or the node is away', async () => {
+  it('is left unproven if the test does not finish or the node is offline', async () => {
     expect(await undo(ACCEPTED, 'failed\nno connection to 10.77.0.2:5403\n')).toBe(1);
     expect(await undo(ACCEPTED, new SshFailure('ssh_connect_timeout', '10.77.1.1' as never))).toBe(1);
   });

@@ -39,7 +39,7 @@ const guarantees = (): void => {
     return app.onboard();
   };
 
-  it('is flushed in the middle of a job: the job goes on to its end by itself, and does nothing twice', async () => {
+  it('is flushed in the middle of a job: the job still finishes, and does nothing twice', async () => {
     await start();
     const id = await during(async () => {
       await redis.flushAll();
@@ -51,7 +51,7 @@ const guarantees = (): void => {
     expect(await jobsOnRecord(app)).toBe(1);
   });
 
-  it('is away for ten seconds in the middle of a job, and comes back empty: jobs end, new ones are taken, reads go on', async () => {
+  it('is down for ten seconds in the middle of a job, and comes back empty: jobs end, new ones are accepted, reads still work', async () => {
     await start();
     const id = await during(async () => {
       await redis.away();
@@ -71,7 +71,7 @@ const guarantees = (): void => {
     expect(await app.ended(next)).toMatchObject({ state: 'done' });
   });
 
-  it('is full: a job is taken all the same, reads go on, and it runs when there is room again', async () => {
+  it('is full: reads still work, and a job is accepted and runs once there is room', async () => {
     await start();
     await redis.fill();
     const id = await app.onboard();
@@ -95,7 +95,7 @@ const guarantees = (): void => {
     expectOnce(app.hosts);
   });
 
-  it('loses the wake of a job: within a minute the sweep’s own timer finds the job, though the queue has lost every schedule', async () => {
+  it('loses a job’s wake-up: within a minute the sweep’s own timer finds the job, though the queue has lost every schedule', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     await start();
     await redis.away();

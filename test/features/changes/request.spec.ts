@@ -5,7 +5,7 @@ import { created, jobsOnRecord, startJobsApp, type JobsApp, type Wishes } from '
 
 const ABSENT = '01900000-0000-7000-8000-000000000000';
 
-describe('a job that is asked for', () => {
+describe('a job request', () => {
   let app: JobsApp;
   const start = async (wishes: Wishes = {}) => (app = await startJobsApp(wishes));
   afterEach(() => app.close());
@@ -15,7 +15,7 @@ describe('a job that is asked for', () => {
   const codesOf = ({ body }: { body: { findings?: { code: string }[] } }) =>
     (body.findings ?? []).map(({ code }) => code);
 
-  it('answers 202 with itself and where it stands, and its steps still to come', async () => {
+  it('returns 202 with the job, its location and its pending steps', async () => {
     await start();
     const { body, headers } = await onboard().expect(202);
     expect(headers['location']).toBe(`/v1/jobs/${body.id}`);
@@ -29,7 +29,7 @@ describe('a job that is asked for', () => {
     await app.ended(body.id as string);
   });
 
-  it('as a dry run answers 200 with the plan, touches nothing and leaves nothing on record', async () => {
+  it('as a dry run answers 200 with the plan, touches nothing and stores nothing', async () => {
     await start();
     const { body } = await onboard({ dryRun: true }).expect(200);
     expect(body).toMatchObject({ allowed: true, quorum: { after: { expectedVotes: 3, quorum: 2, qdeviceVotes: 1 } } });
@@ -61,7 +61,7 @@ describe('a job that is asked for', () => {
     expect(await jobsOnRecord(app)).toBe(0);
   });
 
-  it('is refused when a look ended half-way, for what is missing may be what speaks against it', async () => {
+  it('is refused if a probe was cut short, since the missing part could hide a problem', async () => {
     await start();
     app.hosts.before('gather-node.sh', () => ({ exitCode: 143, stdout: '', stderr: 'Terminated\n' }), '10.77.1.1');
     expect(codesOf(await onboard().expect(409))).toContain('command_failed');
@@ -80,7 +80,7 @@ describe('a job that is asked for', () => {
     expect(codesOf(await onboard().expect(409))).toContain('arbiter_not_prepared');
   });
 
-  it('is accepted again once what stood against it is gone', async () => {
+  it('is accepted once the obstacle is removed', async () => {
     await start();
     app.hosts.before('gather-node.sh', () => refusing('look_failed'));
     await onboard().expect(409);
@@ -102,12 +102,12 @@ describe('a job that is asked for', () => {
       'unknown_field',
     ],
     [
-      'an option of another type',
+      'an option of the wrong type',
       () => ({ kind: 'onboard', clusterId: app.clusterId, options: { acceptOddNodeRisk: 'yes' } }),
       'invalid_field',
     ],
-    ['a field that nobody knows', () => ({ kind: 'onboard', clusterId: app.clusterId, dryrun: true }), 'unknown_field'],
-    ['a kind that nobody knows', () => ({ kind: 'format', clusterId: app.clusterId }), 'invalid_field'],
+    ['an unknown field', () => ({ kind: 'onboard', clusterId: app.clusterId, dryrun: true }), 'unknown_field'],
+    ['an unknown kind', () => ({ kind: 'format', clusterId: app.clusterId }), 'invalid_field'],
     [
       'two targets at once',
       () => ({ kind: 'onboard', clusterId: app.clusterId, arbiterId: app.arbiterId }),
@@ -121,7 +121,7 @@ describe('a job that is asked for', () => {
     expect(app.hosts.calls).toEqual([]);
   });
 
-  it('is refused with 404 for a cluster or an arbiter that is not there', async () => {
+  it('is refused with 404 for a cluster or an arbiter that does not exist', async () => {
     await start();
     await ask({ kind: 'onboard', clusterId: ABSENT }).expect(404);
     await ask({ kind: 'prepare-arbiter', arbiterId: ABSENT }).expect(404);
@@ -132,7 +132,7 @@ describe('a job that is asked for', () => {
     expect(codesOf(await ask({ kind: 'verify', clusterId: app.clusterId }).expect(409))).toEqual(['not_onboarded']);
   });
 
-  it('is one change of a cluster at a time; of two that are asked at once one is told of the other (invariant 6)', async () => {
+  it('is one change of a cluster at a time; of two concurrent requests, one is refused and names the other (invariant 6)', async () => {
     await start();
     const answers = await Promise.all([onboard(), onboard(), onboard()]);
     expect(answers.map(({ status }) => status).toSorted()).toEqual([202, 409, 409]);
@@ -161,7 +161,7 @@ describe('a job that is asked for', () => {
   });
 });
 
-describe('the jobs on record', () => {
+describe('stored jobs', () => {
   let app: JobsApp;
   let stranger: Agent;
   let owner: Agent;
@@ -189,7 +189,7 @@ describe('the jobs on record', () => {
     expect(items[0]).not.toHaveProperty('steps');
   });
 
-  it('are found by kind, state, cluster and arbiter', async () => {
+  it('can be filtered by kind, state, cluster and arbiter', async () => {
     expect(await ids('?kind=verify')).toEqual([second]);
     expect(await ids('?state=done')).toEqual([second, first]);
     expect(await ids('?state=frozen')).toEqual([]);
@@ -199,19 +199,19 @@ describe('the jobs on record', () => {
     await app.admin.get('/v1/jobs?state=sleeping').expect(400);
   });
 
-  it('come page by page', async () => {
+  it('are paginated', async () => {
     const page = (await app.admin.get('/v1/jobs?limit=1').expect(200)).body;
     expect(page.items.map(({ id }: { id: string }) => id)).toEqual([second]);
     expect(await ids(`?limit=1&cursor=${page.nextCursor}`)).toEqual([first]);
   });
 
-  it('are those of its own customer for a customer’s token', async () => {
+  it('are limited to its own customer for a customer’s token', async () => {
     expect(await ids('', owner)).toEqual([second, first]);
     expect(await ids('', stranger)).toEqual([]);
     expect(await ids(`?clusterId=${app.clusterId}`, stranger)).toEqual([]);
   });
 
-  it('do not exist for another customer: neither themselves, nor their events or transcript, nor to be changed', async () => {
+  it('are hidden from another customer, including their events and transcript, and cannot be changed by it', async () => {
     for (const path of ['', '/events', '/transcript']) {
       const foreign = await stranger.get(`/v1/jobs/${first}${path}`).expect(404);
       const absent = await stranger.get(`/v1/jobs/${ABSENT}${path}`).expect(404);
@@ -223,7 +223,7 @@ describe('the jobs on record', () => {
     await stranger.post('/v1/jobs').send({ kind: 'prepare-arbiter', arbiterId: app.arbiterId }).expect(404);
   });
 
-  it('may be read, and not asked for or changed, by a token that only reads', async () => {
+  it('can be read but not requested or changed with a read-only token', async () => {
     await reader.get(`/v1/jobs/${first}`).expect(200);
     await reader.post('/v1/jobs').send({ kind: 'verify', clusterId: app.clusterId }).expect(403);
     await reader.post(`/v1/jobs/${first}/cancel`).expect(403);
@@ -239,7 +239,7 @@ describe('the jobs on record', () => {
     });
   });
 
-  it('have their transcript page by page, oldest first', async () => {
+  it('have a paginated transcript, oldest first', async () => {
     const all = (await app.admin.get(`/v1/jobs/${first}/transcript?limit=500`).expect(200)).body.items as {
       id: string;
     }[];

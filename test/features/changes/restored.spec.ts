@@ -11,13 +11,13 @@ import { refusing } from '../fake-hosts.ts';
 import { startJobsApp, type JobsApp, type ShownJob } from './jobs-app.ts';
 
 let app: JobsApp;
-/** Of the first node, revoked since the backup, and of the second one. */
+/** The certificates of the first node, revoked since the backup, and of the second. */
 let stolen: Certificate;
 let other: Certificate;
 
 const TABLES = [Certificate, RevocationListRow, Lease] as const;
 
-/** Remembers what a backup would hold of revocations and leases. @returns what restores it */
+/** Snapshots the revocations and leases, as a backup would. @returns a function that restores them */
 const backup = async (): Promise<() => Promise<void>> => {
   const kept = await Promise.all(TABLES.map((table) => app.database.read.manager.find<object>(table)));
   return () =>
@@ -65,7 +65,7 @@ describe('after a backup was restored', () => {
     ]);
   });
 
-  it('so is that of a certificate which was issued since, by its serial, on each list that follows', async () => {
+  it('the revocation of a certificate issued since is also kept, by serial, on every later list', async () => {
     const restore = await backup();
     await revoke(stolen);
     await restore();
@@ -74,7 +74,7 @@ describe('after a backup was restored', () => {
     expect(refused()).toEqual([stolen.serial, other.serial].toSorted());
   });
 
-  it('an undo takes back the revocation of its own job, and no other (invariant 9)', async () => {
+  it('an undo reverts the revocation of its own job, and no other (invariant 9)', async () => {
     const restore = await backup();
     await revoke(stolen);
     await restore();
@@ -84,7 +84,7 @@ describe('after a backup was restored', () => {
     expect(await onRecord(other)).toMatchObject({ state: 'installed', revokedAt: null });
   });
 
-  it('a job that revokes the same certificate once more does not take it back when it is undone', async () => {
+  it('undoing a job that revoked the same certificate again keeps it revoked', async () => {
     const restore = await backup();
     await revoke(stolen);
     await restore();
@@ -93,7 +93,7 @@ describe('after a backup was restored', () => {
     expect(refused()).toEqual([stolen.serial]);
   });
 
-  it('a list that our CA has not signed is not believed, nor replaced', async () => {
+  it('a list that our CA has not signed is neither trusted nor replaced', async () => {
     const { issuer, now } = await makeAuthority('p256', app.clock.now());
     const order = { number: 9, thisUpdate: now, nextUpdate: issuer.validity.notAfter, entries: [] };
     const { der } = must(await issuer.signList(order));
@@ -103,7 +103,7 @@ describe('after a backup was restored', () => {
     expect(await app.database.read.manager.count(FoundRevocation)).toBe(0);
   });
 
-  it('the first job of a cluster is not taken for an older runner, however many jobs the backup lacks (invariants 6, 11)', async () => {
+  it('the first job of a cluster is not mistaken for an older runner, however many jobs the backup lacks (invariants 6, 11)', async () => {
     const restore = await backup();
     for (let job = 1; job <= 3; job += 1) {
       expect(await app.ended(await app.rotate())).toMatchObject({ state: 'done' });

@@ -9,7 +9,7 @@ interface ShownInstance {
   readonly state: string;
 }
 
-onEachDatabase('the end of a customer’s own qnetd', (start) => {
+onEachDatabase('retiring a customer’s own qnetd', (start) => {
   let app: JobsApp;
   let arbiterId: string;
   let customerId: string;
@@ -49,14 +49,14 @@ onEachDatabase('the end of a customer’s own qnetd', (start) => {
   const instances = async (): Promise<readonly ShownInstance[]> =>
     (await app.admin.get(`/v1/arbiters/${arbiterId}`).expect(200)).body.instances;
 
-  it('frees its port, and its customer can go', async () => {
+  it('frees its port, and its customer can be deleted', async () => {
     await takeOwnForPrepared(app, arbiterId, customerId);
     expect(await run('retire-instance')).toMatchObject({ state: 'done' });
     expect(await instances()).toEqual([]);
     await remove(`/v1/customers/${customerId}`);
   });
 
-  it('waits for a second person where its customer requires approvals', async () => {
+  it('waits for a second person if its customer requires approvals', async () => {
     await takeOwnForPrepared(app, arbiterId, customerId);
     const path = `/v1/customers/${customerId}`;
     await app.admin.patch(path).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
@@ -69,14 +69,14 @@ onEachDatabase('the end of a customer’s own qnetd', (start) => {
     expect(await instances()).toEqual([]);
   });
 
-  it('leaves it on record for a cluster that was registered meanwhile, to be prepared again', async () => {
+  it('keeps its record for a cluster that was registered meanwhile, to be prepared again', async () => {
     await takeOwnForPrepared(app, arbiterId, customerId);
     app.hosts.before('delete-instance.sh', async () => void (await register()));
     expect(await run('retire-instance')).toMatchObject({ state: 'done' });
     expect(await instances()).toMatchObject([{ customerId, state: 'unprepared' }]);
   });
 
-  it('has Debian’s own service, which its stop may have started, quiet again when it is undone', async () => {
+  it('when undone, stops Debian’s own service again, which the retirement may have started', async () => {
     const { port } = await takeOwnForPrepared(app, arbiterId, customerId);
     app.hosts.before('stop-instance.sh', async () => {
       const { body } = await app.admin.get(`/v1/jobs?arbiterId=${arbiterId}`).expect(200);
@@ -87,7 +87,7 @@ onEachDatabase('the end of a customer’s own qnetd', (start) => {
     expect(started?.args.slice(3)).toEqual([String(port), 'yes']);
   });
 
-  it('asks nothing of an arbiter that is gone for good, and only of that', async () => {
+  it('skips contacting the arbiter only if it is gone for good', async () => {
     await takeOwnForPrepared(app, arbiterId, customerId);
     expect(await refusal({ arbiterGone: true })).toBe('arbiter_not_gone');
     app.hosts.cluster.arbiterIsDown = true;
@@ -98,7 +98,7 @@ onEachDatabase('the end of a customer’s own qnetd', (start) => {
     await remove(`/v1/customers/${customerId}`);
   });
 
-  it('waits for a preparation that is under way, also when its last cluster is deleted', async () => {
+  it('waits for a preparation that is under way, even if its last cluster is deleted', async () => {
     const clusterId = await register();
     let during: readonly ShownInstance[] = [];
     app.hosts.before('request-key.sh', async () => {
@@ -108,7 +108,7 @@ onEachDatabase('the end of a customer’s own qnetd', (start) => {
     });
     expect(await run('prepare-arbiter')).toMatchObject({ state: 'undone' });
     expect(during).toMatchObject([{ customerId, state: 'unprepared' }]);
-    // It could not be prepared, and serves nobody.
+    // It could not be prepared, and has no clients.
     expect(await instances()).toEqual([]);
   });
 });

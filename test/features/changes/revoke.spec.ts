@@ -23,7 +23,7 @@ interface Shown {
 const certificates = async (): Promise<Shown[]> =>
   (await app.admin.get(`/v1/clusters/${app.clusterId}/certificates`).expect(200)).body.items as Shown[];
 
-/** The service with an onboarded cluster, and the certificate that its first node shows. */
+/** The service with an onboarded cluster, and the certificate that its first node presents. */
 const onboarded = async (wishes: Wishes = {}): Promise<Shown> => {
   app = await startJobsApp(wishes);
   expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
@@ -60,7 +60,7 @@ const refusals = async (id: string, body: object = {}): Promise<string[]> =>
   );
 
 describe('a revocation', () => {
-  it('publishes a list with the certificate, proves that it is refused, and writes its life down (invariant 27)', async () => {
+  it('publishes a list with the certificate, proves that it is refused, and records its history (invariant 27)', async () => {
     const { id, serial, sha256 } = await onboarded();
     const job = await revoke(id, { reason: 'keyCompromise' });
     expect(job).toMatchObject({ state: 'done', finding: null });
@@ -84,13 +84,13 @@ describe('a revocation', () => {
     expect(life.slice(1).map(({ data }) => (data as { sha256?: string }).sha256)).toEqual(Array(4).fill(sha256));
   });
 
-  it('touches no node and restarts nothing, unless "now" is asked for', async () => {
+  it('touches no node and restarts nothing, unless "now" is requested', async () => {
     const { id } = await onboarded();
     await revoke(id);
     expect(changes()).toEqual(['publish-revocations.sh']);
   });
 
-  it('with "now" also ends the one connection, where the arbiter has been told to refuse it at once (invariants 4, 7)', async () => {
+  it('with "now" also ends that connection, once the arbiter distrusts the certificate (invariants 4, 7)', async () => {
     const { id } = await onboarded();
     const job = await revoke(id, { now: true });
     expect(job).toMatchObject({ state: 'done', finding: null });
@@ -116,7 +116,7 @@ describe('a revocation', () => {
     expect(changes()).toEqual([]);
   });
 
-  it('of a node that cannot be reached is made all the same, and says that it could not be tried', async () => {
+  it('for an unreachable node still succeeds, and reports that it could not be tested', async () => {
     const { id } = await onboarded();
     unreachable(FIRST);
     const job = await revoke(id);
@@ -125,7 +125,7 @@ describe('a revocation', () => {
     expect(app.hosts.cluster.revocations?.entries).toHaveLength(1);
   });
 
-  it('asked for twice is one: the second has nothing to do, and a retried request gets its own job', async () => {
+  it('requested twice happens once: the second has nothing to do, and a retried request gets its own job', async () => {
     const { id } = await onboarded();
     await revoke(id);
     const again = await app.admin.post(`/v1/certificates/${id}/revoke`).send({}).expect(202);
@@ -138,7 +138,7 @@ describe('a revocation', () => {
   });
 });
 
-describe('a revocation with "now" lasts (invariant 27)', () => {
+describe('a revocation with "now" stays in effect (invariant 27)', () => {
   const left = async (id: string): Promise<void> => {
     const job = await revoke(id, { now: true });
     expect(job).toMatchObject({ state: 'done', finding: null });
@@ -149,13 +149,13 @@ describe('a revocation with "now" lasts (invariant 27)', () => {
     expect(app.hosts.cluster.distrusted.size).toBe(1);
   };
 
-  it('where quorum needs the device’s vote by then: the connection is left, and told', async () => {
+  it('if quorum needs the device’s vote by then: the connection is left open and reported', async () => {
     const { id } = await onboarded();
     app.hosts.before('end-connection.sh', () => refusing('votes_missing'));
     await left(id);
   });
 
-  it('where the node disappears, and the gates find nobody to ask', async () => {
+  it('if the node disappears and the gates cannot probe it', async () => {
     const { id } = await onboarded();
     app.hosts.before('distrust-certificate.sh', () => {
       for (const script of ['look-gates.sh', 'end-connection.sh'])
@@ -172,8 +172,8 @@ describe('a revocation with "now" lasts (invariant 27)', () => {
   });
 });
 
-describe('a revocation of which a step fails', () => {
-  it('before qnetd refuses the certificate is taken back: no list, no revocation (invariant 9)', async () => {
+describe('a revocation with a failing step', () => {
+  it('before qnetd refuses the certificate is undone: no list, no revocation (invariant 9)', async () => {
     const { id } = await onboarded();
     app.hosts.before('distrust-certificate.sh', () => refusing('certificate_not_distrusted'));
     expect(await revoke(id, { now: true })).toMatchObject({
@@ -188,7 +188,7 @@ describe('a revocation of which a step fails', () => {
     ]);
   });
 
-  it('leaves on the list what others have put there, under a higher number (invariants 9, 10)', async () => {
+  it('keeps other entries on the list, under a higher number (invariants 9, 10)', async () => {
     const first = await onboarded();
     const second = (await certificates()).find(({ id }) => id !== first.id);
     await revoke(first.id);
@@ -198,7 +198,7 @@ describe('a revocation of which a step fails', () => {
     expect(app.hosts.cluster.revocations?.number).toBe(3);
   });
 
-  it('runs its list twice as if once (invariant 10)', async () => {
+  it('publishes its list idempotently (invariant 10)', async () => {
     const { id, serial } = await onboarded();
     let tries = 0;
     app.hosts.before('publish-revocations.sh', () => {
@@ -211,14 +211,14 @@ describe('a revocation of which a step fails', () => {
 });
 
 describe('a revocation is refused', () => {
-  it('with "now" where a node is away (invariants 3, 4), and nothing is touched', async () => {
+  it('with "now" if a node is offline (invariants 3, 4), and nothing is touched', async () => {
     const { id } = await onboarded();
     unreachable(SECOND);
     expect(await refusals(id, { now: true })).toEqual(['ssh_connect_timeout']);
     expect(changes()).toEqual([]);
   });
 
-  it('of another customer’s certificate as of one that is not there', async () => {
+  it('for another customer’s certificate, as if it did not exist', async () => {
     const { id } = await onboarded();
     const { agent } = await app.tokenFor({ scopes: ['admin'], customerId: await app.customer('Another') });
     await agent.post(`/v1/certificates/${id}/revoke`).send({}).expect(404);
@@ -229,7 +229,7 @@ describe('a revocation is refused', () => {
     await app.ended(body.id);
   });
 
-  it('for a reason that RFC 5280 does not know, and with a field that nobody knows', async () => {
+  it('for a reason that is not in RFC 5280, or with an unknown field', async () => {
     const { id } = await onboarded();
     await app.admin.post(`/v1/certificates/${id}/revoke`).send({ reason: 'because' }).expect(400);
     await app.admin.post(`/v1/certificates/${id}/revoke`).send({ soon: true }).expect(400);

@@ -15,7 +15,7 @@ import { startJobsApp, type JobsApp, type Wishes } from './jobs-app.ts';
 let app: JobsApp;
 afterEach(() => app.close());
 
-/** The service with a cluster that has its device; nobody listens where the arbiter's qnetd would, so the probe is believed. */
+/** The service with a cluster that has its device. No real qnetd is listening, so the probe is stubbed. */
 const onboarded = async (wishes: Wishes = {}) => {
   app = await startJobsApp(wishes);
   expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
@@ -36,7 +36,7 @@ const refusal = async () =>
     message: string;
   }[];
 
-/** The node is switched off: nobody can look at it, and the others see it no more. */
+/** Switches the node off: it cannot be probed, and the others no longer see it. */
 const switchOff = (id: number): void => {
   app.hosts.cluster.down.add(id);
   for (const script of ['look-gates.sh', 'look-node.sh', 'gather-node.sh'])
@@ -47,7 +47,7 @@ const switchOff = (id: number): void => {
 
 describe('a rotation of an arbiter’s server certificate', () => {
   it.each([2, 3, 4])(
-    'with a cluster of %i nodes connected looks at each of them, restarts qnetd once, and waits for all',
+    'with a cluster of %i nodes connected probes each of them, restarts qnetd once, and waits for all',
     async (nodeCount) => {
       await onboarded({ nodeCount });
       const id = await app.rotateServer();
@@ -64,7 +64,7 @@ describe('a rotation of an arbiter’s server certificate', () => {
     },
   );
 
-  it('puts the second into the place of the first', async () => {
+  it('replaces the first certificate with the second', async () => {
     await onboarded();
     await app.ended(await app.rotateServer());
     await app.ended(await app.rotateServer());
@@ -79,7 +79,7 @@ describe('a rotation of an arbiter’s server certificate', () => {
     expect(asked?.args.slice(5)).toEqual(['/etc/corosync/qnetd/nssdb', 'QNetd Cert']);
   });
 
-  it('is refused while a connected cluster lives on the arbiter’s vote, and says which, and what to do (invariant 5)', async () => {
+  it('is refused while a connected cluster depends on the arbiter’s vote, and says which, and what to do (invariant 5)', async () => {
     await onboarded();
     switchOff(2);
     const [finding] = await refusal();
@@ -88,9 +88,9 @@ describe('a rotation of an arbiter’s server certificate', () => {
     expect(app.hosts.changes).toEqual([]);
   });
 
-  it('is refused while the certificate of a connected node has ended, which a restarted qnetd would not let in again, and says whose (invariant 17)', async () => {
+  it('is refused, naming the node, while a connected node has an expired certificate that a restarted qnetd would reject (invariant 17)', async () => {
     await onboarded();
-    // The service itself would have it rotated within the minute.
+    // Otherwise the service would rotate it within a minute.
     vi.spyOn(app.umpire.app.get(WatchRenewals, { strict: false }), 'pass').mockResolvedValue();
     await app.database.write((tx) =>
       tx.manager.update(Certificate, { purpose: 'client' }, { notAfter: plus(app.clock.now(), -1_000) }),
@@ -102,7 +102,7 @@ describe('a rotation of an arbiter’s server certificate', () => {
     expect(app.hosts.changes).toEqual([]);
   });
 
-  it('leaves out a node whose certificate was revoked, and names it: qnetd will not take it back', async () => {
+  it('skips a node whose certificate was revoked, and names it: qnetd will not accept it again', async () => {
     const probe = await onboarded();
     vi.spyOn(app.umpire.app.get(WatchRenewals, { strict: false }), 'pass').mockResolvedValue();
     const { nodes } = (await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(200)).body;
@@ -116,13 +116,13 @@ describe('a rotation of an arbiter’s server certificate', () => {
     expect(app.hosts.cluster.qnetd.restarts).toBe(1);
   });
 
-  it('is allowed beside four nodes of which one is dead: three make quorum by themselves', async () => {
+  it('is allowed with one of four nodes dead: three have quorum on their own', async () => {
     await onboarded({ nodeCount: 4 });
     switchOff(4);
     expect(await app.ended(await app.rotateServer())).toMatchObject({ state: 'done' });
   });
 
-  it('is refused while a cluster is connected that nobody here knows (invariant 5)', async () => {
+  it('is refused while an unregistered cluster is connected (invariant 5)', async () => {
     app = await startJobsApp();
     await app.ended(await app.onboard());
     await app.ended(await app.offboard());
@@ -139,7 +139,7 @@ describe('a rotation of an arbiter’s server certificate', () => {
     expect((await serverCertificates()).map(({ state }) => state)).toEqual(['discarded']);
   });
 
-  it('judges anew when clients have come or gone between the look and the restart', async () => {
+  it('checks again if the clients changed between the probe and the restart', async () => {
     await onboarded();
     let restarts = 0;
     app.hosts.before('replace-qnetd-database.sh', () => {
@@ -154,15 +154,15 @@ describe('a rotation of an arbiter’s server certificate', () => {
   });
 });
 
-describe('a rotation of a server certificate whose qnetd was restarted already', () => {
-  it('does not wait for a node that reboots by then: its cluster could not afford an undo (invariants 5, 15)', async () => {
+describe('a rotation of a server certificate whose qnetd was already restarted', () => {
+  it('does not wait for a node that is rebooting by then: its cluster could not afford an undo (invariants 5, 15)', async () => {
     const probe = await onboarded();
     probe.mockImplementation(() => Promise.resolve(switchOff(2)).then(() => null));
     expect(await app.ended(await app.rotateServer())).toMatchObject({ state: 'done', finding: null });
     expect(app.hosts.cluster.qnetd.restarts).toBe(1);
   });
 
-  it('asks nobody again whether they can afford it when the service died before it could note it (invariants 8, 10)', async () => {
+  it('does not recheck the clusters if the service died before recording the restart (invariants 8, 10)', async () => {
     await onboarded();
     let deaths = 0;
     app.umpire.app.get(StepWatch, { strict: false }).observe((moment, { name }) => {
@@ -179,7 +179,7 @@ describe('a rotation of a server certificate whose qnetd was restarted already',
 describe('a rotation of a server certificate that fails after the restart', () => {
   const failing = error('arbiter_certificate_differs', 'north', 'Another one is shown.');
 
-  it('puts the old one back by one more restart, gated like the first', async () => {
+  it('restores the old one with another restart, gated like the first', async () => {
     const probe = await onboarded();
     probe.mockRejectedValue(new StepFailure(failing));
     expect(await app.ended(await app.rotateServer())).toMatchObject({
@@ -189,7 +189,7 @@ describe('a rotation of a server certificate that fails after the restart', () =
     expect(app.hosts.cluster.qnetd).toEqual({ database: 'nssdb.umpire-1', before: null, restarts: 2 });
   });
 
-  it('is frozen where a cluster cannot afford that restart, and goes on when it can (invariants 5, 15)', async () => {
+  it('freezes if a cluster cannot afford that restart, and continues when it can (invariants 5, 15)', async () => {
     const probe = await onboarded();
     probe.mockImplementation(() => {
       switchOff(2);

@@ -34,7 +34,7 @@ const refusedCodes = async (options: object = {}): Promise<string[]> =>
 
 describe('a rotation', () => {
   it.each([2, 3, 4])(
-    'of %i nodes ends done: new certificates in every database, the old ones gone with their keys and superseded',
+    'of %i nodes ends done: new certificates in every database, the old ones deleted with their keys and superseded',
     async (nodeCount) => {
       await onboarded({ nodeCount });
       const before = databases();
@@ -48,7 +48,7 @@ describe('a rotation', () => {
     },
   );
 
-  it('makes all keys side by side, and touches the next node only after the one before is proven (invariant 7)', async () => {
+  it('creates all keys concurrently, and touches the next node only after the previous one is proven (invariant 7)', async () => {
     await onboarded({ nodeCount: 3 });
     await app.ended(await app.rotate());
     const order = app.hosts.calls
@@ -72,7 +72,7 @@ describe('a rotation', () => {
     expect(between.filter((script) => script === 'look-gates.sh').length).toBe(3);
   });
 
-  it('has the new database begin as a copy of the live one, so that it knows every CA that the node trusts', async () => {
+  it('starts the new database as a copy of the live one, so that it keeps every CA that the node trusts', async () => {
     await onboarded();
     await app.ended(await app.rotate());
     const asked = app.hosts.changes
@@ -85,7 +85,7 @@ describe('a rotation', () => {
     ['restart', {}],
     ['auto', { means: { exitCode: 127, stdout: '', stderr: '' } }],
   ])(
-    'proves by a restart of one device after the other where that is wished for, or nothing else can be: %s',
+    'proves by restarting one device at a time if requested, or if there is no alternative: %s',
     async (proof, sections) => {
       await onboarded();
       const { hosts } = app;
@@ -96,7 +96,7 @@ describe('a rotation', () => {
     },
   );
 
-  it('writes each certificate’s life into the audit log, with serial and fingerprints', async () => {
+  it('writes each certificate’s history into the audit log, with serial and fingerprints', async () => {
     await onboarded();
     await app.ended(await app.rotate());
     const rows = await app.database.read.manager.find(AuditEventRow, { order: { id: 'ASC' } });
@@ -113,7 +113,7 @@ describe('a rotation', () => {
     }
   });
 
-  it('can be done again and again, and the cluster be off-boarded after it', async () => {
+  it('can be repeated, and the cluster can be off-boarded afterwards', async () => {
     await onboarded();
     for (let round = 0; round < 3; round += 1)
       expect(await app.ended(await app.rotate())).toMatchObject({ state: 'done' });
@@ -140,14 +140,14 @@ describe('a rotation', () => {
   });
 });
 
-/** A node without tstclnt, as its look tells it. */
+/** The probe output of a node without tstclnt. */
 const withoutMeans = (): void => {
   const { hosts } = app;
   hosts.withoutMeans = true;
 };
 
 describe('a rotation is refused', () => {
-  it('of a cluster that is not ours, of one whose database was replaced by hand, and of one that is not whole (invariant 3)', async () => {
+  it('for an unmanaged cluster, one whose database was replaced manually, and a degraded one (invariant 3)', async () => {
     app = await startJobsApp();
     expect(await refusedCodes()).toContain('not_onboarded');
     await app.ended(await app.onboard());
@@ -173,7 +173,7 @@ describe('a rotation is refused', () => {
   });
 });
 
-describe('a rotation of which a step fails', () => {
+describe('a rotation with a failing step', () => {
   const failsOnce = (script: string, code: string): void =>
     app.hosts.before(
       script,
@@ -189,7 +189,7 @@ describe('a rotation of which a step fails', () => {
     ['build-database.sh', 'certificate_not_valid'],
     ['adopt-certificate.sh', 'nss_database_changed'],
   ])(
-    'at %s on the last node gives every database back, and discards the new certificates (invariant 9)',
+    'at %s on the last node restores every database, and discards the new certificates (invariant 9)',
     async (script, code) => {
       await onboarded();
       const before = databases();
@@ -205,7 +205,7 @@ describe('a rotation of which a step fails', () => {
   it.each([
     ['refuses it', 'closed\nSSL_ERROR_UNKNOWN_CA_ALERT\n', 'certificate_not_accepted'],
     ['is not reached', 'failed\nno connection\n', 'certificate_not_proven'],
-  ])('because qnetd %s: the first node goes back, and no other was touched', async (_, printed, code) => {
+  ])('because qnetd %s: the first node is restored, and no other is touched', async (_, printed, code) => {
     await onboarded();
     const before = databases();
     app.hosts.before('try-certificate.sh', () => told(printed));
@@ -214,7 +214,7 @@ describe('a rotation of which a step fails', () => {
     expect(changes()).not.toContain(`${SECOND} adopt-certificate.sh`);
   });
 
-  it('because a node cannot be asked any more: the gates before its turn are shut', async () => {
+  it('because a node became unreachable: the gates close before its turn', async () => {
     await onboarded({ nodeCount: 4 });
     const before = databases();
     app.hosts.before('try-certificate.sh', () => {

@@ -20,7 +20,7 @@ const endedOn = (next: TestApp, id: string) =>
   );
 
 describe('a service that is told to stop while a job runs', () => {
-  it('finishes the step in hand, begins no other, and goes on at the next start', async () => {
+  it('finishes the current step, starts no other, and resumes at the next start', async () => {
     const app = await startJobsApp();
     const begun = Promise.withResolvers<void>();
     const go = Promise.withResolvers<void>();
@@ -42,7 +42,7 @@ describe('a service that is told to stop while a job runs', () => {
     await next.close();
   });
 
-  it('cuts a step off that never ends, is down within 30 s, and runs that step again at the next start', async () => {
+  it('aborts a hung step, exits within 30 s, and runs that step again at the next start', async () => {
     const app = await startJobsApp();
     const begun = Promise.withResolvers<void>();
     app.hosts.before('start-qdevice.sh', () => (begun.resolve(), never), SECOND);
@@ -62,13 +62,13 @@ describe('a service that is told to stop while a job runs', () => {
       `start-qdevice ${SECOND}`,
     ]);
     const later = app.hosts.calls.slice(calls).flatMap(({ script }) => (script.startsWith('look-') ? [] : [script]));
-    // A job that was begun before is taken over: its hosts learn the new number first.
+    // An already started job is taken over: its hosts learn the new number first.
     expect(later.slice(0, 2)).toEqual(['raise-fence.sh', 'raise-fence.sh']);
     await next.close();
   }, 90_000);
 });
 
-describe('what may cut a job off in the middle of a step', () => {
+describe('the signal that aborts a job in the middle of a step', () => {
   afterEach(() => void vi.useRealTimers());
 
   const interruption = () => {
@@ -83,7 +83,7 @@ describe('what may cut a job off in the middle of a step', () => {
     return { lost, frozen, stop, made, dispose };
   };
 
-  it('is a lost lease or a freeze at once, with its reason', () => {
+  it('fires at once on a lost lease or a freeze, with the reason', () => {
     for (const which of ['lost', 'frozen'] as const) {
       const { made, ...causes } = interruption();
       causes[which].abort(new Error(which));
@@ -91,7 +91,7 @@ describe('what may cut a job off in the middle of a step', () => {
     }
   });
 
-  it('is a stop only after its grace', () => {
+  it('fires on shutdown only after the grace period', () => {
     const { stop, made } = interruption();
     stop.abort();
     vi.advanceTimersByTime(STEP_GRACE_MS - 1);

@@ -46,7 +46,7 @@ describe('the stream of a job’s events', () => {
   });
   afterAll(() => app.close());
 
-  it('tells a reader who came while it ran everything from its begin, in order, and ends with the job', async () => {
+  it('sends a reader who joins midway all events from the start, in order, and ends with the job', async () => {
     const { type, events } = await live;
     expect(type).toMatch(/^text\/event-stream/);
     expect(events.map((event) => event.id)).toEqual(events.map((_, index) => index + 1));
@@ -55,7 +55,7 @@ describe('the stream of a job’s events', () => {
     expect(events.at(-1)).toMatchObject({ event: 'job', data: { id, state: 'done' } });
   });
 
-  it('tells of each step when it begins and when it is done', async () => {
+  it('reports when each step starts and finishes', async () => {
     const { events } = await live;
     const steps = events.filter(({ event }) => event === 'step').map(({ data }) => data);
     const job = await app.job(id);
@@ -63,24 +63,24 @@ describe('the stream of a job’s events', () => {
     expect(steps.filter(({ state }) => state === 'done')).toHaveLength(job.steps.length);
   });
 
-  it('tells a reader who comes after the end the same', async () => {
+  it('sends the same events to a reader who joins after the end', async () => {
     expect(await stream()).toEqual(await live);
   });
 
-  it('goes on after the last event that the reader has', async () => {
+  it('resumes after the reader’s last event', async () => {
     const { events } = await live;
     expect((await stream('5')).events).toEqual(events.slice(5));
     expect((await stream(String(events.length))).events).toEqual([]);
   });
 
   it.each(['', 'abc', '-1', '1e3', '99999999999'])(
-    'begins at the begin for a Last-Event-ID that is none: "%s"',
+    'starts from the beginning for an invalid Last-Event-ID: "%s"',
     async (after) => {
       expect((await stream(after)).events).toEqual((await live).events);
     },
   );
 
-  it('is for those who may see the job', async () => {
+  it('requires access to the job', async () => {
     expect((await fetch(`${app.url}/v1/jobs/${id}/events`)).status).toBe(401);
   });
 });

@@ -6,7 +6,7 @@ import { created } from './jobs-app.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-it('neither the start nor the rest of a sweep waits for a host that shows no key', async () => {
+it('neither the start nor the rest of a sweep waits for a host that presents no key', async () => {
   const first = await startApp();
   const credentialId = await created(first.admin, '/v1/ssh-credentials', { name: 'c', user: 'root', generate: true });
   await created(first.admin, '/v1/arbiters', {

@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => app.close());
 
-it('a job whose cluster is registered no more ends frozen, and says so, instead of being tried for ever (invariant 15)', async () => {
+it('a job whose cluster is no longer registered ends frozen, and says so, instead of being retried forever (invariant 15)', async () => {
   app.hosts.before('request-key.sh', () => refusing('key_not_made'));
   const id = await app.onboard();
   expect(await app.ended(id)).toMatchObject({ state: 'undone' });

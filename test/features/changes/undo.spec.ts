@@ -13,11 +13,11 @@ const SECOND = '10.77.1.2';
 const stateOf = (job: ShownJob, name: string, subject: string) =>
   job.steps.find((step) => step.name === name && step.subject === subject)?.state;
 const cluster = async () => (await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(200)).body;
-/** What was changed after a moment, in order. */
+/** The changes after a given point, in order. */
 const changesSince = (count: number) =>
   app.hosts.changes.slice(count).map(({ address, script }) => `${address} ${script}`);
 
-describe('a job of which a step fails before the configuration is written', () => {
+describe('a job that fails before the configuration is written', () => {
   it('ends undone with the reason, and with every file byte for byte as it was (invariant 9)', async () => {
     let refused = 0;
     // Only the change itself is refused: the undo, which begins with the last node as well, may write.
@@ -57,7 +57,7 @@ describe('a job of which a step fails before the configuration is written', () =
     expect(app.hosts.calls.map(({ script: run }) => run)).not.toContain('reload.sh');
   });
 
-  it('freezes when another hand edited what we had written, for a person must look at both', async () => {
+  it('freezes if the file it wrote was edited manually, since an operator must review both versions', async () => {
     const node = app.hosts.cluster.node('10.77.1.1');
     app.hosts.before('reload.sh', () => {
       node.config += '# by hand\n';
@@ -69,8 +69,8 @@ describe('a job of which a step fails before the configuration is written', () =
   }, 60_000);
 });
 
-describe('a job of which a step fails after the configuration runs', () => {
-  it('undoes all that was begun, the last first, and ends undone with the old text under a higher version', async () => {
+describe('a job that fails after the configuration is loaded', () => {
+  it('undoes all started steps in reverse order, and ends undone with the old text under a higher version', async () => {
     let before = 0;
     app.hosts.before(
       'start-qdevice.sh',
@@ -94,7 +94,7 @@ describe('a job of which a step fails after the configuration runs', () => {
     ]);
   });
 
-  it('says of each step what became of it, and leaves alone what was never begun', async () => {
+  it('reports the outcome of each step, and skips those that never started', async () => {
     app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'), '10.77.1.1');
     const job = await app.ended(await app.onboard());
     expect(stateOf(job, 'start-qdevice', '10.77.1.1')).toBe('undone');
@@ -112,7 +112,7 @@ describe('a job of which a step fails after the configuration runs', () => {
     expect(items.map(({ state }: { state: string }) => state)).toEqual(['discarded', 'discarded']);
   });
 
-  it('gives the cluster free: the next one goes through, under a higher fencing number (invariant 6)', async () => {
+  it('releases the cluster: the next job succeeds, under a higher fencing number (invariant 6)', async () => {
     app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'));
     await app.ended(await app.onboard());
     const before = app.hosts.changes.length;
@@ -129,7 +129,7 @@ describe('a job of which a step fails after the configuration runs', () => {
 });
 
 describe('a job that cannot undo what it did', () => {
-  it('freezes with an alarm and keeps its cluster; retried, it goes on undoing to the end (invariant 15)', async () => {
+  it('freezes with an alarm and keeps its cluster; a retry completes the undo (invariant 15)', async () => {
     app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'), SECOND);
     app.hosts.before('stop-qdevice.sh', () => refusing('votes_missing', 'quorum could be lost'), SECOND);
     const id = await app.onboard();
@@ -151,11 +151,11 @@ describe('a job that cannot undo what it did', () => {
   }, 60_000);
 });
 
-describe('a job whose end is asked for', () => {
-  it('while it runs turns back after the step in hand, undoes what it did and ends cancelled', async () => {
+describe('a job that is asked to cancel', () => {
+  it('while it runs turns back after the current step, undoes what it did and ends cancelled', async () => {
     let id = '';
     app.hosts.before('reload.sh', async ({ args }) => {
-      // The undo reloads as well, and nobody asks twice.
+      // The undo also reloads; cancel only once.
       if (args.includes('8')) await app.admin.post(`/v1/jobs/${id}/cancel`).expect(202);
     });
     let begin = () => {};
@@ -173,7 +173,7 @@ describe('a job whose end is asked for', () => {
     ]);
   });
 
-  it('while it undoes cannot be stopped from doing so', async () => {
+  it('during its undo keeps undoing', async () => {
     let answer = 0;
     let id = '';
     app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'));

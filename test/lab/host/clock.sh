@@ -1,7 +1,7 @@
 #!/bin/sh
-# Runs before sshd: makes the semaphore and the shared memory that libfaketime keeps per process tree, under a fixed name that
-# sshd finds in FAKETIME_SHARED. Otherwise, while the host's clock is moved, every sshd would make its own, and its sandboxed
-# child would be killed by seccomp for unlinking them at its end.
+# Runs before sshd: creates the semaphore and the shared memory that libfaketime keeps per process tree, under a fixed name that
+# sshd finds in FAKETIME_SHARED. Otherwise, while the host's clock is moved, every sshd would create its own, and its sandboxed
+# child would be killed by seccomp for unlinking them on exit.
 set -eu
 # shellcheck disable=SC2016 # both $ are for others: the dynamic linker, and the shell that kills itself to leave them behind
 env -u FAKETIME_SHARED LD_PRELOAD='/usr/$LIB/faketime/libfaketime.so.1' sh -c 'kill -9 $$' || true

@@ -1,8 +1,8 @@
 #!/bin/sh
-# The little that labs change outside their own namespaces, shared by all labs of the machine and counted by run directories:
-# a route that keeps the lab's addresses from leaving, and room for many systemds (each needs inotify instances; the kernel's
-# default of 128 is used up by about 41 hosts, after which further ones die without a word).
-# Usage: footprint.sh claim|release <lab>      exit 3: that lab already exists
+# The few things that labs change outside their own namespaces, shared by all labs of the machine and counted by run directories: a
+# route that keeps the lab's addresses from leaving, and room for many systemds (each needs inotify instances; the kernel's default
+# of 128 is used up by about 41 hosts, after which further ones die silently). Usage: footprint.sh claim|release <lab>      exit 3:
+# that lab already exists
 set -eu
 
 parent=/run/umpire-lab
@@ -32,7 +32,7 @@ claim() {
     mount --bind /proc/self/ns/net "$network"
   fi
   if ! grep -q ' /run/netns ' /proc/self/mounts; then : >"$parent/.netns"; fi
-  # Fails where an earlier lab, or the machine's owner, has added one.
+  # Fails if an earlier lab, or the machine's owner, has added one.
   in_machine_network ip route add unreachable 10.77.0.0/16 proto 177 2>/dev/null || true
 }
 
@@ -44,7 +44,7 @@ release() {
     umount "$network"
   fi
   if [ -e "$parent/.inotify" ]; then cat "$parent/.inotify" >"$inotify"; fi
-  # `ip netns add` binds /run/netns onto itself; undone only where no lab found it so and nobody uses it.
+  # `ip netns add` binds /run/netns onto itself. Undo that only if a lab caused it and it is unused.
   if [ -e "$parent/.netns" ] && [ -z "$(ls -A /run/netns)" ]; then
     umount /run/netns && rmdir /run/netns
   fi

@@ -42,7 +42,7 @@ def own_by_www_data(path):
             os.chown(path, 0, group)
             os.chmod(path, 0o640)
     except OSError:
-        pass  # replaced by its writer, or read-only, at this very moment: the next look will do it
+        pass  # being replaced by its writer, or read-only: the next poll will retry
 
 
 def config_version(text):
@@ -79,7 +79,7 @@ def members_json(text, version, quorate, is_member):
 
 
 class Node:
-    """The state of this node's imitation between two looks."""
+    """The state of this node's imitation between two polls."""
 
     def __init__(self):
         self.corosync = Corosync()

@@ -1,7 +1,7 @@
 """Records this node's quorum about every 50 ms.
 
-Argument: a flag file that holds the name of the file to append to, beside it. One line per look, fields parted by blanks:
-epoch in ms, ms of the clock that is never set, quorate (1 or 0), expected votes, total votes, quorum, votes cast by the device, flags of votequorum.h;
+Argument: a flag file that holds the name of the file to append to, beside it. One line per sample, fields separated by spaces:
+epoch in ms, monotonic time in ms, quorate (1 or 0), expected votes, total votes, quorum, votes cast by the device, flags of votequorum.h;
 or both times and the word "down" where corosync does not answer.
 """
 
@@ -16,7 +16,7 @@ INTERVAL_SECONDS = 0.05
 
 
 def look(corosync):
-    """One look at corosync: the fields after the time."""
+    """One sample of corosync: the fields after the time."""
     try:
         quorate, own = corosync.quorate(), corosync.own()
     except CorosyncDown:
@@ -32,14 +32,14 @@ def main(flag):
     corosync = Corosync()
     due = time.monotonic()
     with open(target, "ab", buffering=0) as samples:
-        # A power cut may have torn the last line of the sampler before: it ends here, and is known as torn.
+        # A power cut may have truncated the previous sampler's last line. End it here, so that it is recognised as incomplete.
         if samples.tell() > 0:
             samples.write(b"\n")
         while True:
             fields = look(corosync)
             epoch, steady = time.time_ns() // 1_000_000, time.monotonic_ns() // 1_000_000
             samples.write(f"{epoch} {steady} {fields}\n".encode("ascii"))
-            # Looks missed while corosync kept us waiting are not made up for: the gap must be seen.
+            # Samples missed while corosync blocked are not made up for: the gap must be visible.
             due = max(due + INTERVAL_SECONDS, time.monotonic())
             time.sleep(due - time.monotonic() if due > time.monotonic() else 0)
 

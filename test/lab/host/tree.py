@@ -1,7 +1,7 @@
-"""Prints what a host's file system differs in from the layers it is stacked on, one line per path, sorted.
+"""Prints how a host's file system differs from the layers it is stacked on, one line per path, sorted.
 
 Arguments: upper directory, lower directories (a:b:c, topmost first), then the paths to look below. Reads the upper directory
-only, so the cost is that of what the host has changed. A file that was copied up but is as it was below is no difference.
+only, so the cost is that of what the host has changed. A file that was copied up but is unchanged does not count.
 Line: path, TAB, what it is: "absent", "dir 755 0:0", "link 0:0 target", "file 644 0:0 sha256" or "node 644 0:0 major:minor".
 """
 
@@ -10,7 +10,7 @@ import os
 import stat
 import sys
 
-# Of its own accord changed by what runs on a host, or not part of its disk.
+# Paths that change on their own on a running host, or are not part of its disk.
 VOLATILE = (
     "/dev", "/proc", "/run", "/sys", "/tmp", "/var/cache", "/var/lib/apt", "/var/lib/private", "/var/lib/systemd",
     "/var/log", "/var/tmp", "/etc/.pwd.lock", "/etc/.updated", "/etc/ld.so.cache", "/var/.updated",
@@ -20,7 +20,7 @@ VOLATILE = (
 
 def volatile(path):
     if path.startswith("/var/lib/corosync/ringid_"):
-        return True  # corosync counts its rings there by itself (exec/main.c)
+        return True  # corosync keeps its ring counters there (exec/main.c)
     return path in VOLATILE or path.startswith(tuple(entry + "/" for entry in VOLATILE)) or "/__pycache__" in path
 
 

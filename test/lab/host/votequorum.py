@@ -1,6 +1,6 @@
 """One open connection each to corosync's quorum and votequorum services, by Debian's libraries (votequorum.h, quorum.h).
 
-Cheaper and faster than running corosync-quorumtool: a look is two round trips over shared memory.
+Cheaper and faster than running corosync-quorumtool: a query is two round trips over shared memory.
 """
 
 import ctypes
@@ -37,7 +37,7 @@ class CorosyncDown(Exception):
 
 
 class Corosync:
-    """Looks at the local corosync; connects when needed, and again after corosync was restarted."""
+    """Queries the local corosync; connects when needed, and again after corosync was restarted."""
 
     def __init__(self):
         self._votequorum = ctypes.CDLL("libvotequorum.so.8")

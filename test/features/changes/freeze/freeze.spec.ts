@@ -20,11 +20,11 @@ onEachDatabase('the freeze switch', (start) => {
     return items.filter(({ kind }) => kind.startsWith('freeze.'));
   };
 
-  it('is open at first', async () => {
+  it('is not set initially', async () => {
     expect((await stands()).body).toMatchObject(NOT_FROZEN);
   });
 
-  it('set, says why, since when and by whom, and the audit log has it', async () => {
+  it('shows why, when and by whom it was set, and is audited', async () => {
     const set = await freeze('storage is on fire').expect(200);
     const { body, headers } = await stands();
     expect(set.body).toEqual(body);
@@ -40,13 +40,13 @@ onEachDatabase('the freeze switch', (start) => {
     ]);
   });
 
-  it('set again stays as it is, with the first reason, and is told once', async () => {
+  it('keeps the first reason when set again, and is reported once', async () => {
     const before = (await stands()).body as object;
     expect((await freeze('another reason').expect(200)).body).toEqual(before);
     expect(await kinds()).toHaveLength(1);
   });
 
-  it('is released only by who read it last', async () => {
+  it('can only be released with its current version', async () => {
     expect((await app.admin.delete('/v1/freeze').expect(428)).body).toMatchObject({ code: 'precondition_required' });
     await app.admin.delete('/v1/freeze').set('If-Match', '"1"').expect(412);
     expect((await stands()).body).toMatchObject({ frozen: true });
@@ -56,7 +56,7 @@ onEachDatabase('the freeze switch', (start) => {
     expect((await kinds()).map(({ kind }) => kind)).toEqual(['freeze.released', 'freeze.set']);
   });
 
-  it('released again does nothing more', async () => {
+  it('does nothing when released again', async () => {
     const before = (await stands()).body as object;
     await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
     expect((await stands()).body).toEqual(before);
@@ -69,7 +69,7 @@ onEachDatabase('the freeze switch', (start) => {
     expect((await stands()).body).toMatchObject({ frozen: false });
   });
 
-  it('is an admin’s of the MSP itself; whoever reads may see it, and a customer not who set it', async () => {
+  it('can only be changed by an MSP admin; readers can see it, but customers cannot see who set it', async () => {
     const customerId = await app.customer('One of many');
     const operate = (await app.tokenFor({ scopes: ['operate'] })).agent;
     const theirs = (await app.tokenFor({ scopes: ['admin'], customerId })).agent;
@@ -91,7 +91,7 @@ onEachDatabase('the freeze switch', (start) => {
     await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
   });
 
-  it('is not set when the audit log cannot tell of it', async () => {
+  it('is not set when the audit log cannot record it', async () => {
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_events RENAME TO audit_away'));
     await freeze('never').expect(500);
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_away RENAME TO audit_events'));

@@ -3,7 +3,7 @@
 # cluster packages, and nothing else of the machine. Files of this lab (keys) come with the hosts' seeds.
 set -eu
 
-# Directories hidden from below, made anew and empty.
+# Recreate the hidden directories, empty.
 install -d -m 700 /root
 install -d /home /opt /srv /usr/local/bin /usr/local/sbin /usr/local/lib /usr/local/share /usr/local/etc
 install -d /var/lib/apt/lists/partial /var/cache/apt/archives/partial /var/cache/man /var/log/apt /var/log/corosync
@@ -15,7 +15,7 @@ install -m 660 -g utmp /dev/null /var/log/btmp
 # Services must start when a package is installed, as they do on a real host.
 rm -f /usr/sbin/policy-rc.d
 
-# systemd: only the lab's own services. Masked is what needs hardware or a seat, or would touch the machine's time or kernel.
+# systemd: only the lab's own services. Mask whatever needs hardware or a seat, or would touch the machine's time or kernel.
 rm -rf /etc/systemd/system/*.wants /etc/systemd/system/*.requires /etc/systemd/system/dbus-org.*
 install -d /etc/systemd/system/multi-user.target.wants /etc/systemd/system-generators
 for unit in ssh corosync corosync-qnetd; do
@@ -49,14 +49,14 @@ cat >/usr/lib/systemd/system/umpire-lab-sampler.service <<'UNIT'
 [Unit]
 Description=Lab: records the quorum of this node
 ConditionPathExists=/run/umpire-lab/sampling
-# Every test starts it anew.
+# Every test starts it afresh.
 StartLimitIntervalSec=0
 
 [Service]
 # The sampler stamps real time even where the lab has moved the host's clock.
 Environment=FAKETIME=+0
 ExecStart=/usr/bin/python3 -I /run/umpire-lab/lib/sampler.py /run/umpire-lab/sampling
-# A real-time priority, below corosync's own: on a busy machine the sampler still looks in time. It needs 1 % of a core.
+# A real-time priority, below corosync's own: on a busy machine the sampler still runs on time. It needs 1 % of a core.
 CPUSchedulingPolicy=rr
 CPUSchedulingPriority=1
 Restart=always
@@ -67,7 +67,7 @@ WantedBy=multi-user.target
 UNIT
 ln -s /lib/systemd/system/umpire-lab-sampler.service /etc/systemd/system/multi-user.target.wants/
 
-# sshd: the lab's key opens root, a sudoer and a user without rights.
+# sshd: the lab's key logs in as root, a sudoer and an unprivileged user.
 rm -f /etc/ssh/ssh_host_*
 cat >/etc/ssh/sshd_config.d/lab.conf <<'CONF'
 HostKey /etc/ssh/ssh_host_ed25519_key

@@ -18,10 +18,10 @@ rm /usr/sbin/policy-rc.d
 install -d /etc/systemd/system/sbd.service.d
 cat >/etc/systemd/system/sbd.service.d/lab.conf <<'UNIT'
 [Service]
-# As Debian has it, but for -T: this watchdog device takes no timeout.
+# Debian's settings, except for -T: this watchdog device accepts no timeout.
 ExecStart=
 ExecStart=/usr/sbin/sbd -T $SBD_OPTS -p /run/sbd.pid watch
-# Refuses to start where sbd could reset the machine itself; init.sh masks the file.
+# Refuses to start if sbd could reset the machine itself; init.sh masks the file.
 ExecStartPre=/bin/sh -c '[ ! -e /proc/sysrq-trigger ] || [ /proc/sysrq-trigger -ef /dev/null ]'
 ExecStartPre=/bin/sh -c '[ -e /dev/watchdog ] || mknod /dev/watchdog c 1 3'
 UNIT

@@ -18,7 +18,7 @@ const decided = (change: Partial<FirewallSituation> = {}) =>
 const codes = (change: Partial<FirewallSituation>) => decided(change).findings.map(({ code }) => code);
 
 describe('a firewall admits', () => {
-  it('the nodes that are registered, by every address that is known', () => {
+  it('registered nodes, at every known address', () => {
     const [first, second] = clusters[0]?.nodes ?? [];
     const heard = [
       { nodeId: 1, addresses: [...(first?.addresses ?? []), '2001:DB8::1'] },
@@ -27,18 +27,18 @@ describe('a firewall admits', () => {
     expect(decided({ clusters: [{ name: 'c1', nodes: heard }] }).admitted).toEqual([...NODES, '2001:db8::1']);
   });
 
-  it('whom a person names beside them, and says so', () => {
+  it('additional addresses that a user names, and reports them', () => {
     const { admitted, findings } = decided({ further: ['203.0.113.7'] });
     expect(admitted).toContain('203.0.113.7');
     expect(findings).toMatchObject([{ code: 'firewall_admits', severity: 'info', params: { port: 5410, admitted } }]);
   });
 
-  it('from where a node was connected last, while it is away', () => {
+  it('the last source address of an offline node', () => {
     const away = { connected: { kind: 'known', value: [] }, waysIn: [NODES[0] ?? '', '203.0.113.7'] } as const;
     expect(decided(away)).toMatchObject({ admitted: [...NODES, '203.0.113.7'], keepsOthers: false });
   });
 
-  it('whoever is admitted already, while nobody knows from where a node comes', () => {
+  it('already admitted addresses while the source address of a node is unknown', () => {
     const { keepsOthers, findings } = decided({ waysIn: [NODES[0] ?? '', null] });
     expect(keepsOthers).toBe(true);
     expect(findings).toMatchObject([
@@ -48,11 +48,11 @@ describe('a firewall admits', () => {
 });
 
 describe('a firewall is refused', () => {
-  it('while somebody is connected who should not be', () => {
+  it('while an unauthorised client is connected', () => {
     expect(codes({ clusters: [{ name: 'other', nodes: [] }] })).toEqual(['firewall_shuts_out']);
   });
 
-  it('while a node is connected from elsewhere, unless a person has named that address', () => {
+  it('while a node is connected from elsewhere, unless a user has named that address', () => {
     const [first, second] = clusters[0]?.nodes ?? [];
     const elsewhere = { name: 'c1', nodes: [{ nodeId: 1, addresses: ['192.0.2.1'] }, ...(second ? [second] : [])] };
     expect(codes({ clusters: [elsewhere] })).toEqual(['firewall_shuts_out']);
@@ -60,16 +60,16 @@ describe('a firewall is refused', () => {
     expect(codes({ clusters: [elsewhere], further: first?.addresses ?? [] })).toEqual(['firewall_admits']);
   });
 
-  it('while a stranger is connected, also from an address that a person has named', () => {
+  it('while an unknown client is connected, even from an address that a user has named', () => {
     expect(codes({ clusters: [{ name: 'other', nodes: [] }], further: NODES })).toEqual(['firewall_shuts_out']);
   });
 
-  it('while qnetd does not tell who is connected', () => {
+  it('while qnetd does not list its clients', () => {
     const finding = error('qnetd_down', 'north', 'qnetd does not run.');
     expect(codes({ connected: { kind: 'down', finding } })).toEqual(['qnetd_down']);
   });
 
-  it('where a node has no address that rules could name, unless a person names one', () => {
+  it('if a node has no usable address, unless a user names one', () => {
     const byName = [{ name: 'new', nodes: [{ nodeId: null, addresses: ['pve1.example'] }] }];
     const nobody = { connected: { kind: 'known', value: [] }, clusters: byName } as const;
     expect(codes(nobody)).toEqual(['node_address_unknown']);

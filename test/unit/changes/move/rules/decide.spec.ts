@@ -8,7 +8,7 @@ import { healthy } from '../../onboard/rules/situations.ts';
 
 const OWN = { port: 5410, place: placeOf({ customerId: 'acme', port: 5410 }) };
 
-/** A healthy cluster of a shared qnetd, beside which its customer's own is prepared. */
+/** A healthy cluster on a shared qnetd, whose customer also has a prepared dedicated one. */
 const situation = (nodeCount = 2, kind: 'corosync' | 'pve' = 'corosync'): MovingSituation => {
   const there = onEach(() => ({ database: 'link nssdb.umpire-1' }))(onboarded({ nodeCount, kind }));
   return { ...there, to: { ...healthy({ nodeCount }).arbiter, ...OWN }, namesThere: ['other'] };
@@ -35,7 +35,7 @@ describe('a move to another instance', () => {
   });
 
   it.each([2, 3, 4, 5, 6, 7, 8])(
-    'of %i nodes asks for a majority of all that the file expects, which the nodes have alone (invariants 2, 4)',
+    'of %i nodes requires a majority of the expected votes from the nodes alone (invariants 2, 4)',
     (nodeCount) => {
       const moving = situation(nodeCount);
       const { decision, quorum } = decideMove(moving);
@@ -45,7 +45,7 @@ describe('a move to another instance', () => {
     },
   );
 
-  it('leaves on the way back the file that there was before, but for its version (invariant 13)', () => {
+  it('restores the original file when moving back, except for its version (invariant 13)', () => {
     const { before, after } = decideMove(situation()).decision ?? {};
     const there = withText(() => after?.text ?? '')(onboarded());
     const runs = onEach(() => ({ runningVersion: '9', database: 'link nssdb.umpire-2' }))(there);
@@ -68,7 +68,7 @@ describe('a move to another instance', () => {
       'arbiter_not_prepared',
     ],
     [
-      'an instance that cannot be looked at',
+      'an instance that cannot be probed',
       (one) => ({ ...one, to: { ...one.to, found: { unreachable: error('ssh_unreachable', 'north', 'Away.') } } }),
       'ssh_unreachable',
     ],
@@ -83,12 +83,12 @@ describe('a move to another instance', () => {
       'device_differs',
     ],
     [
-      'a name that a cluster has there which is not connected, in other letters',
+      'a name that an unconnected cluster already has there, in different case',
       (one) => ({ ...one, namesThere: ['other', one.cluster.name.toUpperCase()] }),
       'name_taken',
     ],
     [
-      'a node whose database is none of ours',
+      'a node whose database is not ours',
       (one) => ({ ...one, ...onEach(() => ({ database: 'directory' }), 2)(onboarded()) }),
       'foreign_nss_database',
     ],

@@ -9,7 +9,7 @@ import { onboarded, onEach, withText, type Break } from './situations.ts';
 const range = (from: number, to: number): number[] =>
   Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
 
-/** For each number of dead nodes the first ones, the last ones, and where it fits every second. */
+/** For each number of dead nodes: the first ones, the last ones and, if possible, every second one. */
 const deaths = (nodeCount: number): number[][] =>
   range(0, nodeCount - 1).flatMap((dead) => [
     range(1, dead),
@@ -17,7 +17,7 @@ const deaths = (nodeCount: number): number[][] =>
     ...(2 * dead <= nodeCount ? [range(1, dead).map((id) => 2 * id)] : []),
   ]);
 
-describe('the offboarding of a whole cluster', () => {
+describe('the offboarding of a healthy cluster', () => {
   it.each([
     [2, 'corosync'],
     [3, 'corosync'],
@@ -41,7 +41,7 @@ describe('the offboarding of a whole cluster', () => {
   );
 
   it.each([2, 3, 4, 5, 6, 7, 8])(
-    'of %i nodes asks on the nodes for a majority without the device, and for the undo beside it (invariant 2)',
+    'of %i nodes requires a majority of node votes without the device, and with it for the undo (invariant 2)',
     (nodeCount) => {
       const situation = onboarded({ nodeCount });
       const { decision } = decideOffboarding(situation);
@@ -50,7 +50,7 @@ describe('the offboarding of a whole cluster', () => {
     },
   );
 
-  it('tells what it costs: two nodes survive one loss as before, but a cut no longer parts them safely', () => {
+  it('reports the cost: two nodes still survive one loss, but a network split is no longer safe', () => {
     expect(decideOffboarding(onboarded()).quorum).toMatchObject({
       now: { expectedVotes: 3, quorum: 2, qdeviceVotes: 1, nodeLossesSurvived: 1 },
       after: { expectedVotes: 2, quorum: 1, qdeviceVotes: 0 },
@@ -61,7 +61,7 @@ describe('the offboarding of a whole cluster', () => {
   });
 });
 
-describe('a node’s device that is not well is told once (invariant 3)', () => {
+describe('an unhealthy device is reported once (invariant 3)', () => {
   const unreadable = error('qdevice_unreadable', '', 'exit code 137');
   it.each<[string, Partial<NodeFacts>, string]>([
     ['down', { device: { kind: 'down', finding: error('qdevice_down', '', 'It is down.') } }, 'qdevice_down'],
@@ -71,7 +71,7 @@ describe('a node’s device that is not well is told once (invariant 3)', () => 
       'qdevice_hung',
     ],
     ['not to be read', { device: { kind: 'unknown', finding: unreadable } }, 'qdevice_unreadable'],
-  ])('where it is %s', (_, facts, code) => {
+  ])('if it is %s', (_, facts, code) => {
     const { decision, findings } = decideOffboarding(onEach(() => facts, 2)(onboarded()));
     expect(decision).toBeNull();
     expect(findings.filter(({ severity }) => severity === 'error').map((finding) => finding.code)).toEqual([code]);
@@ -128,12 +128,12 @@ describe('an offboarding is refused', () => {
       'config_being_edited',
     ],
     [
-      'an arbiter that cannot be looked at',
+      'an arbiter that cannot be probed',
       (s) => ({ ...s, arbiter: { ...s.arbiter, found: { unreachable: error('ssh_unreachable', 'north', 'Away.') } } }),
       'ssh_unreachable',
     ],
     [
-      'a node that cannot be looked at',
+      'a node that cannot be probed',
       (s) => ({
         ...s,
         nodes: s.nodes.map((node, index) =>
@@ -150,7 +150,7 @@ describe('an offboarding is refused', () => {
     expect(verdict.decision).toBeNull();
   });
 
-  it('for a dead node that nobody told of: every node is a member, or is named as absent', () => {
+  it('for an undeclared dead node: every node must be a member or be named as absent', () => {
     const situation = onboarded({ nodeCount: 4, dead: [4] });
     const { findings } = decideOffboarding({ ...situation, absent: [] });
     expect(findings.map(({ code }) => code)).toContain('node_set_differs');
@@ -177,13 +177,13 @@ describe('with an arbiter that is gone for good', () => {
   const gone: Break = (s) => ({ ...s, arbiter: { ...s.arbiter, found: dead, isGone: true } });
   const codes = (breaks: Break) => decideOffboarding(breaks(onboarded())).findings.map(({ code }) => code);
 
-  it('is decided without it, and tells what that host would still do', () => {
+  it('is decided without it, and reports what that host would still do', () => {
     const { decision, findings } = decideOffboarding(gone(notConnected(onboarded())));
     expect(decision).not.toBeNull();
     expect(findings).toMatchObject([{ code: 'arbiter_left_behind', severity: 'warning', subject: 'north' }]);
   });
 
-  it('is refused where it lives: it answers us, or the devices', () => {
+  it('is refused if the arbiter still answers the service or the devices', () => {
     expect(codes((s) => ({ ...notConnected(s), arbiter: { ...s.arbiter, isGone: true } }))).toEqual([
       'arbiter_not_gone',
     ]);
@@ -191,9 +191,9 @@ describe('with an arbiter that is gone for good', () => {
   });
 });
 
-describe('with nodes that are dead', () => {
+describe('with dead nodes', () => {
   it.each([2, 3, 4, 5, 6, 7, 8])(
-    'of %i, it is allowed exactly while those that are there make quorum with and without the device (invariants 2, 4)',
+    'of %i, it is allowed exactly while the remaining nodes have quorum with and without the device (invariants 2, 4)',
     (nodeCount) => {
       const votes = onboarded({ nodeCount }).device?.votes ?? 0;
       const needed = Math.max(quorumOf(nodeCount), quorumOf(nodeCount + votes));
@@ -211,7 +211,7 @@ describe('with nodes that are dead', () => {
     expect(findings.find(({ code }) => code === 'votes_missing')?.message).toMatch(/Bring 1 of the 1 absent/);
   });
 
-  it('tells of each one what it keeps', () => {
+  it('reports what is left on each one', () => {
     const { findings } = decideOffboarding(onboarded({ nodeCount: 8, dead: [7, 8] }));
     expect(hasError(findings)).toBe(false);
     expect(findings.filter(({ code }) => code === 'node_left_behind').map(({ subject }) => subject)).toEqual([

@@ -17,7 +17,7 @@ const DOWN = new Map([['corosync.service', { active: 'failed', enabled: 'enabled
 
 const plain = seenNodes(healthy({ nodeCount: 4 }).nodes).map((node) => ({ node, configSha256: NEW }));
 const whole: readonly LookedAt[] = plain.slice(0, 3);
-/** The fourth, back with the old file, on which corosync has ended itself. */
+/** The fourth node, back with the old file, which made corosync exit. */
 const back = (change: Partial<LeftoverNode> = {}): LeftoverNode => {
   const [last] = seenNodes(onNode(4, { units: DOWN })(healthy({ nodeCount: 4 })).nodes).slice(-1);
   if (!last) throw new Error('no fourth node');
@@ -26,8 +26,8 @@ const back = (change: Partial<LeftoverNode> = {}): LeftoverNode => {
 const codes = (nodes: readonly LookedAt[], ...left: readonly LeftoverNode[]) =>
   decideClearing('office', nodes, left).findings.map(({ code }) => code);
 
-describe('what a node keeps of an offboarding', () => {
-  it('is taken when it is back: the old file makes way for the others’, and a person is told to start corosync', () => {
+describe('what an offboarding left on a node', () => {
+  it('is removed when it is back: it gets the other nodes’ file, and the user is told to start corosync', () => {
     const { clearings, findings } = decideClearing('office', whole, [back()]);
     expect(clearings).toEqual([
       {
@@ -40,24 +40,24 @@ describe('what a node keeps of an offboarding', () => {
     expect(findings.map(({ code }) => code)).toEqual(['corosync_to_be_started']);
   });
 
-  it('is taken without a word to its file where somebody has given it the others’ already', () => {
+  it('is removed without touching its file if that already matches the others', () => {
     const member = { ...plain[3], leftovers: KEPT } as LeftoverNode;
     const { clearings, findings } = decideClearing('office', whole, [member]);
     expect(clearings.map(({ config }) => config)).toEqual([null]);
     expect(findings).toEqual([]);
   });
 
-  it('is not touched where corosync runs another configuration than the cluster (invariant 4)', () => {
+  it('is not touched if corosync runs a different configuration from the cluster (invariant 4)', () => {
     const [last] = seenNodes(onNode(4, { runningVersion: '6' })(healthy({ nodeCount: 4 })).nodes).slice(-1);
     if (!last) throw new Error('no fourth node');
     expect(codes(whole, back({ node: last }))).toContain('node_apart');
   });
 
-  it('is not touched where a person has edited the file (invariant 12)', () => {
+  it('is not touched if the file was edited manually (invariant 12)', () => {
     expect(codes(whole, back({ configSha256: 'c'.repeat(64) }))).toEqual(['leftover_config_differs']);
   });
 
-  it('is not touched while there is nobody whose file could be taken, or theirs has a device again', () => {
+  it('is not touched while no other node can supply a file, or their file has a device again', () => {
     expect(codes([], back())).toEqual(['no_whole_node']);
     const again = seenNodes(onboarded({ nodeCount: 4 }).nodes).map((node) => ({ node, configSha256: NEW }));
     expect(codes(again.slice(0, 3), back())).toEqual(['device_already_there']);
@@ -69,7 +69,7 @@ describe('what a node keeps of an offboarding', () => {
     expect(codes(whole, back({ node: last }))).toEqual(['disk_full']);
   });
 
-  it('needs no file where only the database was kept', () => {
+  it('needs no file if only the database was left', () => {
     const { clearings } = decideClearing('office', whole, [
       back({ configSha256: NEW, leftovers: { ...KEPT, configSha256: null, device: false } }),
     ]);

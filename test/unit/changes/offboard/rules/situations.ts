@@ -6,7 +6,7 @@ import { healthy, type Wish } from '../../onboard/rules/situations.ts';
 import { world } from '../../../votes/rules/worlds.ts';
 
 export interface OffboardingWish extends Wish {
-  /** Node ids that are dead, and told as absent. */
+  /** Ids of dead nodes that are declared absent. */
   readonly dead?: readonly number[];
 }
 
@@ -19,7 +19,7 @@ const viewsOf = (nodeCount: number, dead: readonly number[], id: number): Pick<N
   return view;
 };
 
-/** A cluster as its onboarding has left it: nothing speaks against taking its device away, but who is dead. */
+/** A freshly onboarded cluster. Only dead nodes could prevent removing its device. */
 export const onboarded = ({ dead = [], ...wish }: OffboardingWish = {}): OffboardingSituation => {
   const plain = healthy(wish);
   const { decision } = decideOnboarding(plain);
@@ -44,7 +44,7 @@ export const onboarded = ({ dead = [], ...wish }: OffboardingWish = {}): Offboar
   };
 };
 
-/** One thing gone wrong: a situation in, the same situation with the fault out. */
+/** Adds one fault to a situation. */
 export type Break = (situation: OffboardingSituation) => OffboardingSituation;
 
 export const onEach =
@@ -58,7 +58,7 @@ export const onEach =
     ),
   });
 
-/** Another text of corosync.conf on every node, the master copy of Proxmox VE included. */
+/** Replaces corosync.conf on every node, including the Proxmox VE master copy. */
 export const withText = (change: (text: string) => string): Break =>
   onEach((facts) => {
     const config = btoa(change(atob(facts.config ?? '')));

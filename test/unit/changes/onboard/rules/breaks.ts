@@ -6,7 +6,7 @@ import { known, world } from '../../../votes/rules/worlds.ts';
 import type { OnboardingSituation } from '../../../../../src/changes/onboard/rules/situation.ts';
 import { ofCluster, onArbiter, onNode, onNodes, seeing, withConfig, type Break, type Wish } from './situations.ts';
 
-/** One thing that must not be so, and the code by which the refusal says it. */
+/** One fault, and the code that its refusal must have. */
 export interface Row {
   readonly what: string;
   readonly wish?: Wish;
@@ -25,7 +25,7 @@ const replaced = (from: string, to: string): Break => withConfig((text) => text.
 const HOSTS: readonly Row[] = [
   { what: 'a node where we are not root', breaks: onNode(2, { isRoot: false }), code: 'missing_rights' },
   { what: 'an arbiter where we are not root', breaks: onArbiter({ isRoot: false }), code: 'missing_rights' },
-  { what: 'a node that does not tell its time', breaks: onNode(1, { clockOffsetMs: null }), code: 'clock_unknown' },
+  { what: 'a node that does not report its time', breaks: onNode(1, { clockOffsetMs: null }), code: 'clock_unknown' },
   { what: 'a node whose clock is 30.001 s ahead', breaks: onNode(1, { clockOffsetMs: 30_001 }), code: 'clock_skew' },
   {
     what: 'an arbiter whose clock is 30.001 s behind',
@@ -34,9 +34,9 @@ const HOSTS: readonly Row[] = [
   },
   { what: 'a node with less than 50 MiB free', breaks: onNode(2, { freeKiB: 51_199 }), code: 'disk_full' },
   { what: 'a node without a machine id', breaks: onNode(2, { machineId: null }), code: 'machine_id_missing' },
-  { what: 'a node that does not tell what else is at work', breaks: onNode(2, { signs: null }), code: 'signs_unknown' },
+  { what: 'a node that does not report other activity', breaks: onNode(2, { signs: null }), code: 'signs_unknown' },
   {
-    what: 'an arbiter that does not tell what else is at work',
+    what: 'an arbiter that does not report other activity',
     breaks: onArbiter({ signs: null }),
     code: 'signs_unknown',
   },
@@ -47,17 +47,17 @@ const HOSTS: readonly Row[] = [
     code: 'read_only',
   },
   {
-    what: 'a package manager at work',
+    what: 'a running package manager',
     breaks: showing(1, 'package-lock', 'apt-get 4711 /var/lib/dpkg/lock-frontend'),
     code: 'package_manager_locked',
   },
   {
-    what: 'a shutdown that somebody asked for',
+    what: 'a scheduled shutdown',
     breaks: showing(2, 'going-down', '/run/systemd/shutdown/scheduled'),
     code: 'host_going_down',
   },
   {
-    what: 'an arbiter that goes down',
+    what: 'an arbiter that is shutting down',
     breaks: onArbiter({ signs: [{ kind: 'going-down', detail: '/run/nologin' }] }),
     code: 'host_going_down',
   },
@@ -66,7 +66,7 @@ const HOSTS: readonly Row[] = [
     breaks: showing(1, 'maintenance', '/etc/pve/ha/manager_status'),
     code: 'host_in_maintenance',
   },
-  { what: 'a pvecm that runs', breaks: showing(2, 'tool', 'pvecm 4711'), code: 'other_tool_running' },
+  { what: 'a running pvecm', breaks: showing(2, 'tool', 'pvecm 4711'), code: 'other_tool_running' },
   {
     what: 'another installation that changes a node',
     breaks: showing(2, 'other-umpire', '17 cluster-4711'),
@@ -132,7 +132,7 @@ const NODES: readonly Row[] = [
   },
   { what: 'a node whose file cannot be read', breaks: onNode(2, { config: null }), code: 'config_unreadable' },
   {
-    what: 'a node that does not tell what it runs',
+    what: 'a node that does not report what it runs',
     breaks: onNode(2, { runningVersion: null }),
     code: 'config_unreadable',
   },
@@ -149,7 +149,7 @@ const NODES: readonly Row[] = [
   },
   { what: 'a device that answers on a node', breaks: onNode(1, deviceOfSomebody), code: 'device_already_there' },
   {
-    what: 'an NSS database of somebody else',
+    what: 'a foreign NSS database',
     breaks: onNode(1, { files: ['/etc/corosync/qdevice/net/nssdb/cert9.db'] }),
     code: 'foreign_nss_database',
   },
@@ -195,7 +195,7 @@ function deviceOfSomebody() {
   return { device: view.device };
 }
 
-/** A host name that the system would not resolve is refused before, so only its kind matters here. */
+/** A host name that the system would not resolve is refused earlier, so only its kind matters here. */
 const withAddress =
   (id: number, text: string): Break =>
   (situation): OnboardingSituation => ({
@@ -228,7 +228,7 @@ const CLUSTERS: readonly Row[] = [
     code: 'views_differ',
   },
   {
-    what: 'files that differ by a blank',
+    what: 'files that differ by a space',
     breaks: onNode(2, (facts) => ({ config: btoa(`${atob(facts.config ?? '')} `) })),
     code: 'configs_differ',
   },
@@ -280,18 +280,18 @@ const CLUSTERS: readonly Row[] = [
     code: 'qnetd_hung',
   },
   {
-    what: 'a qnetd that takes clients without TLS',
+    what: 'a qnetd that accepts clients without TLS',
     breaks: withQnetd({ tls: 'supported' }),
     code: 'arbiter_tls_not_required',
   },
   { what: 'a qnetd that cannot do TLS', breaks: withQnetd({ tls: 'unsupported' }), code: 'arbiter_tls_not_required' },
   {
-    what: 'a qnetd that has hardly a file left to open for one more client',
+    what: 'a qnetd that is almost out of file descriptors',
     breaks: withQnetd({ connectedClients: 929 }),
     code: 'arbiter_full',
   },
   {
-    what: 'a qnetd with more clients than its list could be read of',
+    what: 'a qnetd with too many clients for its list to be read',
     breaks: (situation) => withQnetd({ connectedClients: 4_001 })(onArbiter({ openFiles: 100_000 })(situation)),
     code: 'arbiter_full',
   },
@@ -334,7 +334,7 @@ const CONFIGS: readonly Row[] = [
     code: 'node_votes_not_one',
   },
   {
-    what: 'a file that lists one node alone',
+    what: 'a file that lists only one node',
     breaks: withConfig((text) => text.replace(/ {2}node \{\n {4}nodeid: 2\n[^}]*\}\n/, '')),
     code: 'too_few_nodes',
   },
@@ -382,7 +382,7 @@ const CONFIGS: readonly Row[] = [
   },
   { what: 'a file without a version', breaks: replaced('  config_version: 7\n', ''), code: 'config_version_missing' },
   {
-    what: 'a version with none above it',
+    what: 'a version that cannot be incremented',
     breaks: (situation) =>
       onNodes({ runningVersion: '9007199254740991' })(
         replaced('config_version: 7', 'config_version: 9007199254740991')(situation),
@@ -399,7 +399,7 @@ const CONFIGS: readonly Row[] = [
     breaks: onNode(2, { sbd: { watchdogSeconds: 35, isChangedSinceStart: true } }),
     code: 'sbd_settings_not_applied',
   },
-  { what: 'a file that is none', breaks: withConfig(() => 'totem {\n'), code: 'closing_brace_missing' },
+  { what: 'a file that cannot be parsed', breaks: withConfig(() => 'totem {\n'), code: 'closing_brace_missing' },
 ];
 
 export const BROKEN = { hosts: HOSTS, nodes: NODES, clusters: CLUSTERS, configs: CONFIGS } as const;

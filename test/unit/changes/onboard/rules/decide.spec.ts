@@ -32,13 +32,13 @@ const LMS = FFSPLIT.replace('ffsplit', 'lms').replace('    votes: 1\n', '');
 describe('the onboarding of a healthy cluster of two nodes', () => {
   const { after, before, restored, setAside, device } = decided();
 
-  it('adds ffsplit with one vote and TLS required, takes two_node out, and counts the version up by one', () => {
+  it('adds ffsplit with one vote and TLS required, removes two_node, and increments the version', () => {
     const expected = withVersion(configText(2), 8).replace('  two_node: 1\n', FFSPLIT);
     expect(after).toEqual({ text: expected, version: '8' });
     expect(device).toEqual({ algorithm: 'ffsplit', votes: 1 });
   });
 
-  it('keeps what stands on the nodes now, byte for byte, as what the change begins from (invariant 12)', () => {
+  it('keeps the current file byte for byte as the base of the change (invariant 12)', () => {
     expect(before).toEqual({ text: configText(2), version: '7' });
   });
 
@@ -46,7 +46,7 @@ describe('the onboarding of a healthy cluster of two nodes', () => {
     expect(restored).toEqual({ text: withVersion(configText(2), 9), version: '9' });
   });
 
-  it('keeps the line that had to go, for the day the device goes', () => {
+  it('saves the removed line for when the device is removed', () => {
     expect(setAside).toMatchObject({ nodeCount: 2, lines: [{ raw: '  two_node: 1\n' }] });
     const without = valueOf(removeDevice(parsed(after.text), setAside));
     expect(print(valueOf(withConfigVersion(without, 9)))).toBe(restored.text);
@@ -54,7 +54,7 @@ describe('the onboarding of a healthy cluster of two nodes', () => {
 });
 
 describe('the onboarding of other shapes', () => {
-  it('gives three nodes lms and writes no votes, which are then always one less than there are nodes', () => {
+  it('gives three nodes lms and writes no votes, which are then always one less than the node count', () => {
     const { after, device } = decided({ nodeCount: 3 });
     expect(after.text).toBe(withVersion(configText(3), 8).replace(/\}\n$/, `${LMS}}\n`));
     expect(device).toEqual({ algorithm: 'lms', votes: 2 });
@@ -73,7 +73,7 @@ describe('the onboarding of other shapes', () => {
   });
 
   it.each([2, 3, 4, 5, 8])(
-    'changes nothing else of the file of %i nodes: comments and blanks stay (invariant 13)',
+    'changes nothing else in the file of %i nodes: comments and whitespace stay (invariant 13)',
     (nodeCount) => {
       const { after, before } = decided({ nodeCount });
       const rest = (text: string) =>
@@ -86,20 +86,20 @@ describe('the onboarding of other shapes', () => {
     },
   );
 
-  it('names the port where the instance has another than 5403', () => {
+  it('sets the port if it is not 5403', () => {
     const situation = healthy();
     const { decision } = decideOnboarding({ ...situation, arbiter: { ...situation.arbiter, port: 5500 } });
     expect(decision?.after.text).toContain('      host: 10.77.0.2\n      port: 5500\n');
   });
 
-  it('keeps every byte of a file that is no UTF-8', () => {
+  it('keeps every byte of a file that is not UTF-8', () => {
     const odd = '# caf\xe9 \xff\xfe\n';
     const { before, after } = decided({ config: (text) => odd + text });
     expect(before.text.startsWith(odd)).toBe(true);
     expect(after.text.startsWith(odd)).toBe(true);
   });
 
-  it('says the same whenever it is asked the same', () => {
+  it('is deterministic', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 16 }),
@@ -117,7 +117,7 @@ describe('the onboarding of other shapes', () => {
 
 describe('the node votes that must be online', () => {
   it.each([
-    // N nodes, quorum beside the device, quorum without it
+    // N nodes, quorum with the device, quorum without it
     [2, 2, 2],
     [3, 3, 2],
     [4, 3, 3],
@@ -130,14 +130,14 @@ describe('the node votes that must be online', () => {
     },
   );
 
-  it('are never more than there are nodes', () => {
+  it('never exceed the node count', () => {
     for (let nodeCount = 2; nodeCount <= 32; nodeCount += 1)
       expect(decided({ nodeCount }).votesAfter).toBeLessThanOrEqual(nodeCount);
   });
 });
 
 describe('the forecast', () => {
-  /** Node losses survived: today, with the device, and with the device on the day the arbiter is away. */
+  /** Node losses survived: today, with the device, and with the device while the arbiter is down. */
   it.each([
     [2, 'corosync' as const, 1, 1, 0],
     [2, 'pve' as const, 0, 1, 0],
@@ -171,7 +171,7 @@ describe('the forecast', () => {
     });
   });
 
-  it('stands beside a refusal too, so that a person sees what is at stake', () => {
+  it('also accompanies a refusal, to show what is at stake', () => {
     const { decision, quorum } = decideOnboarding(healthy({ nodeCount: 3, acceptOddNodeRisk: false }));
     expect(decision).toBeNull();
     expect(quorum?.afterWithoutQdevice.nodeLossesSurvived).toBe(0);
@@ -181,7 +181,7 @@ describe('the forecast', () => {
 describe('an odd number of nodes', () => {
   const RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
 
-  it.each([3, 5, 7])('is refused for %i nodes until a person has accepted the risks', (nodeCount) => {
+  it.each([3, 5, 7])('is refused for %i nodes until a user has accepted the risks', (nodeCount) => {
     const { decision, findings } = decideOnboarding(healthy({ nodeCount, acceptOddNodeRisk: false }));
     expect(decision).toBeNull();
     expect(findings.map(({ code }) => code)).toEqual(['odd_node_risk_not_accepted', ...RISKS]);
@@ -193,7 +193,7 @@ describe('an odd number of nodes', () => {
     expect(findings.map(({ code, severity }) => [code, severity])).toEqual(RISKS.map((code) => [code, 'warning']));
   });
 
-  it('does not concern an even one', () => {
+  it('does not affect clusters with an even number', () => {
     const { decision, findings } = decideOnboarding(healthy({ acceptOddNodeRisk: false }));
     expect(decision).not.toBeNull();
     expect(findings.map(({ code }) => code)).toEqual(['qdevice_strongly_recommended']);

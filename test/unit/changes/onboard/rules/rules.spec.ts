@@ -24,7 +24,7 @@ const errorsOf = (findings: readonly Finding[]) => findings.filter(({ severity }
 const codesOf = (findings: readonly Finding[]) => findings.map(({ code }) => code);
 
 describe.each(Object.entries(BROKEN))(
-  'an onboarding is refused, and nothing decided, because of %s that are not as they must be (invariant 3)',
+  'an onboarding is refused, and nothing decided, because of problems with %s (invariant 3)',
   (_, rows) => {
     it.each(rows)('$what: $code', (row) => {
       const { decision, findings } = decideOnboarding(broken(row));
@@ -35,14 +35,14 @@ describe.each(Object.entries(BROKEN))(
 );
 
 describe('a refusal', () => {
-  it.each(ROWS)('says in words what to do, once, and whom it concerns: $what', (row) => {
+  it.each(ROWS)('says once what to do and which host is affected: $what', (row) => {
     const errors = errorsOf(decideOnboarding(broken(row)).findings);
     const said = errors.map(({ code, subject, message }) => `${code} ${subject} ${message}`);
     expect(new Set(said).size).toBe(said.length);
     expect(errors.filter(({ subject, message }) => subject === '' || message === '')).toEqual([]);
   });
 
-  it('names everything that speaks against it at once, not only the first', () => {
+  it('lists all reasons, not only the first', () => {
     const situation = onArbiter({ isRoot: false })(onNode(1, { isRoot: false, machineId: null })(healthy()));
     expect(codesOf(errorsOf(decideOnboarding(situation).findings)).toSorted()).toEqual([
       'machine_id_missing',
@@ -52,7 +52,7 @@ describe('a refusal', () => {
   });
 });
 
-/** Rules by what they are in; each says whether it speaks against a situation. */
+/** Rules by group; each says whether it objects to a situation. */
 const RULES: Record<
   keyof typeof BROKEN,
   readonly { because: string; speaks: (situation: OnboardingSituation) => boolean }[]
@@ -83,12 +83,12 @@ const RULES: Record<
 };
 
 describe.each(Object.keys(RULES) as (keyof typeof RULES)[])('every rule of %s', (kind) => {
-  it('is broken by a row of its own, so that none is without a test', () => {
+  it('is violated by its own row, so that none is untested', () => {
     const untested = RULES[kind].filter(({ speaks }) => !BROKEN[kind].some((row) => speaks(broken(row))));
     expect(untested.map(({ because }) => because)).toEqual([]);
   });
 
-  it('is silent about every healthy situation', () => {
+  it('reports nothing for healthy situations', () => {
     const situations = [2, 3, 4, 8].flatMap((nodeCount) => [
       healthy({ nodeCount }),
       healthy({ nodeCount, kind: 'pve' }),
@@ -97,22 +97,22 @@ describe.each(Object.keys(RULES) as (keyof typeof RULES)[])('every rule of %s', 
     expect(loud.map(({ because }) => because)).toEqual([]);
   });
 
-  it('says why it is there', () => {
+  it('states its rationale', () => {
     expect(RULES[kind].filter(({ because }) => because.length < 20)).toEqual([]);
   });
 });
 
-it('every obstacle that corosync.conf itself can be is among the rows', () => {
+it('the rows cover every obstacle in corosync.conf itself', () => {
   const source = readFileSync(new URL('../../../../../src/corosync/conf/check.ts', import.meta.url), 'utf8');
   const codes = [...source.matchAll(/code: '([a-z_]+)'/g)].map(([, code]) => code);
   expect(codes.length).toBeGreaterThan(9);
   expect(codes.filter((code) => !ROWS.some((row) => row.code === code))).toEqual([]);
 });
 
-describe('a host that cannot be looked at', () => {
+describe('a host that cannot be probed', () => {
   const unreachable = error('ssh_connect_timeout', '10.77.1.2', 'It did not answer.');
 
-  it('is a refusal in its own words when it is a node', () => {
+  it('causes a refusal with the probe’s error if it is a node', () => {
     const situation = healthy();
     const nodes = situation.nodes.map((node, index) => (index === 1 ? { ...node, found: { unreachable } } : node));
     const { decision, findings } = decideOnboarding({ ...situation, nodes });
@@ -120,7 +120,7 @@ describe('a host that cannot be looked at', () => {
     expect(decision).toBeNull();
   });
 
-  it('is one when it is the arbiter', () => {
+  it('causes a refusal if it is the arbiter', () => {
     const situation = healthy();
     const arbiter = { ...situation.arbiter, found: { unreachable } };
     expect(errorsOf(decideOnboarding({ ...situation, arbiter }).findings)).toEqual([unreachable]);
@@ -137,8 +137,8 @@ describe('a host that cannot be looked at', () => {
   });
 });
 
-describe('a host that waits for its reboot', () => {
-  it('is told of, and stops nothing', () => {
+describe('a host with a pending reboot', () => {
+  it('is reported but blocks nothing', () => {
     const situation = onNode(2, { signs: [{ kind: 'reboot-required', detail: '/run/reboot-required' }] })(healthy());
     const { decision, findings } = decideOnboarding(situation);
     expect(findings).toContainEqual(expect.objectContaining({ code: 'reboot_required', severity: 'warning' }));
@@ -146,14 +146,14 @@ describe('a host that waits for its reboot', () => {
   });
 });
 
-describe('what a host shows', () => {
-  it('of a look without the rights of root: that it has none, and not that all its file systems are read-only', () => {
+describe('the finding for a host', () => {
+  it('probed without root is the missing privilege, not read-only file systems', () => {
     const signs = [{ kind: 'read-only', detail: '/etc/corosync' } as const];
     const { findings } = decideOnboarding(onNode(2, { isRoot: false, signs })(healthy()));
     expect(codesOf(errorsOf(findings))).toEqual(['missing_rights']);
   });
 
-  it('of a corosync that hangs: that alone, and no riddle about output that is not there', () => {
+  it('with a hung corosync is just that, with no confusing findings about missing output', () => {
     const unreadable = { kind: 'unknown', finding: error('quorumtool_unreadable', '', 'exit code 137') } as const;
     const signs = [{ kind: 'hung', detail: 'corosync' } as const];
     const { findings } = decideOnboarding(onNode(2, { quorum: unreadable, runningVersion: null, signs })(healthy()));
@@ -161,7 +161,7 @@ describe('what a host shows', () => {
   });
 });
 
-describe('the borders of the rules', () => {
+describe('the boundaries of the rules', () => {
   const decides = (situation: OnboardingSituation) => decideOnboarding(situation).decision !== null;
 
   it('a clock may be off by 30 s, either way (invariant 19)', () => {
@@ -169,17 +169,17 @@ describe('the borders of the rules', () => {
     expect(decides(onArbiter({ clockOffsetMs: -30_000 })(healthy()))).toBe(true);
   });
 
-  it('50 MiB are enough, and a host that does not tell its space is not refused for it', () => {
+  it('50 MiB are enough, and a host that does not report its free space is not refused for it', () => {
     expect(decides(onNode(1, { freeKiB: 51_200 })(healthy()))).toBe(true);
     expect(decides(onNode(1, { freeKiB: null })(healthy()))).toBe(true);
   });
 
-  it('two hosts without a machine id are not taken for one machine', () => {
+  it('two hosts without a machine id are not mistaken for one machine', () => {
     const situation = onNode(1, { machineId: null })(onNode(2, { machineId: null })(healthy()));
     expect(codesOf(decideOnboarding(situation).findings)).not.toContain('same_machine');
   });
 
-  it('a list of clusters that qnetd counts otherwise is told, and stops nothing: a client may just have come', () => {
+  it('a cluster list that disagrees with qnetd’s count is reported but blocks nothing: a client may just have connected', () => {
     const { found } = healthy().arbiter;
     if (!('facts' in found) || found.facts.status.kind !== 'known') throw new Error('the arbiter was not seen');
     const status = { ...found.facts.status, value: { ...found.facts.status.value, connectedClusters: 2 } };
@@ -190,7 +190,7 @@ describe('the borders of the rules', () => {
     expect(decision).not.toBeNull();
   });
 
-  it('a line of the list that was not understood is quoted only to whom the qnetd serves alone', () => {
+  it('an unparsable line of the list is only quoted for a dedicated qnetd', () => {
     const finding = error('qnetd_unreadable', '', 'It said "Cluster of a neighbour".', {
       seen: 'Cluster of a neighbour',
     });
@@ -203,7 +203,7 @@ describe('the borders of the rules', () => {
     expect(decideOnboarding(alone).findings).toContainEqual({ ...finding, subject: 'north' });
   });
 
-  it('a neighbour at the arbiter takes no name but its own', () => {
+  it('another cluster on the arbiter blocks only its own name', () => {
     expect(decides({ ...healthy(), cluster: { name: NAME, kind: 'corosync', onboarded: false } })).toBe(true);
   });
 });

@@ -14,11 +14,11 @@ export interface Wish {
   readonly nodeCount?: number;
   readonly kind?: 'pve' | 'corosync';
   readonly acceptOddNodeRisk?: boolean;
-  /** Puts another text of corosync.conf on all nodes. */
+  /** Replaces corosync.conf on all nodes. */
   readonly config?: (text: string) => string;
 }
 
-/** A corosync.conf as people keep it: with comments, and blanks where nobody needs them. */
+/** A realistic corosync.conf, with comments and stray whitespace. */
 export const configText = (nodeCount: number, kind: 'pve' | 'corosync' = 'corosync'): string => {
   const remark = kind === 'pve' ? '' : '# looked after by the night shift \n';
   const nodes = Array.from(
@@ -74,7 +74,7 @@ const nodeFacts = (id: number, { nodeCount, kind, config }: Required<Wish>): Nod
   };
 };
 
-/** qnetd as we prepare it, with a cluster of somebody else connected. */
+/** qnetd as we prepare it, with an unrelated cluster connected. */
 const arbiterFacts = (): ArbiterFacts => {
   const { arbiter } = withStatus({})(world({ nodeCount: 2, down: [1, 2] }));
   if (arbiter?.status === undefined) throw new Error('no arbiter in this world');
@@ -88,7 +88,7 @@ const arbiterFacts = (): ArbiterFacts => {
   };
 };
 
-/** Everything as it should be: nothing speaks against the onboarding of this cluster. */
+/** A healthy cluster that can be onboarded. */
 export const healthy = (wish: Wish = {}): OnboardingSituation => {
   const { nodeCount = 2, kind = 'corosync', acceptOddNodeRisk = true, config = (text: string) => text } = wish;
   const whole = { nodeCount, kind, acceptOddNodeRisk, config };
@@ -104,7 +104,7 @@ export const healthy = (wish: Wish = {}): OnboardingSituation => {
   };
 };
 
-/** One thing gone wrong: a situation in, the same situation with the fault out. */
+/** Adds one fault to a situation. */
 export type Break = (situation: OnboardingSituation) => OnboardingSituation;
 
 export const onNode =
@@ -140,14 +140,14 @@ export const ofCluster =
   (change: Partial<OnboardingSituation['cluster']>): Break =>
   (situation) => ({ ...situation, cluster: { ...situation.cluster, ...change } });
 
-/** Another text of corosync.conf on every node, the master copy of Proxmox VE included. */
+/** Replaces corosync.conf on every node, including the Proxmox VE master copy. */
 export const withConfig = (change: (text: string) => string): Break =>
   onNodes((facts) => {
     const config = btoa(change(atob(facts.config ?? '')));
     return { config, pve: facts.pve && { ...facts.pve, config } };
   });
 
-/** Another view of the quorum on one node. */
+/** Changes one node's view of the quorum. */
 export const seeing = (id: number, change: (status: QuorumStatus) => Partial<QuorumStatus>): Break =>
   onNode(id, ({ quorum }) => ({
     quorum: quorum.kind === 'known' ? known({ ...quorum.value, ...change(quorum.value) }) : quorum,

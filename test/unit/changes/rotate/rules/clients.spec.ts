@@ -31,8 +31,8 @@ const glancedIn = (options: Parameters<typeof world>[0]): GlancedNode[] =>
         : { unreachable: view.unreachable as never },
   }));
 
-describe('clients that were there before a restart', () => {
-  it('are each noted with whether they had the vote', () => {
+describe('clients that were connected before a restart', () => {
+  it('are each recorded with whether they had the vote', () => {
     expect(NOTED).toEqual([
       { cluster: 'c1', nodeId: 1, hadVote: true },
       { cluster: 'c1', nodeId: 2, hadVote: true },
@@ -48,11 +48,11 @@ describe('clients that were there before a restart', () => {
     ['one has no answer yet', withClient(2, { vote: { sent: 'waitForReply', stands: null } }), [2]],
     ['one is refused the vote', withClient(2, { vote: { sent: 'nack', stands: 'nack' } }), [2]],
     ['nobody is', withClients(() => []), [1, 2]],
-  ])('are not while %s', (_, change, missing) => {
+  ])('are not back while %s', (_, change, missing) => {
     expect(missingClients(NOTED, listed(change)).map(({ nodeId }) => nodeId)).toEqual(missing);
   });
 
-  it('are not asked for a vote that they did not have', () => {
+  it('need not regain a vote that they did not have', () => {
     const before = notedClients(listed(withClient(2, { vote: { sent: 'nack', stands: 'nack' } })));
     expect(missingClients(before, listed(withClient(2, { vote: null })))).toEqual([]);
   });
@@ -68,12 +68,12 @@ describe('a client that its own cluster has lost', () => {
   const lost = (nodes: GlancedNode[] | null) =>
     NOTED.filter((client) => isLostToItsCluster(client, [{ name: 'c1', nodes }])).map(({ nodeId }) => nodeId);
 
-  it('is the one whom no node sees that can be looked at', () => {
+  it('is one that no reachable node sees', () => {
     expect(lost(glancedIn({ nodeCount: 2, down: [2] }))).toEqual([2]);
     expect(lost(glancedIn({ nodeCount: 2 }))).toEqual([]);
   });
 
-  it('is not one that sees itself, nor one of whom nobody can tell', () => {
+  it('is not one that sees itself, nor one whose state is unknown', () => {
     const [alone] = glancedIn({ nodeCount: 2, down: [2] });
     const [, other] = glancedIn({ nodeCount: 2, down: [1] });
     expect(lost([alone, other].filter((node) => node !== undefined))).toEqual([]);
@@ -82,10 +82,10 @@ describe('a client that its own cluster has lost', () => {
   });
 });
 
-describe('the digest of who is connected', () => {
+describe('the digest of connected clients', () => {
   const text = printQnetdList(listed());
 
-  it('is the same here as by the script on the host', () => {
+  it('matches the one that the host script computes', () => {
     const script = readFileSync(
       new URL('../../../../../src/corosync/scripts/qnetd-clients.sh', import.meta.url),
       'utf8',
@@ -95,7 +95,7 @@ describe('the digest of who is connected', () => {
     expect(execFileSync('sh', ['-c', host], { env, encoding: 'utf8' }).trim()).toBe(sha256(clientLines(text)));
   });
 
-  it('stays while only times, ports and votes change, and becomes another when a member is lost', () => {
+  it('ignores times, ports and votes, and changes when a member is lost', () => {
     expect(clientLines(text.replace(/:\d+$/gm, ':1'))).toBe(clientLines(text));
     expect(clientLines(text.replace(/Membership node list:.*/, 'Membership node list:\t1'))).not.toBe(
       clientLines(text),

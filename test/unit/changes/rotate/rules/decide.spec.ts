@@ -11,9 +11,9 @@ import { onNodes, whole } from './situations.ts';
 const codesOf = (findings: readonly Finding[]): string[] =>
   findings.filter(({ severity }) => severity === 'error').map(({ code }) => code);
 
-describe('the rotation of a whole cluster', () => {
+describe('the rotation of a healthy cluster', () => {
   it.each([2, 3, 4, 7])(
-    'of %i nodes is allowed, changes no figure, and asks for quorum without the device (invariant 2)',
+    'of %i nodes is allowed, changes no vote count, and requires quorum without the device (invariant 2)',
     (nodeCount) => {
       const situation = whole({ nodeCount });
       const { decision, findings, quorum } = decideRotation(situation);
@@ -40,7 +40,7 @@ describe('the rotation of a whole cluster', () => {
 describe('the proof', () => {
   const proofs = (situation: RotationSituation) => [...(decideRotation(situation).decision?.proofs.values() ?? [])];
 
-  it('is of itself the handshake, and a restart only on the node that lacks the means', () => {
+  it('defaults to a handshake, with a restart only on a node that lacks the tools', () => {
     expect(proofs(whole())).toEqual(['handshake', 'handshake']);
     const lacking = onNodes({ canTry: false }, 'node-2')(whole());
     expect(proofs(lacking)).toEqual(['handshake', 'restart']);
@@ -49,7 +49,7 @@ describe('the proof', () => {
     ]);
   });
 
-  it('is what was asked for, or refused', () => {
+  it('is the requested one, or the rotation is refused', () => {
     expect(proofs({ ...whole(), proof: 'restart' })).toEqual(['restart', 'restart']);
     const wished = onNodes({ canTry: false }, 'node-1')({ ...whole(), proof: 'handshake' });
     expect(codesOf(decideRotation(wished).findings)).toEqual(['proof_not_possible']);
@@ -59,20 +59,16 @@ describe('the proof', () => {
 describe('a rotation is refused', () => {
   it.each<[string, RotationSituation, string]>([
     [
-      'of a cluster that was never onboarded',
+      'for a cluster that was never onboarded',
       { ...whole(), cluster: { ...whole().cluster, onboarded: false } },
       'not_onboarded',
     ],
-    ['where a stock database stands', whole({}, 'database'), 'foreign_nss_database'],
-    ['where somebody made another link', whole({}, 'link /root/nssdb'), 'foreign_nss_database'],
-    ['where the look did not tell', whole({}, 'unknown'), 'foreign_nss_database'],
-    ['where the database is gone', whole({}, 'absent'), 'foreign_nss_database'],
+    ['if a stock database is installed', whole({}, 'database'), 'foreign_nss_database'],
+    ['if the link was replaced', whole({}, 'link /root/nssdb'), 'foreign_nss_database'],
+    ['if the probe did not report the database', whole({}, 'unknown'), 'foreign_nss_database'],
+    ['if the database is missing', whole({}, 'absent'), 'foreign_nss_database'],
     ['on a skewed clock (invariant 19)', onNodes({ clockOffsetMs: 31_000 }, 'node-2')(whole()), 'clock_skew'],
-    [
-      'on a clock that nobody knows (invariant 19)',
-      onNodes({ clockOffsetMs: null }, 'node-1')(whole()),
-      'clock_unknown',
-    ],
+    ['on an unknown clock (invariant 19)', onNodes({ clockOffsetMs: null }, 'node-1')(whole()), 'clock_unknown'],
     ['on a full disk', onNodes({ freeKiB: 10 }, 'node-1')(whole()), 'disk_full'],
     ['with a node that is dead (invariant 3)', whole({ nodeCount: 4, dead: [4] }), 'node_set_differs'],
     [
@@ -95,12 +91,12 @@ describe('a rotation is refused', () => {
       'ssh_unreachable',
     ],
     [
-      'where a device is down',
+      'if a device is down',
       onNodes({ device: { kind: 'down', finding: error('qdevice_down', '', 'Down.') } }, 'node-1')(whole()),
       'qdevice_down',
     ],
     [
-      'where the device asks another arbiter',
+      'if the device uses another arbiter',
       { ...whole(), arbiter: { ...whole().arbiter, address: '10.77.0.9' } },
       'device_differs',
     ],
@@ -121,27 +117,27 @@ describe('a new server certificate', () => {
     arbiter: { ...arbiter, found: { facts: { ...facts, ...change } } },
   });
 
-  it('is allowed where qnetd is ours, answers, and serves nobody who could lose quorum', () => {
+  it('is allowed if qnetd is ours, answers, and serves no cluster that could lose quorum', () => {
     expect(codesOf(serverFindings(situation))).toEqual([]);
   });
 
   it.each<[string, ServerSituation, string]>([
     ['to be proven by a handshake', { ...situation, proof: 'handshake' }, 'proof_not_possible'],
     [
-      'of an arbiter that was never prepared',
+      'for an arbiter that was never prepared',
       { ...situation, arbiter: { ...arbiter, prepared: false } },
       'arbiter_not_prepared',
     ],
-    ['where another database stands', showing({ database: 'database' }), 'foreign_nss_database'],
+    ['if another database is installed', showing({ database: 'database' }), 'foreign_nss_database'],
     ['on a skewed clock (invariant 19)', showing({ clockOffsetMs: -45_000 }), 'clock_skew'],
     [
-      'where qnetd is down',
+      'if qnetd is down',
       showing({ status: { kind: 'down', finding: error('qnetd_down', '', 'Down.') } }),
       'qnetd_down',
     ],
-    ['where qnetd has just come back', showing({ signs: [{ kind: 'young-qnetd', detail: '3' }] }), 'qnetd_restarting'],
+    ['if qnetd has just come back', showing({ signs: [{ kind: 'young-qnetd', detail: '3' }] }), 'qnetd_restarting'],
     [
-      'where qnetd does not tell who is connected',
+      'if qnetd does not list its clients',
       showing({ clusters: { kind: 'unknown', finding: error('qnetd_unreadable', '', 'What?') } }),
       'qnetd_unreadable',
     ],
@@ -151,7 +147,7 @@ describe('a new server certificate', () => {
       'restart_impact_unknown',
     ],
     [
-      'of an arbiter that cannot be reached',
+      'for an arbiter that cannot be reached',
       {
         ...situation,
         arbiter: { ...ARBITER, prepared: true, found: { unreachable: error('ssh_unreachable', 'north', 'Away.') } },

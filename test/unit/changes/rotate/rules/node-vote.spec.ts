@@ -13,7 +13,7 @@ import {
   type Fault,
 } from '../../../votes/rules/worlds.ts';
 
-/** What is said of the second node's vote. */
+/** The verdict on the second node's vote. */
 const judged = (condition: Condition, ...changes: readonly Fault[]): string | null => {
   const { nodes, arbiter } = faults(...changes)(world(condition));
   const view = nodes[1];
@@ -22,11 +22,11 @@ const judged = (condition: Condition, ...changes: readonly Fault[]): string | nu
 };
 
 describe('the vote of one node', () => {
-  it.each([2, 3, 4])('is there when the node and qnetd say so, of %i', (nodeCount) => {
+  it.each([2, 3, 4])('is present when the node and qnetd agree, with %i nodes', (nodeCount) => {
     expect(judged({ nodeCount })).toBeNull();
   });
 
-  it('is there whatever becomes of the others’: each gets its own back at its turn', () => {
+  it('is present regardless of the other nodes, which regain theirs in turn', () => {
     expect(judged({ nodeCount: 4 }, withClient(1, { vote: { sent: 'nack', stands: 'nack' } }))).toBeNull();
     expect(
       judged(
@@ -62,8 +62,8 @@ describe('the vote of one node', () => {
     ['qnetd refuses it', [withClient(2, { vote: { sent: 'nack', stands: 'nack' } })], /does not acknowledge/],
     ['qnetd has not answered yet', [withClient(2, { vote: null })], /does not acknowledge/],
     ['the device is down', [readingOfNode(2, 'device', 'down')], /./],
-    ['nobody can read its corosync', [readingOfNode(2, 'quorum', 'unreadable')], /./],
-  ])('is not there while %s', (_, changes, words) => {
+    ['its corosync cannot be read', [readingOfNode(2, 'quorum', 'unreadable')], /./],
+  ])('is absent while %s', (_, changes, words) => {
     expect(judged({ nodeCount: 2 }, ...changes)).toMatch(words);
   });
 });

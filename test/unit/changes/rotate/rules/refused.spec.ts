@@ -17,21 +17,21 @@ const told = (...clients: RefusedClient[]) =>
   refusedFindings(clients).map(({ code, severity, subject, params }) => [code, severity, subject, params['address']]);
 
 describe('Before a restart of qnetd', () => {
-  it('each cluster is named of which a connected node would lose its vote, once, with the node (invariant 17)', () => {
+  it('each cluster with a connected node that would lose its vote is reported once, with the node (invariant 17)', () => {
     expect(told(refused('duo', 2), refused('duo', 1), refused('trio', 1, { cause: 'ca_not_trusted' }))).toEqual([
       ['client_certificate_ended', 'error', 'duo', '10.77.1.2'],
       ['client_certificate_ended', 'error', 'trio', '10.77.1.1'],
     ]);
   });
 
-  it('each node is named whose certificate was revoked, and does not speak against it', () => {
+  it('each node with a revoked certificate is reported but does not block the restart', () => {
     expect(told(refused('duo', 1, { cause: 'revoked' }), refused('duo', 2, { cause: 'revoked' }))).toEqual([
       ['revoked_client_connected', 'warning', 'duo', '10.77.1.1'],
       ['revoked_client_connected', 'warning', 'duo', '10.77.1.2'],
     ]);
   });
 
-  it('nothing is said of trust that was taken by hand: the new database has it again', () => {
+  it('manually removed trust is not reported, because the new database restores it', () => {
     expect(told(refused('duo', 1, { cause: 'ca_not_trusted', since: null }))).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ import { known, world, type Condition } from '../../../votes/rules/worlds.ts';
 
 const AWAY = { unreachable: error('ssh_unreachable', '10.77.1.9', 'Away.') };
 
-/** What a look at every node of a cluster in this condition finds. */
+/** The result of probing every node of a cluster in this condition. */
 const looked = (condition: Condition): GlancedNode[] =>
   world(condition).nodes.map((view, index) => ({
     address: `10.77.1.${index + 1}`,
@@ -18,7 +18,7 @@ const looked = (condition: Condition): GlancedNode[] =>
 const codesOf = (condition: Condition): string[] =>
   restartFindings([{ name: 'office', nodes: looked(condition) }]).map(({ code }) => code);
 
-describe('qnetd may be restarted beside a connected cluster', () => {
+describe('qnetd may be restarted with a connected cluster', () => {
   it.each<[string, Condition, readonly string[]]>([
     ['of two nodes, both up', { nodeCount: 2 }, []],
     ['of two nodes, one down: never', { nodeCount: 2, down: [2] }, ['restart_loses_quorum']],
@@ -26,8 +26,12 @@ describe('qnetd may be restarted beside a connected cluster', () => {
     ['of three nodes with lms, one down: never', { nodeCount: 3, down: [1] }, ['restart_loses_quorum']],
     ['of four nodes, one down', { nodeCount: 4, down: [4] }, []],
     ['of four nodes, two down: never', { nodeCount: 4, down: [3, 4] }, ['restart_loses_quorum']],
-    ['of two nodes cut from each other: never', { nodeCount: 2, partitions: [[1], [2]] }, ['restart_impact_unknown']],
-    ['of which no node can be looked at: never', { nodeCount: 2, down: [1, 2] }, ['restart_impact_unknown']],
+    [
+      'of two nodes cut off from each other: never',
+      { nodeCount: 2, partitions: [[1], [2]] },
+      ['restart_impact_unknown'],
+    ],
+    ['with no reachable node: never', { nodeCount: 2, down: [1, 2] }, ['restart_impact_unknown']],
     [
       'of four nodes cut into halves: never',
       {
@@ -40,7 +44,7 @@ describe('qnetd may be restarted beside a connected cluster', () => {
       ['restart_impact_unknown'],
     ],
     [
-      'that is not quorate: never, for it may be qnetd that brings it back',
+      'that is not quorate: never, since it may need qnetd to recover',
       { nodeCount: 2, down: [2], arbiter: 'down' },
       ['quorum_lost_already'],
     ],
@@ -48,7 +52,7 @@ describe('qnetd may be restarted beside a connected cluster', () => {
     expect(codesOf(condition)).toEqual(codes);
   });
 
-  it('only where the votes of the nodes that are up make quorum by themselves, for every number of nodes (invariant 5)', () => {
+  it('only if the online nodes have quorum on their own, for any node count (invariant 5)', () => {
     const conditions = fc.integer({ min: 2, max: 8 }).chain((nodeCount) =>
       fc.record({
         nodeCount: fc.constant(nodeCount),
@@ -63,12 +67,12 @@ describe('qnetd may be restarted beside a connected cluster', () => {
     );
   });
 
-  it('that nobody knows: never, and it says who', () => {
+  it('never if the cluster is unknown, and the refusal names it', () => {
     const [finding] = restartFindings([{ name: 'visitor', nodes: null }]);
     expect(finding).toMatchObject({ code: 'restart_impact_unknown', severity: 'error', subject: 'visitor' });
   });
 
-  it('of which one node’s view cannot be read: never', () => {
+  it('never if one node’s view cannot be read', () => {
     const [first, ...others] = looked({ nodeCount: 4 });
     const finding = error('quorum_unreadable', '', 'It printed what it never prints.');
     const nodes = [
@@ -78,7 +82,7 @@ describe('qnetd may be restarted beside a connected cluster', () => {
     expect(findings.map(({ code }) => code)).toEqual(['restart_impact_unknown']);
   });
 
-  it('by the lower figure, where total and members differ while a membership forms', () => {
+  it('judging by the lower number if total and members differ while a membership forms', () => {
     const nodes = looked({ nodeCount: 2 }).map((node) =>
       'facts' in node.found && node.found.facts.quorum.kind === 'known'
         ? {
@@ -98,7 +102,7 @@ describe('qnetd may be restarted beside a connected cluster', () => {
     expect(restartFindings([{ name: 'office', nodes }]).map(({ code }) => code)).toEqual(['restart_loses_quorum']);
   });
 
-  it('tells of each cluster that it has to wait for, and of no other', () => {
+  it('and only the clusters that block it are reported', () => {
     const findings = restartFindings([
       { name: 'whole', nodes: looked({ nodeCount: 2 }) },
       { name: 'half', nodes: looked({ nodeCount: 2, down: [1] }) },

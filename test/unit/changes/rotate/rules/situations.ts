@@ -2,13 +2,13 @@ import type { NodeFacts } from '../../../../../src/corosync/facts/node-facts.ts'
 import type { RotationSituation } from '../../../../../src/changes/rotate/rules/situation.ts';
 import { onboarded, onEach, type OffboardingWish } from '../../offboard/rules/situations.ts';
 
-/** A cluster as its onboarding has left it, its database among it: nothing speaks against new certificates. */
+/** A freshly onboarded cluster, including its database, that can get new certificates. */
 export const whole = (wish: OffboardingWish = {}, database = 'link nssdb.umpire-1'): RotationSituation => {
   const { cluster, nodes, arbiter, device } = onEach(() => ({ database }))(onboarded(wish));
   return { cluster, nodes, arbiter, device, proof: 'auto' };
 };
 
-/** One thing gone wrong on one node, or on all of them. */
+/** Adds one fault to one node, or to all. */
 export const onNodes =
   (change: Partial<NodeFacts>, only?: string) =>
   (situation: RotationSituation): RotationSituation => ({

@@ -32,23 +32,23 @@ const hung = onNode(2, {
 
 describe('a cluster that has its device is not changed (invariant 3)', () => {
   it.each([
-    ['where the unit of the device does not run', stopped, 'qdevice_down'],
-    ['where the device runs and its socket is not there', silent, 'qdevice_down'],
-    ['where the device hangs', hung, 'qdevice_hung'],
+    ['if the device’s unit is not running', stopped, 'qdevice_down'],
+    ['if the device runs but its socket is missing', silent, 'qdevice_down'],
+    ['if the device hangs', hung, 'qdevice_hung'],
   ])('%s', (_, breaks, code) => {
     expect(codes(breaks)).toEqual([`${code} 10.77.1.2`]);
   });
 
-  it('but where nothing is wrong', () => {
+  it('unless nothing is wrong', () => {
     expect(codes((situation) => situation)).toEqual([]);
   });
 });
 
-it('a change that takes the device away, or gives it, does not mind how the device is', () => {
+it('a change that adds or removes the device ignores the device’s state', () => {
   for (const breaks of [stopped, silent, hung]) expect(codes(breaks, false)).toEqual([]);
   expect(codes((situation) => ofCluster({ onboarded: false })(stopped(situation)))).toEqual([]);
 });
 
-it('every gate of a device says why it is there', () => {
+it('every device gate states its rationale', () => {
   expect(DEVICE_GATES.filter(({ because }) => because.length < 20)).toEqual([]);
 });

@@ -22,7 +22,7 @@ it('a change that adds or keeps a device is refused where sbd would reset the no
   expect(errors(decideMove({ ...moving, to, namesThere: [] }).findings)).toEqual(REFUSED);
 });
 
-it('a change that takes the device away is not: it is the cure', () => {
+it('a change that removes the device is allowed, since it fixes the problem', () => {
   expect(errors(decideOffboarding(onEach(() => short)(onboarded())).findings)).toEqual([]);
 });
 
@@ -34,7 +34,7 @@ it('the refusal names both timeouts and the setting that is long enough', () => 
   });
 });
 
-it('settings that were changed after sbd started count only where there is no device yet', () => {
+it('settings that were changed after sbd started count only if there is no device yet', () => {
   const changed = { sbd: { watchdogSeconds: 35, isChangedSinceStart: true } };
   const onboarding = decideOnboarding(onNodes(changed)(healthy()));
   expect(errors(onboarding.findings)).toEqual(
@@ -43,7 +43,7 @@ it('settings that were changed after sbd started count only where there is no de
   expect(errors(decideRotation(onRotated(changed)(whole())).findings)).toEqual([]);
 });
 
-it('the device’s own sync_timeout counts where corosync.conf has one', () => {
+it('the device’s own sync_timeout counts if corosync.conf has one', () => {
   const withSync = withText((text) => text.replace('model: net', 'model: net\n    sync_timeout: 4000'));
   const rotation = onRotated(short)({ ...whole(), nodes: withSync(onboarded()).nodes });
   expect(errors(decideRotation(rotation).findings).filter((code) => code.startsWith('sbd'))).toEqual([]);

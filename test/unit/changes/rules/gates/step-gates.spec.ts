@@ -16,7 +16,7 @@ import { known, world } from '../../../votes/rules/worlds.ts';
 
 const HASH = 'a'.repeat(64);
 
-/** A whole cluster, with its device or before it. */
+/** A healthy cluster, with or without its device. */
 const whole = (device: boolean): GlancedNode[] =>
   world(device ? { nodeCount: 4 } : { nodeCount: 4, device: null }).nodes.map((view, index) => {
     if (!('quorum' in view)) throw new Error('no view in this world');
@@ -62,18 +62,18 @@ const ROWS: readonly (readonly [string, string, Break])[] = [
     'quorumtool_unreadable',
     second(() => ({ quorum: unread('quorumtool_unreadable', 'unknown') })),
   ],
-  ['a look that was cut short', 'signs_unknown', second(() => ({ signs: null }))],
+  ['a probe that was cut short', 'signs_unknown', second(() => ({ signs: null }))],
   ['a node that is not quorate', 'not_quorate', seeing(() => ({ quorate: false }))],
   ['a node that misses another', 'membership_differs', seeing(({ members }) => ({ members: members.slice(0, 3) }))],
   ['another ring', 'views_differ', seeing(({ ringId }) => ({ ringId: { ...ringId, sequence: 'ff' } }))],
   [
-    'votes of nodes that are fewer than quorum (invariant 2)',
+    'node votes below quorum (invariant 2)',
     'votes_missing',
     seeing(({ members }) => ({ members: members.map((member) => ({ ...member, votes: 0 })) })),
   ],
-  ['another text of corosync.conf (invariant 12)', 'configs_differ', second(() => ({ config: 'b'.repeat(64) }))],
+  ['a changed corosync.conf (invariant 12)', 'configs_differ', second(() => ({ config: 'b'.repeat(64) }))],
   ['a corosync.conf that cannot be read', 'configs_differ', second(() => ({ config: null }))],
-  ['an editor at work', 'config_being_edited', showing('editing', '/etc/corosync/.corosync.conf.swp')],
+  ['a running editor', 'config_being_edited', showing('editing', '/etc/corosync/.corosync.conf.swp')],
   ['a shutdown', 'host_going_down', showing('going-down', '/run/nologin')],
   ['another installation', 'other_umpire', showing('other-umpire', '3 cluster-1')],
 ];
@@ -81,8 +81,8 @@ const ROWS: readonly (readonly [string, string, Break])[] = [
 describe.each([
   ['before its device runs', false],
   ['with its device', true],
-])('a step that can touch the quorum of a cluster %s', (_, device) => {
-  it('is let through while everything is whole', () => {
+])('a step that can affect the quorum of a cluster %s', (_, device) => {
+  it('is allowed while everything is healthy', () => {
     expect(stepFindings(whole(device))).toEqual([]);
   });
 
@@ -91,7 +91,7 @@ describe.each([
   });
 });
 
-it('each gate before a step is shut by a row of its own, and says why it is there', () => {
+it('each step gate is closed by its own row, and states its rationale', () => {
   const untested = STEP_GATES.filter(
     (gate) => !ROWS.some(([, , breaks]) => gate.check(breaks(whole(true))).length > 0),
   );
@@ -107,32 +107,32 @@ describe('the undo of such a step', () => {
 
   it.each([
     ['everything is whole', (nodes: readonly GlancedNode[]) => nodes],
-    ['a node is away that quorum does not need', seeing(({ members }) => ({ members: members.slice(0, 3) }))],
+    ['a node that quorum does not need is offline', seeing(({ members }) => ({ members: members.slice(0, 3) }))],
     ['another installation came', showing('other-umpire', '3 cluster-1')],
     ['a file was edited', second(() => ({ config: 'b'.repeat(64) }))],
     [
       'corosync is gone there, so there is no quorum to lose',
       second(() => ({ quorum: unread('quorumtool_down', 'down') })),
     ],
-  ])('goes through where %s', (_, breaks) => {
+  ])('proceeds if %s', (_, breaks) => {
     expect(undone(breaks)).toEqual([]);
   });
 
-  it('waits where the votes of the nodes alone would not do (invariants 2 and 4)', () => {
+  it('waits if the node votes alone are not enough (invariants 2 and 4)', () => {
     expect(undone(seeing(({ members }) => ({ members: members.slice(0, 2) })))).toEqual(['votes_missing']);
   });
 
-  it('waits where nobody can tell', () => {
+  it('waits if the state is unknown', () => {
     expect(undone(second(() => ({ quorum: unread('quorumtool_unreadable', 'unknown') })))).toEqual([
       'quorumtool_unreadable',
     ]);
   });
 });
 
-describe('a glance at a node', () => {
+describe('a quick probe of a node', () => {
   const glance = (sections: Parameters<typeof report>[0]) => nodeGlance(readSections(report(sections), NONCE), 'n');
 
-  it('takes nothing for good that did not come (invariant 21)', () => {
+  it('never treats missing output as healthy (invariant 21)', () => {
     expect(glance({})).toMatchObject({ config: null, signs: null, quorum: { kind: 'unknown' } });
   });
 

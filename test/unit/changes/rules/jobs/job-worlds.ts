@@ -11,7 +11,7 @@ export const JOB_SHAPES: readonly Shape[] = [
   ...[1, 2].flatMap((first) => [1, 2].flatMap((second) => [1, 2].map((third) => [first, second, third]))),
 ];
 
-/** A job of this shape as it is put on record. */
+/** A newly recorded job of this shape. */
 export const job = (shape: Shape): Progress => ({
   state: 'queued',
   direction: 'forward',
@@ -36,17 +36,17 @@ export const everyEvent = ({ steps }: Progress): ProgressEvent[] => [
   ...steps.flatMap(({ position }) => STEP_EVENTS.map((kind) => ({ kind, position }))),
 ];
 
-/** Every event that a job takes in this state, with what becomes of it. */
+/** Every event that a job accepts in this state, with the resulting state. */
 export const legalEvents = (progress: Progress): { readonly event: ProgressEvent; readonly next: Progress }[] =>
   everyEvent(progress).flatMap((event) => {
     const next = advance(progress, event);
     return next.ok ? [{ event, next: next.value }] : [];
   });
 
-/** Every state that can come of this one, itself included. */
+/** Every state reachable from this one, including itself. */
 export const reachable = (start: Progress): readonly Progress[] => {
   const found = new Map([[keyOf(start), start]]);
-  // A map hands out what is added while it is walked, so this ends when nothing new is found.
+  // Iterating a map also visits entries added meanwhile, so this ends when nothing new is found.
   for (const progress of found.values())
     for (const { next } of legalEvents(progress)) if (!found.has(keyOf(next))) found.set(keyOf(next), next);
   return [...found.values()];

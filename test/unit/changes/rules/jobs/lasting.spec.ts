@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { advance, nextMove, type Progress } from '../../../../../src/changes/rules/jobs/progress.ts';
 import { job, JOB_SHAPES, keyOf, legalEvents, reachable, walk } from './job-worlds.ts';
 
-/** The jobs of every shape with a stage or more, the last stage of each being one that does not come back. */
+/** Jobs of every shape with at least one stage, where the last stage is irreversible. */
 const LASTING: readonly Progress[] = JOB_SHAPES.filter((shape) => shape.length > 0).map((shape) => {
   const plain = job(shape);
   return { ...plain, steps: plain.steps.map((step) => ({ ...step, lasting: step.stage === shape.length - 1 })) };
@@ -13,7 +13,7 @@ const isPastReturn = ({ steps }: Progress): boolean => steps.some((step) => step
 const past = states.filter(isPastReturn);
 
 describe('a job with lasting steps, in every state that it can reach', () => {
-  it('is looked at before and past the point of no return', () => {
+  it('is checked before and after the point of no return', () => {
     expect(past.length).toBeGreaterThan(100);
     expect(states.length - past.length).toBeGreaterThan(100);
   });
@@ -36,7 +36,7 @@ describe('a job with lasting steps, in every state that it can reach', () => {
     expect(touched).toEqual([]);
   });
 
-  it('can come to an end from everywhere: done, undone, cancelled or frozen (invariant 15)', () => {
+  it('can always reach an end: done, undone, cancelled or frozen (invariant 15)', () => {
     const ends = ['done', 'undone', 'cancelled', 'frozen'];
     const leadsTo = new Map(states.map((state) => [keyOf(state), legalEvents(state).map(({ next }) => keyOf(next))]));
     const good = new Set(states.filter(({ state }) => ends.includes(state)).map(keyOf));
@@ -47,7 +47,7 @@ describe('a job with lasting steps, in every state that it can reach', () => {
     expect(states.filter((progress) => !good.has(keyOf(progress)))).toEqual([]);
   });
 
-  it('freezes on a lasting step that fails, and retried goes on forward to done', () => {
+  it('freezes when a lasting step fails, and continues to done when retried', () => {
     const [start] = LASTING;
     if (!start) throw new Error('no job');
     const frozen = walk(

@@ -5,7 +5,7 @@ import { inStages, isAllowed, refusal } from '../../../../../src/changes/rules/j
 const step = (name: string) => ({ name, subject: name, hostId: null, input: {} });
 
 describe('the stages of a plan', () => {
-  it('are numbered in their order, and steps listed together share one', () => {
+  it('are numbered in order, and steps listed together share one', () => {
     const steps = inStages([step('a')], [step('b'), step('c')], [step('d')]);
     expect(steps.map(({ name, stage }) => [name, stage])).toEqual([
       ['a', 0],
@@ -19,7 +19,7 @@ describe('the stages of a plan', () => {
     expect(inStages([], [step('a')], [], [], [step('b')], []).map(({ stage }) => stage)).toEqual([0, 1]);
   });
 
-  it('are none where nothing is to be done', () => {
+  it('are empty if there is nothing to do', () => {
     expect(inStages([], [])).toEqual([]);
   });
 });
@@ -27,18 +27,18 @@ describe('the stages of a plan', () => {
 describe('a plan', () => {
   const plan = { steps: [], quorum: null };
 
-  it('is allowed while nothing speaks against it, whatever else is said', () => {
+  it('is allowed if no finding is an error', () => {
     expect(isAllowed({ ...plan, findings: [] })).toBe(true);
     expect(isAllowed({ ...plan, findings: [info('i', 's', 'm'), warning('w', 's', 'm')] })).toBe(true);
   });
 
-  it('is refused by a single error among many words', () => {
+  it('is refused by a single error among many findings', () => {
     expect(isAllowed({ ...plan, findings: [info('i', 's', 'm'), error('e', 's', 'm'), warning('w', 's', 'm')] })).toBe(
       false,
     );
   });
 
-  it('that refuses holds its reasons and no step (invariant 3)', () => {
+  it('that is refused has its reasons and no steps (invariant 3)', () => {
     const reasons = [error('e', 's', 'm')];
     expect(refusal(reasons)).toEqual({ steps: [], findings: reasons, quorum: null });
     expect(isAllowed(refusal(reasons))).toBe(false);

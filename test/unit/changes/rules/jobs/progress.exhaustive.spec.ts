@@ -10,7 +10,7 @@ import { job, keyOf, legalEvents, reachable, type Shape } from './job-worlds.ts'
 const MOST_STEPS = 4;
 const MOST_STAGES = 3;
 
-/** Every way to lay up to four steps into up to three stages. */
+/** Every way to arrange up to four steps in up to three stages. */
 const shapesOf = (stages: number, steps: number): Shape[] => {
   if (stages === 0) return steps === 0 ? [[]] : [];
   return Array.from({ length: steps }, (_, index) => index + 1).flatMap((first) =>
@@ -24,7 +24,7 @@ const SHAPES: readonly Shape[] = Array.from({ length: MOST_STEPS + 1 }, (_, step
 const LAST = ['done', 'undone', 'cancelled'];
 const isEnd = ({ state }: Progress): boolean => [...LAST, 'frozen'].includes(state);
 
-/** A job of this shape in every state that any order of events leads to: the death of a runner is a begin again. */
+/** A job of this shape in every reachable state. A runner's death is modelled as beginning a step again. */
 const graphOf = (shape: Shape) =>
   reachable(job(shape)).map((progress) => ({ progress, key: keyOf(progress), next: legalEvents(progress) }));
 const GRAPHS = SHAPES.map((shape) => ({ shape, graph: graphOf(shape) }));
@@ -37,7 +37,7 @@ const after = (progress: Progress, event: ProgressEvent): Progress => {
   return next.value;
 };
 
-/** Each of the states that a move of the runner can lead to, whatever becomes of each of its steps. */
+/** Every state that a runner's move can lead to, for any outcome of its steps. */
 const afterMove = (progress: Progress): Progress[] => {
   const move = nextMove(progress);
   if (move === null) return [];
@@ -55,7 +55,7 @@ const afterMove = (progress: Progress): Progress[] => {
   );
 };
 
-/** The most moves that a runner makes from here to an end. Throws where it would come back to where it was. */
+/** The maximum number of moves from here to an end. Throws on a cycle. */
 const movesToEnd = (progress: Progress, known: Map<string, number>, way: ReadonlySet<string>): number => {
   const key = keyOf(progress);
   const found = known.get(key);
@@ -69,7 +69,7 @@ const movesToEnd = (progress: Progress, known: Map<string, number>, way: Readonl
 };
 
 describe('invariant 15, over every state that a job of up to 4 steps in up to 3 stages can reach', () => {
-  it('looks at every such job, frozen and halted in all its states, and its runner dead in all of them', () => {
+  it('covers every such job, with a freeze, a halt or a dead runner in every state', () => {
     expect(SHAPES).toHaveLength(1 + 4 + 6 + 4);
     expect(new Set(SHAPES.map((shape) => shape.join())).size).toBe(SHAPES.length);
     expect(nodes.length).toBeGreaterThan(10_000);
@@ -97,7 +97,7 @@ describe('invariant 15, over every state that a job of up to 4 steps in up to 3 
     }
   });
 
-  it('a frozen job goes on by retry in its direction, and by undo backward: both always', () => {
+  it('a frozen job can always be retried in its direction, or undone', () => {
     const frozen = nodes.filter(({ progress }) => progress.state === 'frozen');
     expect(frozen.length).toBeGreaterThan(1_000);
     for (const { progress } of frozen) {
@@ -120,14 +120,14 @@ describe('invariant 15, over every state that a job of up to 4 steps in up to 3 
     expect(wrong).toEqual([]);
   });
 
-  it('an end takes no event, but for the two that lead out of frozen', () => {
+  it('an ended job accepts no event, except the two that leave frozen', () => {
     const late = nodes.filter(({ progress }) => isEnd(progress));
     expect(late.filter(({ progress, next }) => LAST.includes(progress.state) && next.length > 0)).toEqual([]);
     const outOfFrozen = late.flatMap(({ next }) => next.map(({ event }) => event.kind));
     expect(new Set(outOfFrozen)).toEqual(new Set(['retried', 'undo-requested']));
   });
 
-  it('a runner that makes each next move comes to an end within twice its stages and two moves, wherever it begins', () => {
+  it('a runner reaches an end from any state within two moves per stage plus two', () => {
     for (const { shape, graph } of GRAPHS) {
       const known = new Map<string, number>();
       for (const { progress } of graph.filter(({ progress: { state } }) => state === 'running'))
@@ -135,7 +135,7 @@ describe('invariant 15, over every state that a job of up to 4 steps in up to 3 
     }
   });
 
-  it('no event but a person’s leads a frozen job on, and none at all leads a job forward that has turned back', () => {
+  it('only a user’s event resumes a frozen job, and no event moves a job forward once it has turned back', () => {
     const changes = nodes.flatMap(({ progress, next }) => next.map((change) => ({ progress, ...change })));
     const ahead = changes.filter(
       ({ progress, next }) => progress.direction === 'backward' && next.direction === 'forward',

@@ -13,7 +13,7 @@ const stepStates = (progress: Progress) => progress.steps.map((step) => step.sta
 const states = JOB_SHAPES.flatMap((shape) => reachable(job(shape)));
 const changes = states.flatMap((progress) => legalEvents(progress).map((change) => ({ progress, ...change })));
 
-/** States from which a job that nobody interferes with any more can still come to an end. */
+/** States from which a job can still end without further intervention. */
 const canEnd = (all: readonly Progress[]): ReadonlySet<string> => {
   const leadsTo = new Map(
     all.map((progress) => [keyOf(progress), legalEvents(progress).map(({ next }) => keyOf(next))]),
@@ -27,13 +27,13 @@ const canEnd = (all: readonly Progress[]): ReadonlySet<string> => {
 };
 
 describe('every job of up to three stages with up to two steps each, in every state that it can reach', () => {
-  it('is looked at: thousands of states, each of the six kinds among them', () => {
+  it('is covered: thousands of states, including all six kinds', () => {
     expect(JOB_SHAPES).toHaveLength(1 + 2 + 4 + 8);
     expect(states.length).toBeGreaterThan(4_000);
     expect(new Set(states.map((progress) => progress.state))).toEqual(new Set(['queued', 'running', ...ENDS]));
   });
 
-  it('has a way to done, undone, cancelled or frozen, and knows no other end (invariant 15)', () => {
+  it('can reach done, undone, cancelled or frozen, and no other end (invariant 15)', () => {
     for (const shape of JOB_SHAPES) {
       const all = reachable(job(shape));
       const good = canEnd(all);
@@ -45,7 +45,7 @@ describe('every job of up to three stages with up to two steps each, in every st
     expect(states.filter((progress) => (nextMove(progress) !== null) !== (progress.state === 'running'))).toEqual([]);
   });
 
-  it('takes each event of its next move, so that a runner that follows the moves never stands still', () => {
+  it('accepts each event of its next move, so that a runner that follows the moves never gets stuck', () => {
     const stuck = states.filter((progress) => {
       const events = eventsOf(nextMove(progress));
       return (
@@ -79,7 +79,7 @@ describe('every job of up to three stages with up to two steps each, in every st
     expect(tooSoon).toEqual([]);
   });
 
-  it('begins nothing more once a step has failed or its end was asked for', () => {
+  it('begins nothing more once a step has failed or cancellation was requested', () => {
     const begun = changes.filter(({ event }) => event.kind === 'step-begun');
     const late = begun.filter(({ progress }) => progress.cancelRequested || stepStates(progress).includes('failed'));
     expect(late).toEqual([]);
@@ -105,7 +105,7 @@ describe('every job of up to three stages with up to two steps each, in every st
     expect(wrong).toEqual([]);
   });
 
-  it('freezes by itself only where an undo has failed, and else only when it is halted', () => {
+  it('freezes only if an undo has failed or it is halted', () => {
     const freezing = changes.filter(({ progress, next }) => progress.state !== 'frozen' && next.state === 'frozen');
     const byItself = freezing.filter(({ event }) => event.kind !== 'halted');
     expect(byItself.length).toBeGreaterThan(100);
@@ -113,12 +113,12 @@ describe('every job of up to three stages with up to two steps each, in every st
     expect(new Set(byItself.map(({ event }) => event.kind))).toEqual(new Set(['ended']));
   });
 
-  it('ends cancelled only when somebody asked for it, and undone only when nobody did', () => {
+  it('ends cancelled only if that was requested, and undone only if not', () => {
     expect(states.filter(({ state, cancelRequested }) => state === 'cancelled' && !cancelRequested)).toEqual([]);
     expect(states.filter(({ state, cancelRequested }) => state === 'undone' && cancelRequested)).toEqual([]);
   });
 
-  it('takes only the events that are its own; any other is a finding, and changes nothing', () => {
+  it('accepts only legal events; any other yields a finding and changes nothing', () => {
     const before = structuredClone(states);
     const answers = states.flatMap((progress) =>
       everyEvent(progress).map((event) => ({ event, next: advance(progress, event) })),
@@ -133,7 +133,7 @@ describe('every job of up to three stages with up to two steps each, in every st
     expect(states).toEqual(before);
   });
 
-  it('takes no event of a step that it does not have', () => {
+  it('rejects events for steps that it does not have', () => {
     const unknown = states.flatMap((progress) =>
       everyEvent({ ...progress, steps: [{ position: 99, stage: 0, state: 'pending' }] }).filter(
         (event) => 'position' in event && advance(progress, event).ok,
@@ -142,7 +142,7 @@ describe('every job of up to three stages with up to two steps each, in every st
     expect(unknown).toEqual([]);
   });
 
-  it('takes nothing more once it has ended, but for what a person has a frozen one do', () => {
+  it('accepts nothing once ended, except a user’s action on a frozen job', () => {
     const late = changes.filter(({ progress }) => ENDS.includes(progress.state));
     expect(late.length).toBeGreaterThan(100);
     expect(new Set(late.map(({ progress, event }) => `${progress.state} ${event.kind}`))).toEqual(
@@ -160,7 +160,7 @@ const eventsOf = (move: Move | null): ProgressEvent[] => {
 };
 
 const stageOf = (progress: Progress, event: ProgressEvent): number => {
-  if (!('position' in event)) throw new Error(`${event.kind} is no event of a step`);
+  if (!('position' in event)) throw new Error(`${event.kind} is not a step event`);
   const step = progress.steps.find((candidate) => candidate.position === event.position);
   if (!step) throw new Error(`no step ${event.position}`);
   return step.stage;
@@ -177,8 +177,8 @@ const turnedBack: ProgressEvent = { kind: 'turned-back' };
 const ended: ProgressEvent = { kind: 'ended' };
 const cancel: ProgressEvent = { kind: 'cancel-requested' };
 
-describe('a job that goes well', () => {
-  it('runs the steps of one stage side by side, and the stages one after the other, to done', () => {
+describe('a successful job', () => {
+  it('runs the steps of one stage concurrently, and the stages one after the other, to done', () => {
     const begun = walk(job([1, 2, 1]), taken);
     expect(nextMove(begun)).toEqual({ kind: 'do', positions: [0] });
     const second = walk(begun, ...did(0));
@@ -190,18 +190,18 @@ describe('a job that goes well', () => {
     expect(walk(last, ended).state).toBe('done');
   });
 
-  it('is done at once where there is nothing to do', () => {
+  it('is done at once if there is nothing to do', () => {
     expect(walk(job([]), taken, ended).state).toBe('done');
   });
 
-  it('begins a step again that was under way when its runner died (invariant 8)', () => {
+  it('restarts a step that was running when its runner died (invariant 8)', () => {
     const died = walk(job([1]), taken, step('step-begun', 0));
     expect(nextMove(died)).toEqual({ kind: 'do', positions: [0] });
     expect(walk(died, ...did(0), ended).state).toBe('done');
   });
 });
 
-describe('a job of which a step fails', () => {
+describe('a job with a failing step', () => {
   const failed = walk(
     job([1, 2]),
     taken,
@@ -211,12 +211,12 @@ describe('a job of which a step fails', () => {
     step('step-failed', 1),
   );
 
-  it('turns back, yet lets the other steps of the stage come to their end', () => {
+  it('turns back, but lets the other steps of the stage finish', () => {
     expect(nextMove(failed)).toEqual({ kind: 'turn-back' });
     expect(stepStates(walk(failed, step('step-done', 2)))).toEqual(['done', 'failed', 'done']);
   });
 
-  it('undoes all that was begun, the last stage first, the failed step among it, and ends undone', () => {
+  it('undoes every started step, including the failed one, last stage first, and ends undone', () => {
     const back = walk(failed, step('step-done', 2), turnedBack);
     expect(nextMove(back)).toEqual({ kind: 'undo', positions: [1, 2] });
     const first = walk(back, ...undid(2), ...undid(1));
@@ -224,7 +224,7 @@ describe('a job of which a step fails', () => {
     expect(walk(first, ...undid(0), ended).state).toBe('undone');
   });
 
-  it('undoes a step as well whose effect nobody knows of, because its runner died', () => {
+  it('also undoes a step whose effect is unknown because its runner died', () => {
     const back = walk(failed, turnedBack);
     expect(stepStates(back)).toEqual(['done', 'failed', 'running']);
     expect(nextMove(back)).toEqual({ kind: 'undo', positions: [1, 2] });
@@ -244,22 +244,22 @@ describe('a job of which a step fails', () => {
   });
 });
 
-describe('a job of which an undo fails', () => {
+describe('a job with a failing undo', () => {
   const back = walk(job([1, 1]), taken, ...did(0), step('step-begun', 1), step('step-failed', 1), turnedBack);
   const frozen = walk(back, step('undo-begun', 1), step('undo-failed', 1), ended);
 
-  it('freezes, and undoes nothing that lies before what could not be undone', () => {
+  it('freezes, and undoes nothing before the step that could not be undone', () => {
     expect(frozen.state).toBe('frozen');
     expect(stepStates(frozen)).toEqual(['done', 'undo-failed']);
   });
 
-  it('goes on undoing, when retried, from where it stopped, to undone', () => {
+  it('resumes undoing when retried, and ends undone', () => {
     const thawed = walk(frozen, { kind: 'retried' });
     expect(nextMove(thawed)).toEqual({ kind: 'undo', positions: [1] });
     expect(walk(thawed, ...undid(1), ...undid(0), ended).state).toBe('undone');
   });
 
-  it('freezes again when the same undo fails again, as often as it does', () => {
+  it('freezes again each time the same undo fails', () => {
     const again = walk(frozen, { kind: 'retried' }, step('undo-begun', 1), step('undo-failed', 1), ended);
     expect(again).toEqual(frozen);
   });
@@ -270,7 +270,7 @@ describe('a job of which an undo fails', () => {
   });
 });
 
-describe('a job whose end is asked for', () => {
+describe('a job that is asked to cancel', () => {
   it('is cancelled at once while it is queued', () => {
     expect(walk(job([1]), cancel).state).toBe('cancelled');
   });
@@ -290,7 +290,7 @@ describe('a job whose end is asked for', () => {
     expect(stepStates(end)).toEqual(left);
   });
 
-  it('lets a step that is under way write down what became of it first', () => {
+  it('first lets a running step record its outcome', () => {
     const asked = walk(job([1, 1]), taken, step('step-begun', 0), cancel);
     expect(advance(asked, step('step-done', 0)).ok).toBe(true);
     expect(advance(asked, step('step-failed', 0)).ok).toBe(true);
@@ -328,20 +328,20 @@ describe('a job that is halted', () => {
     ]);
   });
 
-  it('retried, does again what was under way and goes on to done', () => {
+  it('repeats the interrupted steps when retried, and ends done', () => {
     const on = walk(forward, retry);
     expect(nextMove(on)).toEqual({ kind: 'do', positions: [1, 2] });
     expect(walk(on, ...did(1), ...did(2), ...did(3), ended).state).toBe('done');
   });
 
-  it('told to undo, puts back all that was begun, what was under way among it, and ends undone', () => {
+  it('undoes all started steps on request, including interrupted ones, and ends undone', () => {
     const back = walk(forward, undo);
     expect(nextMove(back)).toEqual({ kind: 'undo', positions: [1, 2] });
     const end = walk(back, ...undid(2), ...undid(1), ...undid(0), ended);
     expect([end.state, stepStates(end)]).toEqual(['undone', ['undone', 'undone', 'undone', 'pending']]);
   });
 
-  it('while it was undoing goes on undoing, whether retried or told to undo', () => {
+  it('while it was undoing continues undoing, whether retried or told to undo', () => {
     expect(walk(backward, retry)).toEqual(walk(backward, undo));
     expect(nextMove(walk(backward, undo))).toEqual({ kind: 'undo', positions: [1] });
   });
@@ -350,13 +350,13 @@ describe('a job that is halted', () => {
     expect(walk(job([1]), taken, halt, undo, ended)).toMatchObject({ state: 'undone', steps: [{ state: 'pending' }] });
   });
 
-  it('cannot be cancelled while frozen, and remembers that somebody had asked for its end', () => {
+  it('cannot be cancelled while frozen, and remembers that cancellation was requested', () => {
     expect(advance(forward, cancel).ok).toBe(false);
     const asked = walk(job([1]), taken, step('step-begun', 0), cancel, halt, retry);
     expect(nextMove(asked)).toEqual({ kind: 'turn-back' });
   });
 
-  it('is not halted before it is taken, nor after it has ended', () => {
+  it('cannot be halted before it starts or after it ends', () => {
     expect(advance(job([1]), halt).ok).toBe(false);
     expect(advance(walk(job([]), taken, ended), halt).ok).toBe(false);
   });
