@@ -23,7 +23,7 @@ export class Alerts implements OnModuleInit {
   /** Resolved alerts are deleted together with the vote history that explains them. */
   onModuleInit(): void {
     const { transitionsDays } = this.config;
-    this.history.also(transitionsDays, (tx, before, limit) => this.alerts.pruneResolved(tx, before, limit));
+    this.history.register(transitionsDays, (tx, before, limit) => this.alerts.pruneResolved(tx, before, limit));
   }
 
   /** @throws Refusal when there is no such alert within the caller's scope */

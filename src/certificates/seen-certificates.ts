@@ -1,7 +1,7 @@
 import type { Sections } from '../corosync/facts/sections.ts';
 import { error, type Finding } from '../kernel/finding.ts';
 import { readListing, type DatabaseSide } from '../corosync/nss/nss-listing.ts';
-import { standsAs } from '../corosync/qnetd/nss.ts';
+import { actualNickname } from '../corosync/qnetd/nss.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import { describeCertificate, type CertificateDescription } from './x509/describe-certificate.ts';
@@ -27,7 +27,7 @@ export const lookAtCertificates = async (
   database?: string,
 ): Promise<readonly SeenCertificate[] | null> => {
   const args = database === undefined ? [] : [database];
-  return seenCertificates(await session.look(SCRIPTS.gatherCertificates, { args, timeoutMs: READ_MS }), side);
+  return seenCertificates(await session.read(SCRIPTS.gatherCertificates, { args, timeoutMs: READ_MS }), side);
 };
 
 /** Reads the output of `SCRIPTS.gatherCertificates`: each certificate once per nickname, or null when the database could not be read. */
@@ -36,7 +36,7 @@ export const seenCertificates = (sections: Sections, side: DatabaseSide): readon
   const seen = listed?.flatMap(({ nickname: asked, trust, base64 }) => {
     const der = Buffer.from(base64, 'base64');
     const description = describeCertificate(der);
-    const nickname = standsAs(asked, description.serial);
+    const nickname = actualNickname(asked, description.serial);
     return nickname === null ? [] : [{ nickname, trust, der, description }];
   });
   return seen ? [...new Map(seen.map((one) => [`${one.nickname}\n${one.description.sha256}`, one])).values()] : null;

@@ -10,7 +10,7 @@ import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
-import { lookAt } from './look-at.ts';
+import { gatherFacts } from './gather-facts.ts';
 import { Inject, Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { RefusedClients } from '../certificates/refused-clients.ts';
@@ -48,15 +48,15 @@ export const probeClients = async (
     return { printed: printed.stdout, reading: qnetdListTool.parse(printed, arbiter.name) };
   };
   const { key } = placeOf(arbiter.instance);
-  const found = await lookAt(session(arbiter.id, arbiter.name), SCRIPTS.lookClients, clock, read, [key]);
+  const found = await gatherFacts(session(arbiter.id, arbiter.name), SCRIPTS.lookClients, clock, read, [key]);
   if ('unreachable' in found) return { kind: 'unknown', finding: found.unreachable };
   const { printed, reading } = found.facts;
   if (reading.kind !== 'known') return reading;
-  const connected = await glanceAt(reading.value, served, session, clock);
+  const connected = await checkNodes(reading.value, served, session, clock);
   return { kind: 'known', value: { clusters: reading.value, connected, digest: sha256(clientLines(printed)) } };
 };
 
-const glanceAt = async (
+const checkNodes = async (
   clusters: readonly QnetdCluster[],
   served: readonly ClusterWithNodes[],
   session: SessionOf,
@@ -69,7 +69,7 @@ const glanceAt = async (
   const takeTurns = async (): Promise<void> => {
     for (let node = left.shift(); node !== undefined; node = left.shift()) {
       const { id, address } = node;
-      const found = await lookAt(session(id, address), SCRIPTS.lookGates, clock, (sections) =>
+      const found = await gatherFacts(session(id, address), SCRIPTS.lookGates, clock, (sections) =>
         nodeGlance(sections, address),
       );
       glances.set(id, { address, found });
@@ -94,7 +94,7 @@ export class ConnectedClients {
   ) {}
 
   /** Asks qnetd who is connected now, and checks all nodes of those clusters. */
-  async look(
+  async read(
     { subject, hostId, hostOf }: Pick<StepWork<unknown, unknown>, 'subject' | 'hostId' | 'hostOf'>,
     instanceId: string,
   ): Promise<ToolReading<ClientsProbe>> {

@@ -12,7 +12,7 @@ export class JobEnds {
     this.listeners.push(listener);
   }
 
-  tell(job: Job): void {
+  notify(job: Job): void {
     for (const listener of this.listeners) listener(job);
   }
 }

@@ -20,7 +20,7 @@ export interface PlanRequest<Options> {
   readonly target: JobTarget;
   readonly options: Options;
   /** Opens a host read-only: a plan may not change anything. */
-  readonly look: (hostId: string, subject: string) => HostSession;
+  readonly openHost: (hostId: string, subject: string) => HostSession;
 }
 
 /** An option of jobs that remove something from an arbiter. */

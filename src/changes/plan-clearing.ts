@@ -2,7 +2,7 @@ import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { seenNodes } from './rules/gates/situation.ts';
 import { inStages, refusal, type Plan } from './rules/jobs/plan.ts';
-import { decideClearing, type Clearing, type LookedAt } from './offboard/rules/leftovers.ts';
+import { decideClearing, type Clearing, type InspectedNode } from './offboard/rules/leftovers.ts';
 import type { Clock } from '../kernel/time.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
 import type { PlanRequest } from './job-kind.ts';
@@ -15,18 +15,18 @@ interface Options {
 
 /** Plans to remove what an earlier offboarding left on nodes that were absent, except for nodes that still are. */
 export const planClearing = async (
-  { look, options: { absentNodes } }: PlanRequest<Options>,
+  { openHost, options: { absentNodes } }: PlanRequest<Options>,
   cluster: ClusterWithNodes,
   clock: Clock,
 ): Promise<Plan> => {
   const present = cluster.nodes.filter((node) => !absentNodes.includes(node.id));
-  const found = await probeNodes(present, look, clock);
+  const found = await probeNodes(present, openHost, clock);
   const unreachable = found.flatMap((node) => ('unreachable' in node.found ? [node.found.unreachable] : []));
   if (unreachable.length > 0) return refusal(unreachable);
-  const looked = seenNodes(found).map((node) => ({ node, configSha256: digestOf(node.facts.config) }));
-  const rowOf = ({ node }: LookedAt): Node | undefined => present.find(({ id }) => id === node.id);
-  const whole = looked.filter((node) => !rowOf(node)?.leftovers?.configSha256);
-  const left = looked.flatMap((node) => {
+  const inspected = seenNodes(found).map((node) => ({ node, configSha256: digestOf(node.facts.config) }));
+  const rowOf = ({ node }: InspectedNode): Node | undefined => present.find(({ id }) => id === node.id);
+  const whole = inspected.filter((node) => !rowOf(node)?.leftovers?.configSha256);
+  const left = inspected.flatMap((node) => {
     const leftovers = rowOf(node)?.leftovers;
     return leftovers ? [{ ...node, leftovers }] : [];
   });

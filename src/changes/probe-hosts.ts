@@ -10,22 +10,22 @@ import type { Clock, Instant } from '../kernel/time.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { Device } from '../votes/rules/arithmetic.ts';
 import type { PlanRequest } from './job-kind.ts';
-import { lookAt } from './look-at.ts';
+import { gatherFacts } from './gather-facts.ts';
 import { caPem, type CaPem } from '../certificates/authorities.ts';
 import type { CertificateAuthority } from '../certificates/certificate.entity.ts';
 import { databaseUnreadable, seenCertificates } from '../certificates/seen-certificates.ts';
 import type { CaStanding } from '../certificates/rules/rollover-authority.ts';
 import type { Finding } from '../kernel/finding.ts';
 
-type Look = PlanRequest<unknown>['look'];
+type OpenHost = PlanRequest<unknown>['openHost'];
 
 /** Gathers facts about these nodes in parallel. */
-export const probeNodes = (nodes: readonly Node[], look: Look, clock: Clock): Promise<NodeFound[]> =>
+export const probeNodes = (nodes: readonly Node[], openHost: OpenHost, clock: Clock): Promise<NodeFound[]> =>
   Promise.all(
     nodes.map(async ({ id, address }) => ({
       id,
       address,
-      found: await lookAt(look(id, address), SCRIPTS.gatherNode, clock, (sections, at) =>
+      found: await gatherFacts(openHost(id, address), SCRIPTS.gatherNode, clock, (sections, at) =>
         nodeFacts(sections, at, address),
       ),
     })),
@@ -35,25 +35,25 @@ export const probeNodes = (nodes: readonly Node[], look: Look, clock: Clock): Pr
 export const probeArbiter = async (
   { id, name, address }: Arbiter,
   instance: QnetdInstance,
-  look: Look,
+  openHost: OpenHost,
   clock: Clock,
 ): Promise<ArbiterFound> => {
   const place = placeOf(instance);
   const read = (sections: Sections, at: Instant) => arbiterFacts(sections, at, name);
-  const found = await lookAt(look(id, address), SCRIPTS.gatherArbiter, clock, read, [place.key]);
+  const found = await gatherFacts(openHost(id, address), SCRIPTS.gatherArbiter, clock, read, [place.key]);
   return { id, name, address, port: instance.port, prepared: instance.state === 'prepared', place, found };
 };
 
 /** Gathers facts about a cluster and its arbiter. @param nodes the nodes to contact, unless it is all of them */
 export const probeCluster = async (
-  { target: { arbiter, instance }, look }: Pick<PlanRequest<unknown>, 'target' | 'look'>,
+  { target: { arbiter, instance }, openHost }: Pick<PlanRequest<unknown>, 'target' | 'openHost'>,
   { name, kind, state, device, nodes: all }: ClusterWithNodes,
   clock: Clock,
   nodes: readonly Node[] = all,
 ): Promise<ClusterSituation & { readonly device: Device | null }> => {
   const [found, seen] = await Promise.all([
-    probeNodes(nodes, look, clock),
-    probeArbiter(arbiter, instance, look, clock),
+    probeNodes(nodes, openHost, clock),
+    probeArbiter(arbiter, instance, openHost, clock),
   ]);
   return { cluster: { name, kind, onboarded: state === 'onboarded' }, nodes: found, arbiter: seen, device };
 };
@@ -67,25 +67,25 @@ interface Host extends Pick<CaStanding, 'id' | 'subject'> {
 export const probeCaTrust = async (
   hosts: readonly Host[],
   ca: CertificateAuthority | null,
-  look: PlanRequest<unknown>['look'],
+  openHost: OpenHost,
   clock: Clock,
 ): Promise<{ readonly standing: readonly CaStanding[]; readonly findings: readonly Finding[] }> => {
-  const looked = await Promise.all(ca === null ? [] : hosts.map((host) => lookAtOne(host, caPem(ca), look, clock)));
+  const probed = await Promise.all(ca === null ? [] : hosts.map((host) => probeTrustOn(host, caPem(ca), openHost, clock)));
   return {
-    standing: looked.flatMap((found) => ('facts' in found ? [found.facts] : [])),
-    findings: looked.flatMap((found) => ('unreachable' in found ? [found.unreachable] : [])),
+    standing: probed.flatMap((found) => ('facts' in found ? [found.facts] : [])),
+    findings: probed.flatMap((found) => ('unreachable' in found ? [found.unreachable] : [])),
   };
 };
 
-const lookAtOne = async (
+const probeTrustOn = async (
   { id, subject, database }: Host,
   { nickname, sha256 }: CaPem,
-  look: PlanRequest<unknown>['look'],
+  openHost: OpenHost,
   clock: Clock,
 ): Promise<Found<CaStanding>> => {
   // An arbiter has as few certificates with this nickname as a node, so it can be read like one.
   const read = (sections: Sections) => seenCertificates(sections, 'node');
-  const found = await lookAt(look(id, subject), SCRIPTS.gatherCertificates, clock, read, [database, nickname]);
+  const found = await gatherFacts(openHost(id, subject), SCRIPTS.gatherCertificates, clock, read, [database, nickname]);
   if ('unreachable' in found) return found;
   if (found.facts === null) return { unreachable: databaseUnreadable(subject) };
   const ca = found.facts.find(({ description }) => description.sha256 === sha256);

@@ -127,7 +127,7 @@ export class RunJob implements OnModuleInit {
       case 'end':
         if (move.as === 'frozen') return journal.turn({ kind: 'ended' }, undoFailed(journal.steps));
         await journal.turn({ kind: 'ended' }, null, (tx) => this.context.release(tx, journal.job));
-        this.ends.tell(journal.job);
+        this.ends.notify(journal.job);
         return runner.leave();
     }
   }

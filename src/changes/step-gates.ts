@@ -5,7 +5,7 @@ import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { JobStep } from './job.entity.ts';
-import { lookAt } from './look-at.ts';
+import { gatherFacts } from './gather-facts.ts';
 import { StepFailure } from './step.ts';
 
 export interface GatedNode {
@@ -14,7 +14,7 @@ export interface GatedNode {
 }
 
 /** A forming membership may look bad for a moment, so a closed gate is checked once more. */
-const LOOK_AGAIN_MS = 500;
+const RECHECK_MS = 500;
 
 /** Checks the gates for a step that can affect quorum, right before it takes effect. */
 export class StepGates {
@@ -41,7 +41,7 @@ export class StepGates {
     signal: AbortSignal,
   ): Promise<void> {
     if (judge(await this.glance(nodes)).length === 0) return;
-    await wait(LOOK_AGAIN_MS, undefined, { signal });
+    await wait(RECHECK_MS, undefined, { signal });
     const [shut] = judge(await this.glance(nodes));
     if (shut) throw new StepFailure(shut);
   }
@@ -50,7 +50,7 @@ export class StepGates {
     return Promise.all(
       nodes.map(async ({ id, address }) => ({
         address,
-        found: await lookAt(this.session(id), SCRIPTS.lookGates, this.clock, (sections) =>
+        found: await gatherFacts(this.session(id), SCRIPTS.lookGates, this.clock, (sections) =>
           nodeGlance(sections, address),
         ),
       })),

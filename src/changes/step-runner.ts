@@ -13,7 +13,7 @@ import type { StepGates } from './step-gates.ts';
 import type { Steps } from './steps.ts';
 
 /** Connection problems may be gone at the next attempt. A refusal by the host will not be. */
-const PASSING = new Set([
+const TRANSIENT = new Set([
   'ssh_connection_lost',
   'ssh_connect_timeout',
   'ssh_connection_refused',
@@ -45,13 +45,13 @@ export class StepRunner {
       const step = this.journal.step(position);
       await this.steps.watch.at('intended', step, 'do');
       const named = this.steps.named(step.name);
-      const tried = await this.attempt(position, DO_AGAIN_MS, isPassing, async () => {
+      const tried = await this.attempt(position, DO_AGAIN_MS, isTransient, async () => {
         if (named.touchesQuorum?.('do', step.input)) await this.gates.demandDo(this.sessions.signal);
         const output = await named.do(this.workOf(step));
         await this.steps.watch.at('effected', step, 'do');
         return output;
       });
-      const result = spared(named, tried);
+      const result = withFailureAsWarning(named, tried);
       if ('finding' in result) await this.journal.settle('step-failed', position, { finding: result.finding });
       else
         await this.journal.settle('step-done', position, {
@@ -95,7 +95,7 @@ export class StepRunner {
   private async attempt<T>(
     position: number,
     pausesMs: readonly number[],
-    worthAgain: (finding: Finding) => boolean,
+    isWorthRetrying: (finding: Finding) => boolean,
     work: () => Promise<T>,
   ): Promise<Outcome<T>> {
     for (const [tries] of [...pausesMs, null].entries()) {
@@ -105,7 +105,7 @@ export class StepRunner {
         if (thrown instanceof LeaseLost || this.sessions.signal.aborted) throw thrown;
         const finding = this.findingOf(thrown, this.journal.step(position));
         const pauseMs = pausesMs[tries];
-        if (pauseMs === undefined || !worthAgain(finding)) return { finding };
+        if (pauseMs === undefined || !isWorthRetrying(finding)) return { finding };
         await wait(pauseMs, undefined, { signal: this.sessions.signal });
         await this.journal.tryAgain(position, finding);
       }
@@ -139,10 +139,10 @@ export class StepRunner {
   }
 }
 
-const spared = (step: AnyStep, tried: Outcome<unknown>): Outcome<unknown> =>
+const withFailureAsWarning = (step: AnyStep, tried: Outcome<unknown>): Outcome<unknown> =>
   'finding' in tried && step.ifItFails ? { value: passedOn(step.ifItFails(tried.finding)) } : tried;
 
-const isPassing = (finding: Finding): boolean => PASSING.has(finding.code);
+const isTransient = (finding: Finding): boolean => TRANSIENT.has(finding.code);
 const always = (): boolean => true;
 
 const hostIdOf = (hostId: string | null, step: string): string => {

@@ -15,7 +15,7 @@ import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { JobKindName } from '../changes/jobs.schema.ts';
-import { lookAt } from '../changes/look-at.ts';
+import { gatherFacts } from '../changes/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { fingerprintOfKey } from '../platform/crypto/ssh-keys.ts';
 import { Database } from '../platform/database/database.ts';
@@ -43,7 +43,7 @@ export class CheckArbiter {
     const instances = all.filter(({ state }) => state === 'prepared');
     if (instances.length === 0) return [];
     const units = instances.map((instance) => placeOf(instance).unit);
-    const host = await lookAt(session, SCRIPTS.lookConformanceArbiter, this.clock, arbiterLook, units);
+    const host = await gatherFacts(session, SCRIPTS.lookConformanceArbiter, this.clock, arbiterLook, units);
     const checked = [...runChecks(ARBITER_CHECKS, arbiter.name, await this.hostSeen(arbiter, host))];
     for (const instance of instances) {
       const subject = `${arbiter.name}:${instance.port}`;
@@ -77,7 +77,7 @@ export class CheckArbiter {
     if (!('facts' in host)) return host;
     const place = placeOf(instance);
     const read = (sections: Sections): InstanceProbe => instanceLook(sections, arbiter.name);
-    const found = await lookAt(session, SCRIPTS.lookConformanceInstance, this.clock, read, [place.key]);
+    const found = await gatherFacts(session, SCRIPTS.lookConformanceInstance, this.clock, read, [place.key]);
     if (!('facts' in found)) return found;
     const database = { host: arbiter.name, path: place.database, instance, clusterId: null };
     const clusters = await this.clusters.ofInstance(this.database.read, EVERYTHING, instance.id);

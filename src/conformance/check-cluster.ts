@@ -11,7 +11,7 @@ import { DatabaseDirectory } from '../corosync/qnetd/nss.ts';
 import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
-import { lookAt } from '../changes/look-at.ts';
+import { gatherFacts } from '../changes/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 
@@ -55,7 +55,7 @@ export class CheckCluster {
   private async arbiter({ arbiter, instance }: ServedCluster, session: HostSession): Promise<NodeSeen['arbiter']> {
     const read = (sections: Parameters<typeof instanceLook>[0]) => instanceLook(sections, arbiter.name);
     const args = [placeOf(instance).key];
-    const found = await lookAt(session, SCRIPTS.lookConformanceInstance, this.clock, read, args);
+    const found = await gatherFacts(session, SCRIPTS.lookConformanceInstance, this.clock, read, args);
     return 'facts' in found ? found.facts : found;
   }
 
@@ -65,7 +65,7 @@ export class CheckCluster {
     arbiter: NodeSeen['arbiter'],
     session: HostSession,
   ): Promise<Probed<NodeSeen>> {
-    const found = await lookAt(session, SCRIPTS.lookConformanceNode, this.clock, nodeLook);
+    const found = await gatherFacts(session, SCRIPTS.lookConformanceNode, this.clock, nodeLook);
     if (!('facts' in found)) return found;
     const database = { host: address, path: DatabaseDirectory.qdevice, instance, clusterId: cluster.id };
     return {

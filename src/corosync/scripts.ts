@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { MOST_OF_LIST } from './tools/qnetd-tool.ts';
-import { MOST } from './tools/strict-tool.ts';
+import { LIST_OUTPUT_LIMIT } from './tools/qnetd-tool.ts';
+import { OUTPUT_LIMIT } from './tools/strict-tool.ts';
 import { loadScript, type Script } from '../platform/ssh/script.ts';
 
 const load = (name: string): Script => loadScript(new URL(`./scripts/${name}.sh`, import.meta.url));
@@ -13,13 +13,13 @@ const composed = (name: string, ...files: readonly string[]): Script => {
 
 const looking = (name: string, ...helpers: readonly string[]): Script => composed(name, 'report', ...helpers, name);
 /** For scripts that list the clients of a qnetd, which may be a long list. */
-const listing = (script: Script): Script => ({ ...script, maxOutputBytes: MOST_OF_LIST.characters + MOST.characters });
+const listing = (script: Script): Script => ({ ...script, maxOutputBytes: LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters });
 /** For scripts that read one qnetd instance, which is their last argument. */
 const lookingAtQnetd = (name: string): Script => listing(looking(name, 'qnetd-instance'));
 /** Reads several instances of an arbiter at once. */
 export const lookingAtInstances = (count: number): Script => {
   const { lookArbiter } = SCRIPTS;
-  return { ...lookArbiter, maxOutputBytes: count * (MOST_OF_LIST.characters + MOST.characters) };
+  return { ...lookArbiter, maxOutputBytes: count * (LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters) };
 };
 /** For scripts that read everything needed to plan a change, with a timeout for hanging daemons. */
 const gathering = (name: string, ...helpers: readonly string[]): Script =>

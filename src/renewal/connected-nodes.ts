@@ -18,7 +18,7 @@ export class ConnectedNodes {
   async of({ name, instanceId, arbiterId, nodes }: ClusterWithNodes): Promise<ReadonlyMap<string, boolean | null>> {
     const source = { kind: 'arbiter', instanceId, arbiterId } as const;
     const newest = await this.views.of(source);
-    const isFresh = newest !== null && this.judge.counts(source, newest.lastAt, this.clock.now());
+    const isFresh = newest !== null && this.judge.isFresh(source, newest.lastAt, this.clock.now());
     const clusters = isFresh && newest.sight.reading.kind === 'known' ? newest.sight.reading.value : null;
     if (clusters === null) return new Map(nodes.map(({ id }) => [id, null]));
     const clients = clusters.find((cluster) => cluster.name === name)?.clients ?? [];

@@ -39,7 +39,7 @@ export class Reports implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.history.also(this.config.reportsDays, async (tx, before, limit) => {
+    this.history.register(this.config.reportsDays, async (tx, before, limit) => {
       const deleted = await this.reports.prune(tx, before, PRUNED_AT_ONCE);
       // `limit` says that there may be more.
       return deleted === PRUNED_AT_ONCE ? limit : deleted;

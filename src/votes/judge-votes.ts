@@ -62,13 +62,13 @@ export class JudgeVotes {
       limits: limitsOf(this.config.cadence),
     };
     const sources = [{ source: instance, view: ofArbiter }, ...ofNodes]
-      .filter(({ source, view }) => view && this.counts(source, view.lastAt, at))
+      .filter(({ source, view }) => view && this.isFresh(source, view.lastAt, at))
       .map(({ source }) => source);
     return { cluster, vote: voteState(evidence), evidence, at, sources, freshUntil: freshUntil(evidence) };
   }
 
   /** Whether a view taken at `viewAt` is still fresh at `at`. */
-  counts(source: Source, viewAt: Instant, at: Instant): boolean {
+  isFresh(source: Source, viewAt: Instant, at: Instant): boolean {
     return isFresh({ at: viewAt }, at, this.limitOf(source));
   }
 

@@ -155,7 +155,7 @@ export class KeepReadings {
     if (known && isInFuture(known.lastAt, at)) inFuture.push({ source, at });
     // After a gap so long that the last view had expired, a new row begins: a row stands for readings without a gap. The clusters that
     // were judged without this view are then judged again.
-    const before = known && this.judge.counts(source, known.lastAt, at) ? known : null;
+    const before = known && this.judge.isFresh(source, known.lastAt, at) ? known : null;
     if (before?.digest === digest) {
       this.views.putAgain(source, before, at);
       const id = before.readingId;

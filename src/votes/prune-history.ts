@@ -30,7 +30,7 @@ export class PruneHistory implements BeforeApplicationShutdown {
   ) {}
 
   /** Registers rows of another room that are kept for this many days. */
-  also(days: number, deleteOld: DeleteOld): void {
+  register(days: number, deleteOld: DeleteOld): void {
     this.others.push({ days, deleteOld });
   }
 

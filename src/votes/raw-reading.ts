@@ -3,7 +3,7 @@ import { hasDeviceModel } from '../corosync/tools/device-model.ts';
 import { qdeviceTool } from '../corosync/tools/qdevice-tool.ts';
 import { qnetdListTool, qnetdStatusTool } from '../corosync/tools/qnetd-tool.ts';
 import { quorumtool } from '../corosync/tools/quorumtool.ts';
-import { timeless } from '../corosync/tools/timeless.ts';
+import { withoutTimestamps } from '../corosync/tools/timestamps.ts';
 import type { ToolOutput } from '../kernel/tool-output.ts';
 import { answer, section } from '../corosync/facts/sections.ts';
 import type { Finding } from '../kernel/finding.ts';
@@ -60,7 +60,7 @@ export const rawOf = (text: string): RawReading => {
 export const digestOf = (raw: RawReading): string => {
   if ('unreachable' in raw) return sha256(JSON.stringify(raw.unreachable));
   const parts = Object.entries(raw.tools).map(([name, { exitCode, stdout, stderr }]) => {
-    const text = timeless(stdout);
+    const text = withoutTimestamps(stdout);
     return `${name} ${exitCode} ${text.length} ${stderr.length}\n${text}${stderr}`;
   });
   return sha256([...parts, `clock ${clockSteps(raw.report?.clockOffsetMs ?? 0)}`].join(''));

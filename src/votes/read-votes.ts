@@ -90,7 +90,7 @@ export class ReadVotes {
    * Reads the arbiter and all nodes of a cluster at once.
    * @param device the device that the cluster should have; it may not be stored yet
    */
-  async lookNow(cluster: ClusterWithNodes, { hostOf, qnetd }: LookContext, device: Device): Promise<VoteState> {
+  async readNow(cluster: ClusterWithNodes, { hostOf, qnetd }: LookContext, device: Device): Promise<VoteState> {
     const { instanceId, arbiterId } = cluster;
     const asked = { source: sourceOf({ id: instanceId, arbiterId }), key: qnetd.key };
     const looks = await Promise.all([
@@ -133,7 +133,7 @@ const wasReached = ({ raw }: NewReading): boolean => 'tools' in raw;
 /** An unreachable host is a reading, too. */
 const rawOf = async (session: HostSession, script: Script, options: LookOptions): Promise<RawReading> => {
   try {
-    return { tools: Object.fromEntries(await session.look(script, options)) };
+    return { tools: Object.fromEntries(await session.read(script, options)) };
   } catch (thrown) {
     if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return { unreachable: thrown.finding };
     throw thrown;

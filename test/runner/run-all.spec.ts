@@ -17,7 +17,7 @@ interface World {
 const runIn = async ({ failing = [], obstacles = [], ci = false, stopAfter }: World, ...parts: Part[]) => {
   const stop = new AbortController();
   const ran: string[] = [];
-  const onOutcome: Outcome[] = [];
+  const reported: Outcome[] = [];
   const outcomes = await runAll(parts, {
     obstacles: Promise.resolve(new Map(obstacles)),
     nothingMayBeSkipped: ci,
@@ -27,9 +27,9 @@ const runIn = async ({ failing = [], obstacles = [], ci = false, stopAfter }: Wo
       if (name === stopAfter) stop.abort();
       return Promise.resolve({ part: name, result: failing.includes(name) ? 'failed' : 'passed', seconds: 1 });
     },
-    onOutcome: (outcome) => told.push(outcome),
+    onOutcome: (outcome) => reported.push(outcome),
   });
-  expect(new Set(told)).toEqual(new Set(outcomes));
+  expect(new Set(reported)).toEqual(new Set(outcomes));
   return { ran, results: Object.fromEntries(outcomes.map(({ part: name, result }) => [name, result])), outcomes };
 };
 

@@ -46,7 +46,7 @@ export class InstallAgentKind implements JobKind<Options> {
     if (!target.ok) return refusal(target.findings);
     const obstacles = await this.obstacles(cluster);
     if (obstacles.length > 0) return refusal(obstacles);
-    const nodes = await probeNodes(cluster.nodes, request.look, this.clock);
+    const nodes = await probeNodes(cluster.nodes, request.openHost, this.clock);
     const findings = [
       ...target.findings,
       ...nodes.flatMap(({ found, address }) =>

@@ -51,21 +51,21 @@ export class CaTrust {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async look(request: PlanRequest<CaOptions>): Promise<TrustSituation> {
+  async inspect(request: PlanRequest<CaOptions>): Promise<TrustSituation> {
     const ca = await this.certificates.findAuthority(this.database.read, request.options.caId);
     return request.target.cluster ? this.probeNodes(request, ca) : this.probeArbiter(request, ca);
   }
 
   private async probeNodes(
-    { jobId, target, look }: PlanRequest<CaOptions>,
+    { jobId, target, openHost }: PlanRequest<CaOptions>,
     ca: CertificateAuthority | null,
   ): Promise<TrustSituation> {
     const cluster = clusterOf(target);
     const { stage, live: database, caTrust: flags } = nodePlace(jobId, cluster.name);
     const asked = cluster.nodes.map(({ id, address }) => ({ id, subject: address, database }));
     const [situation, { standing, findings }] = await Promise.all([
-      probeCluster({ target, look }, cluster, this.clock),
-      probeCaTrust(asked, ca, look, this.clock),
+      probeCluster({ target, openHost }, cluster, this.clock),
+      probeCaTrust(asked, ca, openHost, this.clock),
     ]);
     const canTry = new Map(seenNodes(situation.nodes).map(({ id, facts }) => [id, facts.canTry]));
     const place = { database, flags, stage };
@@ -79,13 +79,13 @@ export class CaTrust {
   }
 
   private async probeArbiter(
-    { jobId, target: { arbiter, instance }, look }: PlanRequest<CaOptions>,
+    { jobId, target: { arbiter, instance }, openHost }: PlanRequest<CaOptions>,
     ca: CertificateAuthority | null,
   ): Promise<TrustSituation> {
     const host = { id: arbiter.id, subject: arbiter.name, database: placeOf(instance).database };
     const [seen, { standing, findings }] = await Promise.all([
-      probeArbiter(arbiter, instance, look, this.clock),
-      probeCaTrust([host], ca, look, this.clock),
+      probeArbiter(arbiter, instance, openHost, this.clock),
+      probeCaTrust([host], ca, openHost, this.clock),
     ]);
     const { live: database, caTrust: flags } = instancePlace(jobId, placeOf(instance));
     const place = { database, flags, stage: null, canTry: false };

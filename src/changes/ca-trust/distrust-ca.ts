@@ -30,7 +30,7 @@ export class DistrustCa implements JobKind<CaOptions> {
   ) {}
 
   async plan(request: PlanRequest<CaOptions>): Promise<Plan> {
-    const situation = await this.trust.look(request);
+    const situation = await this.trust.inspect(request);
     const { quorum } = situation;
     const findings = [...(await this.obstacles(request, situation)), ...situation.findings];
     return hasError(findings) ? refusal(findings, quorum) : { steps: stepsFor(request, situation), findings, quorum };

@@ -20,7 +20,7 @@ export class TrustCa implements JobKind<CaOptions> {
 
   async plan(request: PlanRequest<CaOptions>): Promise<Plan> {
     const { cluster, arbiter, instance } = request.target;
-    const situation = await this.trust.look(request);
+    const situation = await this.trust.inspect(request);
     const { quorum } = situation;
     const obstacles = trustObstacles(situation.ca, instance.id, cluster?.name ?? arbiter.name);
     const findings = [...obstacles, ...situation.findings];

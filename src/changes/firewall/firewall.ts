@@ -43,11 +43,11 @@ export class Firewall implements JobKind<Options> {
   ) {}
 
   async plan(request: PlanRequest<Options>): Promise<Plan> {
-    const { target, options: asked, look } = request;
+    const { target, options: asked, openHost } = request;
     const { arbiter, instance, served } = target;
     if (instance.state !== 'prepared') return refusal([notPrepared(arbiter.name)]);
     if (!asked.on && !instance.firewalled) return { steps: [], findings: [openAlready(target)], quorum: null };
-    const { found } = await probeArbiter(arbiter, instance, look, this.clock);
+    const { found } = await probeArbiter(arbiter, instance, openHost, this.clock);
     if ('unreachable' in found) return refusal([found.unreachable]);
     const clusters = await Promise.all(served.map((cluster) => this.withAddresses(cluster)));
     const named = asked.admit ?? instance.admit;

@@ -64,7 +64,7 @@ export class Move implements JobKind<Options> {
   ) {}
 
   async plan(request: PlanRequest<Options>): Promise<Plan> {
-    const { target, options: asked, look } = request;
+    const { target, options: asked, openHost } = request;
     const cluster = clusterOf(target);
     const owner = asked.to === 'own' ? cluster.customerId : null;
     const to = await this.arbiters.instanceFor(this.database.read, target.arbiter.id, owner);
@@ -72,7 +72,7 @@ export class Move implements JobKind<Options> {
     if (to.id === cluster.instanceId) return { steps: [], findings: [alreadyThere(cluster.name)], quorum: null };
     const [situation, next] = await Promise.all([
       probeCluster(request, cluster, this.clock),
-      probeArbiter(target.arbiter, to, look, this.clock),
+      probeArbiter(target.arbiter, to, openHost, this.clock),
     ]);
     const there = await this.clusters.namesAtInstance(this.database.read, EVERYTHING, to.id);
     const namesThere = there.map(({ name }) => name);

@@ -42,9 +42,9 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async plan({ jobId, target, look }: PlanRequest<z.output<typeof options>>): Promise<Plan> {
+  async plan({ jobId, target, openHost }: PlanRequest<z.output<typeof options>>): Promise<Plan> {
     const { arbiter, instance } = target;
-    const seen = await probeArbiter(arbiter, instance, look, this.clock);
+    const seen = await probeArbiter(arbiter, instance, openHost, this.clock);
     const { found } = seen;
     if ('unreachable' in found) return refusal([found.unreachable]);
     const obstacles = obstaclesOf(found.facts, seen);

@@ -33,14 +33,14 @@ export class RetireInstance implements JobKind<Options> {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async plan({ target, options: asked, look }: PlanRequest<Options>): Promise<Plan> {
+  async plan({ target, options: asked, openHost }: PlanRequest<Options>): Promise<Plan> {
     const { arbiter, instance, served } = target;
     const inUse = stillUsed(
       arbiter.name,
       served.map(({ name }) => name),
     );
     if (inUse) return refusal([inUse]);
-    const found = await probeArbiter(arbiter, instance, look, this.clock);
+    const found = await probeArbiter(arbiter, instance, openHost, this.clock);
     const { id, name } = arbiter;
     const recorded = [recordRetirement(name, { instanceId: instance.id })];
     if (asked.arbiterGone) {

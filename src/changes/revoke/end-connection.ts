@@ -54,7 +54,7 @@ export class EndConnection implements Step<Input> {
 /** Whether qnetd still lists the connection. If qnetd cannot tell, assume that it does. */
 const isConnected = async ({ hostOf, qnetd, subject, input }: StepWork<Input>): Promise<boolean> => {
   const { arbiterId, clusterName, nodeId } = input;
-  const sections = await hostOf(arbiterId).look(SCRIPTS.lookArbiter, { args: [qnetd.key] });
+  const sections = await hostOf(arbiterId).read(SCRIPTS.lookArbiter, { args: [qnetd.key] });
   const clusters = qnetdListTool.parse(section(sections, `clients.${qnetd.key}`), 'arbiter');
   if (clusters.kind !== 'known') return true;
   const clients = clusters.value.find(({ name }) => name === clusterName)?.clients ?? [];

@@ -63,11 +63,11 @@ export class Revoke implements JobKind<Options> {
     const verdict = judgeRevocation(certificate, this.clock.now());
     if (verdict) return { steps: [], findings: [verdict], quorum: null };
     const node = nodeOf(cluster, certificate);
-    const { findings, isReached } = await this.look(request, cluster, node);
+    const { findings, isReached } = await this.inspect(request, cluster, node);
     if (hasError(findings)) return refusal(findings);
     const witness = isReached ? node : null;
-    const told = witness ? findings : [...findings, cannotBeTried(node?.address ?? cluster.name)];
-    return { steps: stepsFor(request, { certificate, cluster, witness }), findings: told, quorum: null };
+    const reported = witness ? findings : [...findings, cannotBeTried(node?.address ?? cluster.name)];
+    return { steps: stepsFor(request, { certificate, cluster, witness }), findings: reported, quorum: null };
   }
 
   private async named(cluster: ClusterWithNodes, { certificateId, nodeId }: Options): Promise<Certificate | null> {
@@ -81,7 +81,7 @@ export class Revoke implements JobKind<Options> {
   }
 
   /** Checks the arbiter and the node that is to test the certificate, or the whole cluster if a device is to be restarted. */
-  private async look(
+  private async inspect(
     request: PlanRequest<Options>,
     cluster: ClusterWithNodes,
     node: Node | null,

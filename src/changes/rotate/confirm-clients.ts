@@ -34,12 +34,12 @@ export class NoteClients implements Step<Input, Noted> {
   constructor(private readonly clients: ConnectedClients) {}
 
   async do(work: StepWork<Input, Noted>): Promise<Noted> {
-    const look = await this.clients.look(work, work.input.instanceId);
-    if (look.kind !== 'known') throw new StepFailure({ ...look.finding, subject: work.subject });
+    const reading = await this.clients.read(work, work.input.instanceId);
+    if (reading.kind !== 'known') throw new StepFailure({ ...reading.finding, subject: work.subject });
     const revoked = (await this.clients.refused(work.input.instanceId)).filter(({ cause }) => cause === 'revoked');
     const isRevoked = ({ cluster, nodeId }: NotedClient) =>
       revoked.some((client) => client.cluster === cluster && client.nodeId === nodeId);
-    return { clients: notedClients(look.value.clusters).filter((client) => !isRevoked(client)) };
+    return { clients: notedClients(reading.value.clusters).filter((client) => !isRevoked(client)) };
   }
 }
 
@@ -63,13 +63,13 @@ export class ConfirmClients implements Step<Input> {
     const { clients: noted } = work.outputOf('note-clients', work.hostId) as Noted;
     // Even fifty nodes have their votes back within 6 s after qnetd restarts (measured). The rest is for lost first connections.
     const pace = { patienceMs: 60_000, pauseMs: 250, signal: work.signal };
-    await untilStable(() => this.look(work, noted), pace);
+    await untilStable(() => this.check(work, noted), pace);
   }
 
-  private async look(work: StepWork<Input>, noted: readonly NotedClient[]): Promise<Finding | null> {
-    const look = await this.clients.look(work, work.input.instanceId);
-    if (look.kind !== 'known') return { ...look.finding, subject: work.subject };
-    const { clusters, connected } = look.value;
+  private async check(work: StepWork<Input>, noted: readonly NotedClient[]): Promise<Finding | null> {
+    const reading = await this.clients.read(work, work.input.instanceId);
+    if (reading.kind !== 'known') return { ...reading.finding, subject: work.subject };
+    const { clusters, connected } = reading.value;
     const missing = [...missingClients(noted, clusters), ...nodesWithoutVote(noted, connected)].filter(
       (client) => !isLostToItsCluster(client, connected),
     );

@@ -9,7 +9,7 @@ import type { Proof } from './rules/proof.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { lookAt } from '../look-at.ts';
+import { gatherFacts } from '../gather-facts.ts';
 import { planned, StepFailure, type Step, type StepWork } from '../step.ts';
 import { VOTE_S } from '../steps/qdevice.ts';
 import { tryCertificate, type TrialInput } from '../steps/try-certificate.ts';
@@ -46,17 +46,17 @@ export class ProveCertificate implements Step<Input> {
     if (work.input.proof === 'handshake') await demandAccepted(work);
     else await restart(work);
     // A device that had lost its connection tries again within 8 s (measured). The rest is for a slow host.
-    await untilStable(() => this.look(work), { patienceMs: 40_000, pauseMs: 100, signal: work.signal });
+    await untilStable(() => this.check(work), { patienceMs: 40_000, pauseMs: 100, signal: work.signal });
   }
 
-  private async look({ job, subject, hostId, input, hostOf, qnetd }: StepWork<Input>): Promise<Finding | null> {
+  private async check({ job, subject, hostId, input, hostOf, qnetd }: StepWork<Input>): Promise<Finding | null> {
     const clients = (sections: Sections) => qnetdListTool.parse(section(sections, `clients.${qnetd.key}`), 'arbiter');
     const [node, arbiter] = await Promise.all([
-      lookAt(hostOf(hostId ?? ''), SCRIPTS.lookNode, this.clock, (sections) => ({
+      gatherFacts(hostOf(hostId ?? ''), SCRIPTS.lookNode, this.clock, (sections) => ({
         quorum: quorumtool.parse(section(sections, 'quorum'), subject),
         device: qdeviceTool.parse(section(sections, 'device'), subject),
       })),
-      lookAt(hostOf(job.arbiterId), SCRIPTS.lookArbiter, this.clock, clients, [qnetd.key]),
+      gatherFacts(hostOf(job.arbiterId), SCRIPTS.lookArbiter, this.clock, clients, [qnetd.key]),
     ]);
     if ('unreachable' in node) return node.unreachable;
     if ('unreachable' in arbiter) return arbiter.unreachable;

@@ -19,7 +19,7 @@ type Work = StepWork<Input>;
 
 /** A check may show a passing state while a membership forms or a client connects. */
 const TRIES = 3;
-const LOOK_AGAIN_MS = 500;
+const RECHECK_MS = 500;
 /** Matches no list of clients, so the host refuses unless qnetd has none. */
 const NOBODY_ASKED = 'none';
 
@@ -64,19 +64,19 @@ export class ReplaceServerCertificate implements Step<Input> {
       } catch (thrown) {
         const mayPass = thrown instanceof StepFailure || hasClientsToLose(thrown);
         if (!mayPass || tries === TRIES) throw thrown;
-        await wait(LOOK_AGAIN_MS, undefined, { signal: work.signal });
+        await wait(RECHECK_MS, undefined, { signal: work.signal });
       }
     }
   }
 
   /** Why qnetd may not be restarted now, or null, and the digest of the clients that this is based on. */
   private async judge(work: Work): Promise<{ shut: Finding | null; digest: string }> {
-    const look = await this.clients.look(work, work.input.instanceId);
+    const reading = await this.clients.read(work, work.input.instanceId);
     // A qnetd that is down has no clients. One that does not answer may have many.
-    if (look.kind === 'down') return { shut: null, digest: NOBODY_ASKED };
-    if (look.kind === 'unknown') return { shut: { ...look.finding, subject: work.subject }, digest: NOBODY_ASKED };
-    const [first, ...others] = restartFindings(look.value.connected);
-    return { shut: first ? together(first, others) : null, digest: look.value.digest };
+    if (reading.kind === 'down') return { shut: null, digest: NOBODY_ASKED };
+    if (reading.kind === 'unknown') return { shut: { ...reading.finding, subject: work.subject }, digest: NOBODY_ASKED };
+    const [first, ...others] = restartFindings(reading.value.connected);
+    return { shut: first ? together(first, others) : null, digest: reading.value.digest };
   }
 }
 

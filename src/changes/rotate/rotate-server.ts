@@ -35,12 +35,12 @@ export class PlanServerRotation {
   ) {}
 
   async plan(request: Request): Promise<Plan> {
-    const { target, options, look } = request;
-    const arbiter = await probeArbiter(target.arbiter, target.instance, look, this.clock);
+    const { target, options, openHost } = request;
+    const arbiter = await probeArbiter(target.arbiter, target.instance, openHost, this.clock);
     const clients = await probeClients(
       { ...target.arbiter, instance: target.instance },
       target.served,
-      look,
+      openHost,
       this.clock,
     );
     const connected = clients.kind === 'known' ? clients.value.connected : [];

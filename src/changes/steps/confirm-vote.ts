@@ -39,11 +39,11 @@ export class ConfirmVote implements Step<Input> {
     if (!instance) throw new Error(`cluster ${input.clusterId} no longer exists`);
     // After a move, this is not the instance that the job started with.
     const qnetd = placeOf(instance);
-    const look = async () => {
-      const { state, findings } = await this.votes.lookNow(cluster, { hostOf, qnetd }, deviceFor(cluster.nodes.length));
+    const check = async () => {
+      const { state, findings } = await this.votes.readNow(cluster, { hostOf, qnetd }, deviceFor(cluster.nodes.length));
       return state === 'ok' ? null : notConfirmed(subject, state, findings);
     };
-    await untilStable(look, { patienceMs: 40_000, pauseMs: 10, longestPauseMs: 250, signal });
+    await untilStable(check, { patienceMs: 40_000, pauseMs: 10, longestPauseMs: 250, signal });
   }
 }
 

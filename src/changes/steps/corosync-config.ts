@@ -37,7 +37,7 @@ interface ConfigState {
 }
 
 const stateOf = async (session: HostSession): Promise<ConfigState> => {
-  const sections = await session.look(SCRIPTS.configState);
+  const sections = await session.read(SCRIPTS.configState);
   return {
     file: answer(sections, 'file'),
     running: answer(sections, 'running')?.split(' = ')[1] ?? null,

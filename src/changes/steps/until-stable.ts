@@ -15,16 +15,16 @@ interface Pace {
 
 /**
  * Waits until two looks in a row find nothing wrong.
- * @param look returns what is wrong, or null
+ * @param check returns what is wrong, or null
  * @throws StepFailure with the last finding when time runs out
  */
 export const untilStable = async (
-  look: () => Promise<Finding | null>,
+  check: () => Promise<Finding | null>,
   { patienceMs, pauseMs, longestPauseMs = pauseMs, signal }: Pace,
 ): Promise<void> => {
   const until = performance.now() + patienceMs;
   for (let good = 0, nextMs = pauseMs; ;) {
-    const finding = await look();
+    const finding = await check();
     good = finding === null ? good + 1 : 0;
     if (good === LOOKS_NEEDED) return;
     if (finding && performance.now() > until) throw new StepFailure(finding);

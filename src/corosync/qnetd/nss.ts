@@ -30,7 +30,7 @@ export const revokedNickname = (serial: string): string => `${REVOKED}${serial}`
  * The nickname of a certificate that `certutil -L -n` printed. certutil also prints all other certificates of the same subject.
  * @returns null if the certificate has a different nickname than the requested one
  */
-export const standsAs = (asked: string, serial: string): string | null => {
+export const actualNickname = (asked: string, serial: string): string | null => {
   if (!asked.startsWith(REVOKED)) return asked;
   const own = revokedNickname(serial);
   return asked === REVOKED || asked === own ? own : null;

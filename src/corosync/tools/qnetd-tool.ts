@@ -1,7 +1,7 @@
 import { readClusters, type QnetdCluster } from './qnetd-list.ts';
 import { readStatus, type QnetdStatus } from './qnetd-status.ts';
 import { cannotConnect } from './socket-tool.ts';
-import { strictTool, type Most } from './strict-tool.ts';
+import { strictTool, type OutputLimit } from './strict-tool.ts';
 import type { Tool } from './tool.ts';
 
 export type { QnetdClient, QnetdCluster } from './qnetd-list.ts';
@@ -32,7 +32,7 @@ export const qnetdStatusTool: Tool<QnetdStatus> = strictTool({
  * qnetd prints up to 14 lines and 1000 characters for each client, and has at most 4096 clients (`changes/onboard/rules/capacity.ts`). Parsing a
  * list of 2048 clusters with two nodes takes 100 ms.
  */
-export const MOST_OF_LIST: Most = { characters: 4 * 1024 * 1024, lines: 60_000 };
+export const LIST_OUTPUT_LIMIT: OutputLimit = { characters: 4 * 1024 * 1024, lines: 60_000 };
 
 /**
  * The clusters connected to qnetd, with the vote of each node. See `readClusters` for how far their names can be trusted.
@@ -44,6 +44,6 @@ export const MOST_OF_LIST: Most = { characters: 4 * 1024 * 1024, lines: 60_000 }
 export const qnetdListTool: Tool<readonly QnetdCluster[]> = strictTool({
   ...QNETD,
   command: ['corosync-qnetd-tool', '-l', '-v'],
-  most: MOST_OF_LIST,
+  most: LIST_OUTPUT_LIMIT,
   read: readClusters,
 });

@@ -5,13 +5,13 @@ import { wasKilled, type Tool } from './tool.ts';
 import { type ToolOutput } from '../../kernel/tool-output.ts';
 
 /** The longest output that is parsed. */
-export interface Most {
+export interface OutputLimit {
   readonly characters: number;
   readonly lines: number;
 }
 
 /** Far more than any node prints, which is at most 16 KiB. */
-export const MOST: Most = { characters: 1024 * 1024, lines: 20_000 };
+export const OUTPUT_LIMIT: OutputLimit = { characters: 1024 * 1024, lines: 20_000 };
 
 /** What makes one tool different from another. */
 interface StrictTool<T> {
@@ -27,7 +27,7 @@ interface StrictTool<T> {
   /** The exit codes of a valid output. */
   readonly exitCodes: readonly number[];
   /** `MOST` when left out. */
-  readonly most?: Most;
+  readonly most?: OutputLimit;
   /** @throws Unreadable at the first unexpected line */
   read(lines: LineReader, exitCode: number): T;
 }
@@ -53,7 +53,7 @@ export const strictTool = <T>(tool: StrictTool<T>): Tool<T> => ({
 const readAll = <T>(tool: StrictTool<T>, { exitCode, stdout }: ToolOutput): T => {
   if (!tool.exitCodes.includes(exitCode))
     throw new Unreadable(`exit code ${tool.exitCodes.join(' or ')}`, null, `exit code ${exitCode}`);
-  const most = tool.most ?? MOST;
+  const most = tool.most ?? OUTPUT_LIMIT;
   if (stdout.length > most.characters || stdout.split('\n', most.lines + 2).length > most.lines + 1) {
     const expected = `at most ${most.characters} characters in ${most.lines} lines`;
     throw new Unreadable(expected, null, `${stdout.length} characters`);

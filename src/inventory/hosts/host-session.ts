@@ -64,7 +64,7 @@ export class HostSession {
    * change.
    * @throws SshFailure, HostRefusal
    */
-  async look(script: Script, { args = [], timeoutMs = READ_MS }: LookOptions = {}): Promise<Sections> {
+  async read(script: Script, { args = [], timeoutMs = READ_MS }: LookOptions = {}): Promise<Sections> {
     const nonce = randomNonceText();
     return readSections(await this.wait(script, [nonce, this.installation, ...args], timeoutMs), nonce);
   }

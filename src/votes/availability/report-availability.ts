@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import { Account, type Availability } from '../rules/availability.ts';
+import { AvailabilityTally, type Availability } from '../rules/availability.ts';
 import type { Incident } from '../rules/incidents.ts';
 import { JUDGING_MS } from '../rules/state-now.ts';
 import { Stretches, type Stretch } from '../rules/stretches.ts';
@@ -78,7 +78,7 @@ export class ReportAvailability {
     const until = endOf(period, now, evidenceUntil);
     const reported = { from: period.from, to: until };
     const windows = await this.windows.over(session, cluster, reported);
-    const account = new Account({ period: reported, windows, mostIncidents: MAX_INCIDENTS });
+    const account = new AvailabilityTally({ period: reported, windows, mostIncidents: MAX_INCIDENTS });
     const stretches = new Stretches((stretch) => {
       account.add(stretch);
       onStretch(stretch, until);

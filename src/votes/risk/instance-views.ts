@@ -27,7 +27,7 @@ export class InstanceViews {
     const source = { kind: 'arbiter', instanceId: instance.id, arbiterId: instance.arbiterId } as const;
     const newest = await this.newest.of(source);
     const view = newest && { ...newest.sight, at: newest.lastAt };
-    return { instance, view, isFresh: view !== null && this.judge.counts(source, view.at, this.clock.now()) };
+    return { instance, view, isFresh: view !== null && this.judge.isFresh(source, view.at, this.clock.now()) };
   }
 
   /** Whether any node last reported `two_node` as active. */

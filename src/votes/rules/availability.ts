@@ -46,7 +46,7 @@ const partOf = (stretch: Stretch, { period: { from, to }, windows }: Availabilit
  * Unknown never counts as present, neither before the first change nor after the evidence expired. If a period is split, the times of its
  * parts add up to those of the whole.
  */
-export class Account {
+export class AvailabilityTally {
   private readonly times = { present: 0, degraded: 0, absent: 0, unknown: 0 };
   private readonly inMaintenance = { ...this.times };
   private readonly incidents: Incidents;

@@ -18,7 +18,7 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
     vi.spyOn(get(WatchRenewals), 'pass').mockResolvedValue();
     // The test clock runs faster than the hosts are polled.
-    vi.spyOn(get(JudgeVotes), 'counts').mockReturnValue(true);
+    vi.spyOn(get(JudgeVotes), 'isFresh').mockReturnValue(true);
   });
   afterEach(() => app.close());
 

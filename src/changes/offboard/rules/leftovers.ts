@@ -5,12 +5,12 @@ import { configOf } from '../../rules/gates/node-config.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 
 /** A node that was reached, and the SHA-256 of its corosync.conf. */
-export interface LookedAt {
+export interface InspectedNode {
   readonly node: SeenNode;
   readonly configSha256: string | null;
 }
 
-export interface LeftoverNode extends LookedAt {
+export interface LeftoverNode extends InspectedNode {
   readonly leftovers: Leftovers;
 }
 
@@ -40,7 +40,7 @@ const runsCorosync = ({ facts }: SeenNode): boolean => facts.units.get('corosync
  */
 export const decideClearing = (
   name: string,
-  whole: readonly LookedAt[],
+  whole: readonly InspectedNode[],
   left: readonly LeftoverNode[],
 ): ClearingVerdict => {
   const reference = whole.find(({ node }) => runsCorosync(node));
@@ -67,7 +67,7 @@ const withDevice = (node: SeenNode, name: string): readonly Finding[] => {
 
 const obstaclesOf = (
   { node, configSha256, leftovers }: LeftoverNode,
-  reference: LookedAt | undefined,
+  reference: InspectedNode | undefined,
 ): readonly Finding[] => {
   const { address, facts } = node;
   if (runsCorosync(node) && facts.runningVersion !== reference?.node.facts.runningVersion) return [apart(address)];
@@ -75,7 +75,7 @@ const obstaclesOf = (
   return reference && leftovers.configSha256 !== null && !known.includes(configSha256) ? [foreign(address)] : [];
 };
 
-const clearingOf = ({ node, configSha256, leftovers }: LeftoverNode, reference: LookedAt): Clearing => {
+const clearingOf = ({ node, configSha256, leftovers }: LeftoverNode, reference: InspectedNode): Clearing => {
   const { id, address } = node;
   const isOld = leftovers.configSha256 !== null && configSha256 !== reference.configSha256;
   const base64 = reference.node.facts.config;

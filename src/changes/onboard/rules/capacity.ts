@@ -1,5 +1,5 @@
 /**
- * The limit on open files of our own instances (`start-instance.sh`), and on the clients that are read from qnetd's list (`MOST_OF_LIST`).
+ * The limit on open files of our own instances (`start-instance.sh`), and on the clients that are read from qnetd's list (`LIST_OUTPUT_LIMIT`).
  */
 const MOST_FILES = 4_096;
 

@@ -100,7 +100,7 @@ const sessionOn = ({ target }: Hole): HostSession => {
   return new HostSession('host', target.address, connections, PERMIT, new AbortController().signal);
 };
 
-const readNode = (hole: Hole): Promise<unknown> => sessionOn(hole).look(SCRIPTS.lookNode);
+const readNode = (hole: Hole): Promise<unknown> => sessionOn(hole).read(SCRIPTS.lookNode);
 
 /** Every way in which the service contacts a host, with the real deadlines. */
 const WORK = {

@@ -134,5 +134,5 @@ const endJob = async (app: TestApp, clusterId: string, state: JobState): Promise
   const ended = { ...job, state, finding, endedAt: app.clock.now(), version: job.version + 1 };
   const jobs = app.umpire.app.get(JobsStore, { strict: false });
   await app.database.write((tx) => jobs.updateJob(tx, ended));
-  app.umpire.app.get(JobEnds, { strict: false }).tell(ended);
+  app.umpire.app.get(JobEnds, { strict: false }).notify(ended);
 };

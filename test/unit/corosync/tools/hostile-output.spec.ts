@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pvecmStatus } from '../../../../src/corosync/tools/pvecm.ts';
 import { qdeviceTool } from '../../../../src/corosync/tools/qdevice-tool.ts';
-import { MOST_OF_LIST, qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
+import { LIST_OUTPUT_LIMIT, qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import { quorumtool } from '../../../../src/corosync/tools/quorumtool.ts';
-import { MOST, type Most } from '../../../../src/corosync/tools/strict-tool.ts';
+import { OUTPUT_LIMIT, type OutputLimit } from '../../../../src/corosync/tools/strict-tool.ts';
 import type { Tool } from '../../../../src/corosync/tools/tool.ts';
 import { printQnetdList } from './print-qnetd-tool.ts';
 import { printQuorumStatus } from './print-quorumtool.ts';
@@ -69,15 +69,15 @@ describe.each(SUBJECTS)('$name, corrupted', ({ tool, printed, print, forget }) =
   });
 });
 
-const TOOLS: readonly (readonly [Tool<unknown>, Most])[] = [
-  ...[quorumtool, qdeviceTool, qnetdStatusTool, pvecmStatus].map((tool) => [tool, MOST] as const),
-  [qnetdListTool, MOST_OF_LIST],
+const TOOLS: readonly (readonly [Tool<unknown>, OutputLimit])[] = [
+  ...[quorumtool, qdeviceTool, qnetdStatusTool, pvecmStatus].map((tool) => [tool, OUTPUT_LIMIT] as const),
+  [qnetdListTool, LIST_OUTPUT_LIMIT],
 ];
 
 const repeat = (text: string, length: number): string => text.repeat(Math.ceil(length / text.length)).slice(0, length);
 
 /** Inputs within the size limit that target quadratic or backtracking readers. */
-const hostile = ({ characters, lines }: Most): readonly (readonly [string, string])[] => {
+const hostile = ({ characters, lines }: OutputLimit): readonly (readonly [string, string])[] => {
   const nearlyAll = characters - 100;
   return [
     ['one line of blanks', `${repeat(' ', characters - 1)}\n`],
@@ -97,7 +97,7 @@ const hostile = ({ characters, lines }: Most): readonly (readonly [string, strin
 };
 
 const asManyRowsAsLines = () => {
-  const rows = MOST.lines - 30;
+  const rows = OUTPUT_LIMIT.lines - 30;
   const status = {
     provider: 'x',
     nodeCount: rows,
@@ -134,14 +134,14 @@ describe.each(TOOLS.map(([tool, most]) => [tool.command.join(' '), tool, most] a
     it.each([
       ['too many characters', 'x'.repeat(most.characters + 1)],
       ['too many lines', '\n'.repeat(most.lines + 1)],
-      ['far too much', '\n'.repeat(50 * MOST.characters)],
+      ['far too much', '\n'.repeat(50 * OUTPUT_LIMIT.characters)],
     ])('does not even parse %s', (_what, stdout) => {
       const reading = tool.parse({ exitCode: 0, stdout, stderr: '' }, 'duo-1');
       expect(reading).toMatchObject({ kind: 'unknown', finding: { params: { seen: `${stdout.length} characters` } } });
     });
 
     it('handles endless error output within a second', () => {
-      const stderr = repeat("x: Can't connect to QDevice socket (is QDevice running?)\n", 20 * MOST.characters);
+      const stderr = repeat("x: Can't connect to QDevice socket (is QDevice running?)\n", 20 * OUTPUT_LIMIT.characters);
       const start = cpuMs();
       const reading = tool.parse({ exitCode: 3, stdout: '', stderr }, 'duo-1');
       expect(reading.kind).toBe('unknown');
@@ -192,7 +192,7 @@ describe('the largest output that is read', () => {
   });
 
   it('has exactly the maximum number of lines', () => {
-    const { lines: most } = MOST_OF_LIST;
+    const { lines: most } = LIST_OUTPUT_LIMIT;
     const reading = (lines: number) =>
       qnetdListTool.parse({ exitCode: 0, stdout: '\n'.repeat(lines), stderr: '' }, 'arbiter');
     expect(reading(most)).toMatchObject({ finding: { params: { line: 1 } } });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { qdeviceTool } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import { quorumtool } from '../../../../src/corosync/tools/quorumtool.ts';
-import { timeless } from '../../../../src/corosync/tools/timeless.ts';
+import { withoutTimestamps } from '../../../../src/corosync/tools/timestamps.ts';
 import { addressOf, world } from '../../votes/rules/worlds.ts';
 import { printQdeviceStatus } from './print-qdevice-tool.ts';
 import { printQuorumStatus } from './print-quorumtool.ts';
@@ -23,20 +23,20 @@ describe('an output without its timestamps', () => {
     const later = quorum.replace(/^Date:.*$/m, 'Date:             Mon Jan  5 07:08:09 2026');
     expect(later).not.toBe(quorum);
     expect(quorumtool.parse({ exitCode: 0, stdout: later, stderr: '' }, 'n').kind).toBe('known');
-    expect(timeless(later)).toBe(timeless(quorum));
+    expect(withoutTimestamps(later)).toBe(withoutTimestamps(quorum));
     const polled = device.replaceAll(/^(Last poll call:\t\t|Echo reply received:\t)\S+/gm, '$12026-01-05T07:08:09');
     expect(polled).not.toBe(device);
     expect(qdeviceTool.parse({ exitCode: 0, stdout: polled, stderr: '' }, 'n').kind).toBe('known');
-    expect(timeless(polled)).toBe(timeless(device));
+    expect(withoutTimestamps(polled)).toBe(withoutTimestamps(device));
   });
 
   it('keeps when the connection began, and whether the vote was cast', () => {
     const reconnected = device.replace(/^(Connected since:\t*)\S+/m, '$12026-01-05T07:08:09');
     expect(reconnected).not.toBe(device);
-    expect(timeless(reconnected)).not.toBe(timeless(device));
+    expect(withoutTimestamps(reconnected)).not.toBe(withoutTimestamps(device));
     const silent = device.replace(/^(Last poll call:\t\t\S+) \(cast vote\)$/m, '$1');
     expect(silent).not.toBe(device);
-    expect(timeless(silent)).not.toBe(timeless(device));
+    expect(withoutTimestamps(silent)).not.toBe(withoutTimestamps(device));
   });
 
   it('never hides a parse error: outputs that differ only in timestamps are both known or both not', () => {
@@ -50,7 +50,7 @@ describe('an output without its timestamps', () => {
     fc.assert(
       fc.property(damages, ({ at, with: text, cut }) => {
         const damaged = quorum.slice(0, at) + text + quorum.slice(at + cut);
-        fc.pre(timeless(damaged) === timeless(quorum));
+        fc.pre(withoutTimestamps(damaged) === withoutTimestamps(quorum));
         expect(quorumtool.parse({ exitCode: 0, stdout: damaged, stderr: '' }, 'n')).toEqual(
           quorumtool.parse({ exitCode: 0, stdout: quorum, stderr: '' }, 'n'),
         );

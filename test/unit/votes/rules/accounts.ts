@@ -1,4 +1,4 @@
-import { Account, type Availability, type AvailabilityQuestion } from '../../../../src/votes/rules/availability.ts';
+import { AvailabilityTally, type Availability, type AvailabilityQuestion } from '../../../../src/votes/rules/availability.ts';
 import { Stretches, type PresenceChange, type Stretch } from '../../../../src/votes/rules/stretches.ts';
 import type { Instant } from '../../../../src/kernel/time.ts';
 
@@ -24,7 +24,7 @@ export const availability = ({
   mostIncidents = Infinity,
   ...question
 }: History & Omit<AvailabilityQuestion, 'mostIncidents'> & { readonly mostIncidents?: number }): Availability => {
-  const account = new Account({ ...question, mostIncidents });
+  const account = new AvailabilityTally({ ...question, mostIncidents });
   for (const stretch of stretchesOf(changes, evidenceUntil)) account.add(stretch);
   return account.total();
 };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   decideClearing,
   type LeftoverNode,
-  type LookedAt,
+  type InspectedNode,
 } from '../../../../../src/changes/offboard/rules/leftovers.ts';
 import { type Leftovers } from '../../../../../src/inventory/clusters/rules/leftovers.ts';
 import { seenNodes } from '../../../../../src/changes/rules/gates/situation.ts';
@@ -16,14 +16,14 @@ const KEPT: Leftovers = { configSha256: OLD, device: true, database: true, packa
 const DOWN = new Map([['corosync.service', { active: 'failed', enabled: 'enabled' }]]);
 
 const plain = seenNodes(healthy({ nodeCount: 4 }).nodes).map((node) => ({ node, configSha256: NEW }));
-const whole: readonly LookedAt[] = plain.slice(0, 3);
+const whole: readonly InspectedNode[] = plain.slice(0, 3);
 /** The fourth node, back with the old file, which made corosync exit. */
 const back = (change: Partial<LeftoverNode> = {}): LeftoverNode => {
   const [last] = seenNodes(onNode(4, { units: DOWN })(healthy({ nodeCount: 4 })).nodes).slice(-1);
   if (!last) throw new Error('no fourth node');
   return { node: last, configSha256: OLD, leftovers: KEPT, ...change };
 };
-const codes = (nodes: readonly LookedAt[], ...left: readonly LeftoverNode[]) =>
+const codes = (nodes: readonly InspectedNode[], ...left: readonly LeftoverNode[]) =>
   decideClearing('office', nodes, left).findings.map(({ code }) => code);
 
 describe('what an offboarding left on a node', () => {

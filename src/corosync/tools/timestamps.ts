@@ -14,5 +14,5 @@ const MOMENTS = new RegExp(
  * Removes these times, so that outputs with the same meaning become equal. It only removes text that the tool's parser accepts as a time;
  * anything else still counts as a difference.
  */
-export const timeless = (output: string): string =>
+export const withoutTimestamps = (output: string): string =>
   output.replace(MOMENTS, (_line, date: string | undefined, label: string | undefined) => date ?? label ?? '');

@@ -10,7 +10,7 @@ import { SshFailure } from '../platform/ssh/ssh-failure.ts';
  * @param args arguments of the script, in addition to those that every script gets
  * @param read turns the output into facts; `askedAt` is the middle of the time that this took, for comparing clocks
  */
-export const lookAt = async <Facts>(
+export const gatherFacts = async <Facts>(
   session: HostSession,
   script: Script,
   clock: Clock,
@@ -21,7 +21,7 @@ export const lookAt = async <Facts>(
     // Connect first, so that the time this takes does not count as clock difference.
     await session.open();
     const before = clock.now();
-    const sections = await session.look(script, { args });
+    const sections = await session.read(script, { args });
     return { facts: read(sections, instant(Math.round((before + clock.now()) / 2))) };
   } catch (thrown) {
     if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return { unreachable: thrown.finding };
