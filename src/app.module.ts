@@ -28,7 +28,7 @@ import { RiskModule } from './votes/risk/risk.module.ts';
 import { SealingModule } from './access/sealing/sealing.module.ts';
 import { VotesModule } from './votes/votes.module.ts';
 
-/** The rooms, in the order in which they may lean on each other. */
+/** The rooms, in dependency order. */
 const ROOMS = [
   ...[AuditModule, CustomersModule, AccessModule, SealingModule, HostsModule, ArbitersModule],
   ...[ClustersModule, CertificatesModule, VotesModule, MaintenanceModule, RiskModule, AvailabilityModule],
@@ -47,10 +47,7 @@ const ROOMS = [
   ],
 ];
 
-/**
- * How long a shutdown waits for jobs: a step in hand is cut off after 20 s (`src/changes/interruption.ts`) and needs a moment
- * to let go.
- */
+/** How long a shutdown waits for jobs: a running step is aborted after 20 s (`src/changes/interruption.ts`) and needs a moment to stop. */
 const SHUTDOWN_MS = 22_000;
 
 /** The whole service. */

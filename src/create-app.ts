@@ -21,7 +21,7 @@ import { Ssh2Connector } from './platform/ssh/ssh2-connector.ts';
 import type { Ssh } from './platform/ssh/ssh.ts';
 import { sealingKey } from './sealing-key.ts';
 
-/** What a test puts in the place of the world. */
+/** Dependencies that tests replace. */
 export interface Overrides {
   readonly clock?: Clock;
   readonly ssh?: Ssh;
@@ -31,20 +31,20 @@ export interface Overrides {
 /** The service, ready to listen. */
 export interface Umpire {
   readonly app: NestExpressApplication;
-  /** The admin token that was made because there was none: to be shown once. */
+  /** The admin token, if one had to be created. Show it once. */
   readonly madeToken: Secret | null;
   /** @returns the address that it listens on, `http://HOST:PORT` */
   listen(): Promise<string>;
-  /** Takes no more requests, ends the work under way, and gives the data directory back. */
+  /** Stops accepting requests, ends running work, and releases the data directory. */
   close(): Promise<void>;
 }
 
-/** Streams of events do not end by themselves: they get this long, also those that begin while jobs come to their border. */
+/** Event streams never finish, so they are closed at this interval, including those opened while jobs are stopping. */
 const LAST_ANSWERS_MS = 3_000;
 
 /**
- * Opens everything that the service stands on and puts the service together.
- * @throws DirectoryInUse, KekFileUnusable, or what the database throws when it cannot be opened
+ * Opens all dependencies and assembles the service.
+ * @throws DirectoryInUse, KekFileUnusable, or the database's error if it cannot be opened
  */
 export const createApp = async (config: Config, overrides: Overrides = {}): Promise<Umpire> => {
   // Closes everything again if the start fails.

@@ -52,13 +52,13 @@ export const ENTITIES = [
 
 type Table = abstract new () => object;
 
-/** While the row that it names stands, `holder.property` keeps that row from being deleted. */
+/** A foreign key: `holder.property` prevents the row that it refers to from being deleted. */
 const holds = <T extends object>(holder: new () => T, property: keyof T & string, held: Table): void =>
   ForeignKey(() => held as new () => object, { onDelete: 'RESTRICT' })(holder.prototype as object, property);
 
 /*
- * What cannot go while something else needs it. History (jobs, certificates, readings, the audit log) outlives what it
- * tells of and so holds nothing. The list stands here, because an entity knows no room but its own.
+ * The foreign keys. History (jobs, certificates, readings, the audit log) outlives its subjects and so has none. They are listed here
+ * because an entity knows only its own room.
  */
 holds(CustomerRef, 'customerId', Customer);
 holds(Token, 'customerId', Customer);

@@ -6,7 +6,7 @@ import { SealedStore } from './access/sealing/sealed.store.ts';
 
 export interface SealingKey {
   readonly keyring: Keyring;
-  /** For whoever runs the service. */
+  /** For the operator. */
   readonly warning: string | null;
 }
 

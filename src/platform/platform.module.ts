@@ -11,7 +11,7 @@ import { SSH, type Ssh } from './ssh/ssh.ts';
 import { WebhookSender } from './webhook/webhook-sender.ts';
 import { WebhookTargets } from './webhook/webhook-target.ts';
 
-/** What is opened before the application is: each of it stands for something outside of the process. */
+/** External dependencies, which are opened before the application. */
 export interface Surroundings {
   readonly config: Config;
   readonly clock: Clock;
@@ -20,7 +20,7 @@ export interface Surroundings {
   readonly ssh: Ssh;
 }
 
-/** Hands the surroundings to every room. */
+/** Provides them to every room. */
 @Global()
 @Module({})
 export class PlatformModule {

@@ -37,7 +37,7 @@ describe('conventions of every route', () => {
     },
   );
 
-  it('an unreadable body is neither echoed to the caller nor logged', async () => {
+  it('an unreadable body is not quoted in the answer or the log', async () => {
     const refused = await post('{"privateKey": "hunter2').expect(400);
     expect(refused.text).not.toContain('hunter2');
     expect(app.logged()).not.toContain('hunter2');
@@ -66,7 +66,7 @@ describe('conventions of every route', () => {
     await app.admin.post('/v1/host-keys/01900000-0000-7000-8000-000000000000/confirm').expect(404);
   });
 
-  it('fields that would reach the prototype are dropped before any processing', async () => {
+  it('fields that would pollute the prototype are dropped before validation', async () => {
     const made = await post('{"name":"A","__proto__":{"polluted":true}}').expect(201);
     expect(made.body).not.toHaveProperty('polluted');
     expect(({} as { polluted?: boolean }).polluted).toBeUndefined();
@@ -115,7 +115,7 @@ describe('conventions of every route', () => {
     expect((await app.nobody.get('/healthz')).headers['etag']).toBeUndefined();
   });
 
-  it('responses do not reveal the technology stack, and carry security headers', async () => {
+  it('headers do not reveal the framework, and set browser security policies', async () => {
     const { headers } = await app.nobody.get('/healthz');
     expect(headers['x-powered-by']).toBeUndefined();
     expect(headers['x-content-type-options']).toBe('nosniff');
@@ -123,7 +123,7 @@ describe('conventions of every route', () => {
     expect(headers['content-security-policy']).not.toContain('upgrade-insecure-requests');
   });
 
-  it('an internal error is 500 without detail, and the log has the detail under the same id', async () => {
+  it('an internal error is 500 without details, which are logged under the same id', async () => {
     await app.database.write((tx) => tx.manager.query('ALTER TABLE customers RENAME TO customers_away'));
     const answer = await app.admin.get('/v1/customers').set('X-Request-Id', 'fault-1').expect(500);
     await app.database.write((tx) => tx.manager.query('ALTER TABLE customers_away RENAME TO customers'));

@@ -50,7 +50,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
       .filter(Boolean)
       .map((line) => JSON.parse(line) as { level: number; msg: string });
 
-  it('prints one line when it is ready, with its actual port, and logs JSON on stderr', async () => {
+  it('prints one line with its actual port when ready, and logs JSON on stderr', async () => {
     const run = start();
     const url = await run.listening();
     expect(run.stdout).toBe(`listening on ${url}\n`);
@@ -78,7 +78,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     expect(await again.end('SIGTERM')).toBe(0);
   });
 
-  it('finishes a request in progress before it exits', async () => {
+  it('finishes the current request before it exits', async () => {
     const run = start();
     const url = await run.listening();
     const posting = Array.from({ length: 20 }, (_, index) =>
@@ -97,7 +97,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     expect(items.length).toBeGreaterThanOrEqual(acknowledged);
   });
 
-  it('keeps acknowledged data after kill -9 (invariants 8 and 24)', async () => {
+  it('keeps what it acknowledged after kill -9 (invariants 8 and 24)', async () => {
     const run = start();
     const url = await run.listening();
     const answer = await supertest(url).post('/v1/customers').auth(ADMIN, { type: 'bearer' }).send({ name: 'Kept' });
@@ -107,7 +107,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     expect(again.body).toMatchObject({ items: [answer.body] });
   });
 
-  it('prints every configuration problem, one per line, and exits with 78', async () => {
+  it('reports every configuration problem, one per line, and exits with 78', async () => {
     const run = start({ UMPIRE_LISTEN: 'nowhere', UMPIRE_ADMIN_TOKEN: 'short-secret', UMPIRE_ROLE: 'boss' });
     expect(await run.ended).toBe(78);
     const lines = run.stderr
@@ -133,7 +133,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     await start().listening();
   });
 
-  it('does not hang when the port is taken: it says so and exits', async () => {
+  it('reports a port that is in use and exits instead of hanging', async () => {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
@@ -144,7 +144,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
     server.close();
   });
 
-  it('creates an admin token if it has none, and prints it once', async () => {
+  it('creates an admin token if there is none, and shows it once', async () => {
     const first = start({ UMPIRE_ADMIN_TOKEN: '' });
     const url = await first.listening();
     const token = /^admin token, shown this once: (ump_\S+)$/m.exec(first.stdout)?.[1] ?? '';
@@ -163,7 +163,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
         .auth(ADMIN, { type: 'bearer' })
         .send({ name: 'n', user: 'root', generate: true });
 
-    it('is created at first start, readable only by its owner and with a warning, and reused afterwards', async () => {
+    it('is created at first boot, for the owner only and with a warning, and then reused', async () => {
       const first = start();
       await first.listening();
       await first.end('SIGTERM');
@@ -192,7 +192,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
       expect(second.stderr).toContain('chmod 600');
     });
 
-    it('stops startup with 78 if it is invalid', async () => {
+    it('stops the boot with 78 if invalid', async () => {
       writeFileSync(join(data, 'kek'), 'some-secret-but-no-key', { mode: 0o600 });
       const run = start();
       expect(await run.ended).toBe(78);
@@ -200,7 +200,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
       expect(run.stderr).not.toContain('some-secret');
     });
 
-    it('is not recreated if it is missing while sealed secrets exist: 78, and nothing is changed', async () => {
+    it('is not recreated if it is missing and secrets need it: 78, and nothing changes', async () => {
       const first = start();
       await credential(await first.listening()).expect(201);
       await first.end('SIGTERM');
@@ -211,7 +211,7 @@ describe('the service as a process', { timeout: 120_000 }, () => {
       expect(existsSync(join(data, 'kek'))).toBe(false);
     });
 
-    it('stops startup with 78 if the secrets were sealed with a different one', async () => {
+    it('stops the boot with 78 if the secrets were sealed with another key', async () => {
       const first = start();
       await credential(await first.listening()).expect(201);
       await first.end('SIGTERM');

@@ -41,7 +41,7 @@ const textOf = (path: unknown): string =>
   (typeof path === 'string' && path !== '/' ? `/${path}` : '').replace(/\/+/g, '/');
 
 /** Every route of every controller, as Nest serves it. */
-/** Covers both own and inherited methods, since Nest serves both. */
+/** Includes inherited methods, because Nest serves those too. */
 const namesOf = (prototype: object | null): string[] =>
   prototype === null || prototype === Object.prototype
     ? []
@@ -95,7 +95,7 @@ describe('the OpenAPI document', () => {
     expect(operations.length).toBeGreaterThan(15);
   });
 
-  it('each route declares who may call it: a scope, the agents on nodes, or everybody', () => {
+  it('each route declares who may use it: a scope, node agents, or everybody', () => {
     const undecided = routes.filter(
       ({ scope, open, agents }) => [scope, open, agents].filter((said) => said !== undefined).length !== 1,
     );
@@ -109,12 +109,12 @@ describe('the OpenAPI document', () => {
       expect(operations.find((operation) => operation.route === route)?.security).toBeUndefined();
   });
 
-  it('a token is optional only for the metrics', () => {
+  it('the token is optional only for metrics', () => {
     const optional = operations.filter(({ security = [] }) => security.some((one) => Object.keys(one).length === 0));
     expect(idsOf(optional)).toEqual(['get /metrics']);
   });
 
-  it('agents can only use the routes for their reports', () => {
+  it('the only route for agents is the one for their reports', () => {
     const forAgents = routes.filter(({ agents }) => agents !== undefined);
     expect(idsOf(forAgents)).toEqual(['post /v1/clusters/{id}/readings']);
     for (const { route } of forAgents)
@@ -131,7 +131,7 @@ describe('the OpenAPI document', () => {
     expect(document.components?.securitySchemes).toMatchObject({ bearer: { type: 'http', scheme: 'bearer' } });
   });
 
-  it('each route documents its success response, with a schema', () => {
+  it('each route documents its successful answer, with a schema', () => {
     for (const { route, responses } of operations) {
       const good = Object.entries(responses).filter(([status]) => status.startsWith('2'));
       expect(good.length, route).toBeGreaterThan(0);
@@ -159,7 +159,7 @@ describe('the OpenAPI document', () => {
     });
   });
 
-  it('each POST takes an Idempotency-Key, each PATCH and DELETE requires If-Match, and documents the error without it', () => {
+  it('each POST takes an Idempotency-Key; each PATCH and DELETE requires If-Match and documents its errors', () => {
     for (const { route, method, parameters, responses } of operations) {
       const header = (name: string) =>
         parameters.filter((parameter) => parameter.in === 'header' && parameter.name.toLowerCase() === name);
@@ -174,10 +174,10 @@ describe('the OpenAPI document', () => {
     }
   });
 
-  it('each body is closed: it names its fields, and accepts no others', () => {
+  it('each body lists its fields and accepts no others', () => {
     for (const { route, requestBody } of operations) {
       const schema = requestBody?.content['application/json']?.schema;
-      // A body of several kinds is one of several objects, each closed.
+      // A body with several variants is a union of closed objects.
       const kinds: object[] = (schema as { oneOf?: object[] } | undefined)?.oneOf ?? (schema ? [schema] : []);
       for (const each of kinds) expect(each, route).toMatchObject({ type: 'object', additionalProperties: false });
     }

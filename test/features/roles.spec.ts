@@ -89,7 +89,7 @@ const guarantees = (): void => {
     expect(files.filter((name) => name.includes('sqlite'))).toEqual([]);
   });
 
-  it('each exits with 0 when told to stop', async () => {
+  it('each exits with 0 when stopped', async () => {
     expect(await Promise.all(runs.map((run) => run.end('SIGTERM')))).toEqual([0, 0, 0]);
   });
 };

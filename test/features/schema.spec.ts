@@ -38,7 +38,7 @@ const guarantees = (open: () => Promise<DataSource>): void => {
     expect(missing.upQueries.length).toBeGreaterThan(0);
   });
 
-  it('a referenced row cannot be deleted', async () => {
+  it('a row cannot be deleted while another needs it', async () => {
     const insertCustomer =
       "INSERT INTO customers (id, name, version, created_at, updated_at) VALUES ('c', 'n', 1, 0, 0)";
     await source.query(insertCustomer);
@@ -48,7 +48,7 @@ const guarantees = (open: () => Promise<DataSource>): void => {
     await source.query("DELETE FROM customers WHERE id = 'c'");
   });
 
-  it('history outlives its subject', () => {
+  it('history outlives the resources it describes', () => {
     const history = [
       'jobs',
       'job_steps',
@@ -68,7 +68,7 @@ const guarantees = (open: () => Promise<DataSource>): void => {
     expect(keys.filter((table) => history.includes(table) || table === 'vote_transitions')).toEqual([]);
   });
 
-  it('each foreign key that protects a row restricts deletion and never cascades', () => {
+  it('each foreign key restricts deletion and never cascades', () => {
     const keys = source.entityMetadatas.flatMap((entity) => entity.foreignKeys);
     expect(new Set(keys.map((key) => key.onDelete))).toEqual(new Set(['RESTRICT']));
   });

@@ -34,7 +34,7 @@ const formsOf = (secret: string): string[] => {
   ];
 };
 
-/** On PostgreSQL with Redis as its queue, as in a multi-process setup. */
+/** On PostgreSQL with Redis as the queue, as in a multi-process installation. */
 onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
   const isEmbedded = start === startApp;
   let app: JobsApp;
@@ -47,7 +47,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
   let clock: TestClock;
   let issuer: TestIssuer;
 
-  /** Credentials of users and machines, credentials for other servers, and the key-encryption key. */
+  /** Credentials of users and agents, credentials for other servers, and the key-encryption key. */
   const plantMore = async (): Promise<void> => {
     planted.set('the key-encryption key', readFileSync(app.config.kekFile, 'utf8').trim());
     planted.set('the mail server’s password', 'planted-mail-password');
@@ -70,7 +70,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     await app.as(agent).post(`/v1/clusters/${randomUUIDv7()}/readings`).send({}).expect(401);
   };
 
-  /** A job that ran on hosts, with the keys that it used to log in and to sign. */
+  /** A job that ran on hosts, with its login and signing keys. */
   const runJob = async (): Promise<void> => {
     jobId = await app.onboard();
     expect(await app.ended(jobId)).toMatchObject({ state: 'done' });
@@ -144,7 +144,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     await redis?.stop();
   });
 
-  /** Every file, and the data on servers. */
+  /** Every file, and the data stored on servers. */
   const stored = async (): Promise<Buffer> => {
     const { manager } = app.database.read;
     const tables = isEmbedded ? [] : manager.connection.entityMetadatas.map(({ tableName }) => tableName);
@@ -188,7 +188,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     expect(foundIn(log)).toEqual([]);
   });
 
-  // A test that does not apply is omitted, not skipped: a skipped test means that something is missing.
+  // A test that does not apply is omitted, not skipped: a skipped one means that something is missing.
   const itWithFiles = isEmbedded ? it : () => undefined;
   itWithFiles('nor in a backup', async () => {
     const file = join(app.config.dataDirectory, 'backup.sqlite');
@@ -223,7 +223,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     expect(foundIn(Buffer.from(texts.join('')))).toEqual([]);
   });
 
-  it('nor in the audit log or the metrics, as they are read over HTTP', async () => {
+  it('nor in the audit log or the metrics, as read over HTTP', async () => {
     const audit = await app.admin.get('/v1/audit/events?limit=500').expect(200);
     const metrics = await app.nobody.get('/metrics').expect(200);
     expect(foundIn(Buffer.from(audit.text + metrics.text))).toEqual([]);

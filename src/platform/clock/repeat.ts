@@ -2,7 +2,7 @@ import type { Logger } from '@nestjs/common';
 
 export interface RepeatedWork {
   readonly everyMs: number;
-  /** For the log, where something fails: "checking the certificates". */
+  /** Names the work in error logs: "checking the certificates". */
   readonly what: string;
   readonly log: Logger;
   /** One run. The signal is aborted when the service stops. */
@@ -47,7 +47,7 @@ export class Repeat {
     await this.current;
   }
 
-  /** Does something for each item, so many side by side, until the service stops. One that fails does not hold up the others. */
+  /** Processes the items in concurrent batches until the service stops. A failure does not affect the other items. */
   async each<T>(items: readonly T[], sideBySide: number, run: (item: T) => Promise<void>): Promise<void> {
     for (let from = 0; from < items.length && !this.stopping.signal.aborted; from += sideBySide) {
       const outcomes = await Promise.allSettled(items.slice(from, from + sideBySide).map(run));

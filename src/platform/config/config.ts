@@ -14,38 +14,38 @@ export interface Config {
   /** Directory of the embedded databases and, unless told otherwise, of the key-encryption key. */
   readonly dataDirectory: string;
   readonly listen: { readonly host: string; readonly port: number };
-  /** The first admin token, or null: then one is made and printed at first boot. */
+  /** The first admin token; if null, one is created and printed at first boot. */
   readonly adminToken: string | null;
   readonly kekFile: string;
-  /** The token in which the keys of new CAs are made, or null: then they are made here and sealed. */
+  /** The token that creates the keys of new CAs; if null, they are created here and sealed. */
   readonly pkcs11: Pkcs11Config | null;
   /** `postgres://…`, or null for the embedded SQLite database. */
   readonly databaseUrl: string | null;
-  /** `redis://…`, or null: then the queue is in PostgreSQL, or in memory where there is none. */
+  /** `redis://…`; if null, the queue is in PostgreSQL, or in memory without it. */
   readonly redisUrl: string | null;
   readonly role: Role;
   /** Ranges in CIDR that webhooks may reach although they are not public. */
   readonly webhookAllow: readonly string[];
   /** The mail server, or null: then no e-mail is sent. */
   readonly smtp: SmtpConfig | null;
-  /** From which ports the qnetd instances of customers are given theirs, the first and the last. */
+  /** The first and last port for customers' qnetd instances. */
   readonly qnetdPorts: readonly [number, number];
   readonly access: AccessConfig;
-  /** The identity provider whose tokens are taken beside our own, or null. */
+  /** The identity provider whose tokens are accepted alongside our own, or null. */
   readonly oidc: OidcConfig | null;
-  /** How often arbiters and nodes are looked at. */
+  /** How often arbiters and nodes are polled. */
   readonly cadence: Cadence;
-  /** How many rotations that the service asks for by itself may be under way at once. */
+  /** How many automatic rotations may run at once. */
   readonly rotations: { readonly perArbiter: number; readonly perCustomer: number };
   /** For how many days raw readings are kept. */
   readonly readingsDays: number;
   /** For how many days changes of the vote are kept. */
   readonly transitionsDays: number;
-  /** After how many events a checkpoint of the audit log is kept, and the directory that each is written to as well, or null. */
+  /** The number of events between stored checkpoints, and an optional directory for copies of them. */
   readonly audit: { readonly checkpointEvery: number; readonly checkpointDirectory: string | null };
   /** For how many days reports are kept. */
   readonly reportsDays: number;
-  /** Who hands out reports: the MSP's name on their cover, or null. */
+  /** The MSP's name on the cover of reports, or null. */
   readonly reportsIssuer: string | null;
 }
 
@@ -82,7 +82,7 @@ const cidrs = z
   .string()
   .transform((text) => text.split(',').map((range) => range.trim()))
   .refine((ranges) => ranges.every(isCidr), 'must be comma-separated ranges, such as 10.20.0.0/16,fd00::/8');
-/** corosync's own totem has 5404 and 5405 by default, over UDP; qnetd that customers share has 5403. */
+/** By default corosync's totem uses UDP ports 5404 and 5405, and the shared qnetd uses 5403. */
 const LEAST_PORT = 1024;
 const MOST_PORT = 65_535;
 const ports = z.string().transform((text, context): readonly [number, number] => {
@@ -223,7 +223,7 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
   };
 };
 
-/** An API process and a worker process meet in the database, so the embedded one cannot serve them. */
+/** API and worker processes share a database, so they cannot use the embedded one. */
 const roleProblems = (given: Readonly<Record<string, string | undefined>>): string[] => {
   const role = given['UMPIRE_ROLE'];
   if ((role !== 'api' && role !== 'worker') || given['DATABASE_URL']) return [];

@@ -22,7 +22,7 @@ export interface KekFile {
   readonly kek: Kek;
   /** The others, which only open them. */
   readonly older: readonly Kek[];
-  /** For whoever runs the service. */
+  /** For the operator. */
   readonly warning: string | null;
 }
 

@@ -8,7 +8,7 @@ export interface Ed25519Key {
   readonly publicKey: Uint8Array;
 }
 
-/** What stands before the 32 bytes in a SubjectPublicKeyInfo (RFC 8410, section 4). */
+/** The prefix of the 32 bytes in a SubjectPublicKeyInfo (RFC 8410, section 4). */
 const SPKI_HEAD = Buffer.from('302a300506032b6570032100', 'hex');
 
 /** Makes a key: 0.1 ms. */
@@ -22,7 +22,7 @@ export const generateEd25519 = (): Ed25519Key => {
 const publicKeyOf = (publicKey: Uint8Array): KeyObject =>
   createPublicKey({ key: Buffer.concat([SPKI_HEAD, publicKey]), format: 'der', type: 'spki' });
 
-/** The public key as OpenSSL takes it. */
+/** The public key in the format that OpenSSL reads. */
 export const ed25519Pem = (publicKey: Uint8Array): string =>
   publicKeyOf(publicKey).export({ type: 'spki', format: 'pem' }).toString();
 
@@ -30,7 +30,7 @@ export const ed25519Pem = (publicKey: Uint8Array): string =>
 export const signEd25519 = (privateKeyPem: Secret, bytes: Uint8Array): Uint8Array =>
   sign(null, bytes, createPrivateKey(privateKeyPem.reveal()));
 
-/** Whether the signature is that of the key over the bytes; false for anything that is no key or no signature. */
+/** Verifies a signature; false if the key or the signature is malformed. */
 export const verifyEd25519 = (publicKey: Uint8Array, bytes: Uint8Array, signature: Uint8Array): boolean => {
   if (publicKey.length !== 32 || signature.length !== 64) return false;
   try {

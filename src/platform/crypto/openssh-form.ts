@@ -1,5 +1,5 @@
 const LINE = /.{1,70}/g;
-/** As much as is missing to whole blocks of eight bytes. */
+/** Pads to a multiple of eight bytes. */
 const PADDING = Buffer.from([1, 2, 3, 4, 5, 6, 7]);
 /** Two equal numbers tell a right passphrase from a wrong one; without a passphrase any two will do. */
 const CHECK = Buffer.alloc(8);

@@ -11,7 +11,7 @@ export const encodePem = (label: string, der: Uint8Array): string => {
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
 /**
- * Takes the one block of these labels out of a text. Explaining text around it is passed over, as RFC 7468 allows and
+ * Takes the one block of these labels out of a text. Explanatory text around it is skipped, as RFC 7468 allows and
  * certutil writes it.
  * @param labels for example `['CERTIFICATE REQUEST', 'NEW CERTIFICATE REQUEST']`
  * @returns the bytes; or `pem_unreadable` when there is no such block, more than one, or one that is not base64

@@ -22,14 +22,13 @@ const generate = promisify(generateKeyPair);
 export const fingerprintOf = (blob: Uint8Array): string =>
   `SHA256:${hash('sha256', blob, 'base64').replace(/=+$/, '')}`;
 
-/** The fingerprint of a public key as it stands in an `authorized_keys` file. @param base64 of its second word */
+/** The fingerprint of a public key from an `authorized_keys` file. @param base64 its second field */
 export const fingerprintOfKey = (base64: string): string => fingerprintOf(Buffer.from(base64, 'base64'));
 
 /**
- * Makes an Ed25519 key pair in OpenSSH's format; node:crypto draws it outside the event loop. Not by ssh2's own
- * generator: that strips leading zero bytes from the public key (1.17, `lib/keygen.js`), so that one key in 256 can be
- * read by nobody.
- * @param comment printable characters of ASCII only
+ * Generates an Ed25519 key pair in OpenSSH's format, off the event loop. ssh2's own generator strips leading zero bytes from the
+ * public key (1.17, `lib/keygen.js`), which makes one key in 256 unreadable.
+ * @param comment printable ASCII only
  */
 export const generateSshKey = async (comment: string): Promise<SshKeyPair> => {
   if (!/^[\x20-\x7e]{0,100}$/.test(comment)) throw new RangeError('a comment that does not fit on its line');
@@ -65,7 +64,7 @@ export const readSshKey = (privateKey: Secret, subject: string): Result<SshKeyPa
 export const parseSshKey = (text: string): ParsedKey | Error => {
   if (text.length > MAX_KEY_CHARACTERS) return new Error('too long');
   try {
-    // Of a file with several keys, ssh2 gives a list, which its type definitions do not tell.
+    // Contrary to its types, ssh2 returns a list for a file with several keys, and undefined for some damaged keys.
     const parsed: ParsedKey | Error | readonly (ParsedKey | Error)[] = ssh2.utils.parseKey(text);
     const [key, ...more] = [parsed].flat();
     return key === undefined || more.length > 0 ? new Error('not one key') : key;
@@ -96,7 +95,7 @@ const judge = (key: ParsedKey, subject: string): Finding | null => {
   }
   const publicKey = createPublicKey(key.getPublicPEM());
   const kind = publicKey.asymmetricKeyType;
-  // Asked of RSA alone: details of a stranger's elliptic-curve key can end the process (public-key.ts).
+  // RSA only: reading the details of an untrusted elliptic-curve key can crash the process (public-key.ts).
   const isWeakRsa = kind === 'rsa' && (publicKey.asymmetricKeyDetails?.modulusLength ?? 0) < 2_048;
   return isWeakRsa || kind === 'dsa'
     ? error('ssh_key_too_weak', subject, 'Use Ed25519, ECDSA, or RSA of at least 2048 bits.')

@@ -84,21 +84,21 @@ export class SharedCommit {
   }
 
   /**
-   * Where SQLite has rolled back by itself, TypeORM's own ROLLBACK finds no transaction, and TypeORM goes on believing in one:
-   * whatever followed would run in savepoints of a transaction that nobody commits, acknowledged and lost.
+   * If SQLite has rolled back automatically, TypeORM's ROLLBACK fails and TypeORM still assumes an open transaction. Later work would
+   * run in savepoints of a transaction that is never committed: acknowledged, but lost.
    */
   private async leaveTransaction(): Promise<void> {
     const runner = this.source.createQueryRunner();
     if (!runner.isTransactionActive) return;
-    // Something for each ROLLBACK to find, as deep as commitOnce goes; what is open already is refused, or does no harm.
+    // Gives each ROLLBACK something to undo, as deep as commitOnce nests. Opening a level twice fails or is harmless.
     for (const begin of ['BEGIN', 'SAVEPOINT typeorm_1']) await runner.query(begin).catch(() => undefined);
     while (runner.isTransactionActive) await runner.rollbackTransaction();
   }
 }
 
 /**
- * TypeORM begins a transaction that only reads until its first write. Should another thread begin SQLite's log anew in between, that write
- * is refused ("database is locked", SQLITE_BUSY_SNAPSHOT), however long one would wait: whoever means to write says so at once.
+ * TypeORM begins a deferred transaction. If another thread restarts SQLite's log before the first write, that write fails ("database
+ * is locked", SQLITE_BUSY_SNAPSHOT) regardless of the timeout. So the write lock is taken at once.
  */
 const beginToWrite = async (manager: EntityManager): Promise<void> => {
   await manager.query('ROLLBACK');

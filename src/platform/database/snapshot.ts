@@ -2,14 +2,14 @@ import Sqlite from 'better-sqlite3';
 import { Client, types, type CustomTypesConfig } from 'pg';
 import type { PlainRow } from './plain-rows.ts';
 
-/** A database that is only read, all tables in one and the same state, also while a service works on it. */
+/** A consistent, read-only view of all tables, even while a service is writing. */
 export interface Snapshot {
   /** The rows one after another, however many there are. */
   rows<Row extends PlainRow>(sql: string): Iterable<Row> | AsyncIterable<Row>;
   close(): Promise<void>;
 }
 
-/** Of an SQLite file. @throws when there is no such file, or it is no database */
+/** @throws if the file is missing or is not a SQLite database */
 export const snapshotOfFile = (path: string): Snapshot => {
   const database = new Sqlite(path, { readonly: true, fileMustExist: true });
   database.exec('BEGIN');
@@ -21,13 +21,13 @@ export const snapshotOfFile = (path: string): Snapshot => {
 
 const AT_ONCE = 1_000;
 
-/** 64-bit numbers as numbers, as SQLite gives them: ours are counts and times. */
+/** Returns 64-bit integers as numbers, like SQLite. Ours are only counts and times. */
 const asNumbers: CustomTypesConfig = {
   getTypeParser: (oid, format) =>
     oid === types.builtins.INT8 ? Number : (types.getTypeParser(oid, format) as (text: string) => unknown),
 };
 
-/** Of a PostgreSQL database. @param url as `DATABASE_URL` has it @throws when it cannot be reached */
+/** @param url as in `DATABASE_URL` @throws if the database cannot be reached */
 export const snapshotOfPostgres = async (url: string): Promise<Snapshot> => {
   const client = new Client({ connectionString: url, types: asNumbers });
   await client.connect();

@@ -21,7 +21,7 @@ const CONNECT_MS = 10_000;
 /** How long the server may take for a statement; a migration of the queue's tables takes a second or two. */
 const STATEMENT_MS = 30_000;
 
-/** A crash of the server may take the last wakes along, since the journal repeats them. So no commit waits for the disk. */
+/** Commits do not wait for the disk. A server crash may lose the last wakes, but the journal repeats them. */
 const SESSION = `SET search_path TO ${DEFAULT_SCHEMA}; SET synchronous_commit TO off`;
 
 /** SQLSTATE insufficient_privilege. */
@@ -65,7 +65,7 @@ export const bullOnPostgres = async (url: string): Promise<Bull> => {
 };
 
 /**
- * BullMQ checks the schema once for each queue and worker. If the server is away at that moment, they would remember the failure for ever,
+ * BullMQ checks the schema once for each queue and worker. If the server is down at that moment, they would remember the failure for ever,
  * and repeat it without a pause. The schema has been checked before.
  */
 class MigratedConnection extends PostgresConnection {

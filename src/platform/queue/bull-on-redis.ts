@@ -12,7 +12,7 @@ const SILENCE_MS = 5_000;
 const RECONNECT_MS = 2_000;
 
 /**
- * The queue in Redis. All producers and the ping share one connection, so that they succeed or fail alike. While Redis is away they
+ * The queue in Redis. All producers and the ping share one connection, so that they succeed or fail alike. While Redis is down they
  * fail at once, and workers wait until it is back.
  */
 export const bullOnRedis = (url: string): Bull => {

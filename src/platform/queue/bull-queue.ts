@@ -94,7 +94,7 @@ export class BullWorkQueue extends ManagedQueue {
     return succeed(counts);
   }
 
-  /** The earliest of several delayed wakes stands, so one that is already there may be brought forward. */
+  /** The earliest delayed wake wins, so an existing one may be brought forward. */
   async #wakeLater(queue: BullQueue, id: string, delayMs: number): Promise<void> {
     const dueAt = this.#clock.now() + delayMs;
     const jobId = await add(queue, { id, beat: false, dueAt }, { slot: 'later', delayMs });
@@ -125,7 +125,7 @@ export class BullWorkQueue extends ManagedQueue {
 /**
  * Adds a job unless one for the same id and slot is waiting. If one is being processed, this one follows it (BullMQ's
  * `keepLastIfActive`). Immediate and delayed wakes have a slot each, so that neither hides the other.
- * @returns the id of the job that stands
+ * @returns the id of the new or already waiting job
  */
 const add = async (
   queue: BullQueue,

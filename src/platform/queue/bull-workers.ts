@@ -14,7 +14,7 @@ const STALLED_CHECK_MS = 15_000;
 /** The journal counts attempts and freezes a job that fails too often; the queue only wakes it. PostgreSQL takes no more. */
 const NO_LIMIT = 2 ** 31 - 1;
 
-/** The pause after a command that failed because the store was away; BullMQ's own 15 s would outlast a shutdown. */
+/** The pause after a command that failed because the store was down; BullMQ's own 15 s would outlast a shutdown. */
 const RETRY_MS = 1_000;
 
 /** How long closing one worker's connections may take. */

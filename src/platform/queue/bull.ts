@@ -23,7 +23,7 @@ export class BullWorker extends Worker<Payload, void, string, IQueueBackend> {
 export interface Bull {
   queue(name: string): BullQueue;
   worker(name: string, processor: Processor<Payload, void>, options: Omit<WorkerOptions, 'connection'>): BullWorker;
-  /** Stops waiting for a store that is away. Call it before closing queues and workers. */
+  /** Stops waiting for a store that is down. Call it before closing queues and workers. */
   giveUp(): void;
   /** Closes the connections to the store. Call it after closing queues and workers. */
   close(): Promise<void>;

@@ -3,7 +3,7 @@ import type { Clock } from '../../kernel/time.ts';
 import type { QueueReport } from './queue.ts';
 import { messageOf } from './unavailable.ts';
 
-/** While the store is away, its clients report an error at every attempt. */
+/** While the store is down, its clients report an error at every attempt. */
 const QUIET_MS = 60_000;
 
 /** Reports the first error of each part of the queue, then at most one a minute, with the number of those left out. */

@@ -37,7 +37,7 @@ export interface WorkCounts {
 
 /**
  * The queue as features see it. It wakes work and remembers nothing that matters: the main database says what is to be done,
- * and whoever sweeps the journal repeats wakes that were lost. Only names and ids pass through the queue, never data or secrets.
+ * and the sweep of the journal repeats wakes that were lost. Only names and ids pass through the queue, never data or secrets.
  * No method throws. When the queue is unavailable they fail within seconds with the finding `queue_unavailable`.
  */
 export abstract class WorkQueue {
@@ -46,7 +46,7 @@ export abstract class WorkQueue {
 
   /**
    * Has `id` processed now or in `delayMs`. Several wakes of one id count once: immediate ones merge, and of the delayed ones the
-   * earliest stands. An id that is woken while it is being processed is processed once more afterwards.
+   * earliest wins. An id that is woken while it is being processed is processed once more afterwards.
    */
   abstract wake(name: string, id: string, options?: { readonly delayMs?: number }): Promise<Result<void>>;
 

@@ -56,7 +56,7 @@ export class Schedules {
     return wanted;
   }
 
-  /** The queues' `error` events report a store that is away, so a failure is not reported here. */
+  /** The queues' `error` events report a store that is down, so a failure is not reported here. */
   async #check(): Promise<void> {
     if (this.#isChecking) return;
     this.#isChecking = true;
@@ -71,7 +71,7 @@ export class Schedules {
   /**
    * Sets those again that the store lacks, or whose next beat is long overdue: a worker that took a beat but could not make the next
    * one (worker.ts, `nextJobFromJobData`) leaves a schedule that never beats again.
-   * @returns false at the first failure: the store is away for all of them
+   * @returns false at the first failure: the store is down for all of them
    */
   async #setAgain(
     queue: BullQueue,

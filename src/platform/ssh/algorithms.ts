@@ -1,6 +1,6 @@
 import type { Algorithms, ServerHostKeyAlgorithm } from 'ssh2';
 
-/** Host key algorithms by the type of key they sign with, preferred first. SHA-1 (`ssh-rsa`) and DSA are not spoken. */
+/** Host key algorithms by key type, preferred first. SHA-1 (`ssh-rsa`) and DSA are not supported. */
 const HOST_KEY_FAMILIES: readonly (readonly [keyType: RegExp, algorithms: readonly ServerHostKeyAlgorithm[]])[] = [
   [/^ssh-ed25519$/, ['ssh-ed25519']],
   [/^ecdsa-/, ['ecdsa-sha2-nistp256', 'ecdsa-sha2-nistp384', 'ecdsa-sha2-nistp521']],
@@ -14,8 +14,8 @@ export const otherHostKeys = (keyType: string): readonly (readonly ServerHostKey
   HOST_KEY_FAMILIES.filter(([type]) => !type.test(keyType)).map(([, family]) => family);
 
 /**
- * What we speak, preferred first: what OpenSSH 8 and later offer by default, without SHA-1, CBC and compression.
- * AES-GCM stands before ChaCha20, which runs as WebAssembly here while AES is in the processor.
+ * Supported algorithms, preferred first: the defaults of OpenSSH 8 and later, without SHA-1, CBC and compression. AES-GCM comes before
+ * ChaCha20, which runs as WebAssembly here while AES runs in hardware.
  */
 export const algorithms = (serverHostKey: readonly ServerHostKeyAlgorithm[]): Algorithms => ({
   kex: [

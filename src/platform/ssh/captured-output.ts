@@ -6,7 +6,7 @@ export class CapturedOutput {
 
   constructor(private readonly maxBytes: number) {}
 
-  /** Keeps the chunk, or what still fits of it. False when the bound is passed. */
+  /** Keeps as much of the chunk as fits. False if the limit is exceeded. */
   keepStdout(chunk: Buffer): boolean {
     return this.keep(this.out, chunk);
   }
@@ -15,7 +15,7 @@ export class CapturedOutput {
     return this.keep(this.err, chunk);
   }
 
-  /** As UTF-8, where bytes that are none become U+FFFD: strict parsers refuse those. */
+  /** Invalid UTF-8 becomes U+FFFD, which strict parsers refuse. */
   get stdout(): string {
     return Buffer.concat(this.out).toString('utf8');
   }
@@ -24,7 +24,7 @@ export class CapturedOutput {
     return Buffer.concat(this.err).toString('utf8');
   }
 
-  /** Lets go of what was printed: a connection that stays open may hold on to its last command. */
+  /** Frees the output, because an open connection may keep a reference to its last command. */
   forget(): void {
     this.out = [];
     this.err = [];

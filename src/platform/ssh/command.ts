@@ -2,7 +2,7 @@ import { quoted, visible } from './quoting.ts';
 
 declare const builtFromBits: unique symbol;
 
-/** A remote command as its argument vector. `command` is its only maker. */
+/** A remote command as its argument vector. Only `command` creates one. */
 export interface Command {
   readonly bits: readonly string[];
   readonly [builtFromBits]: true;
@@ -14,10 +14,10 @@ const PROGRAM = /^[A-Za-z0-9_][A-Za-z0-9_.+-]*$/;
 /**
  * A remote command: the program's name and its arguments, each exactly one argument on the host.
  *
- * Arguments are public: every user of the host can read them in `/proc`. A `Secret` is therefore no bit; it goes in by
+ * Arguments are public: every user of the host can read them in `/proc`. A `Secret` is therefore refused; pass it in
  * `stdin` or a script's payload, and handing one here is a type error and throws.
  *
- * @throws TypeError when there is no plain program name, or a bit is no string that an argument can carry.
+ * @throws TypeError when there is no plain program name, or a bit is not a string that an argument can carry.
  */
 export const command = (...bits: readonly string[]): Command => {
   const [program] = bits;
@@ -29,7 +29,7 @@ export const command = (...bits: readonly string[]): Command => {
 /** The command for a transcript: quoted as a shell would need it, with invisible characters spelt out. */
 export const shown = ({ bits }: Command): string => visible(bits.map(quoted).join(' '));
 
-/** After the polite signal at its deadline a command has this long to leave in good order before it is killed. */
+/** How long a command has to exit after SIGTERM at its deadline, before it is killed. */
 export const GRACE_SECONDS = 5;
 
 export interface Manner {
@@ -43,8 +43,8 @@ export interface Manner {
  * The line that the login shell on the host receives.
  *
  * - `LC_ALL=C`, because strict parsers read the output; sudo keeps `LC_*` (sudoers(5), env_check).
- * - `timeout` (coreutils, essential on Debian) gives the deadline a second guardian beside ours: the host ends the
- *   command even when the connection was lost without a word. A signal over SSH cannot do that: measured on Debian 12,
+ * - `timeout` (coreutils, essential on Debian) enforces the deadline a second time: the host ends the
+ *   command even when the connection was lost silently. A signal over SSH cannot do that: measured on Debian 12,
  *   sshd drops it for root ("session signalling requires privilege separation", OpenSSH 9.2 `session.c`).
  */
 export const commandLine = ({ bits }: Command, { timeoutMs, sudo }: Manner): string => {

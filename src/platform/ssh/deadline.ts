@@ -4,15 +4,15 @@ export interface Limits {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The errors to end with: made only when needed. */
+/** The errors to reject with, created only when needed. */
 export interface Endings {
   timedOut(): Error;
   aborted(): Error;
 }
 
 /**
- * Does the work, or rejects at its deadline or at the signal, whichever comes first. It does not wait for the work
- * to notice: whoever calls tears down what the work holds. With a signal that is already given the work never begins.
+ * Runs the work, and rejects at the deadline or on abort without waiting for it: the caller must release its resources. If the signal
+ * is already aborted, the work never starts.
  */
 export const within = async <T>(limits: Limits, endings: Endings, work: () => Promise<T>): Promise<T> => {
   const { timeoutMs, signal } = limits;

@@ -10,14 +10,14 @@ export interface Request {
   readonly host: HostAddress;
   readonly line: string;
   readonly stdin: string;
-  /** Whether the input ends after `stdin`, or stays open for as long as we are there. */
+  /** Whether the input ends after `stdin`, or stays open until we disconnect. */
   readonly endsInput: boolean;
 }
 
 /**
  * Opens a session channel, runs the line in it and keeps what it prints.
  * @returns the exit code, once the host has closed the channel.
- * @throws SshFailure `ssh_command_refused`, `ssh_output_too_large`, or `ssh_connection_lost` when the end was not told
+ * @throws SshFailure `ssh_command_refused`, `ssh_output_too_large`, or `ssh_connection_lost` without an exit status
  */
 export const exchange = (client: Client, request: Request, output: CapturedOutput): Promise<number> =>
   new Promise((resolve, reject) => {
@@ -34,7 +34,7 @@ export const exchange = (client: Client, request: Request, output: CapturedOutpu
       channel.on('exit', (code: number | null, signal?: string) => (exitCode = code ?? signalled(signal)));
       channel.on('error', () => reject(new SshFailure('ssh_connection_lost', host)));
       channel.on('close', () =>
-        // RFC 4254, 6.10: telling the exit status is only recommended. Without it nothing is known.
+        // RFC 4254, 6.10: sending the exit status is only recommended. Without it the outcome is unknown.
         exitCode === undefined ? reject(new SshFailure('ssh_connection_lost', host)) : resolve(exitCode),
       );
       if (endsInput) channel.end(stdin);

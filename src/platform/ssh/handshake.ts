@@ -12,7 +12,7 @@ const KEEPALIVE_MISSES = 2;
 
 const IDENT = 'umpire';
 
-/** What ssh2 tells of an error beside its message. */
+/** The fields that ssh2 adds to its errors. */
 interface Ssh2Error extends Error {
   readonly level?: string;
   readonly code?: string | number;
@@ -32,7 +32,7 @@ const BY_ERRNO: Readonly<Record<string, SshFailureCode>> = {
   EAI_AGAIN: 'ssh_unreachable',
 };
 
-/** A parser that stumbled throws without a level; a farewell of the host carries its reason as a number (RFC 4253, 11.1). */
+/** Parser errors have no level; a disconnect by the host has a numeric reason (RFC 4253, 11.1). */
 const codeOf = ({ level, code, message }: Ssh2Error): SshFailureCode => {
   if (level === 'client-authentication') return 'ssh_authentication_failed';
   if (level === 'client-socket') return BY_ERRNO[`${code}`] ?? 'ssh_connection_lost';
@@ -54,7 +54,7 @@ export interface Dial {
 
 /**
  * Dials and logs in.
- * @returns the driver's client, ready for commands; whoever takes it must listen for its `error` and `close`.
+ * @returns the driver's client, ready for commands; the caller must listen for its `error` and `close`.
  * @throws SshFailure; the socket is then destroyed.
  */
 export const handshake = async (dial: Dial, limits: Limits): Promise<Ssh2Client> => {
@@ -90,7 +90,7 @@ const untilReady = (client: Ssh2Client, dial: Dial): Promise<void> =>
         ...dial.authentication,
         algorithms: algorithms(dial.hostKeys),
         hostVerifier: (blob: Buffer) => dial.accepts(offeredHostKey(blob)),
-        // One deadline stands above all of it, in `within`.
+        // `within` sets one deadline for the whole handshake.
         readyTimeout: 0,
         keepaliveInterval: KEEPALIVE_MS,
         keepaliveCountMax: KEEPALIVE_MISSES,

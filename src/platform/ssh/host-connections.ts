@@ -1,11 +1,11 @@
 import type { SshConnection } from './ssh.ts';
 
-/** Opens a connection to one host; the signal is given when nobody will want it any more. */
+/** Opens a connection to one host. The signal aborts when it is no longer needed. */
 export type Dialler<HostId> = (host: HostId, signal: AbortSignal) => Promise<SshConnection>;
 
 /**
- * The connections of one job: one per host, opened when first asked for, shared by all who ask, opened anew when lost.
- * A failed dial is told to everyone who waits for it and is tried again at the next call.
+ * The connections of one job: one per host, opened on first use, shared by all callers, and reopened when lost. A failed dial rejects
+ * for all waiting callers and is retried on the next call.
  */
 export class HostConnections<HostId> implements AsyncDisposable {
   private readonly connections = new Map<HostId, Promise<SshConnection>>();
@@ -13,7 +13,7 @@ export class HostConnections<HostId> implements AsyncDisposable {
 
   constructor(private readonly dial: Dialler<HostId>) {}
 
-  /** @throws what the dialler throws; after `closeAll` an `Error`, for then the job is over. */
+  /** @throws what the dialler throws, or an `Error` after `closeAll` */
   async to(host: HostId): Promise<SshConnection> {
     if (this.closing.signal.aborted) throw new Error('these connections are closed');
     const known = this.connections.get(host);
@@ -25,7 +25,7 @@ export class HostConnections<HostId> implements AsyncDisposable {
     return this.connections.get(host) ?? this.open(host);
   }
 
-  /** Closes what is open, gives up what is still being opened, and is done when both are. */
+  /** Closes open connections, aborts pending ones, and waits for both. */
   async closeAll(): Promise<void> {
     this.closing.abort();
     const pending = [...this.connections.values()];
@@ -44,7 +44,7 @@ export class HostConnections<HostId> implements AsyncDisposable {
     return opening;
   }
 
-  /** Only what is still current: somebody else may have opened the next one already. */
+  /** Only if it is still current: another caller may have opened the next one. */
   private forget(host: HostId, connection: Promise<SshConnection>): void {
     if (this.connections.get(host) === connection) this.connections.delete(host);
   }

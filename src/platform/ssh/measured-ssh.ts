@@ -16,7 +16,7 @@ import type {
   SshTarget,
 } from './ssh.ts';
 
-/** Seconds. A look takes tenths of a second, an installation minutes; a black hole ends at its deadline of ten seconds. */
+/** Seconds. A probe takes tenths of a second, an installation minutes; a black hole times out after ten seconds. */
 const BUCKETS = [0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 120, 600];
 
 /** How work over SSH ended: `ok`, or the code of its failure. */

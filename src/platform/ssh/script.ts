@@ -25,7 +25,7 @@ export type Payload = Readonly<Record<`PAYLOAD_${string}`, string | Secret>>;
 
 const PAYLOAD_NAME = /^PAYLOAD_[A-Z0-9_]+$/;
 
-/** Reads a script that lies beside its caller: `loadScript(new URL('./probe.sh', import.meta.url))`. */
+/** Reads a script next to its caller: `loadScript(new URL('./probe.sh', import.meta.url))`. */
 export const loadScript = (url: URL): Script => {
   const text = readFileSync(url, 'utf8');
   return { name: basename(fileURLToPath(url)), text, sha256: createHash('sha256').update(text).digest('hex') };
@@ -45,7 +45,7 @@ const assignment = ([name, value]: [string, string | Secret]): string => {
  * - All or nothing: a shell reads a brace group to its closing brace before it runs any of it (POSIX.1-2024, Shell
  *   Command Language, 2.10), so a stream cut anywhere leaves a syntax error and no effect. The group exits, so the
  *   shell never reads its input again, and the script's own commands read from `/dev/null`.
- * - The payload stands in it as assignments quoted by the one quoting function.
+ * - The payload is included as assignments quoted by the one quoting function.
  * - The lifeline: we keep standard input open and send nothing more. When we go away (freeze switch, lost lease, killed
  *   service) sshd closes it, `read` returns, and the script's process group gets SIGTERM, `timeout` included, which
  *   kills what is left after its grace. A script that must not be cut in two says `trap '' TERM` for that stretch.

@@ -7,7 +7,7 @@ import type { OfferedHostKey } from './host-key.ts';
 import type { Payload, Script } from './script.ts';
 import type { CommandObserver } from './transcript.ts';
 
-/** Where to log in, as whom, and the one host key that is confirmed: without it there is no target. */
+/** Where to log in, as whom, and the confirmed host key, which is mandatory. */
 export interface SshTarget {
   readonly address: HostAddress;
   readonly port: number;
@@ -25,26 +25,26 @@ export interface DialOptions {
 
 export interface ConnectOptions extends DialOptions {
   readonly onCommand?: CommandObserver | undefined;
-  /** Masked in what `onCommand` is told, beside the private key and the secrets of each command's own input. */
+  /** Masked in the records for `onCommand`, in addition to the private key and the secrets in each command's input. */
   readonly secrets?: readonly Secret[] | undefined;
 }
 
 export interface ScriptOptions {
   readonly timeoutMs: number;
-  /** For both streams together; 1 MiB when not said. */
+  /** For both streams together; 1 MiB by default. */
   readonly maxOutputBytes?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly payload?: Payload | undefined;
 }
 
 export interface RunOptions extends Omit<ScriptOptions, 'payload'> {
-  /** Everything the command reads; its input is empty when not said. The one way in for a secret. */
+  /** The command's input, empty by default. This is the only way to pass a secret. */
   readonly stdin?: string | Secret | undefined;
   /** Through `sudo -n` unless the login is root. */
   readonly asRoot?: boolean | undefined;
 }
 
-/** A command that came to its end by itself; whatever its exit code, it is the tool's parser that judges it. */
+/** A command that ran to completion. The tool's parser interprets its exit code. */
 export interface FinishedCommand extends ToolOutput {
   readonly startedAt: Instant;
   readonly durationMs: number;
@@ -61,23 +61,22 @@ export interface SshConnection extends AsyncDisposable {
   readonly isOpen: boolean;
 
   /**
-   * Runs one program, for looking or for a single effect. At its deadline, or when the signal is given, we let go at
-   * once; the host itself ends the program at the same deadline.
-   * A program that a signal killed has the exit code 128 + signal, as in a shell.
+   * Runs one program. At the deadline or on abort we stop waiting at once; the host ends the program at the same deadline. A program
+   * killed by a signal has the exit code 128 + signal, as in a shell.
    */
   run(command: Command, options: RunOptions): Promise<FinishedCommand>;
 
   /**
-   * Runs a script as root, whole or not at all. At its deadline, when the signal is given or when the connection is
-   * lost, the host ends it too (see `scriptInput`).
+   * Runs a script as root, completely or not at all. At the deadline, on abort or when the connection is lost, the host ends it too
+   * (see `scriptInput`).
    */
   script(script: Script, args: readonly string[], options: ScriptOptions): Promise<FinishedCommand>;
 
-  /** Says goodbye; never rejects, and is done within a second. */
+  /** Disconnects within a second. Never rejects. */
   close(): Promise<void>;
 }
 
-/** The way to other hosts. */
+/** Connects to other hosts. */
 export interface Ssh {
   /**
    * Logs in by public key, after the host has proved that it holds exactly the pinned key: before that no byte of

@@ -130,7 +130,7 @@ export class Ssh2Connection implements SshConnection {
       const exitCode = await within(order.limits, endings, () =>
         exchange(this.#client, { host, line, ...order }, output),
       );
-      // What was cut off with the connection may look like an end.
+      // A command cut off by a lost connection may look finished.
       if (!this.#isOpen) throw new SshFailure('ssh_connection_lost', host);
       if (sudo && refusedBySudo(exitCode, output.stderr)) throw sudoRefused(host, output.stderr);
       return exitCode;
@@ -140,7 +140,7 @@ export class Ssh2Connection implements SshConnection {
     }
   }
 
-  /** After anything but a clear refusal it is unknown what still runs there: the connection is worth nothing. */
+  /** After anything but a clear refusal, the command may still be running, so the connection is dropped. */
   #giveUp(failure: SshFailure): SshFailure {
     const { host } = this;
     if (failure.code === 'sudo_refused') return failure;
@@ -168,7 +168,7 @@ export class Ssh2Connection implements SshConnection {
     });
   }
 
-  /** At once, without a word: the socket is closed and sshd lets go of what it ran for us. */
+  /** Closes the socket immediately, so that sshd releases our sessions. */
   #hangUp(): void {
     this.#isOpen = false;
     this.#client.destroy();

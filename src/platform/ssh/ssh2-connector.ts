@@ -10,7 +10,7 @@ import { SshFailure } from './ssh-failure.ts';
 import type { ConnectOptions, DialOptions, Ssh, SshConnection, SshTarget } from './ssh.ts';
 import { parsedPrivateKey } from './user-key.ts';
 
-/** SSH by the ssh2 library, which accepts any host key unless it is told otherwise: here it always is. */
+/** SSH with the ssh2 library. It accepts any host key by default, so we always pass a verifier. */
 export class Ssh2Connector implements Ssh {
   constructor(private readonly clock: Clock) {}
 
@@ -42,7 +42,7 @@ const NO_AUTHENTICATION = { username: 'nobody', authHandler: [] };
 
 const limitsOf = ({ deadlineMs, signal }: DialOptions): Limits => ({ timeoutMs: deadlineMs, signal });
 
-/** A handshake whose key was refused cannot succeed; should it ever, the line is cut before anything is said. */
+/** A handshake cannot succeed after its key was refused. If it ever does, this disconnects before anything is sent. */
 const hangUp = (client: Ssh2Client): never => {
   client.destroy();
   throw new Error('the handshake went on after the host key was refused');

@@ -4,7 +4,7 @@ import type { Instant } from '../../kernel/time.ts';
 import type { Secret } from '../crypto/secret.ts';
 import type { SshFailureCode } from './ssh-failure.ts';
 
-/** One command as the transcript keeps it. Outputs are masked of the secrets that the connection knows. */
+/** One command in the transcript. Secrets known to the connection are masked in its output. */
 export interface CommandRecord {
   readonly host: HostAddress;
   /** The command as `shown` prints it; for a script its name and arguments. */
@@ -19,14 +19,11 @@ export interface CommandRecord {
   readonly startedAt: Instant;
   readonly durationMs: number;
   readonly failure?: SshFailureCode;
-  /** By which login; whoever dials knows it. */
+  /** The login that ran it; added by the code that opened the connection. */
   readonly login?: SshLogin;
 }
 
-/**
- * Is told of each command after its end, and awaited: when it throws, the command's caller gets that error, so that no
- * work goes on without its record.
- */
+/** Called and awaited after each command. If it throws, the command's caller gets the error, so no work continues unrecorded. */
 export type CommandObserver = (record: CommandRecord) => void | Promise<void>;
 
 const MASK = '[secret]';

@@ -16,7 +16,7 @@ describe('the first admin token', () => {
   });
   afterEach(() => rmSync(dataDirectory, { recursive: true }));
 
-  /** The service's life between two restarts. */
+  /** One run of the service, from start to stop. */
   const during = async <T>(
     adminToken: string | null,
     look: (app: TestApp) => Promise<T>,
@@ -32,7 +32,7 @@ describe('the first admin token', () => {
 
   const statusOf = async (app: TestApp, token: string) => (await app.as(token).get('/v1/tokens')).status;
 
-  it('is made when none was given, and told once', async () => {
+  it('is generated if none is configured, and shown once', async () => {
     const made = await during(null, async (app) => {
       const text = app.umpire.madeToken?.reveal() ?? '';
       expect(text).toMatch(/^ump_[0-9a-f-]{36}_[0-9a-f]{64}$/);
@@ -46,7 +46,7 @@ describe('the first admin token', () => {
     });
   });
 
-  it('is the one from the environment, which is never told nor kept as it is', async () => {
+  it('comes from the environment if set, and is then never shown or stored in plain text', async () => {
     await during(FIRST, async (app) => {
       expect(app.umpire.madeToken).toBeNull();
       expect(await statusOf(app, FIRST)).toBe(200);
@@ -55,7 +55,7 @@ describe('the first admin token', () => {
     });
   });
 
-  it('ends when another is given, and stays when none is', async () => {
+  it('is replaced when another is configured, and kept when none is', async () => {
     await during(FIRST, (app) => app.admin.get('/v1/tokens').expect(200));
     await during(SECOND, async (app) => {
       expect(await statusOf(app, FIRST)).toBe(401);
@@ -77,7 +77,7 @@ describe('the first admin token', () => {
     });
   });
 
-  it('ends the one that was made when the environment gives one', async () => {
+  it('from the environment replaces a generated one', async () => {
     const made = await during(null, (app) => Promise.resolve(app.umpire.madeToken?.reveal() ?? ''));
     await during(FIRST, async (app) => {
       expect(await statusOf(app, made)).toBe(401);
@@ -85,7 +85,7 @@ describe('the first admin token', () => {
     });
   });
 
-  it('of the environment is not revoked over the API, for it would be there again at the next start', async () => {
+  it('from the environment cannot be revoked over the API, because the next start would restore it', async () => {
     await during(FIRST, async (app) => {
       const { items } = (await app.admin.get('/v1/tokens')).body as { items: { id: string }[] };
       const revoked = await app.admin.delete(`/v1/tokens/${items[0]?.id}`).set('If-Match', '*').expect(409);
@@ -94,7 +94,7 @@ describe('the first admin token', () => {
     });
   });
 
-  it('that was made and revoked is not made again while another admin token of the MSP stands', async () => {
+  it('is not generated again after revocation while the MSP has another admin token', async () => {
     await during(null, async (app) => {
       await app.tokenFor({ scopes: ['admin'], expiresAt: '2026-11-23T10:00:00.000Z' });
       await app.tokenFor({ scopes: ['admin'], customerId: await app.customer('A customer') });
@@ -115,7 +115,7 @@ describe('the first admin token', () => {
     });
   });
 
-  it('is the service’s own doing in the audit log', async () => {
+  it('is attributed to the service in the audit log', async () => {
     await during(FIRST, () => Promise.resolve());
     await during(SECOND, async (app) => {
       const { items } = (await app.as(SECOND).get('/v1/audit/events')).body as { items: object[] };

@@ -26,7 +26,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
   const adminTokenId = async () =>
     (await app.database.read.manager.findOneByOrFail(Token, { secretHash: hashToken(ADMIN_TOKEN) })).id;
 
-  it('gives the same answer again, headers and all, and does nothing again', async () => {
+  it('replays the answer with its headers, without running again', async () => {
     const first = await post('same', { name: 'Once' }).expect(201);
     const second = await post('same', { name: 'Once' }).expect(201);
     expect(second.text).toBe(first.text);
@@ -37,7 +37,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     expect(await customersCalled('Once')).toBe(1);
   });
 
-  it('with another body is refused, and with another path too', async () => {
+  it('is refused with a different body or path', async () => {
     await post('reused', { name: 'First' }).expect(201);
     expect((await post('reused', { name: 'Second' }).expect(422)).body).toMatchObject({
       code: 'idempotency_key_reused',
@@ -46,14 +46,14 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     expect(await customersCalled('Second')).toBe(0);
   });
 
-  it('belongs to the token that sent it: another’s key is another key', async () => {
+  it('is scoped to the token that sent it', async () => {
     const { agent } = await app.tokenFor({ scopes: ['admin'] });
     const first = await post('shared', { name: 'Shared' }).expect(201);
     const second = await post('shared', { name: 'Shared' }, '/v1/customers', agent).expect(201);
     expect((second.body as { id: string }).id).not.toBe((first.body as { id: string }).id);
   });
 
-  it('sent ten times at once is done once: the others get the answer, or hear that it is under way', async () => {
+  it('runs once when sent ten times at once: the others get the answer or "in progress"', async () => {
     const answers = await Promise.all(Array.from({ length: 10 }, () => post('storm', { name: 'Storm' })));
     expect(await customersCalled('Storm')).toBe(1);
     const done = answers.filter(({ status }) => status === 201);
@@ -81,7 +81,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     ['/v1/rotation-schedules', { cron: '0 3 * * 0', timeZone: 'UTC', durationMinutes: 60, reason: 'at night' }],
     ['/v1/reports', { ...OCTOBER, kind: 'changes', format: 'json' }],
     ['/v1/report-schedules', { ...MONTHLY, kind: 'changes', format: 'json' }],
-  ])('whose answer was lost with its process finds what it made: %s', async (path, wishes) => {
+  ])('finds what it created if a crash lost the answer: %s', async (path, wishes) => {
     const customerId = await app.customer(path);
     const first = await post(path, { ...wishes, customerId }, path);
     expect([first.status, first.text]).toEqual([path === '/v1/reports' ? 202 : 201, first.text]);
@@ -105,7 +105,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     expect(kept.filter(({ createdAt }) => createdAt < app.clock.now() - DAY_MS)).toEqual([]);
   });
 
-  it('gets a refusal again too, byte for byte', async () => {
+  it('replays a refusal too, byte for byte', async () => {
     const body = { name: 'Twin', externalRefs: [{ system: 's', id: 'twin' }] };
     await app.admin.post('/v1/customers').send(body).expect(201);
     const first = await post('refusal', body).expect(409);
@@ -117,7 +117,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     expect((await post('invalid', { nmae: 'x' }).expect(400)).text).toBe(invalid.text);
   });
 
-  it('that failed by a fault of ours, or for want of rights, may be tried again', async () => {
+  it('can be retried after an internal error or a missing permission', async () => {
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_events RENAME TO audit_away'));
     await post('fault', { name: 'Fault' }).expect(500);
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_away RENAME TO audit_events'));
@@ -129,7 +129,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     expect([forbidden, again].map(({ headers }) => headers['idempotent-replayed'])).toEqual([undefined, undefined]);
   });
 
-  it('keeps a new token’s text sealed: nothing of it stands in the database (invariant 16)', async () => {
+  it('stores a new token sealed, never in plain text (invariant 16)', async () => {
     const body = { name: 'n', scopes: ['read'] };
     const first = await post('sealed', body, '/v1/tokens').expect(201);
     const { token } = first.body as { token: string };
@@ -140,7 +140,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     expect((await post('sealed', body, '/v1/tokens').expect(201)).body).toMatchObject({ token });
   });
 
-  it('whose answer was moved to another key does not open there', async () => {
+  it('cannot open an answer that was moved to another key', async () => {
     const tokenId = await adminTokenId();
     await post('from', { name: 'Moved' }).expect(201);
     await post('to', { name: 'Moved' }).expect(201);
@@ -154,18 +154,18 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     await post('to', { name: 'Moved' }).expect(500);
   });
 
-  it.each([' '.repeat(0), 'x'.repeat(256), 'ключ'])('that is no key (%j) is refused', async (key) => {
+  it.each([' '.repeat(0), 'x'.repeat(256), 'ключ'])('is refused if the key is invalid (%j)', async (key) => {
     const encoded = Buffer.from(key, 'utf8').toString('latin1');
     expect((await post(encoded, { name: 'X' }).expect(400)).body).toMatchObject({ code: 'invalid_idempotency_key' });
   });
 
-  it('of 255 printable characters is one', async () => {
+  it('accepts a key of 255 printable characters', async () => {
     const key = `~!${'x'.repeat(253)}`;
     const first = await post(key, { name: 'Long' }).expect(201);
     expect((await post(key, { name: 'Long' }).expect(201)).text).toBe(first.text);
   });
 
-  it('answers that went with a token go with it', async () => {
+  it('has its stored answer deleted with the token', async () => {
     const { id, agent, etag } = await app.tokenFor({ scopes: ['admin'] });
     await post('gone', { name: 'Gone' }, '/v1/customers', agent).expect(201);
     expect(await app.database.read.manager.countBy(IdempotentAnswer, { tokenId: id })).toBe(1);
@@ -173,7 +173,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     expect(await app.database.read.manager.countBy(IdempotentAnswer, { tokenId: id })).toBe(0);
   });
 
-  it('a key on anything but a POST means nothing', async () => {
+  it('a key on any other method is ignored', async () => {
     await app.admin.get('/v1/customers').set('Idempotency-Key', 'x'.repeat(300)).expect(200);
   });
 });

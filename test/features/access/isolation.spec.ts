@@ -4,7 +4,7 @@ import { onEachDatabase } from '../each-database.ts';
 
 const ABSENT = '01900000-0000-7000-8000-000000000000';
 
-/** The answer without what differs between any two requests. */
+/** The answer without the fields that vary between requests. */
 const essence = ({ status, body }: { status: number; body: unknown }) => ({
   status,
   body: { ...(body as object), requestId: '-' },
@@ -15,7 +15,7 @@ onEachDatabase('a token of one customer', (start) => {
   let mine: string;
   let others: string;
   let agent: Agent;
-  /** A path for each of the other customer's things. */
+  /** A path for each of the other customer's resources. */
   let foreign: string[];
 
   beforeAll(async () => {
@@ -46,7 +46,7 @@ onEachDatabase('a token of one customer', (start) => {
     expect(await items('/v1/host-keys')).toEqual([]);
   });
 
-  it('cannot tell another’s thing from one that is not there', async () => {
+  it('cannot distinguish another customer’s resource from a missing one', async () => {
     for (const path of foreign) {
       const absent = path.replace(/[0-9a-f-]{36}$/, ABSENT);
       expect(essence(await agent.get(path))).toEqual(essence(await agent.get(absent)));
@@ -54,7 +54,7 @@ onEachDatabase('a token of one customer', (start) => {
     }
   });
 
-  it('cannot change or remove another’s thing, nor tell that it is there', async () => {
+  it('cannot change, delete or detect another customer’s resource', async () => {
     for (const path of foreign.slice(0, 2)) {
       expect((await agent.delete(path).set('If-Match', '*')).status, path).toBe(404);
       expect((await agent.delete(path)).status, path).toBe(404);
@@ -63,14 +63,14 @@ onEachDatabase('a token of one customer', (start) => {
     for (const path of foreign) await app.admin.get(path).expect(200);
   });
 
-  it('finds nobody else by reference', async () => {
+  it('finds no other customer by reference', async () => {
     await agent.get('/v1/customers/by-ref/s/mine').expect(200);
     expect(essence(await agent.get('/v1/customers/by-ref/s/others'))).toEqual(
       essence(await agent.get('/v1/customers/by-ref/s/absent')),
     );
   });
 
-  it('makes tokens and credentials for its own customer, whether it says so or not', async () => {
+  it('creates tokens and credentials for its own customer, whether or not it names it', async () => {
     const unsaid = await agent
       .post('/v1/tokens')
       .send({ name: 'mine too', scopes: ['read'] })
@@ -84,7 +84,7 @@ onEachDatabase('a token of one customer', (start) => {
     expect((await bearer.get('/v1/customers').expect(200)).body).toMatchObject({ items: [{ id: mine }] });
   });
 
-  it('makes none for another', async () => {
+  it('cannot create them for another customer', async () => {
     await agent
       .post('/v1/tokens')
       .send({ name: 'x', scopes: ['read'], customerId: others })
@@ -93,7 +93,7 @@ onEachDatabase('a token of one customer', (start) => {
     await agent.post('/v1/ssh-credentials').send(credential).expect(404);
   });
 
-  it('makes no customers', async () => {
+  it('cannot create customers', async () => {
     await agent.post('/v1/customers').send({ name: 'Third' }).expect(403);
   });
 

@@ -24,15 +24,15 @@ export interface Wishes {
 /** An identity provider on loopback, with real keys. */
 export class TestIssuer {
   readonly url: string;
-  /** Every path that was asked for, in order. */
+  /** Every requested path, in order. */
   readonly asked: string[] = [];
-  /** What its discovery document says beside what it should. */
+  /** Overrides for its discovery document. */
   document: object = {};
   /** What it answers instead of its keys. */
   instead: { status: number; body: string } | null = null;
-  /** What stands at the address of its keys, with 200, instead of them. */
+  /** A body that the key URL returns with 200 instead of the keys. */
   page: string | null = null;
-  /** It takes connections and answers none. */
+  /** Accepts connections but never answers. */
   isHung = false;
   keys: Signing[];
   readonly #server: Server;
@@ -66,7 +66,7 @@ export class TestIssuer {
     return { issuer: this.url, audience: AUDIENCE, groupsClaim: 'groups', mapping };
   }
 
-  /** A token for somebody in these groups. */
+  /** A token for a user in these groups. */
   token(sub: string, groups: unknown, { claims = {}, header = {}, expiresIn = 300, ...wishes }: Wishes = {}) {
     const now = Math.floor(this.#clock.now() / 1_000);
     const key = wishes.with ?? this.keys[0];

@@ -12,14 +12,14 @@ import { startWorld, type Things, type World } from './world.ts';
 
 const PEM = readFileSync(new URL('../../fixtures/certificates/client-rsa2048-by-p256.pem', import.meta.url), 'utf8');
 
-onEachDatabase('what one customer could learn of another by a side door', (start) => {
+onEachDatabase('indirect leaks between customers', (start) => {
   let world: World;
   beforeAll(async () => {
     world = await startWorld(start);
   }, 60_000);
   afterAll(() => world.close());
 
-  it('an answer that is kept for a key is given to nobody else, also for the same request', async () => {
+  it('a stored answer is not replayed to another caller, even for the same request', async () => {
     const send = (agent: World['admin']) =>
       agent
         .post('/v1/ssh-credentials')
@@ -33,7 +33,7 @@ onEachDatabase('what one customer could learn of another by a side door', (start
     expect(ours.text).not.toContain(world.theirs.customerId);
   });
 
-  it('the job of an arbiter that is in its way is told to it without its id, and to the MSP with it', async () => {
+  it('the id of a blocking arbiter job is shown to the MSP but not to the customer', async () => {
     const jobId = world.theirs.jobId;
     const { arbiterId, clusterId } = world.ours;
     await world.database.write((tx) => tx.manager.update(QnetdInstance, { arbiterId }, { jobId }));
@@ -45,7 +45,7 @@ onEachDatabase('what one customer could learn of another by a side door', (start
     await world.database.write((tx) => tx.manager.update(QnetdInstance, { arbiterId }, { jobId: null }));
   });
 
-  it('a vote that is lost beside its campaign is told to it without a name', async () => {
+  it('another customer’s lost vote is reported to a campaign without a name', async () => {
     const { arbiterId, customerId } = world.ours;
     const changes = (whose: string | null) =>
       world.umpire.app
@@ -56,7 +56,7 @@ onEachDatabase('what one customer could learn of another by a side door', (start
     expect((await changes(null)).some(({ isForeign }) => isForeign)).toBe(false);
   });
 
-  it('a certificate that moved from another customer’s host is told to it without that host', async () => {
+  it('a certificate that moved from another customer’s host is shown without that host', async () => {
     const { raw } = new X509Certificate(PEM);
     const seen = [{ nickname: 'Cluster Cert', trust: 'u,u,u', der: raw, description: describeCertificate(raw) }];
     const note = world.umpire.app.get(RecordSightings, { strict: false });

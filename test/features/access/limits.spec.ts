@@ -12,7 +12,7 @@ const start = async (access: Partial<AccessConfig>): Promise<void> => {
 };
 
 describe('the rate limit of a token', () => {
-  it('answers 429 when it is used up, says when to come back, and then is there again', async () => {
+  it('answers 429 when exhausted, says when to retry, and then recovers', async () => {
     await start({ requestsPerMinute: 6 });
     const { agent } = await app.tokenFor({ scopes: ['read'] });
     for (let left = 5; left >= 0; left -= 1) {
@@ -29,7 +29,7 @@ describe('the rate limit of a token', () => {
     await agent.get('/v1/customers').expect(429);
   });
 
-  it('is each token’s own, counts what is refused for its scope, and not what is open to all', async () => {
+  it('applies per token, counts requests refused for their scope, and ignores public routes', async () => {
     await start({ requestsPerMinute: 3 });
     const { agent } = await app.tokenFor({ scopes: ['report'] });
     for (let request = 0; request < 3; request += 1) await agent.get('/v1/customers').expect(403);
@@ -38,7 +38,7 @@ describe('the rate limit of a token', () => {
     for (let request = 0; request < 10; request += 1) await app.nobody.get('/healthz').expect(200);
   });
 
-  it('is not got around by an Idempotency-Key, nor remembered as its answer', async () => {
+  it('cannot be bypassed with an Idempotency-Key, and is not stored as its answer', async () => {
     await start({ requestsPerMinute: 2 });
     const post = () => app.admin.post('/v1/customers').set('Idempotency-Key', 'k').send({ name: 'K' });
     await post().expect(201);
@@ -53,7 +53,7 @@ describe('guessing tokens', () => {
   const guess = (number: number, agent = app.nobody) =>
     agent.get('/v1/customers').set('Authorization', `Bearer ump_guess_${number}`);
 
-  it('locks the address: also a token that would be right is refused then, until the lock is over', async () => {
+  it('locks the address, even for a valid token, until the lock expires', async () => {
     await start({ lockAfter: 5 });
     const { token } = await app.tokenFor({ scopes: ['read'] });
     for (let number = 1; number <= 5; number += 1) await guess(number).expect(401);
@@ -65,7 +65,7 @@ describe('guessing tokens', () => {
     await app.as(token).get('/v1/customers').expect(200);
   });
 
-  it('locks out nobody whose token was right from there before: a proxy has many behind it', async () => {
+  it('does not lock out tokens that already worked from that address, which may be a proxy', async () => {
     await start({ lockAfter: 5 });
     const { agent, token } = await app.tokenFor({ scopes: ['read'] });
     await agent.get('/v1/customers').expect(200);
@@ -75,7 +75,7 @@ describe('guessing tokens', () => {
     await app.admin.get('/v1/customers').expect(200);
   });
 
-  it('stays locked when a token that was right from there is revoked, and shown once more', async () => {
+  it('keeps the lock when a previously accepted token is revoked and sent again', async () => {
     await start({ lockAfter: 5 });
     const { id, agent } = await app.tokenFor({ scopes: ['read'] });
     await agent.get('/v1/customers').expect(200);
@@ -85,18 +85,18 @@ describe('guessing tokens', () => {
     await guess(6).expect(429);
   });
 
-  it('is not what a script does that shows one ended token for hours', async () => {
+  it('does not include a script that sends one outdated token for hours', async () => {
     await start({ lockAfter: 5 });
     for (let attempt = 0; attempt < 20; attempt += 1) await guess(1).expect(401);
   });
 
-  it('is counted by the address before the proxies that are trusted, and by no other', async () => {
+  it('is counted only by the address in front of the trusted proxies', async () => {
     await start({ lockAfter: 3, trustProxy: ['127.0.0.0/8'] });
     const from = (address: string, number: number) => guess(number).set('X-Forwarded-For', address);
     for (let number = 1; number <= 3; number += 1) await from('198.51.100.7', number).expect(401);
     await from('198.51.100.7', 4).expect(429);
     await from('198.51.100.8', 5).expect(401);
-    // Of IPv6 it is the network of 64 bits, which is one customer’s.
+    // IPv6 is counted per /64, the network of one subscriber.
     for (let number = 11; number <= 13; number += 1) await from(`2001:db8:1:2::${number}`, number).expect(401);
     await from('2001:db8:1:2:ffff::1', 14).expect(429);
     await from('2001:db8:1:3::1', 15).expect(401);

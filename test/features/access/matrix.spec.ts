@@ -17,7 +17,7 @@ interface Answer {
   readonly text: string;
 }
 
-/** What each scope opens, written down once more: were it taken from the service, it could be wrong in both places. */
+/** What each scope permits. Repeated on purpose: importing it from the service would hide mistakes there. */
 const OPENS: Readonly<Record<HeldScope, readonly string[]>> = {
   read: ['read'],
   operate: ['read', 'operate'],
@@ -40,7 +40,7 @@ const ask = async (agent: Agent, method: string, path: string, body?: object): P
   return { status, text };
 };
 
-/** An answer without what differs between any two: the request's id, and the ids that were asked for. */
+/** An answer without the parts that always vary: the request id and the requested ids. */
 const essence = ({ status, text }: Answer, asked: Things): string => {
   const bare = text.replace(/"requestId":"[^"]*"/, '"requestId":"-"');
   const words = Object.entries(asked).sort(([, a], [, b]) => (b as string).length - (a as string).length);
@@ -59,7 +59,7 @@ const operationsOf = (document: OpenAPIObject): { route: string; ids: string[] }
       })),
   );
 
-/** What does not apply to a route is not there, rather than skipped: a skipped test says that something is missing. */
+/** Cases that do not apply to a route are omitted, not skipped: a skipped test means that something is missing. */
 const itWhere = (applies: boolean): ((name: string, statement: () => Promise<void>) => void) =>
   applies ? it : () => undefined;
 
@@ -72,14 +72,14 @@ onEachDatabase('the matrix of routes, scopes and owners', (start) => {
   }, 60_000);
   afterAll(() => world.close());
 
-  /** Everything by which the other customer could be told, in whatever an answer says. */
+  /** Everything that could identify the other customer in an answer. */
   const tracesOfTheirs = (text: string): string[] => {
     const own = Object.entries(world.theirs).filter(([key]) => key !== 'arbiterId');
     const words = ['borealis', ...own.map(([, word]) => String(word).toLowerCase())];
     return words.filter((word) => text.toLowerCase().includes(word));
   };
 
-  /** All rows but for what notes who asked, and for the service's own id, which is made when it is first needed. */
+  /** All rows, except those that record the caller, and the service's own id, which is created on first use. */
   const everything = async (): Promise<Readonly<Record<string, string[]>>> => {
     const notes: readonly unknown[] = [...AUDIT, IdempotentAnswer, InstallationRow, Token];
     const tables = ENTITIES.filter((entity) => !notes.includes(entity));
@@ -142,7 +142,7 @@ onEachDatabase('the matrix of routes, scopes and owners', (start) => {
       needs === 'agent'
         ? [world.nodeAgent]
         : SCOPES.filter((scope) => openTo(scope, row)).map((scope) => world.customers[scope]);
-    /** Of a path without anybody's thing there is only one's own. */
+    /** A path that names no resource has only the "own" case. */
     const isAbout = () => row.at(world.ours) !== row.at(world.theirs);
 
     itWhere(needs !== 'open')('answers for another customer’s thing as for one that is not there', async () => {
@@ -164,7 +164,7 @@ onEachDatabase('the matrix of routes, scopes and owners', (start) => {
       for (const agent of bearers())
         for (const [index, body] of named.entries()) {
           const answer = await ask(agent, method, row.at(world.ours), body);
-          // What a dry run is told is no refusal by its status, but by what it says.
+          // A dry run reports a refusal in its body, not in its status.
           const isRefused = answer.status >= 400 || answer.text.includes('"allowed":false');
           expect([body, answer.status, isRefused]).toEqual([body, answer.status, true]);
           const other = await ask(agent, method, row.at(world.ours), absent[index]);
@@ -174,7 +174,7 @@ onEachDatabase('the matrix of routes, scopes and owners', (start) => {
     });
   });
 
-  it('filters by another customer’s id find what filters by no one’s find', async () => {
+  it('filtering by another customer’s id gives the same result as by an unknown id', async () => {
     const filtered = operationsOf(document).filter(({ ids }) => ids.length > 0);
     expect(filtered.length).toBeGreaterThan(8);
     for (const { route, ids } of filtered) {
@@ -194,7 +194,7 @@ onEachDatabase('the matrix of routes, scopes and owners', (start) => {
   });
 
   it.each(rows.toSorted((a, b) => ORDER.indexOf(a.method) - ORDER.indexOf(b.method)))(
-    '$route answers a customer’s own token, and tells it nothing of another customer',
+    '$route answers a customer’s token without revealing another customer',
     async ({ method, row }) => {
       if (row.needs === 'open') return;
       const least = row.needs === 'agent' ? world.nodeAgent : world.customers[row.needs];
@@ -211,7 +211,7 @@ onEachDatabase('the matrix of routes, scopes and owners', (start) => {
     },
   );
 
-  it('the search for traces would find them: the MSP’s own lists have both', async () => {
+  it('the search for traces works: it finds both customers in the MSP’s lists', async () => {
     const { text } = await ask(world.msp.read, 'get', '/v1/clusters');
     expect(tracesOfTheirs(text)).toContain('borealis');
     const job = await ask(world.msp.read, 'get', `/v1/jobs/${world.ours.jobId}/transcript`);

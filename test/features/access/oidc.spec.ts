@@ -35,7 +35,7 @@ const refused = async (token: string, status = 401, code = 'token_invalid') =>
 const base64url = (text: string): string => Buffer.from(text).toString('base64url');
 
 describe('a token of the identity provider', () => {
-  it('opens what its groups are mapped to, beside the tokens of our own', async () => {
+  it('grants what its groups are mapped to, alongside our own tokens', async () => {
     await ask(await issuer.token('anna', ['noc'])).expect(200);
     await ask(await issuer.token('anna', ['noc']), '/v1/tokens').expect(403);
     await ask(await issuer.token('boss', ['noc', 'admins', 'others']), '/v1/tokens').expect(200);
@@ -43,12 +43,12 @@ describe('a token of the identity provider', () => {
     await app.admin.get('/v1/customers').expect(200);
   });
 
-  it('sees one customer’s things alone where its groups are that customer’s', async () => {
+  it('sees only one customer’s resources if its groups are mapped to that customer', async () => {
     await app.customer('Another');
     expect((await ask(await issuer.token('baker', ['bakery'])).expect(200)).body).toMatchObject({ items: [] });
   });
 
-  it('opens nothing for nobody’s group, nor where it is not clear whose things it is for', async () => {
+  it('grants nothing for unmapped groups or an ambiguous customer', async () => {
     await refused(await issuer.token('x', []), 403, 'oidc_no_group');
     await refused(await issuer.token('x', { noc: true }), 403, 'oidc_no_group');
     await refused(await issuer.token('x', undefined), 403, 'oidc_no_group');
@@ -57,7 +57,7 @@ describe('a token of the identity provider', () => {
     await ask(await issuer.token('x', ['bakery', 'bakery-admins']), '/v1/tokens').expect(200);
   });
 
-  it('puts who it was into the audit log: subject and issuer', async () => {
+  it('is recorded in the audit log with subject and issuer', async () => {
     const token = await issuer.token('boss', ['admins']);
     await app.as(token).post('/v1/customers').send({ name: 'Made by a person' }).expect(201);
     const { body } = await app.admin.get('/v1/audit/events?kind=customer.created').expect(200);
@@ -74,12 +74,12 @@ describe('a token of the identity provider', () => {
     await ask(await issuer.token('anna', ['noc'], { with: key })).expect(200);
   });
 
-  it('with a key that is new is taken at once, and one with a key that was withdrawn is not for long', async () => {
+  it('is accepted at once with a new key, and soon refused with a withdrawn one', async () => {
     const before = issuer.keys[0];
     await ask(await issuer.token('anna', ['noc'])).expect(200);
     const after = await TestIssuer.key('RS256');
     issuer.keys = [after];
-    // A key that is not known is looked for, but not again and again.
+    // An unknown key triggers a fetch, but not every time.
     await refused(await issuer.token('anna', ['noc'], { with: after }));
     expect(issuer.asked.filter((path) => path.endsWith('/keys'))).toHaveLength(1);
     await ask(await issuer.token('anna', ['noc'], before ? { with: before } : {})).expect(200);
@@ -109,7 +109,7 @@ describe('a hostile token', () => {
     await ask(await issuer.token('boss', ['admins'])).expect(200);
   });
 
-  it('signed with a key of its own is refused, also where it brings that key along', async () => {
+  it('signed with its own key is refused, even if it brings that key along', async () => {
     const own = await TestIssuer.key('RS256', issuer.keys[0]?.kid);
     await refused(await issuer.token('boss', ['admins'], { with: own }));
     await refused(await issuer.token('boss', ['admins'], { with: own, header: { jwk: own.published } }));
@@ -136,13 +136,13 @@ describe('a hostile token', () => {
     }
   });
 
-  it('with a claim that was changed is refused', async () => {
+  it('with a modified claim is refused', async () => {
     const [header, payload = '', signature] = (await issuer.token('anna', ['noc'])).split('.');
     const changed = Buffer.from(payload, 'base64url').toString().replace('noc', 'admins');
     await refused(`${header}.${base64url(changed)}.${signature}`);
   });
 
-  it('that is huge is refused, and costs nothing', async () => {
+  it('that is huge is refused cheaply', async () => {
     const huge = await issuer.token(
       'boss',
       Array.from({ length: 800 }, (_, number) => `group-${number}`),
@@ -151,7 +151,7 @@ describe('a hostile token', () => {
     expect((await ask(huge).expect(401)).body).toMatchObject({ code: 'unauthorized' });
   });
 
-  it('that has expired is refused beyond half a minute', async () => {
+  it('is refused once it has been expired for half a minute', async () => {
     const token = await issuer.token('anna', ['noc'], { expiresIn: 60 });
     app.clock.advance(89 * SECOND_MS);
     await ask(token).expect(200);
@@ -159,7 +159,7 @@ describe('a hostile token', () => {
     await refused(token, 401, 'token_expired');
   });
 
-  it('is no guess, for nobody guesses a signature; nor does anybody else’s guessing keep a new one out', async () => {
+  it('does not count as a guess, and a lockout does not block a new valid one', async () => {
     for (let number = 0; number < 10; number += 1)
       await refused(await issuer.token('boss', ['admins'], { claims: { aud: `wiki-${number}` } }));
     for (let number = 0; number < 5; number += 1) await refused(`ump_guess_${number}`);
@@ -168,8 +168,8 @@ describe('a hostile token', () => {
   });
 });
 
-describe('an identity provider that is away', () => {
-  it('is answered for within seconds while the provider hangs, and our own tokens at once', async () => {
+describe('an unavailable identity provider', () => {
+  it('delays its tokens by seconds at most when it hangs, and our own not at all', async () => {
     issuer.isHung = true;
     const begun = performance.now();
     const waiting = refused(await issuer.token('anna', ['noc']), 503, 'oidc_unavailable');
@@ -179,22 +179,22 @@ describe('an identity provider that is away', () => {
     expect(performance.now() - begun).toBeLessThan(9_000);
   }, 15_000);
 
-  it('does not keep the service from starting, nor our own tokens from being taken', async () => {
+  it('does not prevent the service from starting or accepting our own tokens', async () => {
     issuer.instead = { status: 500, body: '' };
     await refused(await issuer.token('anna', ['noc']), 503, 'oidc_unavailable');
     await app.admin.get('/v1/customers').expect(200);
-    // It is not asked again at once, however many ask us.
+    // It is not contacted again at once, however many requests arrive.
     for (let request = 0; request < 5; request += 1)
       await refused(await issuer.token(`anna-${request}`, ['noc']), 503, 'oidc_unavailable');
     expect(issuer.asked).toHaveLength(1);
   });
 
-  it('is as good as away while a page stands in the place of its keys', async () => {
+  it('includes one that serves a web page instead of its keys', async () => {
     issuer.page = '<html><title>Down for maintenance</title></html>';
     await refused(await issuer.token('anna', ['noc']), 503, 'oidc_unavailable');
   });
 
-  it('after it has answered is not needed: its keys are kept', async () => {
+  it('does not matter once its keys are cached', async () => {
     await ask(await issuer.token('anna', ['noc'])).expect(200);
     issuer.instead = { status: 500, body: '' };
     app.clock.advance(MINUTE_MS);
@@ -206,7 +206,7 @@ describe('an identity provider that is away', () => {
     ['keys without TLS', { jwks_uri: 'http://192.0.2.1/keys' }],
     ['keys in a file', { jwks_uri: 'file:///etc/passwd' }],
     ['no keys', { jwks_uri: undefined }],
-  ])('or says %s, is not believed', async (_, document) => {
+  ])('or one that advertises %s is not trusted', async (_, document) => {
     issuer.document = document;
     await refused(await issuer.token('anna', ['noc']), 503, 'oidc_unavailable');
   });

@@ -8,7 +8,7 @@ const MAPPING = [
   { group: 'admins', scopes: ['admin'], customerId: null },
 ] as const;
 
-describe('somebody whom the identity provider vouches for, and who is refused', () => {
+describe('a blocked user of the identity provider', () => {
   let issuer: TestIssuer;
   let app: JobsApp;
   beforeEach(async () => {
@@ -26,7 +26,7 @@ describe('somebody whom the identity provider vouches for, and who is refused', 
   const refuse = (subject: string) =>
     app.admin.post('/v1/refused-subjects').send({ subject, reason: 'has left' }).expect(201);
 
-  it('is let in no more with any token from the next request on, until that is taken back', async () => {
+  it('is refused with any token from the next request on, until unblocked', async () => {
     const [anna, bert] = [await signedIn('anna'), await signedIn('bert')];
     await anna.get('/v1/customers').expect(200);
     const { headers, body } = await refuse('anna');
@@ -51,7 +51,7 @@ describe('somebody whom the identity provider vouches for, and who is refused', 
     }
   });
 
-  it('reads on in no stream for longer than a second', async () => {
+  it('loses open streams within a second', async () => {
     let begin = () => {};
     const begun = new Promise<void>((resolve) => (begin = resolve));
     app.hosts.before('install-packages.sh', () => begun);
@@ -67,7 +67,7 @@ describe('somebody whom the identity provider vouches for, and who is refused', 
     begin();
   });
 
-  it('has nothing begun that they asked for and a second person approves later', async () => {
+  it('cannot have an earlier request started by a later approval', async () => {
     const path = `/v1/customers/${app.customerId}`;
     await app.admin.patch(path).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
     const asked = await (await signedIn('boss', 'admins')).post(`${path}/waive-approvals`).expect(201);

@@ -18,7 +18,7 @@ onEachDatabase('the rotation of a token', (start) => {
       oldSecretUntil: string;
     };
 
-  it('tells a new secret once; the one before counts until the overlap is over', async () => {
+  it('shows the new secret once, and keeps the old one valid during the overlap', async () => {
     const before = await app.tokenFor({ scopes: ['read'] });
     const { token, oldSecretUntil } = await rotate(before.id, { overlapMinutes: 30 });
     expect(token).toMatch(new RegExp(`^ump_${before.id}_[0-9a-f]{64}$`));
@@ -34,7 +34,7 @@ onEachDatabase('the rotation of a token', (start) => {
     expect(shown.body).not.toHaveProperty('oldSecretHash');
   });
 
-  it('without an overlap ends the secret before at once, and a second rotation ends the one before the last', async () => {
+  it('ends the old secret at once without an overlap, and a second rotation ends the oldest secret', async () => {
     const first = await app.tokenFor({ scopes: ['read'] });
     const second = await rotate(first.id);
     const third = await rotate(first.id);
@@ -45,7 +45,7 @@ onEachDatabase('the rotation of a token', (start) => {
     await app.as(fourth.token).get('/v1/customers').expect(200);
   });
 
-  it('stands in the audit log without a secret, and changes the ETag', async () => {
+  it('is audited without the secret, and changes the ETag', async () => {
     const { id, etag } = await app.tokenFor({ scopes: ['read'] });
     const { token, oldSecretUntil } = await rotate(id);
     const events = await app.admin.get('/v1/audit/events?kind=token.rotated').expect(200);
@@ -54,7 +54,7 @@ onEachDatabase('the rotation of a token', (start) => {
     await app.admin.delete(`/v1/tokens/${id}`).set('If-Match', etag).expect(412);
   });
 
-  it('is refused for the token of the environment, for one that may do more, and for an overlap without end', async () => {
+  it('is refused for the environment’s token, a token with more scopes, or an excessive overlap', async () => {
     const tokens = (await app.admin.get('/v1/tokens').expect(200)).body as { items: { id: string; origin: string }[] };
     const boot = tokens.items.find(({ origin }) => origin === 'boot')?.id ?? '';
     const refused = await app.admin.post(`/v1/tokens/${boot}/rotate`).send({}).expect(409);
@@ -88,7 +88,7 @@ describe('a stream of events', () => {
     }
   };
 
-  it('ends within a second when its token is revoked, though the job goes on (invariant 27)', async () => {
+  it('ends within a second when its token is revoked, although the job continues (invariant 27)', async () => {
     const ms = await ended((app, { id, etag }) =>
       app.admin.delete(`/v1/tokens/${id}`).set('If-Match', etag).expect(204),
     );

@@ -1,19 +1,19 @@
 import type { HeldScope, Things } from './world.ts';
 
-/** Who may use a route, and what comes of it: one for each route that the OpenAPI document has. */
+/** Who may use a route, and the expected result. There is one for each route in the OpenAPI document. */
 export interface Row {
-  /** The scope that opens it; `open` to everybody, `agent` for the agents on nodes alone. */
+  /** The required scope; `open` for public routes, `agent` for node agents only. */
   readonly needs: HeldScope | 'open' | 'agent';
-  /** It answers without a token as well, and says less. */
+  /** It also answers without a token, with less detail. */
   readonly alsoWithout?: true;
-  /** Its path about these things. */
+  /** Its path for these resources. */
   readonly at: (things: Things) => string;
   readonly body?: (own: Things) => object;
-  /** Bodies that name things of somebody; sent to the path of one's own. */
+  /** Bodies that refer to a customer's resources; sent to the caller's own path. */
   readonly naming?: (own: Things, named: Things) => readonly object[];
-  /** What a customer's token gets, whose scope opens the route, for what is its own. */
+  /** What a customer's token with the required scope gets for its own resources. */
   readonly own: number;
-  /** What the MSP's token gets for the same, where that is something else; null where it would change what others look at. */
+  /** What the MSP's token gets, if different; null if the request would affect other tests. */
   readonly msp?: number;
 }
 
@@ -80,7 +80,7 @@ const MONTHLY = {
   deliver: ['mail'],
 };
 
-/** They are no customer's, so there is one path for all. */
+/** They belong to no customer, so there is one path for all. */
 const NOBODY_REFUSED = '/v1/refused-subjects/01900000-0000-7000-8000-000000000000';
 
 const REST: Readonly<Record<string, Row>> = {
@@ -235,7 +235,7 @@ const REST: Readonly<Record<string, Row>> = {
 
   'get /v1/approvals': read('/v1/approvals'),
   'get /v1/approvals/{id}': read(({ approvalId }) => `/v1/approvals/${approvalId}`),
-  // Whoever asked for it here is gone.
+  // Its requester no longer has access.
   'post /v1/approvals/{id}/approve': operate(({ approvalId }) => `/v1/approvals/${approvalId}/approve`, { own: 409 }),
   'post /v1/approvals/{id}/reject': operate(({ approvalId }) => `/v1/approvals/${approvalId}/reject`, {
     body: () => ({ reason: 'not now' }),
@@ -341,7 +341,7 @@ const REST: Readonly<Record<string, Row>> = {
   'get /v1/audit/export': read('/v1/audit/export?format=ndjson'),
 };
 
-/** Where a customer is named by a parameter alone. */
+/** For routes that name a customer only in a parameter. */
 function whosePolicy({ customerId }: Things): string {
   return `/v1/renewal-policies/client?customerId=${customerId}`;
 }
@@ -349,7 +349,7 @@ function whoseRule({ customerId }: Things): string {
   return `/v1/alert-rules/vote_absent?customerId=${customerId}`;
 }
 
-/** The same routes lie below each kind of target of notices. */
+/** Every kind of notification target has the same routes. */
 function targetRoutes(kind: string, idOf: Row['at'], deliveryOf: Row['at']): Record<string, Row> {
   const at = (things: Things) => `/v1/${kind}/${idOf(things)}`;
   const delivery = (things: Things) => `${at(things)}/deliveries/${deliveryOf(things)}`;
@@ -365,5 +365,5 @@ function targetRoutes(kind: string, idOf: Row['at'], deliveryOf: Row['at']): Rec
   };
 }
 
-/** Reports are for people outside: their routes are opened by `report` alone. */
+/** Reports are for outsiders, so their routes need only the scope `report`. */
 export const ROUTES: Readonly<Record<string, Row>> = REST;

@@ -5,7 +5,7 @@ import { startApp } from '../app.ts';
 import { startWorld, type World } from './world.ts';
 
 const POLICIES = readFileSync(new URL('../../../migrations/row-level-security.sql', import.meta.url), 'utf8');
-/** Of these a customer has nothing, whatever their columns are called. */
+/** These hold no customer data, whatever their columns are called. */
 const CHILDREN = ['job_steps', 'job_events', 'deliveries'];
 
 describe('row-level security on PostgreSQL', () => {
@@ -25,7 +25,7 @@ describe('row-level security on PostgreSQL', () => {
       await server.stop();
     });
 
-    /** Asks as a member of the role does, for one customer or for nobody. */
+    /** Queries as a member of the role, for one customer or for none. */
     const asCustomer = <T>(customerId: string | null, statement: string): Promise<T[]> =>
       world.database.write(async (tx) => {
         await tx.manager.query('SET LOCAL ROLE umpire_customer');
@@ -53,7 +53,7 @@ describe('row-level security on PostgreSQL', () => {
       expect(customers).toEqual([{ id: world.ours.customerId }]);
     });
 
-    it('reads what belongs to its things, and not what belongs to another’s', async () => {
+    it('reads the child rows of its own resources, but not those of another customer', async () => {
       for (const table of CHILDREN) {
         const [all, own] = [
           await world.database.read.manager.query<object[]>(`SELECT * FROM ${table}`),
@@ -64,14 +64,14 @@ describe('row-level security on PostgreSQL', () => {
       }
     });
 
-    it('a session that names nobody, or somebody with a trick, reads nothing', async () => {
+    it('a session with no customer or a crafted one reads nothing', async () => {
       for (const customerId of [null, '', '%', 'null']) {
         for (const table of ['customers', ...(await owned())])
           expect([table, await asCustomer(customerId, `SELECT * FROM ${table}`)]).toEqual([table, []]);
       }
     });
 
-    it('may change nothing, and reads no table that is the MSP’s own', async () => {
+    it('cannot write, and cannot read the MSP’s own tables', async () => {
       const { customerId } = world.ours;
       await expect(asCustomer(customerId, 'DELETE FROM clusters')).rejects.toThrow(/permission denied/);
       await expect(asCustomer(customerId, "UPDATE customers SET name = 'x'")).rejects.toThrow(/permission denied/);
@@ -79,7 +79,7 @@ describe('row-level security on PostgreSQL', () => {
         await expect(asCustomer(customerId, `SELECT * FROM ${table}`)).rejects.toThrow(/permission denied/);
     });
 
-    it('binds the service itself in nothing', async () => {
+    it('does not restrict the service itself', async () => {
       const { body } = await world.admin.get('/v1/clusters').expect(200);
       expect((body as { items: object[] }).items).toHaveLength(2);
     });

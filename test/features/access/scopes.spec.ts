@@ -10,7 +10,7 @@ import { OpenToAll, Requires } from '../../../src/platform/http/requires.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { startApp, type IssuedToken, type TestApp } from '../app.ts';
 
-/** Which scope opens what, as a person would write it on a wall. */
+/** What each scope permits, spelled out. */
 const WALL: Record<TokenScope, readonly TokenScope[]> = {
   admin: ['read', 'operate', 'admin', 'report'],
   operate: ['read', 'operate'],
@@ -18,7 +18,7 @@ const WALL: Record<TokenScope, readonly TokenScope[]> = {
   report: ['report'],
 };
 
-describe('what a scope opens', () => {
+describe('what a scope permits', () => {
   const pairs = TOKEN_SCOPES.flatMap((has) =>
     TOKEN_SCOPES.map((needed) => ({ has, needed, open: WALL[has].includes(needed) })),
   );
@@ -27,13 +27,13 @@ describe('what a scope opens', () => {
     expect(mayDo([has], needed)).toBe(open);
   });
 
-  it('several scopes open what any of them opens, and none opens nothing', () => {
+  it('several scopes permit what any of them does, and no scope permits nothing', () => {
     expect(mayDo(['report', 'operate'], 'read')).toBe(true);
     expect(mayDo(['report', 'read'], 'operate')).toBe(false);
     expect(TOKEN_SCOPES.some((needed) => mayDo([], needed))).toBe(false);
   });
 
-  it('nobody hands on what they lack', () => {
+  it('a token cannot grant scopes that it lacks', () => {
     expect(cannotGrant(['admin'], TOKEN_SCOPES)).toEqual([]);
     expect(cannotGrant(['operate'], ['read', 'operate', 'report', 'admin'])).toEqual(['report', 'admin']);
   });
@@ -55,7 +55,7 @@ class Routes {
   }
 }
 
-describe('the guard before every route', () => {
+describe('the guard on every route', () => {
   const reach = (route: keyof Routes, scopes: readonly TokenScope[]): Promise<boolean> => {
     const request = { header: () => 'Bearer x', socket: {} };
     const context = {
@@ -72,7 +72,7 @@ describe('the guard before every route', () => {
     } as unknown as RateLimits).canActivate(context);
   };
 
-  it('lets a token with the scope pass, and anybody where that was said', async () => {
+  it('admits a token with the scope, and anyone on a public route', async () => {
     await expect(reach('guarded', ['operate'])).resolves.toBe(true);
     await expect(reach('open', [])).resolves.toBe(true);
   });
@@ -81,7 +81,7 @@ describe('the guard before every route', () => {
     await expect(reach('guarded', ['read'])).rejects.toMatchObject({ reason: 'forbidden', code: 'missing_scope' });
   });
 
-  it('lets nobody into a route that says for nobody that it is theirs, not even an admin', async () => {
+  it('refuses even an admin on a route that declares no scope', async () => {
     await expect(reach('forgotten', ['admin'])).rejects.toMatchObject({ reason: 'forbidden' });
   });
 });
@@ -100,7 +100,7 @@ describe('over HTTP', () => {
   });
   afterAll(() => app.close());
 
-  it('reading needs read, which operate brings along and report does not', async () => {
+  it('reading needs read, which operate includes and report does not', async () => {
     await read.agent.get('/v1/customers').expect(200);
     await operate.agent.get('/v1/customers').expect(200);
     const refused = await report.agent.get('/v1/customers').expect(403);
@@ -122,7 +122,7 @@ describe('over HTTP', () => {
     }
   });
 
-  it('a scope is asked for before the body is looked at', async () => {
+  it('the scope is checked before the body', async () => {
     await read.agent.post('/v1/customers').send({ nonsense: true }).expect(403);
   });
 });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { Access1764000020000 } from '../../../migrations/1764000020000-access.ts';
 import { MIGRATIONS } from '../../../migrations/migrations.ts';
 
-it('tokens of before anybody noted who made them come from the first admin token', async () => {
+it('tokens created before lineage was recorded descend from the first admin token', async () => {
   const before = MIGRATIONS.slice(0, MIGRATIONS.indexOf(Access1764000020000));
   const source = new DataSource({ type: 'better-sqlite3', database: ':memory:', migrations: before });
   await source.initialize();

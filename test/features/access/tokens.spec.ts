@@ -13,7 +13,7 @@ onEachDatabase('tokens', (start) => {
 
   const issue = (body: object) => app.admin.post('/v1/tokens').send({ name: 'n', ...body });
 
-  it('a token is told once, and opens what it was made for', async () => {
+  it('a token is shown once, and grants its scopes', async () => {
     const { id, token, agent } = await app.tokenFor({ scopes: ['read'] });
     expect(token).toMatch(new RegExp(`^ump_${id}_[0-9a-f]{64}$`));
     await agent.get('/v1/customers').expect(200);
@@ -49,7 +49,7 @@ onEachDatabase('tokens', (start) => {
     }
   });
 
-  it('the scheme’s name may be in any case', async () => {
+  it('the scheme name is case-insensitive', async () => {
     const { token } = await app.tokenFor({ scopes: ['read'] });
     await app.nobody.get('/v1/customers').set('Authorization', `bearer ${token}`).expect(200);
   });
@@ -65,7 +65,7 @@ onEachDatabase('tokens', (start) => {
     await app.admin.delete(`/v1/tokens/${id}`).set('If-Match', etag).expect(404);
   });
 
-  it('a token ends at its hour, to the millisecond', async () => {
+  it('a token expires on time, to the millisecond', async () => {
     const expiresAt = new Date(app.clock.now() + 5 * MINUTE_MS).toISOString();
     const { agent } = await app.tokenFor({ scopes: ['read'], expiresAt });
     app.clock.advance(5 * MINUTE_MS - 1);
@@ -74,13 +74,13 @@ onEachDatabase('tokens', (start) => {
     expect((await agent.get('/v1/customers').expect(401)).body).toMatchObject({ code: 'token_expired' });
   });
 
-  it('a token that would have ended already is not made', async () => {
+  it('a token cannot be created with an expiry in the past', async () => {
     const expiresAt = new Date(app.clock.now()).toISOString();
     const refused = await issue({ scopes: ['read'], expiresAt }).expect(400);
     expect(refused.body).toMatchObject({ findings: [{ subject: 'expiresAt' }] });
   });
 
-  it('its last use is known to the minute, and noting it changes no ETag', async () => {
+  it('its last use is recorded to the minute, without changing its ETag', async () => {
     const { id, agent, etag } = await app.tokenFor({ scopes: ['read'] });
     const lastUsedAt = async () =>
       ((await app.admin.get(`/v1/tokens/${id}`)).body as { lastUsedAt: string }).lastUsedAt;
@@ -108,11 +108,11 @@ onEachDatabase('tokens', (start) => {
     await issue(body).expect(400);
   });
 
-  it('for a customer that is not there is refused', async () => {
+  it('a token for an unknown customer is refused', async () => {
     await issue({ scopes: ['read'], customerId: '01900000-0000-7000-8000-000000000000' }).expect(404);
   });
 
-  it('making and ending one stand in the audit log, with who did it and under which request', async () => {
+  it('creation and revocation are audited with the actor and the request id', async () => {
     const asked = app.admin
       .post('/v1/tokens')
       .set('X-Request-Id', 'making-1')

@@ -17,7 +17,7 @@ import type { TestApp } from '../app.ts';
 import { putState, putTransition, takeForOnboarded } from '../vote-rows.ts';
 
 interface Whose {
-  /** The customer's name in lower case: it stands in whatever is its own, so that it is found where it should not be. */
+  /** The customer's name in lower case. All its resources contain it, so that leaks can be found. */
   readonly low: string;
   readonly customerId: string;
   readonly clusterId: string;
@@ -27,7 +27,7 @@ interface Whose {
   readonly recipientId: string;
 }
 
-/** What comes about by the service's own work. */
+/** Resources that the service creates in the background. */
 export interface OwnRows {
   readonly nodeId: string;
   readonly jobId: string;
@@ -41,7 +41,7 @@ export interface OwnRows {
   readonly reportId: string;
 }
 
-/** Writes down what the service itself would have: jobs, certificates, alerts and so on. */
+/** Inserts the rows that the service would create: jobs, certificates, alerts and so on. */
 export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> => {
   const { low } = whose;
   const finding = error('node_offline', `${low}-1`, `A node of ${low} is away.`);
@@ -91,7 +91,7 @@ const putJob = async (tx: Transaction, { clock }: TestApp, whose: Whose, { jobId
     instanceId: null,
     options: {},
     askedBy: null,
-    // Ended for good: one that is taken up again would answer what follows by how far it has come.
+    // In a final state: a resumed one would make later answers depend on its progress.
     state: 'undone',
     direction: 'forward',
     plan: { steps: [], findings: [], quorum: null },
@@ -141,7 +141,7 @@ const putJob = async (tx: Transaction, { clock }: TestApp, whose: Whose, { jobId
       ...command,
       ...digests,
       durationMs: 5,
-      // An arbiter names everybody that it serves.
+      // An arbiter lists all its clients.
       stdout: 'Cluster "aurora-cluster":\nCluster "borealis-cluster":\n',
     },
   );

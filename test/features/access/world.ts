@@ -16,7 +16,7 @@ import type { Start } from '../each-database.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
 import { putRowsOf, type OwnRows } from './world-rows.ts';
 
-/** One of everything that a customer can have, by what the path of its route needs. */
+/** One of each resource that a customer can own, as identified in the route's path. */
 export interface Things extends OwnRows {
   readonly name: string;
   readonly customerId: string;
@@ -32,20 +32,20 @@ export interface Things extends OwnRows {
   readonly recipientId: string;
   readonly arbiterId: string;
   readonly reportScheduleId: string;
-  /** Of the audit log, about this customer. */
+  /** An audit event about this customer. */
   readonly eventId: string;
 }
 
 export const SCOPES = ['read', 'operate', 'admin', 'report'] as const;
 export type HeldScope = (typeof SCOPES)[number];
 
-/** A service with two customers that each have one of everything, on one arbiter of the MSP's. */
+/** A service with two customers that each own one of every resource, on a shared arbiter. */
 export interface World extends TestApp {
   readonly ours: Things;
   readonly theirs: Things;
-  /** Ids like those of `theirs`, of which nothing is there. */
+  /** Ids like those of `theirs` that do not exist. */
   readonly absent: Things;
-  /** Bearers of the first customer's tokens, and of the MSP's own. */
+  /** Clients with the first customer's tokens, and with the MSP's. */
   readonly customers: Readonly<Record<HeldScope, Agent>>;
   readonly msp: Readonly<Record<HeldScope, Agent>>;
   /** The agent on a node of the first customer. */
@@ -55,7 +55,7 @@ export interface World extends TestApp {
 const SMTP = { host: '127.0.0.1', port: 9, isTls: false, login: null, from: 'umpire@example.net' };
 
 export const startWorld = async (start: Start): Promise<World> => {
-  // Nobody looks at hosts, and nothing goes on by itself: what changes was changed by a request.
+  // No polling and no background work, so only requests change anything.
   vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
   vi.spyOn(WatchAlerts.prototype, 'onApplicationBootstrap').mockReturnValue();
   vi.spyOn(WatchCertificates.prototype, 'onApplicationBootstrap').mockReturnValue();

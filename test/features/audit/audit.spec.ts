@@ -39,7 +39,7 @@ onEachDatabase('the audit log', (start) => {
     });
   });
 
-  it('has none for what was refused or only looked at', async () => {
+  it('has no event for refusals or reads', async () => {
     const before = await events();
     await app.admin.post('/v1/customers').send({ nmae: 'X' }).expect(400);
     await app.admin.get('/v1/customers').expect(200);
@@ -47,14 +47,14 @@ onEachDatabase('the audit log', (start) => {
     expect(await events()).toEqual(before);
   });
 
-  it('outlives what it tells of', async () => {
+  it('outlives the resources it describes', async () => {
     const id = await app.customer('Short-lived');
     await app.admin.delete(`/v1/customers/${id}`).set('If-Match', '"1"').expect(204);
     const kinds = (await events(`&customerId=${id}`)).map(({ kind }) => kind).sort();
     expect(kinds).toEqual(['customer.created', 'customer.deleted']);
   });
 
-  it('is searched by kind, customer and time', async () => {
+  it('can be filtered by kind, customer and time', async () => {
     const id = await app.customer('Searched');
     app.clock.advance(DAY_MS);
     const nextDay = iso();
@@ -67,7 +67,7 @@ onEachDatabase('the audit log', (start) => {
     expect(await events(`${mine}&from=2027-11-22T10:00:00Z`)).toEqual([]);
   });
 
-  it('refuses kinds that are none and times without a zone', async () => {
+  it('refuses unknown kinds and times without a zone', async () => {
     await app.admin.get('/v1/audit/events?kind=customer.exploded').expect(400);
     await app.admin.get('/v1/audit/events?from=2026-11-22').expect(400);
     expect((await app.admin.get('/v1/audit/events?form=x').expect(400)).body).toMatchObject({ code: 'unknown_field' });

@@ -63,7 +63,7 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
   const look = () => app.umpire.app.get(KeepCheckpoints).run();
   const root = async () => (await recomputed(app.database.read.manager)).root;
 
-  it('are signed notes over all events on record, which OpenSSL and our own reader find good', async () => {
+  it('are signed notes over all events, verified by both OpenSSL and our own reader', async () => {
     await record(3);
     const { origin, vkey, publicKey } = await key();
     const checkpoint = await get<Kept>('/v1/audit/checkpoint');
@@ -77,14 +77,14 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
     expect(verifier && read && isSignedBy(read, verifier, verifyEd25519)).toBe(true);
   });
 
-  it('come as the bare note to whoever asks for text', async () => {
+  it('are returned as the bare note for text/plain', async () => {
     const { text } = await get<Kept>('/v1/audit/checkpoint');
     const answer = await app.admin.get('/v1/audit/checkpoint').set('Accept', 'text/plain').buffer(true).expect(200);
     expect(answer.headers['content-type']).toBe('text/plain; charset=utf-8');
     expect(Buffer.isBuffer(answer.body) ? answer.body.toString() : answer.text).toBe(text);
   });
 
-  it('are kept after so many events, and after an hour in which there was any, never twice', async () => {
+  it('are stored once, after the configured number of events or after an hour with any event', async () => {
     await look();
     expect(await kept()).toEqual([]);
     await record(100);
@@ -104,7 +104,7 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
     expect(await kept()).toHaveLength(2);
   });
 
-  it('are written into their directory, whole', async () => {
+  it('are written to their directory in full', async () => {
     const files = readdirSync(directory);
     expect(files).toEqual((await kept()).map(({ size }) => `checkpoint-${String(size).padStart(12, '0')}.txt`).sort());
     const texts = files.map((file) => readFileSync(join(directory, file), 'utf8'));
@@ -133,7 +133,7 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
     expect(Number(row?.open)).toBe(0);
   });
 
-  it('are proven to follow from one another, at any sizes', async () => {
+  it('have consistency proofs between any two sizes', async () => {
     const { vkey } = await key();
     const { size: most } = await get<Kept>('/v1/audit/checkpoint');
     for (const [from, to] of [
@@ -160,7 +160,7 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
       await app.admin.get(`/v1/audit/proofs/consistency?${wrong}`).expect(400);
   });
 
-  it('prove each event that a token may see, and tell it nothing of others', async () => {
+  it('prove each event that a token may see, and reveal nothing about others', async () => {
     const [mine, foreign] = [await app.customer('Mine'), await app.customer('Foreign')];
     const { agent } = await app.tokenFor({ scopes: ['read'], customerId: mine });
     const idOf = async (customerId: string) =>
@@ -179,7 +179,7 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
     await agent.get('/v1/audit/checkpoints').expect(200);
   });
 
-  it('have one key for good, which also signs other things, but nothing that begins as a checkpoint', async () => {
+  it('have one permanent key, which also signs other data unless it starts like a checkpoint', async () => {
     const checkpoints = app.umpire.app.get(AuditCheckpoints);
     const { publicKey, signature } = await checkpoints.sign(Buffer.from('a report'));
     expect(publicKey).toBe((await key()).publicKey);
@@ -188,7 +188,7 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
     await expect(checkpoints.sign(Buffer.from(`${origin}\n9\n`))).rejects.toThrow(/begin like a checkpoint/);
   });
 
-  it('are refused where the log is not what was signed: a row changed, or the newest cut off', async () => {
+  it('are refused if the signed log was modified or truncated', async () => {
     const { size: before } = await get<Kept>('/v1/audit/checkpoint');
     const hash = "UPDATE audit_events SET leaf_hash = 'AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=' WHERE seq = 5";
     const [row] = await app.database.read.manager.query<{ leaf_hash: string }[]>(

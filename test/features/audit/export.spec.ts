@@ -47,7 +47,7 @@ onEachDatabase('an export of the audit log', (start) => {
       .split('\n')
       .map((line) => JSON.parse(line) as Record<string, unknown>);
 
-  it('has every event to the byte, verifies with ours, and with a script that uses none of our code', async () => {
+  it('has every event byte for byte, and passes our verifier and an independent script', async () => {
     const bytes = await exported(app.admin, 'format=ndjson');
     const lines = linesOf(bytes);
     const stored = await storedEvents(app.database.read.manager);
@@ -63,7 +63,7 @@ onEachDatabase('an export of the audit log', (start) => {
     expect([...stdout.split('\n'), stderr, status]).toEqual([good, unproven, '', '', 0]);
   });
 
-  it('shows a customer what is theirs, and of others nothing but hashes, and verifies all the same', async () => {
+  it('shows a customer its own events and only hashes of others, and still verifies', async () => {
     const { agent } = await app.tokenFor({ scopes: ['read'], customerId: mine });
     const bytes = await exported(agent, 'format=ndjson');
     const text = bytes.toString('utf8');
@@ -82,7 +82,7 @@ onEachDatabase('an export of the audit log', (start) => {
       expect((await exported(agent, `format=${format}`)).toString()).not.toContain(other);
   });
 
-  it('reads no rows but those that it may show', async () => {
+  it('reads only the rows that it may show', async () => {
     const audit = app.umpire.app.get(AuditStore);
     const { agent } = await app.tokenFor({ scopes: ['read'], customerId: mine });
     const between = vi.spyOn(audit, 'between');
@@ -94,7 +94,7 @@ onEachDatabase('an export of the audit log', (start) => {
     expect(new Set(owners)).toEqual(new Set([mine]));
   });
 
-  it('of a time or a customer verifies as well', async () => {
+  it('also verifies when filtered by time or customer', async () => {
     const [, , , at = 0] = (await storedEvents(app.database.read.manager)).map((event) => Number(event.at));
     const to = encodeURIComponent(new Date(at).toISOString());
     for (const query of [`to=${to}`, `from=${to}&customerId=${mine}`, `from=2030-01-01T00:00:00Z`]) {
@@ -104,7 +104,7 @@ onEachDatabase('an export of the audit log', (start) => {
     }
   });
 
-  it('is held against checkpoints that were kept elsewhere: older ones, and one that it does not reach', async () => {
+  it('is checked against external checkpoints, both older and newer than itself', async () => {
     const { items } = (await app.admin.get('/v1/audit/checkpoints').expect(200)).body as { items: { text: string }[] };
     const files = items.map(({ text }, index) => put(`checkpoint-${index}`, text));
     const given = files.flatMap((file) => ['--checkpoint', file]);
@@ -128,7 +128,7 @@ onEachDatabase('an export of the audit log', (start) => {
     expect(python(hidden, odd)).toMatchObject({ status: 2 });
   });
 
-  it('tells two logs from one where two checkpoints over as many events differ, also where it hides them', async () => {
+  it('detects a fork from two different checkpoints of one size, even among hidden events', async () => {
     const text = async (size: number) =>
       (
         (await app.admin.get(`/v1/audit/proofs/consistency?from=1&to=${size}`).expect(200)).body as {
@@ -136,7 +136,7 @@ onEachDatabase('an export of the audit log', (start) => {
         }
       ).checkpoint;
     const one = put('one', await text(77));
-    // What a log that was rewritten, or led twice, would have signed.
+    // What a rewritten or forked log would have signed.
     const [origin = '', size = ''] = (await text(77)).split('\n');
     const body = checkpointBody({ origin, size: Number(size), rootHash: base64(sha256Bytes(Buffer.from('another'))) });
     const { signature, verifier } = await app.umpire.app.get(LogKey).sign(Buffer.from(body));
@@ -153,7 +153,7 @@ onEachDatabase('an export of the audit log', (start) => {
     }
   });
 
-  it('cannot be checked without its key, and says so by another exit code', async () => {
+  it('cannot be checked without its key, which has its own exit code', async () => {
     const file = put('any.ndjson', await exported(app.admin, 'format=ndjson'));
     for (const args of [
       [file],
@@ -166,7 +166,7 @@ onEachDatabase('an export of the audit log', (start) => {
     expect(spawnSync('python3', [PYTHON, file, 'x'])).toMatchObject({ status: 2 });
   });
 
-  it('as CSV has no field that a spreadsheet would calculate, and a line for each event', async () => {
+  it('as CSV has one line per event and no spreadsheet formula', async () => {
     const text = (await exported(app.admin, 'format=csv')).toString('utf8');
     const records = text.split('\r\n').slice(0, -1);
     expect(records).toHaveLength(1 + (await storedEvents(app.database.read.manager)).length);
@@ -179,7 +179,7 @@ onEachDatabase('an export of the audit log', (start) => {
     expect(text).not.toMatch(/[\u0000-\u0009\u000b\u000c\u000e-\u001f\u007f-\u009f\u2028\u2029\u202e]/u);
   });
 
-  it('as CEF has one line for each event, with nothing in it that ends a field', async () => {
+  it('as CEF has one line per event and no unescaped separator', async () => {
     const text = (await exported(app.admin, 'format=cef')).toString('utf8');
     const lines = text.split('\n').slice(0, -1);
     expect(lines).toHaveLength((await storedEvents(app.database.read.manager)).length);

@@ -5,7 +5,7 @@ import type { AuditEvent } from '../../../src/audit/rules/event.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import type { TestApp } from '../app.ts';
 
-/** Texts that no format may stumble over. */
+/** Texts that every format must handle. */
 export const HOSTILE_TEXTS = [
   ...[
     '=HYPERLINK("http://evil/")',
@@ -34,7 +34,7 @@ const actors: readonly Actor[] = [
   },
 ];
 
-/** Writes so many events of these customers (null: the MSP's own) by turns, with a kept checkpoint after each part. */
+/** Writes events for these customers in turn (null: the MSP), and stores a checkpoint after each batch. */
 export const fillLog = async (
   app: TestApp,
   customers: readonly (string | null)[],
@@ -58,7 +58,7 @@ export const fillLog = async (
   }
 };
 
-/** The whole of an answer as bytes. */
+/** The complete answer as bytes. */
 export const exported = async (agent: TestApp['admin'], query: string): Promise<Buffer> => {
   const answer = await agent
     .get(`/v1/audit/export?${query}`)

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** Whether OpenSSL, which knows nothing of notes, finds the signature of a checkpoint good. */
+/** Whether OpenSSL, which knows nothing about notes, accepts the signature of a checkpoint. */
 export const opensslVerifies = (publicKeyPem: string, note: string): boolean => {
   const folder = mkdtempSync(join(tmpdir(), 'umpire-note-'));
   try {

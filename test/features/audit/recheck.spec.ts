@@ -9,10 +9,10 @@ import { onEachDatabase } from '../each-database.ts';
 import { fillLog } from './filled-log.ts';
 import type { StoredEvent } from './recomputed.ts';
 
-/** Three pieces, the last of them not whole. */
+/** Three parts, the last one incomplete. */
 const EVENTS = 600;
 
-onEachDatabase('the audit log is held against its hashes while the service runs', (start) => {
+onEachDatabase('the running service checks the audit log against its hashes', (start) => {
   let app: TestApp;
   beforeAll(async () => {
     app = await start();
@@ -27,7 +27,7 @@ onEachDatabase('the audit log is held against its hashes while the service runs'
     const [row] = await app.database.read.manager.query<{ value: string | number | null }[]>(select);
     return row === undefined || row.value === null ? 'NULL' : `'${String(row.value).replaceAll("'", "''")}'`;
   };
-  /** Goes once around the log. */
+  /** Makes one full pass over the log. */
   const day = async (): Promise<void> => {
     for (let piece = 0; piece < 3; piece += 1) {
       app.clock.advance(DAY_MS / 3);
@@ -35,7 +35,7 @@ onEachDatabase('the audit log is held against its hashes while the service runs'
     }
   };
 
-  it('and is well as it is, around and around', async () => {
+  it('and accepts an intact log on every pass', async () => {
     for (let days = 0; days < 3; days += 1) await day();
     await app.admin.get('/v1/audit/checkpoint').expect(200);
   });
@@ -52,23 +52,20 @@ onEachDatabase('the audit log is held against its hashes while the service runs'
       'size < 500',
       /its first \d+ events do not match its checkpoint/,
     ],
-  ])(
-    'so that %s that was changed is found within a day, and nothing is signed until it is put back',
-    async (...one) => {
-      const [, column, table, row, why] = one;
-      const before = await value(column, `${table} WHERE ${row}`);
-      await sql(`UPDATE ${table} SET ${column} = '1' WHERE ${row}`);
-      await expect(day()).rejects.toThrow(why);
-      await expect(beat()).rejects.toThrow(why);
-      const refused = await app.admin.get('/v1/audit/checkpoint').expect(409);
-      expect(refused.body).toMatchObject({ code: 'audit_log_damaged', detail: expect.stringMatching(why) as string });
-      await sql(`UPDATE ${table} SET ${column} = ${before} WHERE ${row}`);
-      await beat();
-      await app.admin.get('/v1/audit/checkpoint').expect(200);
-    },
-  );
+  ])('so a change to %s is found within a day, and nothing is signed until it is restored', async (...one) => {
+    const [, column, table, row, why] = one;
+    const before = await value(column, `${table} WHERE ${row}`);
+    await sql(`UPDATE ${table} SET ${column} = '1' WHERE ${row}`);
+    await expect(day()).rejects.toThrow(why);
+    await expect(beat()).rejects.toThrow(why);
+    const refused = await app.admin.get('/v1/audit/checkpoint').expect(409);
+    expect(refused.body).toMatchObject({ code: 'audit_log_damaged', detail: expect.stringMatching(why) as string });
+    await sql(`UPDATE ${table} SET ${column} = ${before} WHERE ${row}`);
+    await beat();
+    await app.admin.get('/v1/audit/checkpoint').expect(200);
+  });
 
-  it('also where an event was changed together with its own hash', async () => {
+  it('even if an event was changed together with its hash', async () => {
     const row = async () => {
       const [event] = await app.database.read.manager.query<StoredEvent[]>('SELECT * FROM audit_events WHERE seq = 5');
       if (!event) throw new Error('there is no such event');

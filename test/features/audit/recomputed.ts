@@ -20,7 +20,7 @@ export interface StoredEvent {
 export const storedEvents = (source: DataSource | EntityManager): Promise<StoredEvent[]> =>
   source.query('SELECT * FROM audit_events ORDER BY seq');
 
-/** The tree made anew from nothing but what the rows say; each hash on record is held against it on the way. */
+/** Rebuilds the tree from the rows alone, and checks each stored hash against it. */
 export const recomputed = async (source: DataSource | EntityManager) => {
   const events = await storedEvents(source);
   const tree = new GrowingTree(sha256Bytes);
@@ -39,7 +39,7 @@ export const recomputed = async (source: DataSource | EntityManager) => {
   return { size: tree.size, root: base64(tree.root), tiers: tiersOver(hashes), wrong };
 };
 
-/** The heads over each 256 leaves, and over each 256 of those. */
+/** The root hashes of each 256 leaves, and of each 256 of those. */
 const tiersOver = (leaves: readonly Uint8Array[]): Map<string, string> => {
   const tiers = new Map<string, string>();
   let below = leaves;

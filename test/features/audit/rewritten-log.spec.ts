@@ -12,7 +12,7 @@ import { onEachDatabase } from '../each-database.ts';
 import { fillLog } from './filled-log.ts';
 import { recomputed, storedEvents } from './recomputed.ts';
 
-onEachDatabase('an audit log that was rewritten whole, without the rows of its checkpoints', (start) => {
+onEachDatabase('a completely rewritten audit log whose checkpoint rows were deleted', (start) => {
   const folder = mkdtempSync(join(tmpdir(), 'umpire-rewritten-'));
   const outside = join(folder, 'outside');
   let app: TestApp;
@@ -25,12 +25,12 @@ onEachDatabase('an audit log that was rewritten whole, without the rows of its c
     rmSync(folder, { recursive: true });
   });
 
-  /** All at once: the service looks each second. */
+  /** All at once, because the service checks every second. */
   const sql = (...statements: readonly string[]) =>
     app.database.write(async (tx) => {
       for (const statement of statements) await tx.manager.query(statement);
     });
-  /** As somebody does it who can write the database and nothing else: every hash is that of what stands there now. */
+  /** Like an attacker who can only write the database: every hash matches the new content. */
   const rewrite = () =>
     app.database.write(async ({ manager }) => {
       await manager.query('DELETE FROM audit_checkpoints');
@@ -56,7 +56,7 @@ onEachDatabase('an audit log that was rewritten whole, without the rows of its c
       detail: expect.stringContaining(why) as string,
     });
 
-  it('is not signed, and told, by the service that it was rewritten under', async () => {
+  it('is reported, and not signed, by the running service', async () => {
     const files = readdirSync(outside);
     expect(files).toHaveLength(1);
     await rewrite();
@@ -65,7 +65,7 @@ onEachDatabase('an audit log that was rewritten whole, without the rows of its c
     expect(readdirSync(outside)).toEqual(files);
   });
 
-  it('nor by one that starts on it, which tells so by itself', async () => {
+  it('is reported, and not signed, by a service that starts on it', async () => {
     await restart(outside);
     const told: string[] = [];
     app.umpire.app.get(KeepCheckpoints).onDamaged((_, detail) => {
@@ -80,7 +80,7 @@ onEachDatabase('an audit log that was rewritten whole, without the rows of its c
     expect((await app.admin.get('/v1/audit/checkpoints').expect(200)).body).toMatchObject({ items: [] });
   });
 
-  it('nor with another key, where that of the log was deleted too', async () => {
+  it('is not signed with a new key if the log’s key was deleted too', async () => {
     const [key] = await app.database.read.manager.query<Record<string, string>[]>('SELECT * FROM audit_log_key');
     await sql('DELETE FROM audit_log_key');
     await refused('checkpoint-000000000301.txt');
@@ -91,14 +91,14 @@ onEachDatabase('an audit log that was rewritten whole, without the rows of its c
     );
   });
 
-  it('nor while the directory cannot be read', async () => {
+  it('is not signed while the directory is unreadable', async () => {
     const file = join(folder, 'a-file');
     writeFileSync(file, '');
     await restart(file);
     expect((await checkpoint().expect(503)).body).toMatchObject({ code: 'audit_checkpoints_unreadable' });
   });
 
-  it('is a good log to whoever has nothing from outside, and says so; to others it is not', async () => {
+  it('verifies with a warning without external checkpoints, and fails with them', async () => {
     await restart(null);
     const { vkey } = (await app.admin.get('/v1/audit/key').expect(200)).body as { vkey: string };
     const { databaseUrl, dataDirectory } = app.config;
@@ -112,7 +112,7 @@ onEachDatabase('an audit log that was rewritten whole, without the rows of its c
     expect(await verify('--checkpoint', kept)).toEqual({ exitCode: 1, lines: [bad] });
   });
 
-  it('is not signed either, with no directory, by a process that signed what it was before', async () => {
+  it('is not signed by a process that signed the original, even without a directory', async () => {
     const { text } = (await checkpoint().expect(200)).body as { text: string };
     expect(text).not.toBe(readFileSync(join(outside, readdirSync(outside)[0] ?? ''), 'utf8'));
     const last = (await storedEvents(app.database.read.manager)).at(-1);

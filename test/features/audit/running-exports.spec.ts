@@ -7,7 +7,7 @@ import { ADMIN_TOKEN, type TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { fillLog } from './filled-log.ts';
 
-onEachDatabase('an export of the audit log that goes on for long', (start) => {
+onEachDatabase('a long-running export of the audit log', (start) => {
   let app: TestApp;
   let asked = 0;
   beforeAll(async () => {
@@ -15,7 +15,7 @@ onEachDatabase('an export of the audit log that goes on for long', (start) => {
     await fillLog(app, [null], [600]);
     const [audit, checkpoints] = [app.umpire.app.get(AuditStore), app.umpire.app.get(AuditCheckpoints)];
     const [between, current] = [audit.between.bind(audit), checkpoints.current.bind(checkpoints)];
-    // A log of five million events, of which the first are shown again and again.
+    // Simulates five million events by repeating the first ones.
     vi.spyOn(audit, 'between').mockImplementation((session, _, __, limit) => {
       asked += 1;
       return between(session, { kind: 'all' }, { from: 0, to: limit }, limit);
@@ -47,9 +47,9 @@ onEachDatabase('an export of the audit log that goes on for long', (start) => {
     return asked;
   };
 
-  it('waits for a slow reader, and ends when the reader goes away', async () => {
+  it('waits for a slow reader, and ends when the reader disconnects', async () => {
     const response = await begun(ADMIN_TOKEN);
-    // Nobody reads: what the sockets hold is all that is fetched of 10,000 pages.
+    // The client does not read, so of 10,000 pages only what fits the socket buffers is fetched.
     const unread = await settled();
     expect(unread).toBeLessThan(500);
     for (let chunks = 0; chunks < 200; chunks += 1) await new Promise((resolve) => response.once('data', resolve));
@@ -70,7 +70,7 @@ onEachDatabase('an export of the audit log that goes on for long', (start) => {
     expect(app.logged()).not.toContain('an export of the audit log');
   });
 
-  it('has at most three others of its customer beside it, and holds up no other customer', async () => {
+  it('is limited to four at once per customer, and does not block other customers', async () => {
     const [mine, other] = [await app.customer('Mine'), await app.customer('Other')];
     const [first, second] = [
       await app.tokenFor({ scopes: ['read'], customerId: mine }),

@@ -1,8 +1,8 @@
-/** Chance that comes the same each time: mulberry32. */
+/** A seeded random number generator: mulberry32. */
 export interface Chance {
-  /** A whole number from 0 up to but not `below`. */
+  /** An integer from 0 to `below`, exclusive. */
   below(below: number): number;
-  /** One of them. */
+  /** A random item. */
   of<T>(all: readonly T[]): T;
 }
 

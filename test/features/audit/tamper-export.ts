@@ -29,7 +29,7 @@ const indexOf = (lines: Lines, chance: Chance, fits: (line: string) => boolean):
   chance.of(lines.flatMap((line, index) => (fits(line) ? [index] : [])));
 const isCheckpoint = (line: string): boolean => readLine(line)?.kind === 'checkpoint';
 
-/** The event with another reason, under a leaf hash that fits. */
+/** The event with a different reason and a matching leaf hash. */
 const rewritten = (line: string): string => {
   const read = readLine(line);
   if (read?.kind !== 'event') throw new Error('no event');
@@ -38,7 +38,7 @@ const rewritten = (line: string): string => {
   return printLine({ ...read, leaf, leafHash: sha256Base64(hashedOf(leaf)) });
 };
 
-/** Every checkpoint made anew over what now stands, signed by a key of one's own under the same name. */
+/** Recomputes every checkpoint for the new content, and signs it with another key of the same name. */
 const resigned = (lines: Lines): string[] => {
   const tree = new GrowingTree(sha256Bytes);
   const { privateKeyPem, publicKey } = generateEd25519();
@@ -64,7 +64,7 @@ const KINDS: Readonly<
     bytes[at] = (before + 1 + chance.below(255)) % 256;
     const line = bytesOf(lines).subarray(0, at).toString('latin1').split('\n').length;
     const hit = lines[line - 1] ?? '';
-    // What is hidden is only known by its hash: it is the next checkpoint that does not fit.
+    // Hidden entries are only hashes, so the mismatch shows at the next checkpoint.
     const isHidden = readLine(hit)?.kind === 'hidden';
     return { bytes, line: isHidden ? null : line, entry: seqOf(hit) < 0 ? null : seqOf(hit) };
   },

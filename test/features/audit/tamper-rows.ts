@@ -12,7 +12,7 @@ export interface TamperedRows {
   readonly kind: string;
   /** The first entry that was tampered with. */
   readonly entry: number;
-  /** Whether the very entry must be named, and not a stretch around it. */
+  /** Whether the exact entry must be named, not just a range around it. */
   readonly isExact: boolean;
 }
 type Outcome = Omit<TamperedRows, 'kind'>;
@@ -26,13 +26,13 @@ const eventAt = (database: Database, seq: number): StoredEvent =>
 const eventsFrom = (database: Database, from: number, to: number): StoredEvent[] =>
   database.prepare('SELECT * FROM audit_events WHERE seq >= ? AND seq < ? ORDER BY seq').all(from, to) as StoredEvent[];
 
-/** Leaf hashes as they should be from this place on. */
+/** Recomputes the leaf hashes from this position on. */
 const rehash = (database: Database, from: number, to = sizeOf(database)): void => {
   const update = database.prepare('UPDATE audit_events SET leaf_hash = ? WHERE seq = ?');
   for (const event of eventsFrom(database, from, to)) update.run(sha256Base64(hashedOf(leafOf(event))), event.seq);
 };
 
-/** The hashes over 256 entries as they should be. */
+/** Recomputes the hashes over each 256 entries. */
 const renode = (database: Database): void => {
   database.exec('DELETE FROM audit_nodes');
   for (let position = 0; (position + 1) * 256 <= sizeOf(database); position += 1) {
@@ -48,7 +48,7 @@ const shift = (database: Database, from: number, by: number): void => {
   database.prepare('UPDATE audit_events SET seq = -1 - seq + ? WHERE seq < 0').run(by);
 };
 
-/** One character of a text is another. */
+/** Changes one character of a text. */
 const spoiled = (text: string, chance: Chance): string => {
   const at = chance.below(text.length);
   const other = String.fromCharCode(33 + ((text.charCodeAt(at) + 1 + chance.below(90)) % 93));

@@ -39,7 +39,7 @@ beforeAll(async () => {
   newestNote = text;
   const [key, newest] = [readVkey(sha256Bytes, vkey), readCheckpoint(text)];
   if (!key || !newest) throw new Error('the service gave no key, or no checkpoint');
-  // What an auditor has at home: the key, and the newest checkpoint.
+  // What an auditor keeps: the key and the newest checkpoint.
   options = { sha256: sha256Bytes, sha256Base64, verify: verifyEd25519, key, known: [newest] };
   await app.stop();
   await cp(app.config.dataDirectory, folder, { recursive: true });
@@ -57,14 +57,14 @@ const verified = (bytes: Uint8Array) =>
 const bytesOf = (lines: readonly string[]) => Buffer.from(lines.map((line) => `${line}\n`).join(''));
 
 describe('1,000 random tamperings: all are found, and the first bad entry is named', () => {
-  it('the exports and the tables are good as they are', async () => {
+  it('untouched exports and tables verify', async () => {
     expect(await verified(bytesOf(whole))).toMatchObject({ ok: true });
     expect(await verified(bytesOf(partly))).toMatchObject({ ok: true });
     expect(await runVerify(['--database', folder, '--key', vkey])).toMatchObject({ exitCode: 0 });
     expect(partly.length).toBeLessThan(whole.length);
   });
 
-  it('500 of exports', { timeout: 60_000 }, async () => {
+  it('500 in exports', { timeout: 60_000 }, async () => {
     const chance = seeded(SEED);
     const kinds = new Map<string, number>();
     for (let round = 0; round < 500; round += 1) {
@@ -85,7 +85,7 @@ describe('1,000 random tamperings: all are found, and the first bad entry is nam
     expect(Math.min(...kinds.values())).toBeGreaterThan(20);
   });
 
-  it('and by the script that uses none of our code, on 10 of them', { timeout: 60_000 }, () => {
+  it('10 in exports, with the independent script', { timeout: 60_000 }, () => {
     const chance = seeded(SEED + 2);
     const home = join(folder, 'newest.txt');
     writeFileSync(home, newestNote);
@@ -104,7 +104,7 @@ describe('1,000 random tamperings: all are found, and the first bad entry is nam
     }
   });
 
-  it('500 of the tables', { timeout: 60_000 }, async () => {
+  it('500 in the tables', { timeout: 60_000 }, async () => {
     const chance = seeded(SEED + 1);
     const database = new Sqlite(join(folder, 'umpire.sqlite'));
     const snapshot: Snapshot = {
@@ -130,7 +130,7 @@ describe('1,000 random tamperings: all are found, and the first bad entry is nam
     expect(Math.min(...kinds.values())).toBeGreaterThan(15);
   });
 
-  it('a whole other log, well made and signed by another key, is none of this one', async () => {
+  it('a well-formed log signed by another key is rejected', async () => {
     const app = await startApp();
     await fillLog(app, [null], [50]);
     const bytes = await exported(app.admin, 'format=ndjson');

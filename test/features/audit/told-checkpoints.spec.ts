@@ -6,7 +6,7 @@ import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-
 import { startApp, type TestApp } from '../app.ts';
 import { ALLOWED } from '../alerts/delivery/receiver.ts';
 
-describe('a checkpoint of the audit log that is kept', () => {
+describe('a stored checkpoint of the audit log', () => {
   let app: TestApp;
   let web: WebServer;
   beforeAll(async () => {
@@ -24,7 +24,7 @@ describe('a checkpoint of the audit log that is kept', () => {
       .send({ name: at, url: `http://127.0.0.1:${web.port}/${at}`, ...more })
       .expect(201);
 
-  it('is delivered to the webhooks that have chosen it, of whichever customer, and to no others', async () => {
+  it('is delivered only to subscribed webhooks, of any customer', async () => {
     const customerId = await app.customer('Acme');
     await webhook('of-the-customer', { customerId, events: ['audit.checkpoint'] });
     await webhook('of-the-msp', { events: ['audit.checkpoint', 'alert.opened'] });
@@ -42,7 +42,7 @@ describe('a checkpoint of the audit log that is kept', () => {
     expect(new Set(told.map(({ data }) => data.checkpoint))).toEqual(new Set(kept.map(({ text }) => text)));
   });
 
-  it('that is not what it was any more is told to the MSP, once', async () => {
+  it('is reported to the MSP once if it no longer matches', async () => {
     const before = web.seen.length;
     await app.database.write((tx) => tx.manager.query("UPDATE audit_events SET data = '{}' WHERE seq = 1"));
     app.clock.advance(DAY_MS);

@@ -20,7 +20,7 @@ const guarantees = (open: (migrations: readonly (new () => unknown)[]) => Promis
     const before = MIGRATIONS.slice(0, MIGRATIONS.indexOf(AuditTree1764000019000));
     const old = await open(before);
     await old.runMigrations();
-    // Written in no order of their ids.
+    // Not inserted in id order.
     for (let step = 0; step < EVENTS; step += 1) {
       const index = (step * 7) % EVENTS;
       const values = `'${idOf(index)}', ${index}, 'freeze.set', ${index % 2 === 0 ? 'NULL' : `'${idOf(0)}'`}`;
@@ -34,7 +34,7 @@ const guarantees = (open: (migrations: readonly (new () => unknown)[]) => Promis
   });
   afterAll(() => source.destroy());
 
-  it('places them in the order of their ids, and hashes them', async () => {
+  it('orders them by id, and hashes them', async () => {
     expect((await storedEvents(source)).map(({ id }) => id)).toEqual(
       Array.from({ length: EVENTS }, (_, index) => idOf(index)),
     );
@@ -51,13 +51,13 @@ const guarantees = (open: (migrations: readonly (new () => unknown)[]) => Promis
 const opened = (options: DataSourceOptions) => async (migrations: readonly (new () => unknown)[]) =>
   new DataSource({ ...options, entities: ENTITIES, migrations: migrations as never }).initialize();
 
-describe('the audit events of before the tree, in SQLite', () => {
+describe('audit events that predate the tree, in SQLite', () => {
   const folder = mkdtempSync(join(tmpdir(), 'umpire-tree-of-before-'));
   afterAll(() => rmSync(folder, { recursive: true }));
   guarantees(opened({ type: 'better-sqlite3', database: join(folder, 'umpire.sqlite') }));
 });
 
-describe('the audit events of before the tree, in PostgreSQL', () => {
+describe('audit events that predate the tree, in PostgreSQL', () => {
   onPostgres(() => {
     let server: PostgresServer;
     let url: string;

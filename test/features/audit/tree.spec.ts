@@ -24,7 +24,7 @@ onEachDatabase('the tree over the audit log', (start) => {
   const manager = () => app.database.read.manager;
   const write = (reason: string) => app.database.write((tx) => audit.record(tx, THE_SERVICE, null, event(reason)));
 
-  it('gives places without a gap in the order of commits, to writers at the same time, and none to what was undone', async () => {
+  it('gives concurrent writers gapless positions in commit order, and none to rolled-back events', async () => {
     const writers = Array.from({ length: 400 }, (_, index) =>
       index % 7 === 0
         ? app.database
@@ -62,7 +62,7 @@ onEachDatabase('the tree over the audit log', (start) => {
     );
   });
 
-  it('has the head of RFC 6962 at every size, from the hashes that are kept', async () => {
+  it('computes the RFC 6962 root at every size from the stored hashes', async () => {
     const { size, root, tiers, wrong } = await recomputed(manager());
     expect(wrong).toEqual([]);
     expect(size).toBeGreaterThan(900);
@@ -74,7 +74,7 @@ onEachDatabase('the tree over the audit log', (start) => {
     expect(tiers.size).toBeGreaterThanOrEqual(3);
   });
 
-  it('fails with what it tells of when it cannot be continued (invariant 22)', async () => {
+  it('fails the audited change if it cannot be extended (invariant 22)', async () => {
     const before = await storedEvents(manager());
     for (const table of ['audit_tree', 'audit_events']) {
       await app.database.write((tx) => tx.manager.query(`ALTER TABLE ${table} RENAME TO away`));

@@ -4,7 +4,7 @@ import type { TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { fillLog } from './filled-log.ts';
 
-onEachDatabase('`umpire audit verify` on the tables of a service that runs', (start) => {
+onEachDatabase('`umpire audit verify` on the tables of a running service', (start) => {
   let app: TestApp;
   let verify: () => ReturnType<typeof runVerify>;
   beforeAll(async () => {
@@ -17,7 +17,7 @@ onEachDatabase('`umpire audit verify` on the tables of a service that runs', (st
   });
   afterAll(() => app.close());
 
-  it('finds them good as they are, and names an event that was changed', async () => {
+  it('accepts intact tables, and names a modified event', async () => {
     const unproven = expect.stringMatching(/^NOT PROVEN/) as string;
     expect(await verify()).toEqual({ exitCode: 0, lines: ['good: 1301 entries, 2 checkpoints', unproven] });
     await app.database.write((tx) => tx.manager.query("UPDATE audit_events SET kind = 'x' WHERE seq = 1234"));
@@ -25,7 +25,7 @@ onEachDatabase('`umpire audit verify` on the tables of a service that runs', (st
     expect(await verify()).toEqual({ exitCode: 1, lines: [found] });
   });
 
-  it('says what it lacks where no database is named', async () => {
+  it('says what is missing if no database is given', async () => {
     expect(await runVerify(['--postgres', '--key', 'x'], '')).toMatchObject({ exitCode: 2 });
     expect(await runVerify(['--postgres', '--database', '.', '--key', 'x'], 'postgres://x')).toMatchObject({
       exitCode: 2,

@@ -12,7 +12,7 @@ onEachDatabase('customers', (start) => {
   const create = (body: object) => app.admin.post('/v1/customers').send(body);
   const created = async (body: object) => (await create(body).expect(201)).body as { id: string; version: number };
 
-  it('a customer comes back as it was registered, at the place that Location names', async () => {
+  it('a registered customer can be read at its Location', async () => {
     const refs = [{ system: 'tickets', id: 'T-1' }];
     const answer = await create({ name: '  Acme  ', externalRefs: refs }).expect(201);
     expect(answer.body).toEqual({
@@ -30,28 +30,28 @@ onEachDatabase('customers', (start) => {
     expect(read.headers['etag']).toBe('"1"');
   });
 
-  it('is found by what another system calls it', async () => {
+  it('a customer can be found by its external reference', async () => {
     const { id } = await created({ name: 'Found', externalRefs: [{ system: 'inventory', id: 'a/b c' }] });
     const found = await app.admin.get(`/v1/customers/by-ref/inventory/${encodeURIComponent('a/b c')}`).expect(200);
     expect((found.body as { id: string }).id).toBe(id);
     await app.admin.get('/v1/customers/by-ref/inventory/other').expect(404);
   });
 
-  it('two customers cannot have one reference', async () => {
+  it('two customers cannot share a reference', async () => {
     const externalRefs = [{ system: 'tickets', id: 'T-2' }];
     await created({ name: 'First', externalRefs });
     const refused = await create({ name: 'Second', externalRefs }).expect(409);
     expect(refused.body).toMatchObject({ code: 'external_ref_taken', findings: [{ params: { id: 'T-2' } }] });
   });
 
-  it('of ten who claim one reference at once, one gets it', async () => {
+  it('only one of ten concurrent claims of a reference succeeds', async () => {
     const body = { name: 'Racer', externalRefs: [{ system: 'tickets', id: 'T-3' }] };
     const answers = await Promise.all(Array.from({ length: 10 }, () => create(body)));
     expect(answers.filter(({ status }) => status === 201)).toHaveLength(1);
     expect(answers.filter(({ status }) => status === 409)).toHaveLength(9);
   });
 
-  it('changes only for whoever read it as it stands: 428 without If-Match, 412 with an old one', async () => {
+  it('a change needs the current version: 428 without If-Match, 412 with an old one', async () => {
     const { id } = await created({ name: 'Before' });
     const path = `/v1/customers/${id}`;
     expect((await app.admin.patch(path).send({ name: 'X' }).expect(428)).body).toMatchObject({
@@ -65,7 +65,7 @@ onEachDatabase('customers', (start) => {
     expect((await app.admin.get(path).expect(200)).body).toMatchObject({ name: 'After', version: 2 });
   });
 
-  it('of ten changes of one version at once, one is made', async () => {
+  it('only one of ten concurrent changes to a version succeeds', async () => {
     const { id } = await created({ name: 'Contended' });
     const change = (index: number) =>
       app.admin
@@ -79,7 +79,7 @@ onEachDatabase('customers', (start) => {
     expect(standing).toMatchObject({ name: winner.name, version: 2 });
   });
 
-  it('of ten changes of any version at once, each that is answered with 200 was made', async () => {
+  it('each of ten concurrent changes to any version is applied if it gets a 200', async () => {
     const { id } = await created({ name: 'Contended by all' });
     const change = (index: number) =>
       app.admin
@@ -92,7 +92,7 @@ onEachDatabase('customers', (start) => {
     expect((await app.admin.get(`/v1/customers/${id}`)).body).toMatchObject({ version: 1 + made.length });
   });
 
-  it('keeps the references that a change does not name, and gives up those it leaves out', async () => {
+  it('a change without references keeps them, and one with references replaces them', async () => {
     const first = { system: 'tickets', id: 'T-4' };
     const second = { system: 'tickets', id: 'T-5' };
     const { id } = await created({ name: 'Refs', externalRefs: [first] });
@@ -103,7 +103,7 @@ onEachDatabase('customers', (start) => {
     await created({ name: 'Next', externalRefs: [first] });
   });
 
-  it('goes with If-Match, and is not there any more', async () => {
+  it('a customer can be deleted with If-Match', async () => {
     const { id } = await created({ name: 'Leaving', externalRefs: [{ system: 'tickets', id: 'T-6' }] });
     await app.admin.delete(`/v1/customers/${id}`).expect(428);
     await app.admin.delete(`/v1/customers/${id}`).set('If-Match', '"9"').expect(412);
@@ -114,7 +114,7 @@ onEachDatabase('customers', (start) => {
     await app.admin.delete(`/v1/customers/${id}`).set('If-Match', '"1"').expect(404);
   });
 
-  it('stays while something of it is here', async () => {
+  it('a customer cannot be deleted while it has resources', async () => {
     const { id } = await created({ name: 'Busy' });
     const token = await app.tokenFor({ scopes: ['read'], customerId: id });
     const refused = await app.admin.delete(`/v1/customers/${id}`).set('If-Match', '"1"').expect(409);
@@ -147,7 +147,7 @@ onEachDatabase('customers', (start) => {
     expect((refused.body as { findings: object[] }).findings.length).toBeGreaterThan(0);
   });
 
-  it('lists show every customer once while others come', async () => {
+  it('lists show every customer once while others are added', async () => {
     const mine = new Set<string>();
     for (let index = 0; index < 12; index += 1) mine.add((await created({ name: `Listed ${index}` })).id);
     const seen: string[] = [];
@@ -166,7 +166,7 @@ onEachDatabase('customers', (start) => {
     expect(new Set(seen).size).toBe(seen.length);
   });
 
-  it('a change without its audit event is not made (invariant 22)', async () => {
+  it('a change fails if its audit event cannot be written (invariant 22)', async () => {
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_events RENAME TO audit_away'));
     const before = (await app.admin.get('/v1/customers?limit=500')).body as { items: object[] };
     await create({ name: 'Unwitnessed' }).expect(500);

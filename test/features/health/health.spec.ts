@@ -9,7 +9,7 @@ describe('health', () => {
   });
   afterAll(() => app.close());
 
-  it('the process says that it is alive, to anybody', async () => {
+  it('the process reports that it is alive, without a token', async () => {
     expect((await app.nobody.get('/healthz').expect(200)).body).toEqual({ status: 'alive' });
   });
 
@@ -19,7 +19,7 @@ describe('health', () => {
     expect(ready.headers['cache-control']).toBe('no-store');
   });
 
-  it('figures are there for Prometheus, with requests by route and never by id', async () => {
+  it('Prometheus metrics label requests by route, never by id', async () => {
     const id = await app.customer('Measured');
     await app.admin.get(`/v1/customers/${id}`).expect(200);
     await app.admin.get('/v1/nowhere/at/all').expect(404);
@@ -33,7 +33,7 @@ describe('health', () => {
     expect(metrics.text.includes(id)).toBe(false);
   });
 
-  it('it is not ready when one thing cannot be used: 503 with a finding that names it', async () => {
+  it('it is not ready when a dependency is unavailable: 503 with a finding that names it', async () => {
     vi.spyOn(app.umpire.app.get(WorkQueue), 'ping').mockRejectedValueOnce(new Error('dark side'));
     const answer = await app.nobody.get('/readyz').expect(503);
     expect(answer.headers['content-type']).toMatch(/^application\/problem\+json/);
@@ -50,7 +50,7 @@ describe('health', () => {
 });
 
 describe('readiness', () => {
-  it('waits three seconds for a probe that never answers, not for ever', async () => {
+  it('gives up on a hanging probe after three seconds', async () => {
     const app = await startApp();
     vi.spyOn(app.umpire.app.get(WorkQueue), 'ping').mockReturnValueOnce(new Promise(() => undefined));
     const began = performance.now();
@@ -60,7 +60,7 @@ describe('readiness', () => {
     await app.close();
   });
 
-  it('ends with the database', async () => {
+  it('fails when the database is closed', async () => {
     const app = await startApp();
     await app.nobody.get('/readyz').expect(200);
     await app.database.close();
@@ -69,8 +69,8 @@ describe('readiness', () => {
   });
 });
 
-describe('a process that only works', () => {
-  it('serves its health and figures, and nothing else', async () => {
+describe('a worker process', () => {
+  it('serves only health and metrics', async () => {
     const app = await startApp({ config: { role: 'worker' } });
     for (const path of ['/healthz', '/readyz', '/metrics']) await app.nobody.get(path).expect(200);
     for (const path of ['/v1/customers', '/openapi.json', '/docs', '/']) {

@@ -18,7 +18,7 @@ const all = Array.from({ length: MOST + 10 }, (_, address) => BigInt(address));
 const inside = (some: AddressRanges): bigint[] => all.filter((address) => holds(some, address));
 
 describe('ranges of addresses', () => {
-  it('hold after each operation just what sets of single addresses would, in as few ranges as can be', () => {
+  it('behave like sets of addresses, using as few ranges as possible', () => {
     fc.assert(
       fc.property(ranges, ranges, (one, other) => {
         for (const [made, expected] of [
@@ -33,7 +33,7 @@ describe('ranges of addresses', () => {
     );
   });
 
-  it('are listed one by one only where they are few', () => {
+  it('are listed individually only if there are few', () => {
     expect(listed(union([[1n, 2n]], [[5n, 5n]]), 3)).toEqual([1n, 2n, 5n]);
     expect(listed([[1n, 4n]], 3)).toBeNull();
     expect(listed(everyAddress(6), 3)).toBeNull();

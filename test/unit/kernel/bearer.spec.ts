@@ -22,7 +22,7 @@ describe('whether two tokens count as two people', () => {
     ['two tokens that one token rotated', rotatedBy(anna, bert), rotatedBy(anna, madeBy(first, 'c'))],
     ['a person and a token that they made', person, madeBy(person, 'c')],
     ['two tokens of one person', madeBy(person, 'c'), madeBy(person, 'd')],
-  ])('%s: no, whoever of them asks', (_, one, other) => {
+  ])('%s: no, in either order', (_, one, other) => {
     expect(areTwoPeople(one, other)).toBe(false);
     expect(areTwoPeople(other, one)).toBe(false);
   });

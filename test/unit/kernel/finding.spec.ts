@@ -15,7 +15,7 @@ describe('a finding', () => {
     [error, 'error'],
     [warning, 'warning'],
     [info, 'info'],
-  ])('holds its code, whom it concerns, a sentence and its figures, under its own severity', (make, severity) => {
+  ])('has a code, a subject, a message, parameters and a severity', (make, severity) => {
     expect(make('clock_skew', 'node 1', 'The clock is off.', { seconds: 40 })).toEqual({
       code: 'clock_skew',
       severity,
@@ -25,13 +25,13 @@ describe('a finding', () => {
     });
   });
 
-  it('has no figures where none were given', () => {
+  it('has no parameters by default', () => {
     expect(info('c', 's', 'm').params).toEqual({});
   });
 });
 
 describe('a list of findings', () => {
-  it('has an error exactly when one of them is one, wherever it stands', () => {
+  it('has an error exactly when any of them is an error', () => {
     fc.assert(
       fc.property(fc.array(anyFinding), (findings) => {
         expect(hasError(findings)).toBe(findings.map(({ severity }) => severity).includes('error'));
@@ -41,13 +41,13 @@ describe('a list of findings', () => {
 });
 
 describe('a result', () => {
-  it('is a value with what is to be said beside it', () => {
+  it('is either a value with findings', () => {
     const said = [warning('w', 's', 'm')];
     expect(succeed(7, said)).toEqual({ ok: true, value: 7, findings: said });
     expect(succeed(undefined)).toEqual({ ok: true, value: undefined, findings: [] });
   });
 
-  it('or every reason why there is none', () => {
+  it('or all the reasons for the failure', () => {
     const reasons = [error('a', 's', 'm'), error('b', 's', 'm')];
     expect(fail(...reasons)).toEqual({ ok: false, findings: reasons });
   });

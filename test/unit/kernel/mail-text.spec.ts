@@ -5,7 +5,7 @@ import { repeats } from '../../runner/selection.ts';
 
 describe('an e-mail address', () => {
   it.each(['noc@msp.example', 'a.b+umpire@sub.msp.example', "o'neil@x-y.example", 'x@xn--bcher-kva.example'])(
-    '%s is taken as it is',
+    '%s is accepted unchanged',
     (text) => {
       expect(mailAddress(text)).toMatchObject({ ok: true, value: text });
     },
@@ -28,7 +28,7 @@ describe('an e-mail address', () => {
     expect(mailAddress(text)).toMatchObject({ ok: false, findings: [{ code: 'invalid_mail_address' }] });
   });
 
-  it('holds nothing that could end a line or a command, whatever is tried', () => {
+  it('never contains anything that could end a line or a command', () => {
     fc.assert(
       fc.property(
         fc.string({ unit: 'binary', maxLength: 40 }),
@@ -44,7 +44,7 @@ describe('an e-mail address', () => {
 });
 
 describe('a subject', () => {
-  it('is one line, whatever stands in it', () => {
+  it('is one line, whatever it contains', () => {
     expect(subjectLine('Lost\r\nBcc: all@msp.example')).toBe('Lost Bcc: all@msp.example');
     expect(subjectLine('a\u2028b\u0085c\0d\u202ee')).toBe('a b c d e');
     fc.assert(
@@ -56,7 +56,7 @@ describe('a subject', () => {
     );
   });
 
-  it('that is long is cut', () => {
+  it('is truncated if too long', () => {
     expect(subjectLine('x'.repeat(300))).toBe(`${'x'.repeat(199)}…`);
   });
 });

@@ -13,7 +13,7 @@ import {
 } from '../../../src/kernel/names.ts';
 import { repeats } from '../../runner/selection.ts';
 
-/** What ends a word, an argument, a line, a path or a pattern somewhere on the way of a name. */
+/** Characters that end a word, an argument, a line, a path or a pattern wherever a name is used. */
 const METACHARACTERS = [...'\0\n\r\t \'"`$&|;<>(){}[]*?!#~%^=:,.\\/@+'];
 
 const withMetacharacter = (allowed: string) =>
@@ -30,7 +30,7 @@ describe('a cluster name', () => {
     expect(clusterName(text)).toMatchObject({ ok: false, findings: [{ code: 'invalid_cluster_name' }] });
   });
 
-  it('holds no character that means something to a shell, a path, a wildcard or a certificate', () => {
+  it('has no character that is special in a shell, a path, a wildcard or a certificate', () => {
     fc.assert(
       fc.property(withMetacharacter(''), (text) => {
         expect(clusterName(text).ok).toBe(false);
@@ -38,7 +38,7 @@ describe('a cluster name', () => {
     );
   });
 
-  it('is kept letter for letter, and is the same as another one without regard to case', () => {
+  it('keeps its case, but is compared case-insensitively', () => {
     const [office, OFFICE, lab] = ['Office', 'OFFICE', 'lab'] as ClusterName[] as [
       ClusterName,
       ClusterName,
@@ -103,7 +103,7 @@ describe('a host’s address', () => {
     expect(hostAddress(text)).toMatchObject({ ok: false, findings: [{ code: 'invalid_address' }] });
   });
 
-  it('holds no character that means something to a shell or to ssh', () => {
+  it('has no character that is special to a shell or to ssh', () => {
     fc.assert(
       fc.property(withMetacharacter('.:'), (text) => {
         expect(hostAddress(text).ok).toBe(false);
@@ -111,7 +111,7 @@ describe('a host’s address', () => {
     );
   });
 
-  it('that looks like numbers or colons is an address that the system takes, or none', () => {
+  it('made of digits and colons is accepted only if the system accepts it', () => {
     fc.assert(
       fc.property(fc.stringMatching(/^[0-9a-f:.]{1,20}$/), (text) => {
         const looksLikeOne = /^[\d.]+$/.test(text) || text.includes(':');

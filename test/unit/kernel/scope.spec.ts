@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { covers, EVERYTHING, narrowed, onlyCustomer, ownedBy } from '../../../src/kernel/scope.ts';
 
-describe('whose things a caller may see', () => {
-  it('everything: each customer’s things and the MSP’s own', () => {
+describe('the scope of a caller', () => {
+  it('everything: all customers’ resources and the MSP’s own', () => {
     expect([covers(EVERYTHING, 'a'), covers(EVERYTHING, null)]).toEqual([true, true]);
     expect(ownedBy(EVERYTHING)).toEqual({});
   });
 
-  it('one customer’s: neither another’s nor the MSP’s own', () => {
+  it('one customer: neither other customers’ resources nor the MSP’s', () => {
     const scope = onlyCustomer('a');
     expect([covers(scope, 'a'), covers(scope, 'b'), covers(scope, null)]).toEqual([true, false, false]);
     expect(ownedBy(scope)).toEqual({ customerId: 'a' });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DAY_MS, instant, iso, parseInstant, plus, monthName, monthOf } from '../../../src/kernel/time.ts';
 
-/** What ISO 8601 writes with a year of four digits. */
+/** The range of ISO 8601 with a four-digit year. */
 const anyInstant = fc
   .integer({ min: Date.parse('0000-01-01T00:00:00Z'), max: Date.parse('9999-12-31T23:59:59.999Z') })
   .map(instant);
@@ -21,19 +21,19 @@ describe('a moment', () => {
     expect(() => instant(number)).toThrow(RangeError);
   });
 
-  it('moves on by a duration, to the nearest millisecond', () => {
+  it('advances by a duration, to the nearest millisecond', () => {
     expect(plus(instant(1_000), 0.6)).toBe(1_001);
     expect(plus(instant(0), -DAY_MS)).toBe(-86_400_000);
   });
 });
 
-describe('a text that tells a moment', () => {
+describe('a timestamp', () => {
   it.each([
     ['2026-11-22T10:00:00Z', '2026-11-22T10:00:00.000Z'],
     ['2026-11-22T10:00:00.123456789Z', '2026-11-22T10:00:00.123Z'],
     ['2026-11-22T12:30:00+02:30', '2026-11-22T10:00:00.000Z'],
     ['2026-11-21T23:00:00-11:00', '2026-11-22T10:00:00.000Z'],
-  ])('may stand in any zone: %s', (text, expected) => {
+  ])('may be in any zone: %s', (text, expected) => {
     const at = parseInstant(text);
     expect(at === null ? null : iso(at)).toBe(expected);
   });
@@ -49,7 +49,7 @@ describe('a text that tells a moment', () => {
     '+2026-11-22T10:00:00Z',
     '1763805600000',
     '',
-  ])('is none without a zone, a whole date or a real hour: "%s"', (text) => {
+  ])('is invalid without a zone, a full date or a valid time: "%s"', (text) => {
     expect(parseInstant(text)).toBeNull();
   });
 });

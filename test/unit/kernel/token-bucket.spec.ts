@@ -4,7 +4,7 @@ import { instant, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 
 const NOON = instant(Date.UTC(2026, 10, 22, 12));
 
-/** So many requests at once. @returns how many were allowed, and the bucket afterwards */
+/** Sends this many requests at once. @returns how many were allowed, and the bucket afterwards */
 const burst = (bucket: Bucket | null, requests: number, at = NOON, perMinute = 60) => {
   let allowed = 0;
   let left = bucket;
@@ -16,25 +16,25 @@ const burst = (bucket: Bucket | null, requests: number, at = NOON, perMinute = 6
   return { allowed, bucket: left };
 };
 
-describe('a bucket that a minute fills', () => {
+describe('a bucket that refills in a minute', () => {
   it('allows a minute’s worth at once, and not one more', () => {
     expect(burst(null, 100).allowed).toBe(60);
   });
 
-  it('is filled evenly, and to the brim only', () => {
+  it('refills evenly, up to its capacity', () => {
     const { bucket } = burst(null, 60);
     expect(burst(bucket, 100, plus(NOON, 10 * SECOND_MS)).allowed).toBe(10);
     expect(burst(bucket, 100, plus(NOON, 3_600 * SECOND_MS)).allowed).toBe(60);
   });
 
-  it('says when the next one is allowed, and it then is', () => {
+  it('predicts when the next request is allowed', () => {
     const { bucket } = burst(null, 60);
     const refused = take(bucket, 60, NOON);
     expect(refused).toMatchObject({ isAllowed: false, left: 0, retryAfterMs: 1_000 });
     expect(take(refused.bucket, 60, plus(NOON, refused.retryAfterMs)).isAllowed).toBe(true);
   });
 
-  it('a refusal costs nothing: whoever asks all the time is served at the same pace', () => {
+  it('does not charge for refusals, so constant retries are served at the same rate', () => {
     let bucket = burst(null, 60).bucket;
     let allowed = 0;
     for (let ms = 100; ms <= 30_000; ms += 100) {
@@ -46,7 +46,7 @@ describe('a bucket that a minute fills', () => {
     expect(allowed).toBeLessThanOrEqual(30);
   });
 
-  it('a clock that is set back gives nothing', () => {
+  it('gains nothing when the clock is set back', () => {
     const { bucket } = burst(null, 60);
     expect(take(bucket, 60, plus(NOON, -60 * SECOND_MS)).isAllowed).toBe(false);
   });

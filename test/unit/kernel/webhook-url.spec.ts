@@ -9,7 +9,7 @@ describe('a webhook’s URL', () => {
     ['https://[2001:db8::1]/x', '2001:db8::1', 443, true],
     ['https:///hooks.msp.example', 'hooks.msp.example', 443, true],
     ['https://bücher.example/', 'xn--bcher-kva.example', 443, true],
-  ])('%s is read', (text, host, port, isTls) => {
+  ])('%s is accepted', (text, host, port, isTls) => {
     expect(webhookUrl(text)).toMatchObject({ ok: true, value: { host, port, isTls } });
   });
 
@@ -53,7 +53,7 @@ describe('a webhook’s URL', () => {
       'https://x..example%00/',
       `https://x.example/${'a'.repeat(2_000)}`,
     ],
-  ])('%j is refused, and not repeated', (text) => {
+  ])('%j is refused without being quoted', (text) => {
     const read = webhookUrl(text);
     expect(read).toMatchObject({ ok: false, findings: [{ code: 'invalid_webhook_url', subject: 'url' }] });
     if (text.length > 8) expect(JSON.stringify(read)).not.toContain(text);

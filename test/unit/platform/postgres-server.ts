@@ -35,7 +35,7 @@ const isComplete = (folder: string): boolean => {
   }
 };
 
-/** PostgreSQL refuses to run as root: then it runs as the first of these users that there is. */
+/** PostgreSQL refuses to run as root, so it then runs as the first of these users that exists. */
 const unprivileged = (): { uid?: number; gid?: number } => {
   if (process.getuid?.() !== 0) return {};
   const users = readFileSync('/etc/passwd', 'utf8')
@@ -48,7 +48,7 @@ const unprivileged = (): { uid?: number; gid?: number } => {
 /** A real PostgreSQL on a unix socket in a directory of its own. */
 export class PostgresServer {
   readonly folder: string;
-  /** null where another process has started it, and ends it. */
+  /** null if another process starts and stops it. */
   readonly #process: ChildProcess | null;
 
   private constructor(folder: string, process: ChildProcess | null) {
@@ -56,14 +56,14 @@ export class PostgresServer {
     this.#process = process;
   }
 
-  /** One that runs already, with its socket in this folder. */
+  /** A running server with its socket in this folder. */
   static running(folder: string): PostgresServer {
     return new PostgresServer(folder, null);
   }
 
   /**
-   * Starts a server; throws where PostgreSQL is not installed.
-   * @param durable whether it waits for the disk, as an operator's own does; what a test writes need not outlive the machine
+   * Starts a server; throws if PostgreSQL is not installed.
+   * @param durable whether it syncs to disk as in production; test data usually need not survive a crash
    */
   static async start({ durable = false } = {}): Promise<PostgresServer> {
     const programs = findPostgres();
@@ -74,7 +74,7 @@ export class PostgresServer {
     const data = join(folder, 'data');
     const options = ['-D', data, '-U', 'umpire', '--auth=trust', '--no-sync', '--encoding=UTF8', '--locale=C.UTF-8'];
     execFileSync(join(programs, 'initdb'), options, { ...who, cwd: folder, stdio: 'ignore' });
-    // A run of the tests leaves a thousand small databases, and each would be looked at by the vacuum every minute.
+    // A test run leaves a thousand small databases, and autovacuum would visit each one every minute.
     const hasty = durable ? [] : ['fsync=off', 'full_page_writes=off', 'autovacuum=off'];
     const settings = ['listen_addresses=', 'max_connections=300', ...hasty];
     const server = spawn(
@@ -88,8 +88,8 @@ export class PostgresServer {
   }
 
   /**
-   * What `DATABASE_URL` takes: a new database.
-   * @param template the one that it is a copy of; it is empty otherwise
+   * Creates a database and returns its `DATABASE_URL`.
+   * @param template the database to copy; by default it is empty
    */
   createDatabase(template = 'template1'): string {
     const name = `test_${randomBytes(8).toString('hex')}`;
@@ -104,16 +104,16 @@ export class PostgresServer {
   /** Runs a statement as an operator would. */
   sql(database: string, statement: string): string {
     const options = ['-h', this.folder, '-U', 'umpire', '-d', database, '-At', '-c', statement];
-    // The program itself: Debian's `psql` in the path is a script that looks for it, and takes longer than the statement.
+    // The real binary: Debian's `psql` is a wrapper script that takes longer than the statement.
     return execFileSync(join(findPostgres() ?? '', 'psql'), options, { encoding: 'utf8' }).trim();
   }
 
-  /** Ends the server and removes its data. */
+  /** Stops the server and removes its data. */
   async stop(): Promise<void> {
     if (this.#process === null) return;
     if (this.#process.exitCode === null && this.#process.signalCode === null) {
       const ended = once(this.#process, 'exit');
-      // postgres(1): the immediate shutdown, which waits for nobody.
+      // postgres(1): immediate shutdown, without waiting for clients.
       this.#process.kill('SIGQUIT');
       await ended;
     }
@@ -134,10 +134,7 @@ export class PostgresServer {
   }
 }
 
-/**
- * Runs guarantees on PostgreSQL. Where it is missing they are skipped with the reason; in CI, where it must not be missing,
- * they fail with it.
- */
+/** Runs tests on PostgreSQL. If it is missing they are skipped with the reason, except in CI, where they fail. */
 export const onPostgres = (guarantees: () => void): void => {
   if (findPostgres() !== null) guarantees();
   else if (process.env['CI'] === undefined) it.skip(`skipped: ${POSTGRES_MISSING}`, () => undefined);

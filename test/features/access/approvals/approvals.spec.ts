@@ -54,7 +54,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
   const events = async (kind: string) =>
     ((await app.admin.get(`/v1/audit/events?kind=${kind}`).expect(200)).body as { items: object[] }).items;
 
-  it('is planned and put down, and nothing is begun', async () => {
+  it('is planned and stored, but not started', async () => {
     const approval = await asked();
     expect(approval).toMatchObject({
       state: 'awaiting',
@@ -72,7 +72,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     ]);
   });
 
-  it('is begun when another approves, in the name of who asked, as a job with its id', async () => {
+  it('starts on approval, on behalf of the requester, as a job with the approval’s id', async () => {
     const { id, digest } = await asked();
     const approved = (await approve(id).expect(200)).body as ShownApproval;
     expect(approved).toMatchObject({ state: 'approved', resultId: id, decidedBy: { tokenId: second.id } });
@@ -89,7 +89,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect((await approve(id).expect(409)).body).toMatchObject({ code: 'approval_decided' });
   });
 
-  it('is not approved by whoever asked, by a token that they made, or by the one that made theirs', async () => {
+  it('cannot be approved by the requester, a token they created, or the token that created theirs', async () => {
     const admin = await app.tokenFor({ scopes: ['admin'] });
     const made = (
       await admin.agent
@@ -107,7 +107,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     await approve(id).expect(200);
   });
 
-  it('is not approved by one admin alone: with another’s token that they rotated, or with a second one of theirs', async () => {
+  it('cannot be approved by one admin using a token they rotated, or a second token of their own', async () => {
     const admin = await app.tokenFor({ scopes: ['admin'] });
     const secret = async (answer: Promise<{ body: unknown }>) => ((await answer).body as { token: string }).token;
     const { id } = (await offboard(admin.agent).expect(201)).body as ShownApproval;
@@ -125,13 +125,13 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     const another = (await offboard(await made()).expect(201)).body as ShownApproval;
     expect((await approve(another.id, await made()).expect(403)).body).toMatchObject({ code: 'same_person' });
     expect(await jobs()).toBe(0);
-    // Whoever rotates their own is who they were.
+    // Rotating your own token does not change your identity.
     const own = await app.tokenFor({ scopes: ['admin'] });
     const renewed = await secret(own.agent.post(`/v1/tokens/${own.id}/rotate`).send({}).expect(200));
     await approve(id, app.as(renewed)).expect(200);
   });
 
-  it('is not approved by a token that may not do it itself', async () => {
+  it('cannot be approved by a token that could not request it', async () => {
     const { id } = await asked();
     const reader = await app.tokenFor({ scopes: ['read'] });
     await approve(id, reader.agent).expect(403);
@@ -139,13 +139,13 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     await approve(id, elsewhere.agent).expect(404);
   });
 
-  it('may be approved by the customer whose cluster it is', async () => {
+  it('can be approved by the customer who owns the cluster', async () => {
     const { id } = await asked();
     const customers = await app.tokenFor({ ...OPERATE, customerId: app.customerId });
     expect((await approve(id, customers.agent).expect(200)).body).toMatchObject({ state: 'approved', resultId: id });
   });
 
-  it('is refused when the plan is another by then, and nothing was begun', async () => {
+  it('is refused without starting if the plan has changed', async () => {
     const { id } = await asked();
     await app.database.write((tx) => tx.manager.update(Approval, { id }, { digest: 'of another plan' }));
     expect((await approve(id).expect(409)).body).toMatchObject({ code: 'plan_changed' });
@@ -155,7 +155,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     await approve(id).expect(409);
   });
 
-  it('is refused when a gate speaks against it by then', async () => {
+  it('is refused if a gate now blocks it', async () => {
     const { id } = await asked();
     app.ssh.answer = ({ address }) => Promise.reject(new SshFailure('ssh_connect_timeout', address));
     await approve(id).expect(409);
@@ -163,7 +163,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect(await jobs()).toBe(0);
   });
 
-  it('is over after a day, and when whoever asked is gone', async () => {
+  it('expires after a day, or when the requester loses access', async () => {
     const late = await asked();
     app.clock.advance(DAY_MS);
     expect(await shown(late.id)).toMatchObject({ state: 'expired' });
@@ -178,7 +178,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect([await states('expired'), await states('awaiting')]).toEqual([[late.id], [id]]);
   });
 
-  it('is rejected with a reason by another, or by whoever asked, and then cannot be approved', async () => {
+  it('can be rejected with a reason by either person, and then cannot be approved', async () => {
     for (const agent of [second.agent, asker.agent]) {
       const { id } = await asked();
       const rejected = await agent.post(`/v1/approvals/${id}/reject`).send({ reason: 'not this week' }).expect(200);
@@ -188,14 +188,14 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect(await jobs()).toBe(0);
   });
 
-  it('goes on where the service died between the approval and the job', async () => {
+  it('resumes if the service died between the approval and the job', async () => {
     const { id } = await asked();
     await app.database.write((tx) => tx.manager.update(Approval, { id }, { state: 'approved' }));
     expect((await approve(id).expect(200)).body).toMatchObject({ state: 'approved', resultId: id });
     expect(await app.ended(id)).toMatchObject({ state: 'done' });
   });
 
-  it('does not go on so for longer than anybody may decide', async () => {
+  it('does not resume after the approval has expired', async () => {
     const { id } = await asked();
     await app.database.write((tx) => tx.manager.update(Approval, { id }, { state: 'approved' }));
     app.clock.advance(DAY_MS);
@@ -203,20 +203,20 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect(await jobs()).toBe(0);
   });
 
-  it('with one Idempotency-Key is one approval', async () => {
+  it('creates one approval per Idempotency-Key', async () => {
     const post = () => offboard().set('Idempotency-Key', 'once').expect(201);
     const [first, again] = [await post(), await post()];
     expect((again.body as ShownApproval).id).toBe((first.body as ShownApproval).id);
     expect(await app.database.read.manager.count(Approval)).toBe(1);
   });
 
-  it('says at once where the plan refuses, and asks nobody', async () => {
+  it('fails at once if planning refuses it, without creating an approval', async () => {
     app.ssh.answer = ({ address }) => Promise.reject(new SshFailure('ssh_connect_timeout', address));
     await offboard().expect(409);
     expect(await app.database.read.manager.count(Approval)).toBe(0);
   });
 
-  it('needs nobody for a dry run, for another job, or once a second person has agreed to do without', async () => {
+  it('needs no approval for a dry run, for other jobs, or after approvals were waived', async () => {
     const dry = { kind: 'offboard', clusterId: app.clusterId, dryRun: true };
     await asker.agent.post('/v1/jobs').send(dry).expect(200);
     await asker.agent.post('/v1/jobs').send({ kind: 'verify', clusterId: app.clusterId }).expect(202);
@@ -231,7 +231,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
 });
 
 describe('a campaign that waits for a second person', () => {
-  it('and was begun is told as begun, also where two approve at once or the service died before it could note that', async () => {
+  it('is reported as started even if two approve at once or the service died before recording the start', async () => {
     const app = await startCampaignApp();
     const work = app.umpire.app.get(RequestCampaign, { strict: false });
     const begin = work.begin.bind(work);
@@ -248,14 +248,14 @@ describe('a campaign that waits for a second person', () => {
     expect(await approve()).toMatchObject({ state: 'approved', resultId: id, finding: null });
     expect(twice).toHaveBeenCalledOnce();
     await app.database.write((tx) => tx.manager.update(Approval, { id }, { resultId: null }));
-    // By then nothing is as it was planned: other clusters, and whoever asked is gone.
+    // By now the clusters have changed and the requester has lost access.
     await app.database.write((tx) => tx.manager.query(`UPDATE clusters SET state = 'registered' WHERE name = 'c1'`));
     await app.admin.delete(`/v1/tokens/${asker.id}`).set('If-Match', asker.etag).expect(204);
     expect(await approve()).toMatchObject({ state: 'approved', resultId: id, finding: null });
     await app.close();
   });
 
-  it('is begun with exactly the clusters that were shown, and refused when others would be changed', async () => {
+  it('starts with exactly the clusters shown, and is refused if it would change others', async () => {
     const app = await startCampaignApp();
     const [customerId = ''] = app.customerIds;
     const path = `/v1/customers/${customerId}`;
@@ -273,7 +273,7 @@ describe('a campaign that waits for a second person', () => {
     const refused = await second.agent.post(`/v1/approvals/${changed}/approve`).expect(409);
     expect(refused.body).toMatchObject({ code: 'plan_changed' });
     await app.admin.get(`/v1/campaigns/${changed}`).expect(404);
-    // Of customers that do not ask for it, nobody is asked.
+    // Customers that do not require approvals need none.
     const free = { ...campaign, selector: { customerId: app.customerIds[1] } };
     await asker.agent.post('/v1/campaigns').send(free).expect(202);
     await app.close();

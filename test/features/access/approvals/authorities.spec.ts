@@ -37,7 +37,7 @@ const ask = async (path: string, body: object) => {
   return { status, answer: answer as { id: string; subject: string; kind: string } };
 };
 
-describe('where a customer asks for a second person', () => {
+describe('when a customer requires approvals', () => {
   beforeAll(async () => {
     await start([]);
     const path = `/v1/customers/${app.customerId}`;
@@ -45,11 +45,11 @@ describe('where a customer asks for a second person', () => {
   });
   afterAll(() => app.close());
 
-  it('whatever changes the CA behind the vote of their clusters waits, also where it is about the arbiter', async () => {
+  it('every change to the CA of its clusters needs approval, including changes on the arbiter', async () => {
     for (const [path, body] of changes()) expect([body, (await ask(path, body)).status]).toEqual([body, 201]);
   });
 
-  it('a change of what the arbiter trusts is told by its name, and begun once another approves', async () => {
+  it('a change to the arbiter’s trust is shown by name, and starts on approval', async () => {
     const { answer } = await ask('/v1/jobs', { kind: 'trust-ca', arbiterId: app.arbiterId, options: { caId } });
     expect(answer).toMatchObject({ kind: 'trust-ca', subject: 'north', customerId: null });
     await asker.agent.post(`/v1/approvals/${answer.id}/approve`).expect(403);
@@ -59,16 +59,16 @@ describe('where a customer asks for a second person', () => {
   });
 });
 
-describe('where the configuration asks for a second person', () => {
+describe('when the configuration requires approvals', () => {
   afterEach(() => app.close());
 
   it.each([
     ['offboard', ['offboard']],
     ['campaigns', ['rotation']],
     ['ca-rollover', ['trust-ca', 'trust-ca', 'distrust-ca', 'distrust-ca', 'ca-rollover']],
-  ] as const)('for "%s", these wait, whosever they are, and no others', async (topic, waiting) => {
+  ] as const)('"%s" makes exactly these changes wait, for every customer', async (topic, waiting) => {
     await start([topic]);
-    // So that what does not wait is refused or rests, and stands in no other's way.
+    // Changes that need no approval are then refused or paused, so they do not block each other.
     await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
     const offboard = ['/v1/jobs', { kind: 'offboard', clusterId: app.clusterId }] as const;
     const waited: string[] = [];

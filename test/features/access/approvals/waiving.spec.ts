@@ -30,7 +30,7 @@ onEachDatabase('a customer that requires approvals', (start) => {
   const requires = async () =>
     ((await app.admin.get(path).expect(200)).body as { requiresApproval: boolean }).requiresApproval;
 
-  it('is not freed of them, deleted or erased by one admin', async () => {
+  it('cannot be exempted, deleted or erased by a single admin', async () => {
     for (const attempt of [change({ requiresApproval: false }), remove(), erase()])
       expect((await attempt.expect(409)).body).toMatchObject({ code: 'approvals_required' });
     expect((await approve(await waive(), admin.agent).expect(403)).body).toMatchObject({ code: 'same_person' });
@@ -38,7 +38,7 @@ onEachDatabase('a customer that requires approvals', (start) => {
     await change({ name: 'Careful', requiresApproval: true }).expect(200);
   });
 
-  it('does without once a second person agrees, in the name of who asked', async () => {
+  it('has them waived on behalf of the requester once a second person approves', async () => {
     const id = await waive();
     expect((await approve(id).expect(200)).body).toMatchObject({ state: 'approved', resultId: id });
     expect(await requires()).toBe(false);
@@ -48,7 +48,7 @@ onEachDatabase('a customer that requires approvals', (start) => {
     expect(again.body).toMatchObject({ code: 'approvals_not_required' });
   });
 
-  it('is told as having waived them where the service died before it could note that', async () => {
+  it('has its waiver reported as done if the service died before recording it', async () => {
     await change({ requiresApproval: true }).expect(200);
     const id = await waive();
     await approve(id).expect(200);
@@ -58,7 +58,7 @@ onEachDatabase('a customer that requires approvals', (start) => {
     expect((await app.admin.get(path).expect(200)).headers['etag']).toBe(before);
   });
 
-  it('can be erased by one admin from then on', async () => {
+  it('can be erased by a single admin after the waiver', async () => {
     await erase().expect(200);
   });
 });

@@ -47,7 +47,7 @@ onEachDatabase('a new key-encryption key', (start) => {
         .expect(201);
   };
 
-  it('takes over every sealed column while the service runs, and the old one can go', async () => {
+  it('reseals every column while the service runs, so the old key can be removed', async () => {
     const before = await sealedTexts(app);
     expect(roles(await told())).toEqual([['seals', true]]);
     putKeys(app, next, old);
@@ -79,7 +79,7 @@ onEachDatabase('a new key-encryption key', (start) => {
     await app.umpire.app.get(Authorities).issuerOf(authority);
   });
 
-  it('is on record with its counts, and nothing of a key is told or logged', async () => {
+  it('is audited with its counts, and no key is shown or logged', async () => {
     putKeys(app, next, old);
     const { resealed } = await rekey();
     const rows = await app.database.read.manager.findBy(AuditEventRow, { kind: 'sealing.rekeyed' });
@@ -88,14 +88,14 @@ onEachDatabase('a new key-encryption key', (start) => {
       for (const { line } of [next, old]) expect(text).not.toContain(line.trim());
   });
 
-  it('seals what is stored from the moment that it stands first in the file', async () => {
+  it('seals new secrets as soon as it is first in the file', async () => {
     putKeys(app, next, old);
     const before = await closedTo(app, next.kek);
     await addCredentials(2);
     expect(await closedTo(app, next.kek)).toEqual(before);
   });
 
-  it('loses nothing that is written meanwhile', async () => {
+  it('loses no concurrent write', async () => {
     await addCredentials(60);
     putKeys(app, next, old);
     const [done] = await Promise.all([rekey(), addCredentials(20), fillSealedColumns(app)]);
@@ -106,7 +106,7 @@ onEachDatabase('a new key-encryption key', (start) => {
     ).toHaveLength(82);
   });
 
-  it('takes nothing back that is changed between its look and its writing', async () => {
+  it('does not overwrite a row that changed after it was read', async () => {
     putKeys(app, next, old);
     const [webhook] = await app.database.read.manager.find(Webhook);
     const store = app.umpire.app.get(SealedStore, { strict: false });
@@ -128,7 +128,7 @@ onEachDatabase('a new key-encryption key', (start) => {
     expect(await closedTo(app, next.kek)).toEqual([]);
   });
 
-  it('goes on where it died, also in the middle of a table', async () => {
+  it('resumes after a crash, even in the middle of a table', async () => {
     await addCredentials(120);
     putKeys(app, next, old);
     const store = app.umpire.app.get(SealedStore, { strict: false });
@@ -150,7 +150,7 @@ onEachDatabase('a new key-encryption key', (start) => {
     expect(await closedTo(app, next.kek)).toEqual([]);
   });
 
-  it('that a file no longer holds by mistake goes on opening, and is asked for', async () => {
+  it('still opens secrets if removed from the file by mistake, and is reported as needed', async () => {
     putKeys(app, next);
     const state = await told();
     expect(roles(state)).toEqual([
@@ -166,7 +166,7 @@ onEachDatabase('a new key-encryption key', (start) => {
     ['is rubbish', 'rubbish\n'],
     ['is half written', next.line.slice(0, 20)],
     ['is empty', ''],
-  ])('changes nothing when the file %s: 409, and the keys of before go on', async (_, content) => {
+  ])('changes nothing when the file %s: 409, and the previous keys stay in use', async (_, content) => {
     const before = await sealedTexts(app);
     writeFileSync(app.config.kekFile, content);
     expect((await app.admin.post('/v1/sealing/rekey').expect(409)).body).toMatchObject({ code: 'kek_file_unusable' });
@@ -177,7 +177,7 @@ onEachDatabase('a new key-encryption key', (start) => {
     expect((await rekey()).findings).toEqual([]);
   });
 
-  it('leaves what no key at hand opens as it is, and says which row it is', async () => {
+  it('leaves secrets that no available key opens unchanged, and names their rows', async () => {
     const [row] = await app.database.read.manager.find(SshCredential);
     if (!row) throw new Error('no credential');
     const place = { table: 'ssh_credentials', column: 'sealed_private_key', id: row.id };
@@ -197,7 +197,7 @@ onEachDatabase('a new key-encryption key', (start) => {
     expect(await closedTo(app, next.kek)).toEqual([expect.objectContaining({ sealed: sealedPrivateKey })]);
   });
 
-  it('is the business of no customer', async () => {
+  it('is off limits to customers', async () => {
     const { agent } = await app.tokenFor({ scopes: ['admin'], customerId: await app.customer('One') });
     await agent.post('/v1/sealing/rekey').expect(403);
     await agent.get('/v1/sealing').expect(403);

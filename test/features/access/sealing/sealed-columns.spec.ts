@@ -7,7 +7,7 @@ import { fillSealedColumns, sealedTexts } from './sealed-rows.ts';
 
 const SRC = join(import.meta.dirname, '../../../../src');
 
-/** The places that the service seals to, as they stand in its source: a table and a column on one line or on two. */
+/** The tables and columns that the source seals to, written on one line or two. */
 const PLACE = /table: '([a-z_]+)',\s*column: '([a-z_]+)'/g;
 
 const sources = readdirSync(SRC, { recursive: true, withFileTypes: true })
@@ -24,7 +24,7 @@ describe('the sealed columns', () => {
   });
   afterAll(() => app.close());
 
-  it('are all that the service seals to: a new one is re-keyed by being named so', () => {
+  it('cover everything the service seals, so a new one is re-keyed because of its name', () => {
     const places = sources.flatMap((text) =>
       [...text.matchAll(PLACE)].map(([, table, column]) => `${table}.${column}`),
     );
@@ -32,13 +32,13 @@ describe('the sealed columns', () => {
     expect([...new Set(places)].toSorted()).toEqual(known);
   });
 
-  it('seal nowhere else: each file that seals says where to', () => {
+  it('are named in every file that seals', () => {
     const sealing = sources.filter((text) => /import \{[^}]*\b(?:seal|unseal)\b[^}]*\} from/.test(text));
     expect(sealing.length).toBeGreaterThanOrEqual(5);
     for (const text of sealing) expect(text).toMatch(/column: 'sealed_|\b(?:sealedKeyPlace)\b|SealedText/);
   });
 
-  it('are each filled by the test of the re-keying, so that a new one is tried there too', async () => {
+  it('are all filled by the re-keying test, so a new one is covered too', async () => {
     await fillSealedColumns(app);
     const filled = new Set((await sealedTexts(app)).map(({ column }) => column));
     expect([...filled].toSorted()).toEqual(known);

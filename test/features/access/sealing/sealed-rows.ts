@@ -19,11 +19,11 @@ export const freshKek = (): TestKek => {
   return { kek: must(loadKek(text)), line: `${text.reveal()}\n` };
 };
 
-/** Puts these keys into the service's file, the first one to seal. */
+/** Writes these keys to the service's key file. The first one seals. */
 export const putKeys = (app: TestApp, ...keys: readonly { readonly line: string }[]): void =>
   writeFileSync(app.config.kekFile, keys.map(({ line }) => line).join(''), { mode: 0o600 });
 
-/** Makes something in every sealed column there is, over the API where there is a route. */
+/** Fills every sealed column, over the API where there is a route. */
 export const fillSealedColumns = async (app: TestApp): Promise<void> => {
   const credential = { name: 'c', user: 'root', generate: true };
   await app.admin.post('/v1/ssh-credentials').set('Idempotency-Key', randomUUIDv7()).send(credential).expect(201);

@@ -30,7 +30,7 @@ describe('a new key-encryption key for several machines', () => {
       await one.close();
     });
 
-    it('seals nothing anew while one of them could not open it', async () => {
+    it('reseals nothing while one of them lacks the key', async () => {
       putKeys(one, next, old);
       const before = await closedTo(one, next.kek);
       const { body } = await one.admin.post('/v1/sealing/rekey').expect(409);
@@ -42,7 +42,7 @@ describe('a new key-encryption key for several machines', () => {
       expect(await closedTo(one, next.kek)).toEqual([]);
     });
 
-    it('waits for none that has ended', async () => {
+    it('does not wait for a stopped process', async () => {
       putKeys(one, next, old);
       await other.stop();
       await one.admin.post('/v1/sealing/rekey').expect(200);

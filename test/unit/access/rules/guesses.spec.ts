@@ -14,21 +14,21 @@ describe('guessing', () => {
     expect(isLocked(locked, plus(NOON, LOCKED_MS))).toBe(false);
   });
 
-  it('is not what shows one wrong token again and again', () => {
+  it('does not include repeating one wrong token', () => {
     expect(isLocked(guessed(Array.from({ length: 100 }, () => 'a')), NOON)).toBe(false);
   });
 
-  it('is not what has one wrong token now and then', () => {
+  it('does not include an occasional wrong token', () => {
     const before = guessed(['a', 'b']);
     expect(isLocked(guessed(['c'], plus(NOON, WINDOW_MS), before), plus(NOON, WINDOW_MS))).toBe(false);
   });
 
-  it('neither ends a lock nor makes it longer', () => {
+  it('neither ends nor extends a lock', () => {
     const locked = guessed(['a', 'b', 'c']);
     expect(guessed(['d', 'e'], plus(NOON, LOCKED_MS - 1), locked)).toEqual(locked);
   });
 
-  it('counts anew after a lock, and keeps no more hashes than it needs', () => {
+  it('restarts the count after a lock, and keeps no more hashes than needed', () => {
     const after = plus(NOON, LOCKED_MS);
     const again = guessed(['d'], after, guessed(['a', 'b', 'c']));
     expect(again).toEqual({ wrong: ['d'], since: after, lockedUntil: null });

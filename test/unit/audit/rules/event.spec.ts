@@ -6,20 +6,20 @@ import { AUDIT_KINDS, type AuditEvent } from '../../../../src/audit/rules/event.
 const textOf = (file: string): string =>
   readFileSync(new URL(`../../../../src/audit/rules/${file}`, import.meta.url), 'utf8');
 const source = textOf('event.ts');
-/** Every union of events, of which the one is made. */
+/** The source of all event declarations. */
 const union = [
   source.slice(source.indexOf('const EVENTS'), source.indexOf('export type AuditKind')),
   ...['arbiter-event.ts', 'certificate-event.ts', 'report-event.ts', 'rotation-event.ts'].map(textOf),
 ].join('');
 
 describe('the kinds of audit events', () => {
-  it('are listed for filters exactly as the union declares them', () => {
+  it('are listed for filters exactly as declared', () => {
     const declared = [...union.matchAll(/'([a-z-]+\.[a-z-]+)'/g)].map(([, kind]) => kind);
     expect(AUDIT_KINDS.toSorted()).toEqual(declared.toSorted());
     expect(new Set(AUDIT_KINDS).size).toBe(AUDIT_KINDS.length);
   });
 
-  it('each name what it happened to, and what happened', () => {
+  it('each name a subject and an action', () => {
     expect(AUDIT_KINDS.filter((kind) => !/^[a-z]+(-[a-z]+)*\.[a-z]+(-[a-z]+)*$/.test(kind))).toEqual([]);
   });
 
@@ -29,7 +29,7 @@ describe('the kinds of audit events', () => {
     expect(fields.filter((field) => /secret|private|password|passphrase|^token$|^key$|pem$/i.test(field))).toEqual([]);
   });
 
-  it('are known to the compiler: an invented kind is no event', () => {
+  it('are checked by the compiler, which rejects an invented kind', () => {
     // @ts-expect-error there is no such kind
     const invented: AuditEvent = { kind: 'customer.invented', data: { customerId: '', name: '' } };
     expect(AUDIT_KINDS).not.toContain(invented.kind);

@@ -5,7 +5,7 @@ import { canonicalJson, hashedOf, leafText } from '../../../../src/audit/rules/l
 import { instant } from '../../../../src/kernel/time.ts';
 
 describe('canonical JSON', () => {
-  it('is that of RFC 8785, by its own example', () => {
+  it('matches the example in RFC 8785', () => {
     const value = JSON.parse(
       '{"numbers":[333333333.33333329,1E30,4.50,2e-3,0.000000000000000000000000001],"string":"\\u20ac$\\u000F\\u000aA\'\\u0042\\u0022\\u005c\\\\\\"\\/","literals":[null,true,false]}',
     ) as unknown;
@@ -14,7 +14,7 @@ describe('canonical JSON', () => {
     );
   });
 
-  it('sorts keys by UTF-16 code units, by the example of RFC 8785, 3.2.3', () => {
+  it('sorts keys by UTF-16 code units, as in RFC 8785, 3.2.3', () => {
     const keys = ['\u20ac', '\r', '\ufb33', '1', '\u{1f600}', '\u0080', '\u00f6'];
     const sorted = JSON.parse(canonicalJson(Object.fromEntries(keys.map((key) => [key, 0])))) as object;
     expect(Object.keys(sorted).filter((key) => key !== '1')).toEqual([
@@ -22,7 +22,7 @@ describe('canonical JSON', () => {
     ]);
   });
 
-  it('means what JSON means, and is the same whatever the order of keys', () => {
+  it('preserves the value, and does not depend on key order', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const text = canonicalJson(value);
@@ -32,13 +32,13 @@ describe('canonical JSON', () => {
     );
   });
 
-  it('leaves out what JSON does not know', () => {
+  it('omits values that JSON cannot represent', () => {
     expect(canonicalJson({ b: undefined, a: [undefined, Number.NaN], c: -0 })).toBe('{"a":[null,null],"c":0}');
   });
 });
 
 describe('a leaf', () => {
-  it('is the canonical JSON of the event, to the byte, and its hash that of RFC 6962', () => {
+  it('is exactly the canonical JSON of the event, hashed as in RFC 6962', () => {
     const event = {
       seq: 7,
       id: '01900000-0000-7000-8000-000000000000',

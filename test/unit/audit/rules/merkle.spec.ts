@@ -61,7 +61,7 @@ const [H96, H5F, H6B, HCA] = [
 ];
 
 describe('the Merkle tree, against the reference tests of Certificate Transparency', () => {
-  it('has their heads at each size, also of the empty tree', () => {
+  it('has their root at each size, including the empty tree', () => {
     const tree = new GrowingTree(sha256);
     expect(hex(tree.root)).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
     const heads = LEAVES.map((leaf) => {
@@ -95,7 +95,7 @@ const sizes = fc.integer({ min: 1, max: 300 });
 const entriesOf = (size: number): Uint8Array[] => Array.from({ length: size }, (_, i) => Buffer.from(`entry ${i}`));
 
 describe('the Merkle tree, against the definition of RFC 6962', () => {
-  it('grows to the head that the definition gives', () => {
+  it('grows to the root that the definition gives', () => {
     fc.assert(
       fc.property(sizes, (size) => {
         const tree = new GrowingTree(sha256);
@@ -106,7 +106,7 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
     );
   });
 
-  it('grows by whole subtrees to the same head, and takes none that cannot stand there', () => {
+  it('reaches the same root from whole subtrees, and refuses misaligned ones', () => {
     fc.assert(
       fc.property(sizes, sizes, (one, other) => {
         const [from, to] = [Math.min(one, other), Math.max(one, other)];
@@ -123,7 +123,7 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
     );
   });
 
-  it('proves each leaf, and no other leaf, place, size or head by the same proof', () => {
+  it('proves each leaf, and the proof fails for any other leaf, position, size or root', () => {
     fc.assert(
       fc.property(sizes, fc.nat(), fc.nat(), (size, anywhere, elsewhere) => {
         const entries = entriesOf(size);
@@ -144,7 +144,7 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
     );
   });
 
-  it('proves that it has grown, and nothing by a proof that was touched', () => {
+  it('proves consistency, and a modified proof fails', () => {
     fc.assert(
       fc.property(sizes, fc.nat(), fc.nat(), (newer, anywhere, elsewhere) => {
         const entries = entriesOf(newer);

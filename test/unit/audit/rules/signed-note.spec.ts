@@ -22,7 +22,7 @@ const GO_TEXT = "If you think cryptography is the answer to your problem,\nthen 
 const GO_SIGNATURE = 'x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=';
 
 describe('base64', () => {
-  it('is read only as it is written', () => {
+  it('is accepted only in canonical form', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
         expect(base64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
@@ -35,7 +35,7 @@ describe('base64', () => {
 });
 
 describe('a verifier key', () => {
-  it('is read and written as Go’s sumdb/note has it, and verifies its note', () => {
+  it('uses the format of Go’s sumdb/note, and verifies its example', () => {
     const key = readVkey(sha256, GO_VKEY);
     expect(key).toMatchObject({ name: 'PeterNeumann', id: 'c74f20a3' });
     if (!key) return;
@@ -47,7 +47,7 @@ describe('a verifier key', () => {
     expect(signedNote(GO_TEXT, key, signature.subarray(4))).toBe(`${GO_TEXT}\n— PeterNeumann ${GO_SIGNATURE}\n`);
   });
 
-  it('is refused when its id is not that of its key', () => {
+  it('is refused if its id does not match', () => {
     for (const wrong of [
       GO_VKEY.replace('c74f', 'c74e'),
       GO_VKEY.replace('PeterNeumann', 'Peter Neumann'),
@@ -72,7 +72,7 @@ describe('a checkpoint', () => {
     return read !== null && isSignedBy(read, key, verifyEd25519);
   };
 
-  it('is the example of C2SP tlog-checkpoint, to the byte', () => {
+  it('matches the example of C2SP tlog-checkpoint byte for byte', () => {
     const example =
       'example.com/behind-the-sofa\n20852163\nCsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=\n\n— example.com/behind-the-sofa Az3grlgtzPICa5OS8npVmf1Myq/5IZniMp+ZJurmRDeOoRDe4URYN7u5/Zhcyv2q1gGzGku9nTo+zyWE+xeMcTOAYQ8=\n';
     const read = readCheckpoint(example);
@@ -82,7 +82,7 @@ describe('a checkpoint', () => {
     expect(signature?.signature).toHaveLength(64);
   });
 
-  it('is good as it was signed, also beside signatures of others, and not under another name', () => {
+  it('verifies even alongside other signatures, but not under another name', () => {
     expect(readCheckpoint(note())).toMatchObject(head);
     expect(isGood(note())).toBe(true);
     expect(isGood(`${note()}— witness.example/w ${base64(new Uint8Array(80))}\n`)).toBe(true);
@@ -90,7 +90,7 @@ describe('a checkpoint', () => {
     expect(isGood(note().replace('— umpire/a', '— umpire/b'))).toBe(false);
   });
 
-  it('is good no more when any of its bytes is another, is missing, or one is added', () => {
+  it('fails verification if any byte is changed, removed or added', () => {
     fc.assert(
       fc.property(
         fc.nat(),
@@ -109,7 +109,7 @@ describe('a checkpoint', () => {
     );
   });
 
-  it('has a key in the form that everybody else reads', () => {
+  it('has a key in the standard format', () => {
     const spki = Buffer.concat([Buffer.from('302a300506032b6570032100', 'hex'), publicKey]);
     const signature = signEd25519(privateKeyPem, Buffer.from('x'));
     expect(verify(null, Buffer.from('x'), createPublicKey({ key: spki, format: 'der', type: 'spki' }), signature)).toBe(

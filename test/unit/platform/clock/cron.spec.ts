@@ -26,7 +26,7 @@ const openings = (cron: string, timeZone: string, from: string, count: number): 
   return all;
 };
 
-/** Each line: what, zone, expression, from, and the moments in UTC. The days around the change are there, so that "once" can be seen. */
+/** Each line: description, zone, expression, start, and the moments in UTC. The days around the clock change show that it fires once. */
 const TABLE: readonly (readonly [string, string, string, string, readonly string[]])[] = [
   [
     'the half hour that is left out in spring is due at its end, once',
@@ -86,7 +86,7 @@ describe('a schedule', () => {
   });
 
   it.each(['Europe/Paris', 'America/New_York', 'Australia/Lord_Howe', 'Africa/Casablanca', 'Asia/Kathmandu'])(
-    'of each night opens 365 times in a year of %s, and never twice within 20 hours',
+    'that is nightly opens 365 times a year in %s, and never twice within 20 hours',
     (timeZone) => {
       for (const cron of ['30 1 * * *', '0 2 * * *', '30 2 * * *', '15 3 * * *']) {
         const all = openings(cron, timeZone, '2026-01-01T12:00:00Z', 365).map((text) => at(`${text}:00Z`));
@@ -97,7 +97,7 @@ describe('a schedule', () => {
     },
   );
 
-  it('is open from each of its moments for its duration, by the clock on the wall or not', () => {
+  it('stays open for its duration, regardless of clock changes', () => {
     const hours = { recurrence: recurrence('30 2 * * *', 'Europe/Paris'), durationMinutes: 60 };
     const openFrom = at('2026-03-29T01:00:00Z');
     expect(isOpenAt(hours, plus(openFrom, -1))).toBe(false);
@@ -107,7 +107,7 @@ describe('a schedule', () => {
     expect(isOpenAt(hours, instant(at('2026-10-25T01:30:00Z')))).toBe(false);
   });
 
-  it('gives the next moment after one of its own, and after one with milliseconds', () => {
+  it('gives the next moment after an exact match, and after a time with milliseconds', () => {
     const { next } = recurrence('0 2 * * *', 'UTC');
     expect(next(at('2026-05-01T02:00:00Z'))).toBe(at('2026-05-02T02:00:00Z'));
     expect(next(at('2026-05-01T01:59:59.999Z'))).toBe(at('2026-05-01T02:00:00Z'));
@@ -134,11 +134,11 @@ describe('a schedule', () => {
     expect(readSchedule({ cron, timeZone, durationMinutes })).toMatchObject({ ok: false, findings: [{ code }] });
   });
 
-  it.each(['0 2 * * SAT', '*/30 1-5 * * 1,3', '0 2 1-7 jan *', '5 4 * * 7'])('takes "%s"', (cron) => {
+  it.each(['0 2 * * SAT', '*/30 1-5 * * 1,3', '0 2 1-7 jan *', '5 4 * * 7'])('accepts "%s"', (cron) => {
     expect(readSchedule({ cron, timeZone: 'Europe/Paris', durationMinutes: 60 }).ok).toBe(true);
   });
 
-  it('of any text at all is read or refused, and never thrown at anybody', () => {
+  it('accepts or refuses any text, and never throws', () => {
     const field = fc.stringMatching(/^[\d*,/\-a-zA-Z]{1,8}$/);
     const fields = fc.array(field, { minLength: 4, maxLength: 6 }).map((some) => some.join(' '));
     const zone = fc.oneof(fc.constantFrom('UTC', 'Europe/Paris', 'Etc/GMT+5'), fc.string({ maxLength: 70 }));
@@ -154,7 +154,7 @@ describe('a schedule', () => {
     );
   });
 
-  it('that opens on no day of a year is found out', () => {
+  it('is detected if it never opens within a year', () => {
     const now = at('2026-11-22T10:00:00Z');
     expect(opensWithinAYear(recurrence('0 2 30 2 *', 'UTC'), now)).toMatchObject({
       findings: [{ code: 'schedule_never_opens' }],

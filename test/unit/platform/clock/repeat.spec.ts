@@ -2,7 +2,7 @@ import type { Logger } from '@nestjs/common';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Repeat } from '../../../../src/platform/clock/repeat.ts';
 
-describe('work that is repeated', () => {
+describe('repeated work', () => {
   const logged: unknown[] = [];
   const log = { error: (what: unknown) => logged.push(what) } as unknown as Logger;
   const repeat = (run: (signal: AbortSignal) => Promise<void>): Repeat =>
@@ -14,7 +14,7 @@ describe('work that is repeated', () => {
   });
   afterEach(() => void vi.useRealTimers());
 
-  it('runs every so often, and not while the last run goes on', async () => {
+  it('runs at its interval, without overlapping', async () => {
     const ends: (() => void)[] = [];
     const work = repeat(() => new Promise((resolve) => ends.push(resolve)));
     work.start();
@@ -27,7 +27,7 @@ describe('work that is repeated', () => {
     await work.stop();
   });
 
-  it('goes on after a failure, which is logged', async () => {
+  it('logs a failure and continues', async () => {
     const run = vi
       .fn()
       .mockRejectedValueOnce(new Error('no disk'))
@@ -41,7 +41,7 @@ describe('work that is repeated', () => {
     await work.stop();
   });
 
-  it('is stopped: it tells the run under way, waits for its end, complains of nothing, and starts no other', async () => {
+  it('on stop aborts the current run, waits for it, logs nothing, and starts no other', async () => {
     const run = vi.fn(
       (signal: AbortSignal) =>
         new Promise<void>((_, reject) => signal.addEventListener('abort', () => reject(new Error('cut off')))),
@@ -56,7 +56,7 @@ describe('work that is repeated', () => {
     expect(logged).toEqual([]);
   });
 
-  it('takes items so many at a time, whatever becomes of each', async () => {
+  it('processes items in batches, even if some fail', async () => {
     const work = repeat(() => Promise.resolve());
     let busy = 0;
     let most = 0;

@@ -13,7 +13,7 @@ const problems = (env: Record<string, string>): readonly string[] => {
 };
 
 describe('the configuration', () => {
-  it('needs nothing: every variable has its default', () => {
+  it('has a default for every variable', () => {
     expect(config({})).toEqual({
       dataDirectory: './data',
       listen: { host: '127.0.0.1', port: 8750 },
@@ -44,11 +44,11 @@ describe('the configuration', () => {
     });
   });
 
-  it('takes an empty value for one that is not set', () => {
+  it('treats an empty value as unset', () => {
     expect(config({ UMPIRE_DATA: '', DATABASE_URL: '', UMPIRE_ADMIN_TOKEN: '', UMPIRE_ROLE: '' })).toEqual(config({}));
   });
 
-  it('keeps the key beside the data unless told otherwise', () => {
+  it('keeps the key in the data directory by default', () => {
     expect(config({ UMPIRE_DATA: '/srv/umpire' }).kekFile).toBe('/srv/umpire/kek');
     expect(config({ UMPIRE_DATA: '/srv/umpire', UMPIRE_KEK_FILE: '/run/kek' }).kekFile).toBe('/run/kek');
   });
@@ -69,13 +69,13 @@ describe('the configuration', () => {
     },
   );
 
-  it('takes how often to look in whole seconds', () => {
+  it('reads polling intervals in whole seconds', () => {
     const { cadence } = config({ UMPIRE_ARBITER_EVERY_SECONDS: '10', UMPIRE_NODES_EVERY_SECONDS: '3600' });
     expect(cadence).toEqual({ arbiterEveryMs: 10_000, nodesEveryMs: 3_600_000 });
   });
 
   it.each(['0', '301', '1.5', '-5', '5s', 'Infinity', ''.padEnd(9, '1')])(
-    'refuses to look each "%s" seconds',
+    'refuses a polling interval of "%s" seconds',
     (text) => {
       expect(problems({ UMPIRE_ARBITER_EVERY_SECONDS: text })).toEqual([
         'UMPIRE_ARBITER_EVERY_SECONDS must be a whole number of seconds from 1 to 300',
@@ -84,18 +84,18 @@ describe('the configuration', () => {
   );
 
   it.each(['postgres://u:p@db.example/umpire', 'postgresql://u@localhost/umpire?host=/run/postgresql'])(
-    'takes %s for a database',
+    'accepts %s as a database',
     (url) => {
       expect(config({ DATABASE_URL: url }).databaseUrl).toBe(url);
     },
   );
 
-  it('keeps readings and changes for as many days as it is told', () => {
+  it('sets how many days readings and transitions are kept', () => {
     const kept = config({ UMPIRE_READINGS_DAYS: '30', UMPIRE_TRANSITIONS_DAYS: '365' });
     expect(kept).toMatchObject({ readingsDays: 30, transitionsDays: 365 });
   });
 
-  it('asks for as many rotations at once as it is told', () => {
+  it('sets how many rotations run at once', () => {
     expect(config({}).rotations).toEqual({ perArbiter: 4, perCustomer: 2 });
     const told = { UMPIRE_ROTATIONS_PER_ARBITER: '10', UMPIRE_ROTATIONS_PER_CUSTOMER: '1' };
     expect(config(told).rotations).toEqual({ perArbiter: 10, perCustomer: 1 });
@@ -109,7 +109,7 @@ describe('the configuration', () => {
     expect(problems({ UMPIRE_READINGS_DAYS: text })).toEqual([expect.stringMatching(/^UMPIRE_READINGS_DAYS must be/)]);
   });
 
-  it('tells every problem at once, each with its variable', () => {
+  it('reports all problems at once, each with its variable', () => {
     const all = problems({
       UMPIRE_LISTEN: 'nowhere',
       UMPIRE_ADMIN_TOKEN: 'short',
@@ -122,7 +122,7 @@ describe('the configuration', () => {
     expect(all).toHaveLength(names.length);
   });
 
-  it('never repeats a value that may be secret', () => {
+  it('never quotes a value that may be secret', () => {
     const told = problems({ UMPIRE_ADMIN_TOKEN: 'hunter2 hunter2', DATABASE_URL: 'mysql://u:hunter2@db' }).join('\n');
     expect(told).not.toContain('hunter2');
     expect(told).toContain('UMPIRE_ADMIN_TOKEN');

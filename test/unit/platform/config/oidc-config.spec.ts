@@ -26,7 +26,7 @@ describe('the configuration of the identity provider', () => {
     return result.ok ? [] : result.problems;
   };
 
-  it('is not needed, and is given as a whole', () => {
+  it('is optional, but must be complete', () => {
     expect(readOidc({})).toEqual({ ok: true, oidc: null });
     expect(problems({ UMPIRE_OIDC_AUDIENCE: undefined })).toEqual([expect.stringContaining('must be set together')]);
     expect(read()).toEqual({
@@ -46,13 +46,13 @@ describe('the configuration of the identity provider', () => {
     'file:///issuer',
     'id.example',
     'https://id.example?x=1',
-  ])('takes no issuer %s: keys need TLS', (issuer) => {
+  ])('refuses the issuer %s: keys need TLS', (issuer) => {
     expect(problems({ UMPIRE_OIDC_ISSUER: issuer })).toEqual([
       expect.stringContaining('UMPIRE_OIDC_ISSUER must be an https:// URL'),
     ]);
   });
 
-  it.each(['http://127.0.0.1:8080', 'http://[::1]:8080/realms/msp', 'http://localhost'])('takes %s', (issuer) => {
+  it.each(['http://127.0.0.1:8080', 'http://[::1]:8080/realms/msp', 'http://localhost'])('accepts %s', (issuer) => {
     expect(problems({ UMPIRE_OIDC_ISSUER: issuer })).toEqual([]);
   });
 
@@ -64,7 +64,7 @@ describe('the configuration of the identity provider', () => {
     '[{"group": "noc", "scopes": ["root"]}]',
     '[{"group": "noc", "scopes": ["read"], "customer": "x"}]',
     '[{"group": "noc", "scopes": ["read"], "customerId": "bakery"}]',
-  ])('takes no mapping %s', (text) => {
+  ])('refuses the mapping %s', (text) => {
     const other = join(directory, 'other.json');
     writeFileSync(other, text);
     expect(problems({ UMPIRE_OIDC_MAPPING_FILE: other })).toEqual([
@@ -72,7 +72,7 @@ describe('the configuration of the identity provider', () => {
     ]);
   });
 
-  it('takes no first admin token that looks like one of the provider’s, which nobody would let in', () => {
+  it('refuses an admin token that looks like a JWT, because it would never be accepted', () => {
     const secret = 'an-admin-token.of-three-parts.that-is-long-enough';
     const [problem, ...others] = problems({ UMPIRE_ADMIN_TOKEN: secret });
     expect(problem).toContain('UMPIRE_ADMIN_TOKEN would be taken for a token of the identity provider');

@@ -39,7 +39,7 @@ describe('the configuration of e-mail', () => {
     expect(smtp(given)?.login?.password.reveal()).toBe('from a file');
   });
 
-  it('prints no password, neither of what was read nor of what was refused', () => {
+  it('never prints a password, whether the settings are valid or not', () => {
     const good = read({ UMPIRE_SMTP_URL: 'smtp://u:hunter2@m.example', ...FROM });
     const bad = [
       problems({ UMPIRE_SMTP_URL: 'smtp://u:hunter2@m.example/path', ...FROM }),
@@ -74,7 +74,7 @@ describe('the ranges that webhooks may reach', () => {
     return found.ok ? found.config.webhookAllow : found.problems;
   };
 
-  it('are CIDRs with commas between them, none by default', () => {
+  it('are comma-separated CIDRs, none by default', () => {
     expect(ranges('10.20.0.0/16, fd00::/8')).toEqual(['10.20.0.0/16', 'fd00::/8']);
     expect(ranges('')).toEqual([]);
   });

@@ -7,13 +7,13 @@ import { randomSerialNumber } from '../../../../src/certificates/x509/random-ser
 const many = <T>(make: () => T): readonly T[] => Array.from({ length: 2_000 }, make);
 
 describe('random values', () => {
-  it('make serial numbers that are positive, of one length and never equal (invariant 16)', () => {
+  it('make positive, unique serial numbers of a fixed length (invariant 16)', () => {
     const serials = many(randomSerialNumber);
     expect(new Set(serials).size).toBe(serials.length);
     expect(serials.every((serial) => serial.length === 36 && parseSerialNumber(serial).ok)).toBe(true);
   });
 
-  it('leave no bit of a serial number fixed but the first two', () => {
+  it('fix only the first two bits of a serial number', () => {
     const serials = many(randomSerialNumber).map((serial) => BigInt(`0x${serial}`));
     const ones = serials.reduce((all, serial) => all | serial, 0n);
     const zeros = serials.reduce((all, serial) => all & serial, (1n << 144n) - 1n);

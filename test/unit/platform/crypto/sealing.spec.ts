@@ -39,12 +39,12 @@ describe('sealing', () => {
     );
   });
 
-  it('shows nothing of the text', () => {
+  it('reveals nothing of the text', () => {
     expect(sealed).not.toContain(TEXT.slice(5, 15));
     expect(sealed).toMatch(/^v1:[0-9a-f]{16}:[A-Za-z0-9_-]{16}:[A-Za-z0-9_-]+$/);
   });
 
-  it('never seals twice alike, as each has its own nonce', () => {
+  it('never gives the same result twice, because each has its own nonce', () => {
     const texts = Array.from({ length: 1_000 }, () => seal(new Secret(TEXT), place, keyring));
     expect(new Set(texts.map((text) => text.split(':')[2])).size).toBe(texts.length);
   });
@@ -53,7 +53,7 @@ describe('sealing', () => {
     ['row', { id: '0199f0c2-6d1a-7c3e-8b1f-0123456789ac' }],
     ['column', { column: 'token' }],
     ['table', { table: 'ssh_credentials' }],
-  ])('does not open in another %s: a swap of rows is found', (_, moved) => {
+  ])('does not open in another %s, so swapped rows are detected', (_, moved) => {
     expect(opened(sealed, { ...place, ...moved })).toBe('seal_broken');
   });
 
@@ -112,7 +112,7 @@ describe('keys', () => {
     expect(reseal(sealed, place, keyring)).toMatchObject({ ok: true, value: sealed });
   });
 
-  it('do not seal again what does not open', () => {
+  it('do not reseal what they cannot open', () => {
     expect(reseal(sealed, { ...place, id: 'other' }, keyring).ok).toBe(false);
   });
 
@@ -130,7 +130,7 @@ describe('keys', () => {
     if (text !== '') expect(JSON.stringify(refused)).not.toContain(text);
   });
 
-  it('may have a newline behind them, as files do', () => {
+  it('may have a trailing newline', () => {
     expect(loadKek(new Secret(`${randomKek().reveal()}\n`)).ok).toBe(true);
   });
 

@@ -6,7 +6,7 @@ const TEXT = 'correct horse battery staple';
 const secret = new Secret(TEXT);
 
 describe('a Secret', () => {
-  it('gives its text to whoever asks for it by name', () => {
+  it('returns its text from reveal()', () => {
     expect(secret.reveal()).toBe(TEXT);
   });
 

@@ -33,7 +33,7 @@ const code = (text: string): string | undefined => {
 };
 
 describe('generateSshKey', () => {
-  it('makes a key that OpenSSH takes, with the same public line and fingerprint', async () => {
+  it('creates a key that OpenSSH accepts, with the same public key and fingerprint', async () => {
     const pair = await generateSshKey('umpire arbiter');
     const file = join(directory, 'generated');
     writeFileSync(file, pair.privateKey.reveal());
@@ -44,7 +44,7 @@ describe('generateSshKey', () => {
     expect(hostKeyFingerprint(pair.fingerprint).ok).toBe(true);
   });
 
-  it('makes another key each time', async () => {
+  it('creates a different key each time', async () => {
     const pairs = await Promise.all(Array.from({ length: 8 }, () => generateSshKey('')));
     expect(new Set(pairs.map(({ fingerprint }) => fingerprint)).size).toBe(8);
   });
@@ -56,7 +56,7 @@ describe('generateSshKey', () => {
     expect(inspect(pair, { depth: 9 }) + JSON.stringify(pair)).not.toContain(line);
   });
 
-  it('refuses a comment that would not stay on its line', async () => {
+  it('refuses a comment that does not fit on one line', async () => {
     await expect(generateSshKey('x\ncommand="id" ssh-rsa')).rejects.toThrow(RangeError);
   });
 });
@@ -69,7 +69,7 @@ describe('readSshKey', () => {
     ['ecdsa521', ['-t', 'ecdsa', '-b', '521']],
     ['rsa-pem', ['-t', 'rsa', '-b', '2048', '-m', 'PEM']],
     ['ecdsa-pem', ['-t', 'ecdsa', '-b', '256', '-m', 'PEM']],
-  ])('derives what ssh-keygen derives of a key of kind %s', (name, options) => {
+  ])('derives the same values as ssh-keygen for a key of kind %s', (name, options) => {
     const file = made(name, ...options);
     const read = readSshKey(new Secret(readFileSync(file, 'utf8')), 'msp');
     if (!read.ok) throw new Error(read.findings[0]?.code);
@@ -78,13 +78,13 @@ describe('readSshKey', () => {
     expect(keygen('-lf', file)).toContain(read.value.fingerprint);
   });
 
-  it('takes a key with the line ends of Windows and blanks around it, and cleans it', () => {
+  it('accepts and cleans a key with Windows line endings and surrounding whitespace', () => {
     const text = readFileSync(made('windows', '-t', 'ed25519'), 'utf8');
     const read = readSshKey(new Secret(`\n ${text.replaceAll('\n', '\r\n')} \r\n`), 'msp');
     expect(read.ok && read.value.privateKey.reveal()).toBe(text);
   });
 
-  it('refuses a key with a passphrase and says how to take it away', () => {
+  it('refuses a key with a passphrase and says how to remove it', () => {
     const file = join(directory, 'locked');
     keygen('-q', '-t', 'ed25519', '-N', 'open sesame', '-f', file);
     expect(code(readFileSync(file, 'utf8'))).toBe('ssh_key_encrypted');
@@ -101,7 +101,7 @@ describe('readSshKey', () => {
     expect(code(readFileSync(made('weak', '-t', 'rsa', '-b', '1024'), 'utf8'))).toBe('ssh_key_too_weak');
   });
 
-  it('refuses a key whose public part was exchanged', () => {
+  it('refuses a key whose public part was swapped', () => {
     const [one, other] = [made('one', '-t', 'ed25519'), made('other', '-t', 'ed25519')];
     const text = readFileSync(one, 'utf8');
     const body = Buffer.from(text.split('\n').slice(1, -2).join(''), 'base64');
@@ -125,7 +125,7 @@ describe('readSshKey', () => {
       () => generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
     ],
     ['megabytes', () => `-----BEGIN OPENSSH PRIVATE KEY-----\n${'A'.repeat(2_000_000)}`],
-  ])('refuses %s, and repeats nothing of it', (_, make) => {
+  ])('refuses %s without quoting it', (_, make) => {
     const text = make();
     const refused = readSshKey(new Secret(text), 'msp');
     expect(refused).toMatchObject({ ok: false, findings: [{ code: 'ssh_key_unreadable', subject: 'msp' }] });
@@ -140,7 +140,7 @@ describe('a generated key', () => {
       expect((await generateSshKey('umpire')).publicKey).toMatch(/^ssh-ed25519 /);
   });
 
-  it('signs what its public side verifies', async () => {
+  it('makes signatures that its public key verifies', async () => {
     const key = parsedPrivateKey((await generateSshKey('umpire')).privateKey);
     const signature = key?.sign('the vote');
     expect(signature).toBeInstanceOf(Buffer);
@@ -150,7 +150,7 @@ describe('a generated key', () => {
 });
 
 describe('a damaged key', () => {
-  it('is either read or refused, never thrown over', async () => {
+  it('is either read or refused, and never causes an exception', async () => {
     const text = (await generateSshKey('umpire')).privateKey.reveal();
     fc.assert(
       fc.property(fc.nat(text.length - 1), fc.string({ maxLength: 3 }), fc.nat(40), (at, inserted, cut) => {

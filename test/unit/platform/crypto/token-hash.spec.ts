@@ -7,7 +7,7 @@ describe('token hashes', () => {
     expect(hashToken('abc')).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad');
   });
 
-  it('match the secret they were made of', () => {
+  it('match their secret', () => {
     const secret = randomTokenSecret().reveal();
     expect(matchesTokenHash(secret, hashToken(secret))).toBe(true);
   });
@@ -19,7 +19,7 @@ describe('token hashes', () => {
   });
 
   it.each(['', 'zz', hashToken('abc').slice(2), `${hashToken('abc')}00`, 'not hexadecimal at all'])(
-    'match nothing when what is stored is %j',
+    'match nothing if the stored hash is %j',
     (stored) => {
       expect(matchesTokenHash('abc', stored)).toBe(false);
     },

@@ -17,7 +17,7 @@ beforeEach(() => {
   file = join(directory, 'db.sqlite');
   database = new Sqlite(file);
   database.pragma('journal_mode = WAL');
-  // Whoever carries the log over, it is not the commits.
+  // Commits must not run checkpoints themselves.
   database.pragma('wal_autocheckpoint = 0');
   database.exec('CREATE TABLE rows (id INTEGER PRIMARY KEY, text TEXT)');
 });
@@ -36,7 +36,7 @@ const insert = (): void => {
 
 const threads = (): number => readdirSync('/proc/self/task').length;
 
-/** A megabyte each 50 ms, as long as told. */
+/** Writes a megabyte every 50 ms for the given time. */
 const write = async (megabytes: number): Promise<void> => {
   for (let written = 0; written < megabytes; written += 1) {
     for (let row = 0; row < 20; row += 1) insert();
@@ -44,14 +44,14 @@ const write = async (megabytes: number): Promise<void> => {
   }
 };
 
-describe('the log of SQLite', () => {
-  it('grows with every commit while nobody carries it over', async () => {
+describe('SQLite’s write-ahead log', () => {
+  it('grows with every commit without checkpoints', async () => {
     await write(20);
     expect(logBytes()).toBeGreaterThan(18 * MB);
     expect(databaseBytes()).toBeLessThan(MB);
   });
 
-  it('is carried over by a thread of its own while commits go on, and begins anew', async () => {
+  it('is checkpointed and restarted by a separate thread while commits continue', async () => {
     checkpoints = new Checkpoints(file);
     await write(80);
     await expect.poll(databaseBytes, { timeout: 10_000 }).toBeGreaterThan(70 * MB);
@@ -67,7 +67,7 @@ describe('the log of SQLite', () => {
   });
 
   it.each([10, 20, 30, 40, 50, 60])(
-    'has no thread any more once the service has ended, though it ended %i ms after the thread was begun',
+    'leaves no thread behind if the service stops %i ms after the thread started',
     async (sinceMs) => {
       await write(5);
       const before = threads();

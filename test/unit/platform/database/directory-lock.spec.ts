@@ -10,7 +10,7 @@ const MODULE = new URL('../../../../src/platform/database/directory-lock.ts', im
 const HOLD = `
   const { lockDirectory } = await import(process.argv[1]);
   lockDirectory(process.argv[2]);
-  // Nobody refers to the lock: it must outlive the garbage collector all the same.
+  // Nothing refers to the lock, but it must survive garbage collection.
   for (let turn = 0; turn < 5; turn += 1) { gc(); await new Promise((go) => setTimeout(go, 5)); }
   process.stdout.write('held');
   setInterval(() => undefined, 1000);
@@ -32,7 +32,7 @@ describe('the lock of a data directory', () => {
     return child;
   };
 
-  it('is refused while another process holds it, and the sentence names the directory', async () => {
+  it('is refused while another process holds it, with a message that names the directory', async () => {
     const other = await holder();
     expect(() => lockDirectory(directory)).toThrow(DirectoryInUse);
     expect(() => lockDirectory(directory)).toThrow(directory);
@@ -47,7 +47,7 @@ describe('the lock of a data directory', () => {
     lockDirectory(directory).release();
   });
 
-  it('is refused twice in one process, and free again when released', () => {
+  it('cannot be taken twice in one process until it is released', () => {
     const first = lockDirectory(directory);
     expect(() => lockDirectory(directory)).toThrow(DirectoryInUse);
     first.release();
@@ -59,13 +59,13 @@ describe('the lock of a data directory', () => {
     expect(readdirSync(directory)).toEqual(['lock.sqlite']);
   });
 
-  it('makes the directory for its owner alone', () => {
+  it('creates the directory with access for its owner only', () => {
     const inner = join(directory, 'new');
     lockDirectory(inner).release();
     expect(statSync(inner).mode & 0o777).toBe(0o700);
   });
 
-  it('tells another fault from a lock that is held', () => {
+  it('distinguishes other errors from a held lock', () => {
     expect(() => lockDirectory('/proc/version/nowhere')).toThrow(/ENOTDIR|EEXIST/);
   });
 });

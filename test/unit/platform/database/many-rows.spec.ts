@@ -16,13 +16,13 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
   const notes = (count: number, words: string): Note[] =>
     Array.from({ length: count }, () => ({ id: randomUUIDv7(), words }));
 
-  it('thousands of rows go in at once, as when one arbiter concerns a thousand clusters', async () => {
+  it('inserts thousands of rows at once, as when one arbiter affects a thousand clusters', async () => {
     const rows = notes(2_500, 'x');
     await opened.database.write((tx) => insertRows(tx, Note, ...rows));
     expect(await opened.database.read.manager.count(Note)).toBe(rows.length);
   });
 
-  it('of one statement for many rows and one for some it is known what they changed', async () => {
+  it('bulk and single statements change the expected rows', async () => {
     const rows = notes(30, 'x');
     const changed = await opened.database.write(async (tx) => {
       await eachRow(

@@ -5,7 +5,7 @@ import { Column, Entity, PrimaryColumn, Table, type MigrationInterface, type Que
 import type { Database } from '../../../../src/platform/database/database.ts';
 import { openDatabase } from '../../../../src/platform/database/open-database.ts';
 
-/** A row that means nothing: the tests here are of the database, not of any noun. */
+/** A dummy row: these tests are about the database, not about any entity. */
 @Entity('notes')
 export class Note {
   @PrimaryColumn({ type: 'varchar', length: 36 })

@@ -6,12 +6,12 @@ import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { onPostgres, PostgresServer } from '../postgres-server.ts';
 import { Note, openTestDatabase, type TestDatabase } from './open-test-database.ts';
 
-/** In the order of creation: within one millisecond the ids of RFC 9562 stand in any order. */
+/** In creation order: within one millisecond, RFC 9562 ids are unordered. */
 const newIds = (howMany: number): string[] => Array.from({ length: howMany }, () => randomUUIDv7()).sort();
 
 const insert = (database: Database, id: string) => database.write((tx) => tx.manager.insert(Note, { id, words: '' }));
 
-/** Reads all pages, with something happening between one and the next. */
+/** Reads all pages, and runs an action between them. */
 const walk = async (database: Database, limit: number, between: () => Promise<unknown>): Promise<string[]> => {
   const seen: string[] = [];
   let after: string | null = null;
@@ -32,7 +32,7 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
   beforeEach(() => opened.database.write((tx) => tx.manager.clear(Note)));
   afterAll(() => opened[Symbol.asyncDispose]());
 
-  it('every row comes once, newest first, whatever the page size', async () => {
+  it('returns every row once, newest first, for any page size', async () => {
     const ids = newIds(23);
     for (const id of ids) await insert(opened.database, id);
     await fc.assert(
@@ -43,18 +43,18 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
     );
   });
 
-  it('rows that arrive meanwhile neither hide nor repeat one that was there', async () => {
+  it('rows inserted while paging neither hide nor repeat existing ones', async () => {
     const ids = newIds(10);
     for (const id of ids) await insert(opened.database, id);
     const seen = await walk(opened.database, 3, () => insert(opened.database, randomUUIDv7()));
     expect(seen.filter((id) => ids.includes(id))).toEqual(ids.toReversed());
   });
 
-  it('rows that go meanwhile hide no other', async () => {
+  it('rows deleted while paging hide no others', async () => {
     const ids = newIds(9);
     for (const id of ids) await insert(opened.database, id);
     const newestFirst = ids.toReversed();
-    // The very row that the second page goes on after disappears.
+    // Deletes the row that the cursor points to.
     let pages = 0;
     const seen = await walk(opened.database, 3, async () => {
       pages += 1;
@@ -63,7 +63,7 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
     expect(seen).toEqual(newestFirst);
   });
 
-  it('the last page says that it is the last, also when it is full or empty', async () => {
+  it('marks the last page, even if it is full or empty', async () => {
     const first = () => findPage(opened.database.read.manager, Note, {}, { limit: 2, after: null });
     expect(await first()).toEqual({ items: [], next: null });
     await insert(opened.database, randomUUIDv7());

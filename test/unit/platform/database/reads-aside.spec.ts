@@ -26,7 +26,7 @@ describe('long reads of SQLite', () => {
     rmSync(directory, { recursive: true });
   });
 
-  it('are made in a thread of their own, which sees what was committed just before', async () => {
+  it('run in a separate thread, which sees the latest commit', async () => {
     expect(await aside.read(COUNT, ['node-1'])).toEqual([{ n: 1 }]);
     file.exec("INSERT INTO votes VALUES ('qdevice')");
     expect(await Promise.all([aside.read(COUNT, ['node-1']), aside.read(COUNT, ['nobody'])])).toEqual([
@@ -35,35 +35,35 @@ describe('long reads of SQLite', () => {
     ]);
   });
 
-  it('tell what SQLite refuses, and go on', async () => {
+  it('report SQLite’s errors and keep working', async () => {
     await expect(aside.read('SELECT * FROM nowhere', [])).rejects.toThrow('no such table: nowhere');
     await expect(aside.read('DELETE FROM votes', [])).rejects.toThrow(/readonly|does not return data/);
     expect(await aside.read(COUNT, [''])).toEqual([{ n: 2 }]);
   });
 
-  it('are what took long the last time: anything else is read where it is asked for', async () => {
+  it('are those that were slow before; all others run in place', async () => {
     const driver = { databaseConnection: file };
     const manager = { connection: { options: { type: 'better-sqlite3' }, driver } } as unknown as EntityManager;
     expect(await rowsAside({ manager, aside }, COUNT, ['node-1'])).toEqual([{ n: 1 }]);
     expect(aside.isLong(COUNT)).toBe(false);
     aside.took(COUNT, 20);
     expect(aside.isLong(COUNT)).toBe(true);
-    // Had it been read where it is asked for, it would see what is not committed yet.
+    // If it had run in place, it would see uncommitted rows.
     file.exec("BEGIN; INSERT INTO votes VALUES ('node-3')");
     expect(await rowsAside({ manager, aside }, COUNT, ['node-1'])).toEqual([{ n: 1 }]);
     file.exec('COMMIT');
   });
 
-  it('fail with a thread that fails, and the next one is made where it is asked for', async () => {
+  it('fail if the thread fails, and the next one runs in place', async () => {
     const nowhere = new ReadsAside(join(directory, 'nowhere.sqlite'));
     nowhere.took(COUNT, 20);
     await expect(nowhere.read(COUNT, [''])).rejects.toThrow('unable to open database file');
     expect(nowhere.isLong(COUNT)).toBe(false);
-    // The end of that thread is no end of the next.
+    // That thread's exit must not affect the next thread.
     await expect(nowhere.read(COUNT, [''])).rejects.toThrow('unable to open database file');
   });
 
-  it('are answered when all is closed, and none begins a thread after that', async () => {
+  it('finish on close, and start no thread afterwards', async () => {
     aside.took(COUNT, 20);
     const left = aside.read(COUNT, ['']);
     await aside.stop();

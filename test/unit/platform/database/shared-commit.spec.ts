@@ -9,7 +9,7 @@ import { Note, Notes1700000000000 } from './open-test-database.ts';
 
 type Refusal = 'taken back' | 'left open';
 
-describe('The one connection that writes', () => {
+describe('the single writing connection', () => {
   let folder: string;
   let source: DataSource;
   let shared: SharedCommit;
@@ -29,7 +29,7 @@ describe('The one connection that writes', () => {
 
   const write = (id: string) => shared.pass((manager) => manager.insert(Note, { id, words: 'few' }));
 
-  /** Commits for which there is no room: SQLite takes all of it back by itself, or leaves that to us, and says why. */
+  /** Commits that fail for lack of space: SQLite reports the error, and either rolls back or leaves that to us. */
   const fill = (commits: readonly Refusal[]): void => {
     const runner = source.createQueryRunner();
     const query = runner.query.bind(runner);
@@ -74,7 +74,7 @@ describe('The one connection that writes', () => {
     },
   );
 
-  it('is asked what it does not answer within a transaction once none is open', async () => {
+  it('runs statements that are not allowed in a transaction between transactions', async () => {
     const mayEnd = Promise.withResolvers<void>();
     const writing = shared.pass(async (manager) => {
       await manager.insert(Note, { id: 'a', words: 'few' });

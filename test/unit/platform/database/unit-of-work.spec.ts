@@ -14,7 +14,7 @@ const note = (id: string): Note => ({ id, words: `the words of ${id}` });
 const idsIn = async (database: Database): Promise<string[]> =>
   (await database.read.manager.find(Note, { order: { id: 'ASC' } })).map(({ id }) => id);
 
-/** A thing that happens when the test says so. */
+/** An event that the test triggers. */
 const gate = () => Promise.withResolvers<void>();
 
 const guarantees = (open: () => Promise<TestDatabase>): void => {
@@ -28,7 +28,7 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
 
   afterEach(() => opened[Symbol.asyncDispose]());
 
-  it('what was acknowledged stands, whatever becomes of a unit of work beside it (invariant 24)', async () => {
+  it('acknowledged rows survive whatever happens to a concurrent unit of work (invariant 24)', async () => {
     const rowIsIn = gate();
     const mayFail = gate();
     const rolledBack = database.write(async (tx) => {
@@ -50,7 +50,7 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
     expect(await idsIn(database)).toEqual(['b', 'c', 'd']);
   });
 
-  it('a unit of work that fails leaves nothing, and those after it go on', async () => {
+  it('a failed unit of work leaves nothing behind, and later ones still run', async () => {
     const failing = database.write(async (tx) => {
       await tx.manager.insert(Note, note('a'));
       await tx.manager.insert(Note, note('a'));
@@ -100,7 +100,7 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
     expect(seen).toBe(1);
   });
 
-  it('a unit of work inside another is refused, for it would wait for itself', async () => {
+  it('a nested unit of work is refused, because it would deadlock', async () => {
     const nested = database.write(async (tx) => {
       await tx.manager.insert(Note, note('a'));
       await database.write((inner) => inner.manager.insert(Note, note('b')));
@@ -109,7 +109,7 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
     expect(await idsIn(database)).toEqual([]);
   });
 
-  it('what waits for the commit runs after it, in order, and not at all when it fails', async () => {
+  it('after-commit actions run in order, and not at all after a failure', async () => {
     const ran: string[] = [];
     await database.write(async (tx) => {
       tx.afterCommit(() => ran.push('first'));
@@ -125,7 +125,7 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
     expect(ran).toEqual(['first', 'second']);
   });
 
-  it('what runs after a commit may begin a unit of work of its own', async () => {
+  it('an after-commit action may start its own unit of work', async () => {
     const later = gate();
     await database.write((tx) => {
       tx.afterCommit(() => {
@@ -150,7 +150,7 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
     await closing;
   });
 
-  it('answers a ping, and does not once it is closed', async () => {
+  it('answers a ping until it is closed', async () => {
     await expect(database.ping()).resolves.toBeUndefined();
     const other = await open();
     await other[Symbol.asyncDispose]();
@@ -173,7 +173,7 @@ describe('units of work in SQLite', () => {
     expect(await pragma('foreign_keys')).toEqual([1]);
   });
 
-  it('a log that begins anew between a read and a write of a unit of work does not make it fail', async () => {
+  it('a log restart between a read and a write does not fail a unit of work', async () => {
     await using opened = await openTestDatabase(null);
     const { database } = opened;
     const other = new Sqlite(join(opened.dataDirectory, 'umpire.sqlite'), { timeout: 0 });
@@ -181,7 +181,7 @@ describe('units of work in SQLite', () => {
     other.pragma('wal_checkpoint(PASSIVE)');
     await database.write(async (tx) => {
       expect(await tx.manager.count(Note)).toBe(1);
-      // Whoever would begin the log anew waits for us, and not the other way round.
+      // The log restart waits for us, not the other way round.
       expect(() => other.pragma('wal_checkpoint(TRUNCATE)')).not.toThrow();
       await tx.manager.insert(Note, note('b'));
     });
@@ -189,7 +189,7 @@ describe('units of work in SQLite', () => {
     expect(await idsIn(database)).toEqual(['a', 'b']);
   });
 
-  it('a database that somebody else keeps locked refuses one unit of work at a time, and serves again afterwards', async () => {
+  it('a database locked by another connection fails one unit of work at a time, and then recovers', async () => {
     await using opened = await openTestDatabase(null);
     const { database } = opened;
     const other = new Sqlite(join(opened.dataDirectory, 'umpire.sqlite'));
@@ -201,7 +201,7 @@ describe('units of work in SQLite', () => {
     expect(await idsIn(database)).toEqual(['b']);
   }, 15_000);
 
-  it('what is shredded leaves no trace in the files, whoever writes meanwhile', async () => {
+  it('shredded data leaves no trace in the files, even with concurrent writers', async () => {
     await using opened = await openTestDatabase(null);
     const { database, dataDirectory } = opened;
     await database.write((tx) => tx.manager.insert(Note, { id: 'a', words: 'nobody may read this' }));
@@ -252,8 +252,8 @@ describe('units of work in PostgreSQL', () => {
   });
 });
 
-describe('why writes pass one at a time in SQLite', () => {
-  it('TypeORM alone loses acknowledged rows: its transactions share one connection, and one’s rollback takes the others along', async () => {
+describe('why writes run one at a time in SQLite', () => {
+  it('TypeORM alone loses acknowledged rows: its transactions share a connection, so one rollback undoes the others', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'umpire-lost-'));
     const source = new DataSource({
       type: 'better-sqlite3',

@@ -8,7 +8,7 @@ describe('the last file of a directory', () => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-last-file-'));
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  it('is that of the asked form whose name sorts last, or none', async () => {
+  it('is the matching file whose name sorts last, or null', async () => {
     expect(await lastFile(directory, /^a-\d\.txt$/)).toBeNull();
     expect(await lastFile(join(directory, 'missing'), /./)).toBeNull();
     for (const name of ['a-3.txt', 'a-1.txt', '.a-4.txt.unfinished', 'b-5.txt'])

@@ -32,7 +32,7 @@ class Routes {
   }
 }
 
-/** What leaves when a route answers so. */
+/** What is sent when a route returns this. */
 const leaving = (route: keyof Routes, status: number, answer: unknown): Promise<unknown> => {
   const context = {
     getHandler: () => Reflect.get(Routes.prototype, route) as object,
@@ -45,12 +45,12 @@ const leaving = (route: keyof Routes, status: number, answer: unknown): Promise<
 
 const good = { id: 'a', startedAt: null };
 
-describe('each answer is held against what its route documents', () => {
-  it('one that fits leaves as it is', async () => {
+describe('each answer is checked against its route’s schema', () => {
+  it('a matching answer is sent unchanged', async () => {
     await expect(leaving('one', 200, good)).resolves.toEqual(good);
   });
 
-  it('a field that is not documented stays here', async () => {
+  it('an undocumented field is removed', async () => {
     await expect(leaving('one', 200, { ...good, sealedPrivateKey: 'v1:…' })).resolves.toEqual(good);
   });
 
@@ -61,13 +61,13 @@ describe('each answer is held against what its route documents', () => {
     ['null', null],
     ['a text', 'done'],
     ['a list of them', [good]],
-  ])('%s is a fault of ours, not a silent pass', async (_, answer) => {
+  ])('%s is an internal error, not a silent pass', async (_, answer) => {
     await expect(async () => leaving('one', 200, answer)).rejects.toThrow(
       /Routes\.one sent an answer that does not match/,
     );
   });
 
-  it('the fault names the fields, and none of their values', async () => {
+  it('the error names the fields but not their values', async () => {
     const answer = { id: { secret: 'hunter2' }, startedAt: 'hunter2' };
     const fault = await Promise.resolve()
       .then(() => leaving('one', 200, answer))
@@ -76,18 +76,18 @@ describe('each answer is held against what its route documents', () => {
     expect(fault).not.toContain('hunter2');
   });
 
-  it('the schema is the one of the status that is sent', async () => {
+  it('the status selects the schema', async () => {
     await expect(leaving('either', 200, { allowed: true })).resolves.toEqual({ allowed: true });
     await expect(leaving('either', 202, good)).resolves.toEqual(good);
     await expect(async () => leaving('either', 200, good)).rejects.toThrow('allowed');
     await expect(async () => leaving('either', 202, { allowed: true })).rejects.toThrow('id');
   });
 
-  it('a status that the route does not document is a fault of ours', async () => {
+  it('an undocumented status is an internal error', async () => {
     await expect(async () => leaving('one', 201, good)).rejects.toThrow('answered 201, but documents no such status');
   });
 
-  it('an answer without a schema passes: nothing, and streams', async () => {
+  it('empty answers and streams pass without a schema', async () => {
     const file = new StreamableFile(Buffer.from('bytes'));
     await expect(leaving('none', 204, undefined)).resolves.toBeUndefined();
     await expect(leaving('one', 200, file)).resolves.toBe(file);

@@ -13,18 +13,18 @@ const caller = (scope: Scope): Caller => ({
   stands: () => Promise.resolve(true),
 });
 
-describe('whose a new thing is', () => {
-  it('the MSP makes things for a customer, or its own', () => {
+describe('the owner of a new resource', () => {
+  it('the MSP creates resources for a customer or for itself', () => {
     expect(ownerFor(caller(EVERYTHING), 'a')).toBe('a');
     expect(ownerFor(caller(EVERYTHING), undefined)).toBeNull();
   });
 
-  it('a customer makes its own things, whether it says so or not', () => {
+  it('a customer owns what it creates, whether or not it names itself', () => {
     expect(ownerFor(caller(onlyCustomer('a')), 'a')).toBe('a');
     expect(ownerFor(caller(onlyCustomer('a')), undefined)).toBe('a');
   });
 
-  it('another customer does not exist for it', () => {
+  it('a customer cannot see another customer', () => {
     expect(() => ownerFor(caller(onlyCustomer('a')), 'b')).toThrow(Refusal);
     expect(() => ownerFor(caller(onlyCustomer('a')), 'b')).toThrow('no such customer');
   });

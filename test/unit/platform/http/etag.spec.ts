@@ -12,7 +12,7 @@ const statusOf = (ifMatch: string | undefined, version: number): number => {
 };
 
 describe('a change is made on the version that was read', () => {
-  it('the ETag is the version, as RFC 9110 writes it', () => {
+  it('the ETag is the version in the format of RFC 9110', () => {
     expect(versionTag(7)).toBe('"7"');
   });
 

@@ -4,7 +4,7 @@ import { pageQuery, pageRequest, presentPage } from '../../../../src/platform/ht
 import { Refusal } from '../../../../src/kernel/refusal.ts';
 
 describe('pages', () => {
-  it('have 50 items unless asked, and at most 500', () => {
+  it('have 50 items by default, and at most 500', () => {
     expect(pageQuery.parse({})).toEqual({ limit: 50 });
     expect(pageQuery.parse({ limit: '500' }).limit).toBe(500);
     for (const limit of ['0', '501', '-1', '1.5', 'many', '']) {
@@ -12,7 +12,7 @@ describe('pages', () => {
     }
   });
 
-  it('the cursor of a page leads on from its last item', () => {
+  it('a cursor continues after the last item of its page', () => {
     fc.assert(
       fc.property(fc.uuid(), (id) => {
         const { nextCursor } = presentPage({ items: [], next: id });
@@ -21,12 +21,12 @@ describe('pages', () => {
     );
   });
 
-  it('the last page has no cursor, and without one the first page comes', () => {
+  it('the last page has no cursor, and no cursor means the first page', () => {
     expect(presentPage({ items: [1], next: null })).toEqual({ items: [1], nextCursor: null });
     expect(pageRequest({ limit: 10 })).toEqual({ limit: 10, after: null });
   });
 
-  it('a cursor that is none of ours is refused, whatever it is', () => {
+  it('any invalid cursor is refused', () => {
     fc.assert(
       fc.property(fc.string(), (cursor) => {
         const decoded = Buffer.from(cursor, 'base64url').toString('latin1');

@@ -7,7 +7,7 @@ import { problemOf } from '../../../../src/platform/http/problem-of.ts';
 import { problemSchema } from '../../../../src/platform/http/schemas.ts';
 
 describe('problems', () => {
-  it('are documents of RFC 9457 with a stable code and the request’s id', () => {
+  it('are RFC 9457 documents with a stable code and the request id', () => {
     const document = documentOf(new Problem(409, 'external_ref_taken', 'Taken.'), 'r-1');
     expect(document).toEqual({
       type: 'urn:umpire:problem:external_ref_taken',
@@ -20,7 +20,7 @@ describe('problems', () => {
     expect(problemSchema.parse(document)).toEqual(document);
   });
 
-  it('carry every finding, and none where there is none', () => {
+  it('include all findings, and omit the field if there are none', () => {
     const findings = [info('note', 'a', 'By the way.'), error('too_few', 'b', 'Too few.', { have: 1 })];
     const document = documentOf(problemOfRefusal(refused(findings)), 'r-1');
     expect(document.findings).toEqual(findings);
@@ -29,11 +29,11 @@ describe('problems', () => {
     expect('findings' in documentOf(new Problem(404, 'not_found', '-'), 'r-1')).toBe(false);
   });
 
-  it('have a title that reads', () => {
+  it('have a readable title', () => {
     expect(titleOf('idempotency_key_reused')).toBe('Idempotency key reused');
   });
 
-  it('stand for what Nest throws, with a code of ours', () => {
+  it('wrap Nest’s exceptions with our own codes', () => {
     expect(problemOf(new NotFoundException('Cannot GET /secret-path'))).toMatchObject({
       status: 404,
       code: 'not_found',
@@ -42,7 +42,7 @@ describe('problems', () => {
     expect(problemOf(new BadRequestException('no'))).toMatchObject({ status: 400, code: 'bad_request' });
   });
 
-  it('do not stand for what nobody foresaw', () => {
+  it('do not wrap unexpected errors', () => {
     for (const thrown of [
       new Error('x'),
       new InternalServerErrorException('x'),

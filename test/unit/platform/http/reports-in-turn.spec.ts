@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { reportsInTurn } from '../../../../src/platform/http/reports-in-turn.ts';
 
 const REPORT = { method: 'POST', url: '/v1/clusters/019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17/readings' };
-/** What a report asks of the thread here, in milliseconds. */
+/** How long a report blocks the thread here, in milliseconds. */
 const COSTS_MS = 2;
 
 const busy = (): void => {
@@ -23,7 +23,7 @@ const arriving = () => {
 };
 
 describe('reports of agents', () => {
-  it('let everybody else go first, and have the thread for a few of them at each turn', async () => {
+  it('yield to other requests, and run a few per turn of the event loop', async () => {
     const { arrive, done } = arriving();
     for (let index = 0; index < 100; index += 1) arrive(`report ${index}`, REPORT, busy);
     arrive('list', { method: 'GET', url: '/v1/clusters' });
@@ -44,7 +44,7 @@ describe('reports of agents', () => {
     expect(turns).toBeGreaterThan(10);
   });
 
-  it('are all heard, in the order in which they came, also those that come while others are at it', async () => {
+  it('are all handled in arrival order, including those that arrive during others', async () => {
     const { arrive, done } = arriving();
     const names = Array.from({ length: 30 }, (_, index) => `report ${index}`);
     for (const name of names.slice(0, 10)) arrive(name, REPORT, busy);
@@ -52,14 +52,14 @@ describe('reports of agents', () => {
     for (const name of names.slice(10)) arrive(name, REPORT, busy);
     for (let turns = 0; done.length < names.length && turns < 1_000; turns += 1) await turn();
     expect(done).toEqual(names);
-    // The line is empty, and opens again.
+    // The queue is empty and starts again.
     arrive('one more', REPORT);
     await turn();
     await turn();
     expect(done.at(-1)).toBe('one more');
   });
 
-  it('are those of this one route: whatever else is asked passes at once', () => {
+  it('are queued for this route only; other requests pass at once', () => {
     const { arrive, done } = arriving();
     arrive('read', { ...REPORT, method: 'GET' });
     arrive('another', { method: 'POST', url: '/v1/clusters/1/vote-history' });
@@ -69,7 +69,7 @@ describe('reports of agents', () => {
     expect(done).toHaveLength(3);
   });
 
-  it('are passed over where the agent has hung up meanwhile', async () => {
+  it('are dropped if the agent has disconnected', async () => {
     const { arrive, done } = arriving();
     const gone = { ...REPORT, destroyed: false };
     for (const [name, request] of [

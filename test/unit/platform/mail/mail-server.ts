@@ -1,7 +1,7 @@
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
 import type { AddressInfo } from 'node:net';
 
-/** One message as a server took it. */
+/** A message as the server received it. */
 export interface SeenMessage {
   readonly from: string;
   readonly to: readonly string[];
@@ -15,7 +15,7 @@ export interface SeenMessage {
 export interface MailServer {
   readonly port: number;
   readonly seen: SeenMessage[];
-  /** What it answers a recipient with; null: it takes it. */
+  /** Its reply to a recipient; null to accept. */
   refuse: { readonly code: number; readonly words: string } | null;
   close(): Promise<void>;
 }

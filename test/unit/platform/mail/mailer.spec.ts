@@ -11,13 +11,13 @@ import { startMailServer, type MailServer } from './mail-server.ts';
 const MESSAGE = { to: 'noc@msp.example', subject: 'The vote is lost', text: 'Line one.\nLine two.', id: 'delivery-1' };
 const NEVER = new AbortController().signal;
 
-/** The headers of a message, the folded ones made whole, and its body. */
+/** The unfolded headers of a message, and its body. */
 const parts = (source: string): { headers: string[]; body: string } => {
   const [head = '', ...rest] = source.split('\r\n\r\n');
   return { headers: head.replace(/\r\n[ \t]+/g, ' ').split('\r\n'), body: rest.join('\r\n\r\n') };
 };
 
-describe('an e-mail that is sent', () => {
+describe('an outgoing e-mail', () => {
   let server: MailServer;
   const config = (change: Partial<SmtpConfig> = {}): SmtpConfig => ({
     host: '127.0.0.1',
@@ -36,7 +36,7 @@ describe('an e-mail that is sent', () => {
   });
   afterAll(() => server.close());
 
-  it('goes to one mailbox, as plain text, under an id that stays, and asks no machine to answer', async () => {
+  it('goes to one mailbox as plain text, with a stable id, and suppresses automatic replies', async () => {
     expect(await new Mailer(config()).send(MESSAGE, NEVER)).toMatchObject({
       kind: 'taken',
       reply: expect.stringMatching(/^250/) as string,
@@ -58,7 +58,7 @@ describe('an e-mail that is sent', () => {
     ['Lost\nX-Injected: 1\n\nbody', 'Line.'],
     ['Lost', '.\r\n.\r\nMAIL FROM:<evil@msp.example>\r\n'],
     ['Lost\u2028Bcc: everybody@msp.example', 'Line.\r\n\r\n.\r\nQUIT\r\n'],
-  ])('holds no header and no command but ours, whatever stands in its subject and text: %j', async (subject, text) => {
+  ])('allows no header or command injection through subject or text: %j', async (subject, text) => {
     expect(await new Mailer(config()).send({ ...MESSAGE, subject, text }, NEVER)).toMatchObject({ kind: 'taken' });
     expect(server.seen).toHaveLength(1);
     const [seen] = server.seen;
@@ -79,7 +79,7 @@ describe('an e-mail that is sent', () => {
     ]);
   });
 
-  it('holds no header but ours for any subject', { timeout: 30_000 }, async () => {
+  it('has only our headers, for any subject', { timeout: 30_000 }, async () => {
     const mailer = new Mailer(config());
     await fc.assert(
       fc.asyncProperty(fc.string({ unit: 'binary', maxLength: 60 }), async (subject) => {
@@ -91,7 +91,7 @@ describe('an e-mail that is sent', () => {
     );
   });
 
-  it('that the server refuses for good is told apart from one that may be taken later', async () => {
+  it('distinguishes permanent from temporary refusals', async () => {
     server.refuse = { code: 550, words: 'no such mailbox' };
     expect(await new Mailer(config()).send(MESSAGE, NEVER)).toMatchObject({
       kind: 'refused',
@@ -107,12 +107,12 @@ describe('an e-mail that is sent', () => {
     });
   });
 
-  it('is not sent where no server is configured, or none answers', async () => {
+  it('is not sent if no server is configured or reachable', async () => {
     expect(await new Mailer(null).send(MESSAGE, NEVER)).toBeNull();
     expect(await new Mailer(config({ port: 1 })).send(MESSAGE, NEVER)).toEqual({ kind: 'unreached', code: 'ESOCKET' });
   });
 
-  it('ends at once when it is broken off (invariant 28)', async () => {
+  it('stops at once when aborted (invariant 28)', async () => {
     const mute = createServer();
     await new Promise<void>((resolve) => mute.listen(0, '127.0.0.1', resolve));
     const { port } = mute.address() as AddressInfo;
@@ -140,7 +140,7 @@ describe('a login at the mail server', () => {
   });
   afterAll(() => server.close());
 
-  it('sends no password to a server whose certificate nobody vouches for', async () => {
+  it('sends no password to a server with an untrusted certificate', async () => {
     const login = { user: 'umpire', password: new Secret(password) };
     const mailer = new Mailer({
       host: '127.0.0.1',
@@ -168,7 +168,7 @@ describe('a login at the mail server', () => {
     const at = (host: string) => new Mailer({ host, port: bare.port, isTls: false, login, from: 'umpire@msp.example' });
     expect(await at('127.0.0.1').send(MESSAGE, NEVER)).toMatchObject({ kind: 'taken' });
     expect(bare.seen).toMatchObject([{ user: 'umpire' }]);
-    // Another name of this machine, which could be anybody's.
+    // Another name for this machine, which looks like a remote host.
     expect(await at('0.0.0.0').send(MESSAGE, NEVER)).toMatchObject({ kind: 'unreached', code: 'ETLS' });
     expect(bare.seen).toHaveLength(1);
     const wrong = { user: 'umpire', password: new Secret('another') };

@@ -17,7 +17,7 @@ describe('labels', () => {
 });
 
 describe('a family of gauges', () => {
-  it('stands in one piece, with its help and type before its lines', () => {
+  it('is contiguous, with help and type first', () => {
     const family = new GaugeFamily('umpire_x', 'What it is.');
     family.set('a="1"', 2);
     family.set('', -0.5);
@@ -35,8 +35,8 @@ describe('a family of gauges', () => {
   });
 });
 
-describe('the figures', () => {
-  it('that are read elsewhere come after the process’s own, and are read once by scrapes at the same time', async () => {
+describe('metrics', () => {
+  it('from other sources follow the process’s own, and concurrent scrapes share one reading', async () => {
     const metrics = new Metrics();
     let reads = 0;
     metrics.add(() => Promise.resolve([Buffer.from(`# read ${(reads += 1)}\n`)]));
@@ -46,7 +46,7 @@ describe('the figures', () => {
     expect(await toldText(metrics)).toMatch(/# read 2\n$/);
   });
 
-  it('of the fleet are told to nobody unless somebody says how much of it, and never what another one sees', async () => {
+  it('of the fleet are included only for a given scope, and never shared between scopes', async () => {
     const metrics = new Metrics();
     metrics.addOfFleet((scope) => Promise.resolve([Buffer.from(`# of ${customerOf(scope) ?? 'all'}\n`)]));
     const scopes = [null, EVERYTHING, onlyCustomer('a'), onlyCustomer('b')];

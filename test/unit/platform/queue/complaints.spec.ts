@@ -3,8 +3,8 @@ import type { Finding } from '../../../../src/kernel/finding.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { Complaints } from '../../../../src/platform/queue/complaints.ts';
 
-describe('complaints of the queue', () => {
-  it('are passed on once a minute for each part, with how many were kept back', () => {
+describe('queue errors', () => {
+  it('are reported once a minute per part, with the number suppressed', () => {
     let now = 1_800_000_000_000;
     const told: Finding[] = [];
     const complaints = new Complaints((finding) => told.push(finding), { now: () => instant(now) });

@@ -9,7 +9,7 @@ import { Opened, type SharedStore, type Store } from './stores.ts';
 
 export type Process = (id: string, context: WorkContext) => Promise<WorkOutcome>;
 
-/** What a guarantee is tested with. */
+/** The fixtures of a conformance test. */
 export interface Given<S extends Store = Store> {
   readonly store: S;
   /** Opens the queue as another process would; it is closed after the test. */
@@ -40,11 +40,11 @@ const given = async <S extends Store>(store: S, use: (given: Given<S>) => Promis
 
 const testOn = <S extends Store>(make: () => Promise<S>): QueueTest<S> =>
   plain.extend<{ given: Given<S> }>({
-    // Vitest reads from the pattern which fixtures a fixture needs: this one needs none.
+    // Vitest reads a fixture's dependencies from this pattern; this one has none.
     given: async ({}, use) => given(await make(), use),
   });
 
-// Most of a test is waiting, so several wait at once.
+// These tests mostly wait, so several run at once.
 const AT_ONCE = { concurrent: true, timeout: 60_000 };
 
 /** What every queue guarantees. */
@@ -54,7 +54,7 @@ export const guaranteesOf = (make: () => Promise<Store>): void => {
     describe(theme, AT_ONCE, () => guarantees(it));
 };
 
-/** What a queue guarantees besides when several processes share it. */
+/** Additional guarantees of a queue that several processes share. */
 export const sharedGuaranteesOf = (make: () => Promise<SharedStore>): void => {
   guaranteesOf(make);
   const it = testOn(make);

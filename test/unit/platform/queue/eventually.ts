@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Waits until a condition holds; throws, naming what was waited for, when it does not in time. */
+/** Waits until a condition holds. On timeout, throws an error that names it. */
 export const eventually = async (
   what: string,
   holds: () => boolean | Promise<boolean>,

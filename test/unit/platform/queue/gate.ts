@@ -4,7 +4,7 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 
-/** Stands between a store's clients and its socket, so that a test can take the store away or let it hang. */
+/** A proxy in front of a store's socket, so that a test can simulate an outage or a hang. */
 export class Gate {
   /** Holds a socket of the same name as the server's. */
   readonly folder = mkdtempSync(join(tmpdir(), 'umpire-gate-'));
@@ -23,7 +23,7 @@ export class Gate {
     return gate;
   }
 
-  /** Breaks every connection and accepts no more, as a server that crashes. */
+  /** Drops every connection and accepts no more, like a crashed server. */
   async away(): Promise<void> {
     const server = this.#server;
     this.#server = null;

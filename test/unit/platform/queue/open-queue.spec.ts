@@ -29,13 +29,13 @@ describe('opening the queue in PostgreSQL', () => {
       await expect(open(true)).rejects.toThrow(`GRANT CREATE ON DATABASE ${database} TO guest`);
     });
 
-    it('keeps the queue in memory then, where one process does everything', async () => {
+    it('falls back to memory in that case if one process does everything', async () => {
       const reported: Finding[] = [];
       expect(await open(false, reported)).toBeInstanceOf(MemoryQueue);
       expect(reported).toMatchObject([{ code: 'queue_not_shared', severity: 'warning' }]);
     });
 
-    it('needs the privilege once: the schema that it made can be used without', async () => {
+    it('needs the privilege only to create the schema', async () => {
       server.sql(database, `GRANT CREATE ON DATABASE ${database} TO guest`);
       await (await open(true)).close();
       server.sql(database, `REVOKE CREATE ON DATABASE ${database} FROM guest`);

@@ -47,7 +47,7 @@ describe('the queue in the application', () => {
     return testing.init();
   };
 
-  it('works for every processor that a module has registered, and lets running work end at shutdown', async () => {
+  it('runs every registered processor, and lets running work finish at shutdown', async () => {
     const application = await start(true);
     const queue = application.get(WorkQueue);
     await queue.wake('poll', 'short');
@@ -59,7 +59,7 @@ describe('the queue in the application', () => {
     expect((await queue.ping()).ok).toBe(false);
   });
 
-  it('only wakes others where it does not work itself', async () => {
+  it('only enqueues work in a process that is not a worker', async () => {
     const waker = await start(false);
     await waker.get(WorkQueue).wake('poll', 'short');
     expect(await waker.get(WorkQueue).counts()).toMatchObject({ value: [{ name: 'poll', waiting: 1 }] });

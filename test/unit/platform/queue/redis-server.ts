@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const START_MS = 10_000;
 
-/** The path of redis-server, or null where Debian's package of that name is not installed. */
+/** The path of redis-server, or null if it is not installed. */
 export const findRedis = (): string | null => {
   const candidates = (process.env.PATH ?? '')
     .split(delimiter)
@@ -36,7 +36,7 @@ export class RedisServer {
     this.#program = program;
   }
 
-  /** Starts a server; throws where there is no redis-server. */
+  /** Starts a server; throws if redis-server is missing. */
   static async start(): Promise<RedisServer> {
     const program = findRedis();
     if (program === null) throw new Error('redis-server is not installed (Debian: apt install redis-server)');
@@ -49,12 +49,12 @@ export class RedisServer {
     return join(this.#folder, 'redis.sock');
   }
 
-  /** What `REDIS_URL` takes. */
+  /** The value for `REDIS_URL`. */
   get url(): string {
     return `unix://${this.#socket}`;
   }
 
-  /** Starts the server anew, empty, on the same socket. */
+  /** Restarts the server, empty, on the same socket. */
   async restart(): Promise<void> {
     await this.#end();
     const settings = [
@@ -78,17 +78,17 @@ export class RedisServer {
     await this.#ask('FLUSHALL');
   }
 
-  /** Leaves no room: with the policy `noeviction`, Redis's own, every command that could need memory is refused (redis.conf). */
+  /** Simulates full memory: with the default policy `noeviction`, every command that may need memory is refused (redis.conf). */
   async fill(): Promise<void> {
     await this.#ask('CONFIG SET maxmemory 1');
   }
 
-  /** Gives as much room again as there is. */
+  /** Removes the memory limit. */
   async makeRoom(): Promise<void> {
     await this.#ask('CONFIG SET maxmemory 0');
   }
 
-  /** Everything that it holds, as it would write it to disk. */
+  /** A dump of all its data. */
   async contents(): Promise<Buffer> {
     await this.#ask('CONFIG SET rdbcompression no');
     await this.#ask('SAVE');
@@ -100,7 +100,7 @@ export class RedisServer {
     await this.#end();
   }
 
-  /** Has the server hold its breath: connections stand, nothing is answered. */
+  /** Suspends the server: connections stay open, but nothing is answered. */
   hang(): void {
     this.#process?.kill('SIGSTOP');
   }
@@ -109,7 +109,7 @@ export class RedisServer {
     this.#process?.kill('SIGCONT');
   }
 
-  /** Ends the server and removes its directory. */
+  /** Stops the server and removes its directory. */
   async stop(): Promise<void> {
     await this.#end();
     rmSync(this.#folder, { recursive: true, force: true });

@@ -69,7 +69,7 @@ export const inPostgres = async (server: PostgresServer): Promise<SharedStore> =
   };
 };
 
-/** A queue as one process has it, and what it reported. */
+/** One process's queue, and what it reported. */
 export class Opened {
   readonly reported: Finding[] = [];
   readonly queue: ManagedQueue;

@@ -16,7 +16,7 @@ const PLANTED = [
   ...['=1,2;3', '＝1+1', '00123', '12345678901234567890', '1e5', '10-12', '2026-11', '10.20.0.1', '"=1"', 'plain'],
 ];
 
-/** The report with something planted in every text of it that comes from outside. */
+/** The report with a payload planted in every externally supplied text. */
 const planted = (one: ReportDocument): { readonly report: ReportDocument; readonly texts: readonly string[] } => {
   const texts: string[] = [];
   const plant = (): string => {
@@ -33,7 +33,7 @@ const planted = (one: ReportDocument): { readonly report: ReportDocument; readon
 
 interface Opened {
   readonly texts: readonly string[];
-  /** Cells that the program calculates: they alone have no type of value. */
+  /** Formula cells: only they have no value type. */
   readonly formulas: readonly string[];
 }
 
@@ -63,14 +63,17 @@ const openedInGnumeric = (csv: string): Opened => {
   }
 };
 
-/** The same file where the list separator is `;`: Gnumeric takes what follows the first quoted field that begins a line (`stf_parse_options_guess_csv`). */
+/**
+ * The same file with `;` as the list separator: Gnumeric uses the character after the first quoted field that begins a line
+ * (`stf_parse_options_guess_csv`).
+ */
 const cutAtSemicolons = (csv: string): string => `first\r\n"second";;\r\n${csv.replace('\ufeff', '')}`;
 
-/** Without the `'` that keeps a formula from beginning behind a separator: only one before a whole cell is taken away. */
+/** Strips the `'` that prevents a formula after a separator. The program only strips one at the start of a cell. */
 const asItWas = (text: string): string => text.replace(/(?<=[;\t\r\n])'/g, '');
 
 describe.skipIf(areReportToolsSkipped)(`A report in a spreadsheet program${whyReportToolsSkipped}`, () => {
-  it('the look at it sees a formula where there is one', () => {
+  it('the check detects a real formula', () => {
     expect(openedInGnumeric('a,=1+1\r\nb,x\r\n').formulas).toEqual(['=1+1']);
     const inQuotes = 'a,"x;=1+1;y"\r\n';
     expect(openedInGnumeric(inQuotes).formulas).toEqual([]);
@@ -83,7 +86,7 @@ describe.skipIf(areReportToolsSkipped)(`A report in a spreadsheet program${whyRe
     expect(openedInGnumeric(cutAtSemicolons(csv)).formulas).toEqual([]);
   });
 
-  it.each(REPORT_KINDS)('of %s has no formula in it, and every text as it was', (kind) => {
+  it.each(REPORT_KINDS)('of %s has no formula, and every text is unchanged', (kind) => {
     const { report: one, texts } = planted(report(kind, 'fr'));
     const csv = [...csvOf(one)].join('');
     const opened = openedInGnumeric(csv);

@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => sshd[Symbol.asyncDispose]());
 
 describe('the transcript', () => {
-  it('holds every command with what it printed', async () => {
+  it('contains every command with its output', async () => {
     const { records, onCommand } = recorder();
     await using connection = await ssh.connect(sshd.target, { ...DEADLINE, onCommand });
     await connection.run(command('echo', 'a b'), SOON);
@@ -42,7 +42,7 @@ describe('the transcript', () => {
     });
   });
 
-  it('never shows a secret: not the login’s key, not a payload, not what was given besides', async () => {
+  it('never shows a secret: neither the login key, a payload, nor any other that it was given', async () => {
     const { records, onCommand } = recorder();
     const besides = new Secret('besides-the-rest');
     const input = new Secret('given-on-stdin');
@@ -61,7 +61,7 @@ describe('the transcript', () => {
     expect(records[3]?.stderr).toBe('[secret]\n');
   });
 
-  it('holds a command that failed, with what had arrived until then', async () => {
+  it('contains a failed command with its partial output', async () => {
     const { records, onCommand } = recorder();
     const connection = await ssh.connect(sshd.target, { ...DEADLINE, onCommand });
     await failing(connection.script(scriptOf('echo so far; sleep 30'), [], { timeoutMs: 400 }));

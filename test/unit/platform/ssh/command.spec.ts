@@ -7,7 +7,7 @@ import { quoted, visible } from '../../../../src/platform/ssh/quoting.ts';
 import { repeats } from '../../../runner/selection.ts';
 
 const withoutNul = fc.string({ unit: 'binary', maxLength: 24 }).filter((text) => !text.includes('\0'));
-/** What has a meaning to a shell comes far more often than chance would bring it. */
+/** Generates shell metacharacters far more often than uniform sampling would. */
 const shellish = fc.string({
   unit: fc.constantFrom(...'\'"`$\\!*?[]{}()<>|&;#~^=%+-, \t\r\n\u00a0éa0'),
   maxLength: 24,
@@ -37,7 +37,7 @@ describe('a quoted string', () => {
     60_000,
   );
 
-  it('survives being quoted twice, as it is behind `sh -c`', () => {
+  it('survives being quoted twice, as after `sh -c`', () => {
     fc.assert(
       fc.property(fc.array(anything, { minLength: 1, maxLength: 40 }), (words) => {
         const inner = `printf '%s\\0' ${words.map(quoted).join(' ')}`;
@@ -62,7 +62,7 @@ describe('a quoted string', () => {
 });
 
 describe('a command', () => {
-  it('is built from bits that stay separate arguments', () => {
+  it('is built from parts that stay separate arguments', () => {
     expect(command('corosync-quorumtool', '-s').bits).toEqual(['corosync-quorumtool', '-s']);
     expect(shown(command('cat', 'a b', '; reboot'))).toBe(`cat 'a b' '; reboot'`);
   });
@@ -74,9 +74,9 @@ describe('a command', () => {
     },
   );
 
-  it('takes no secret for an argument (invariant 16)', () => {
+  it('refuses a secret as an argument (invariant 16)', () => {
     const secret = new Secret('hunter2hunter2');
-    // @ts-expect-error a Secret is no string
+    // @ts-expect-error a Secret is not a string
     expect(() => command('echo', secret)).toThrow(TypeError);
   });
 
@@ -88,7 +88,7 @@ describe('a command', () => {
     expect(Object.isFrozen(built.bits)).toBe(true);
   });
 
-  it('is shown without anything that would move a cursor, forge a line or turn the writing', () => {
+  it('is shown without characters that move the cursor, forge a line or change the text direction', () => {
     const text = shown(command('echo', 'a\u001b[2Jb\nc\u202ed\u2028e\u009bf\u200b'));
     expect(text).toBe(String.raw`echo 'a\u{1b}[2Jb\u{a}c\u{202e}d\u{2028}e\u{9b}f\u{200b}'`);
     expect(visible('naïve 日本 ✓')).toBe('naïve 日本 ✓');
@@ -98,7 +98,7 @@ describe('a command', () => {
 describe('the line for the login shell', () => {
   const look = command('corosync-quorumtool', '-s');
 
-  it('lets the host keep the deadline too (invariant 28)', () => {
+  it('has the host enforce the deadline too (invariant 28)', () => {
     expect(commandLine(look, { timeoutMs: 10_000, sudo: false })).toBe(
       'LC_ALL=C timeout -k 5 10 corosync-quorumtool -s',
     );
@@ -110,7 +110,7 @@ describe('the line for the login shell', () => {
     );
   });
 
-  it.each([0, 1, 999, -5])('never asks for the endless deadline that `timeout 0` means: %d ms', (timeoutMs) => {
+  it.each([0, 1, 999, -5])('never uses `timeout 0`, which means no limit: %d ms', (timeoutMs) => {
     expect(commandLine(look, { timeoutMs, sudo: false })).toContain('timeout -k 5 1 ');
   });
 
@@ -122,7 +122,7 @@ describe('the line for the login shell', () => {
     expect(performance.now() - begun).toBeLessThan(3_000);
   });
 
-  it('makes the tools speak the language that the parsers read', () => {
+  it('sets the locale that the parsers expect', () => {
     const line = commandLine(command('printenv', 'LC_ALL'), { timeoutMs: 1_000, sudo: false });
     const { stdout } = spawnSync('sh', ['-c', line], {
       encoding: 'utf8',

@@ -6,7 +6,7 @@ const never = (): Promise<never> => new Promise(() => undefined);
 const after = (ms: number): Promise<string> => new Promise((resolve) => setTimeout(() => resolve('done'), ms));
 
 describe('work within a deadline', () => {
-  it('brings its value, or its own error', async () => {
+  it('returns its value, or its own error', async () => {
     await expect(within({ timeoutMs: 1_000 }, endings, () => after(10))).resolves.toBe('done');
     await expect(within({ timeoutMs: 1_000 }, endings, () => Promise.reject(new Error('own')))).rejects.toThrow('own');
   });
@@ -17,13 +17,13 @@ describe('work within a deadline', () => {
     expect(performance.now() - begun).toBeLessThan(1_000);
   });
 
-  it('ends at the signal (invariant 29)', async () => {
+  it('ends when aborted (invariant 29)', async () => {
     const freeze = new AbortController();
     setTimeout(() => freeze.abort(), 20);
     await expect(within({ timeoutMs: 5_000, signal: freeze.signal }, endings, never)).rejects.toThrow('aborted');
   });
 
-  it('never begins when the signal is already given', async () => {
+  it('never starts if already aborted', async () => {
     let begun = false;
     const work = (): Promise<void> => {
       begun = true;
@@ -45,7 +45,7 @@ describe('work within a deadline', () => {
     expect(listeners).toBe(0);
   });
 
-  it('is not troubled by work that fails after it was given up', async () => {
+  it('ignores a failure after the work was abandoned', async () => {
     const late = Promise.withResolvers<never>();
     await expect(within({ timeoutMs: 10 }, endings, () => late.promise)).rejects.toThrow('timed out');
     late.reject(new Error('too late to matter'));

@@ -34,7 +34,7 @@ describe('the connections of one job', () => {
     await server[Symbol.asyncDispose]();
   });
 
-  it('are opened anew at the next call when they were lost, once for all who ask', async () => {
+  it('are reopened on the next call if lost, once for all callers', async () => {
     const { server, connections, dialled, logins } = await lab();
     const first = await connections.to('a');
     logins[0]?.end();
@@ -48,7 +48,7 @@ describe('the connections of one job', () => {
     await server[Symbol.asyncDispose]();
   });
 
-  it('are opened anew after a command that had to be given up', async () => {
+  it('are reopened after an abandoned command', async () => {
     const { server, connections } = await lab();
     const first = await connections.to('a');
     const { code } = await failing(first.run(command('true'), { timeoutMs: 100 }));
@@ -60,7 +60,7 @@ describe('the connections of one job', () => {
     await server[Symbol.asyncDispose]();
   });
 
-  it('tell a failed dial to everyone who waited, and dial again at the next call', async () => {
+  it('report a failed dial to all waiting callers, and retry on the next call', async () => {
     let attempts = 0;
     const connections = new HostConnections<string>(() => {
       attempts += 1;
@@ -85,7 +85,7 @@ describe('the connections of one job', () => {
     expect(attempts).toBe(1);
   });
 
-  it('are all closed at the end of the job, also those that are still being opened', async () => {
+  it('are all closed when the job ends, including those still opening', async () => {
     const { server, connections } = await lab();
     const open = await connections.to('a');
     const opening = failing(connections.to('b'));
@@ -97,7 +97,7 @@ describe('the connections of one job', () => {
     await server[Symbol.asyncDispose]();
   });
 
-  it('close one that came through although the job was over', async () => {
+  it('close a connection that opens after the job has ended', async () => {
     const { server } = await lab();
     const slow = Promise.withResolvers<SshConnection>();
     const connections = new HostConnections<string>(() => slow.promise);

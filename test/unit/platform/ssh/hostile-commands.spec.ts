@@ -27,7 +27,7 @@ const drip = (channel: ServerChannel): void => {
 };
 
 describe('a hostile command (invariant 28)', () => {
-  it('that prints without end is cut off at its cap', async () => {
+  it('with endless output is cut off at its cap', async () => {
     const { code, tookMs } = await failingCommand((channel) => flood(channel), {
       timeoutMs: 10_000,
       maxOutputBytes: 100_000,
@@ -36,7 +36,7 @@ describe('a hostile command (invariant 28)', () => {
     expect(tookMs).toBeLessThan(2_000);
   });
 
-  it('that prints errors without end is cut off at the same cap', async () => {
+  it('with endless error output is cut off at the same cap', async () => {
     const { code } = await failingCommand((channel) => flood(channel.stderr), {
       timeoutMs: 10_000,
       maxOutputBytes: 100_000,
@@ -44,7 +44,7 @@ describe('a hostile command (invariant 28)', () => {
     expect(code).toBe('ssh_output_too_large');
   });
 
-  it('that prints without end is cut off at 1 MiB when nobody set a cap, and only that much is kept', async () => {
+  it('with endless output is cut off at 1 MiB by default, and only that much is kept', async () => {
     const { records, onCommand } = recorder();
     await using server = await HostileServer.start({ onCommand: (channel) => flood(channel) });
     const connection = await ssh.connect(server.target, { ...DEADLINE, onCommand });
@@ -52,7 +52,7 @@ describe('a hostile command (invariant 28)', () => {
     expect(records[0]?.stdout.length).toBe(1_048_576);
   });
 
-  it('is read further where its script may print more than usual', async () => {
+  it('is read further if its script has a higher cap', async () => {
     const { records, onCommand } = recorder();
     await using server = await HostileServer.start({ onCommand: (channel) => flood(channel) });
     const connection = await ssh.connect(server.target, { ...DEADLINE, onCommand });
@@ -65,14 +65,14 @@ describe('a hostile command (invariant 28)', () => {
     ['drips a byte now and then for ever', drip],
     ['never answers', undefined],
     ['tells its exit status, but never closes', (channel: ServerChannel) => channel.exit(0)],
-  ])('that %s is given up at its deadline', async (_name, misdeed) => {
+  ])('that %s is abandoned at its deadline', async (_name, misdeed) => {
     const { code, tookMs } = await failingCommand(misdeed, { timeoutMs: 400 });
     expect(code).toBe('ssh_command_timeout');
     expect(tookMs).toBeGreaterThan(350);
     expect(tookMs).toBeLessThan(1_400);
   });
 
-  it('that never answers is let go at once by the freeze switch (invariant 29)', async () => {
+  it('that never answers is aborted at once by the freeze switch (invariant 29)', async () => {
     const { code, tookMs } = await failingCommand(drip, { timeoutMs: 20_000, signal: AbortSignal.timeout(200) });
     expect(code).toBe('ssh_aborted');
     expect(tookMs).toBeLessThan(1_200);
@@ -84,7 +84,7 @@ describe('a hostile command (invariant 28)', () => {
       'prints and then closes without an exit status',
       (channel) => void (channel.write('Quorate: Yes\n'), channel.close()),
     ],
-  ])('that %s counts for nothing', async (_name, misdeed) => {
+  ])('that %s does not count as finished', async (_name, misdeed) => {
     const { code } = await failingCommand(misdeed, { timeoutMs: 2_000 });
     expect(code).toBe('ssh_connection_lost');
   });
@@ -95,7 +95,7 @@ describe('a hostile command (invariant 28)', () => {
     ['USR1', 138],
   ])('that reports the end by signal %s is read as exit code %i', async (signal, exitCode) => {
     const onCommand: Misdeed = (channel) => {
-      // ssh2's types know neither of the two forms as the driver does.
+      // ssh2's types match neither of the two forms that the driver accepts.
       (channel.exit as (signal: string, core: boolean, text: string) => void)(signal, false, '');
       channel.end();
     };
@@ -108,7 +108,7 @@ describe('a hostile command (invariant 28)', () => {
     ['', 'to the last word'],
     ['Quorate: Yes\n', 'to the last word'],
     ['Quorate: Yes\n', ''],
-  ])('that prints %j and %j and ends in the same breath loses nothing, 300 times', async (out, err) => {
+  ])('that prints %j and %j and exits immediately loses nothing, 300 times', async (out, err) => {
     const onCommand: Misdeed = (channel) => {
       channel.write(out);
       channel.stderr.write(err);
@@ -123,7 +123,7 @@ describe('a hostile command (invariant 28)', () => {
     }
   });
 
-  it('that prints bytes which are no text comes out as U+FFFD, which no parser takes', async () => {
+  it('that prints invalid UTF-8 yields U+FFFD, which no parser accepts', async () => {
     const onCommand: Misdeed = (channel) => {
       channel.write(Buffer.from([0x51, 0xff, 0xfe, 0x00, 0x0a]));
       channel.exit(0);
@@ -160,7 +160,7 @@ describe('a hostile connection', () => {
     expect((await failing(connection.run(look, { timeoutMs: 2_000 }))).code).toBe('ssh_connection_lost');
   });
 
-  it('that does not say goodbye is closed within a second all the same', async () => {
+  it('that ignores the disconnect is still closed within a second', async () => {
     await using server = await HostileServer.start({});
     const connection = await ssh.connect(server.target, DEADLINE);
     server.fallSilent();
@@ -174,7 +174,7 @@ describe('a hostile connection', () => {
 describe('a silent connection', () => {
   afterEach(() => vi.useRealTimers());
 
-  it('is found dead after 45 seconds without an answer, though nobody asked anything of it (invariant 28)', async () => {
+  it('is detected as dead after 45 seconds without an answer, even when idle (invariant 28)', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     await using server = await HostileServer.start({});
     const connection = await ssh.connect(server.target, DEADLINE);
@@ -224,7 +224,7 @@ describe('a sudoer', () => {
     await server[Symbol.asyncDispose]();
   });
 
-  it('whom sudo refuses is told so, and keeps the connection', async () => {
+  it('gets a clear error if sudo refuses, and keeps the connection', async () => {
     const { server, connection } = await asSudoer('sudo: a password is required\n', 1);
     const { code, failure } = await failing(connection.run(look, { timeoutMs: 2_000, asRoot: true }));
     expect(code).toBe('sudo_refused');

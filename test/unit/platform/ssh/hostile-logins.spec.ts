@@ -17,7 +17,7 @@ const failingLogin = async (malice: Malice, change: Partial<SshTarget> = {}, dea
 };
 
 describe('a hostile login', () => {
-  it('with another host key sees no byte of authentication, even with the very key that is trusted elsewhere', async () => {
+  it('with another host key receives no authentication data, even if that key is trusted elsewhere', async () => {
     await using trusted = await HostileServer.start({});
     await using impostor = await HostileServer.start({});
     const target = { ...impostor.target, hostKey: trusted.target.hostKey };
@@ -29,7 +29,7 @@ describe('a hostile login', () => {
     expect(trusted.sawAuthentication).toBe(true);
   });
 
-  it('whose server shows the pinned key without holding its private half sees no byte of authentication', async () => {
+  it('whose server shows the pinned key without its private key receives no authentication data', async () => {
     await using genuine = await HostileServer.start({});
     const stolen = genuine.publicHostKey;
     const own = parsedPrivateKey((await generateSshKey('test')).privateKey);
@@ -45,7 +45,7 @@ describe('a hostile login', () => {
     expect(impostor.sawAuthentication).toBe(false);
   });
 
-  it('only to be shown the key sees no byte of authentication either', async () => {
+  it('that only reads the host key sends no authentication data either', async () => {
     await using server = await HostileServer.start({});
     const { port, hostKey } = server.target;
     expect(await ssh.readHostKey(LOOPBACK, port, DEADLINE)).toEqual({ fingerprint: hostKey, keyType: 'ssh-ed25519' });
@@ -54,11 +54,11 @@ describe('a hostile login', () => {
     expect(server.sawAuthentication).toBe(false);
   });
 
-  it('that lets nobody in fails as refused authentication', async () => {
+  it('that rejects every user is an authentication failure', async () => {
     expect((await failingLogin({ refusesLogin: true })).code).toBe('ssh_authentication_failed');
   });
 
-  it('with a banner too large for any packet is no SSH', async () => {
+  it('with a banner too large for any packet is a protocol error', async () => {
     const banner = 'Authorised use only.\r\n'.repeat(50_000);
     await using server = await HostileServer.start({ settings: { banner } });
     const { code, tookMs } = await failing(ssh.connect(server.target, DEADLINE));
@@ -66,19 +66,19 @@ describe('a hostile login', () => {
     expect(tookMs).toBeLessThan(3_500);
   });
 
-  it('that offers only what is broken (SHA-1, CBC) comes to no agreement', async () => {
+  it('that offers only broken algorithms (SHA-1, CBC) fails to negotiate', async () => {
     const algorithms = { kex: ['diffie-hellman-group14-sha1' as const], cipher: ['aes128-cbc' as const] };
     expect((await failingLogin({ settings: { algorithms } })).code).toBe('ssh_protocol_error');
   });
 });
 
-describe('what is no SSH server at all', () => {
+describe('a service that is not SSH', () => {
   const dialling = async (port: number, deadlineMs: number, signal?: AbortSignal): Promise<Failing> => {
     await using example = await HostileServer.start({});
     return await failing(ssh.connect({ ...example.target, port }, { deadlineMs, signal }));
   };
 
-  it('a black hole that accepts TCP and says nothing is given up at the deadline (invariant 28)', async () => {
+  it('a black hole that accepts TCP and stays silent is abandoned at the deadline (invariant 28)', async () => {
     await using hole = await StrangeListener.start(() => undefined);
     const { code, tookMs } = await dialling(hole.port, 400);
     expect(code).toBe('ssh_connect_timeout');
@@ -86,21 +86,21 @@ describe('what is no SSH server at all', () => {
     expect((await failing(ssh.readHostKey(LOOPBACK, hole.port, { deadlineMs: 300 }))).code).toBe('ssh_connect_timeout');
   });
 
-  it('a black hole is left within a second of the freeze switch (invariant 29)', async () => {
+  it('a black hole is abandoned within a second of the freeze switch (invariant 29)', async () => {
     await using hole = await StrangeListener.start(() => undefined);
     const { code, tookMs } = await dialling(hole.port, 30_000, AbortSignal.timeout(200));
     expect(code).toBe('ssh_aborted');
     expect(tookMs).toBeLessThan(1_200);
   });
 
-  it('a line of greeting without end is given up long before it fills the memory', async () => {
+  it('an endless greeting line is abandoned long before it fills the memory', async () => {
     await using babbler = await StrangeListener.start((socket) => flood(socket));
     const { code, tookMs } = await dialling(babbler.port, 3_000);
     expect(code).toBe('ssh_protocol_error');
     expect(tookMs).toBeLessThan(3_500);
   });
 
-  it('lines of greeting without end are given up as well', async () => {
+  it('an endless series of greeting lines is abandoned too', async () => {
     await using babbler = await StrangeListener.start(
       (socket) => void setInterval(() => socket.write('hello\r\n'), 1).unref(),
     );
@@ -108,7 +108,7 @@ describe('what is no SSH server at all', () => {
     expect(['ssh_connect_timeout', 'ssh_protocol_error']).toContain(code);
   });
 
-  it('a web server is told from an SSH server, and learns nothing but our version', async () => {
+  it('a web server is recognised as not SSH, and learns only our version', async () => {
     await using web = await StrangeListener.start((socket) => void socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     expect((await dialling(web.port, 2_000)).code).toBe('ssh_connection_lost');
     expect(Buffer.concat(web.received).toString('latin1')).toMatch(/^SSH-2\.0-umpire\r\n/);

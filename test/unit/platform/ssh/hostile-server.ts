@@ -8,7 +8,7 @@ import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { parsedPrivateKey } from '../../../../src/platform/ssh/user-key.ts';
 import { LOOPBACK, valid } from './sshd.ts';
 
-/** What the server does with a command, of this line, once it has let the client in. */
+/** How the server handles a command line after the login. */
 export type Misdeed = (channel: ServerChannel, line: string) => void;
 
 export interface Malice {
@@ -16,7 +16,7 @@ export interface Malice {
   readonly onCommand?: Misdeed;
   /** Answer to every new login. */
   readonly onLogin?: (connection: Connection) => void;
-  /** Refuses to let anybody in. */
+  /** Rejects every login. */
   readonly refusesLogin?: boolean;
   /** Lets every login, or every command, hang without an answer; the connection itself stays alive. */
   readonly leavesWaiting?: 'login' | 'command';
@@ -45,7 +45,7 @@ export class HostileServer implements AsyncDisposable {
     this.target = target;
   }
 
-  /** @param address one of the loopback's */
+  /** @param address a loopback address */
   static async start(malice: Malice, address: HostAddress = LOOPBACK): Promise<HostileServer> {
     const seen: Seen = { inbound: [], lines: [], sockets: new Set() };
     const hostKey = (await generateSshKey('test')).privateKey;
@@ -53,7 +53,7 @@ export class HostileServer implements AsyncDisposable {
       if (text.includes('Inbound: ')) seen.inbound.push(text);
     };
     const settings = { hostKeys: [hostKey.reveal()], debug, ...malice.settings };
-    // ssh2 wraps a net.Server that it does not show; so the sockets come from a server of our own.
+    // ssh2 does not expose its net.Server, so the sockets come from our own.
     const protocol = new ssh2.Server(settings, (connection) => serve(connection, malice, seen));
     const server = createServer((socket) => {
       seen.sockets.add(socket);
@@ -86,12 +86,12 @@ export class HostileServer implements AsyncDisposable {
     return this.inbound.some((message) => /SERVICE_REQUEST|USERAUTH/.test(message));
   }
 
-  /** Whether everybody who came has gone again, so that nothing more can arrive. */
+  /** Whether all clients have disconnected, so that nothing more can arrive. */
   get isDeserted(): boolean {
     return [...this.#seen.sockets].every((socket) => socket.closed);
   }
 
-  /** From now on nothing is read and nothing is said, as when a cable is pulled. */
+  /** Stops reading and writing, as if the cable were pulled. */
   fallSilent(): void {
     for (const socket of this.#seen.sockets)
       socket
@@ -136,14 +136,14 @@ const listen = async (server: TcpServer, address: HostAddress = LOOPBACK): Promi
   return (server.address() as AddressInfo).port;
 };
 
-/** Writes for as long as the other side takes it. */
+/** Writes for as long as the peer reads. */
 export const flood = (stream: NodeJS.WritableStream): void => {
   const chunk = Buffer.alloc(32_768, 'x');
   const more = (): void => void stream.write(chunk, (gone) => void (gone ?? setImmediate(more)));
   more();
 };
 
-/** A TCP service that is no SSH server at all: it does with the socket what it is told. */
+/** A TCP service that is not SSH. It passes each socket to the given handler. */
 export class StrangeListener implements AsyncDisposable {
   readonly port: number;
   readonly received: Buffer[];

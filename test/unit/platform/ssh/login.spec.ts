@@ -8,7 +8,7 @@ import { Sshd } from './sshd.ts';
 const ssh = new Ssh2Connector(standingClock);
 const DEADLINE = { deadlineMs: 5_000 };
 const SOON = { timeoutMs: 5_000 };
-/** sshd then names every message of the authentication that arrives. */
+/** sshd then logs every authentication message that it receives. */
 const WORDY = ['LogLevel DEBUG1'];
 
 let sshd: Sshd;
@@ -45,7 +45,7 @@ describe('a login on a real sshd', () => {
     expect((await failing(ssh.connect(target, DEADLINE))).code).toBe('ssh_authentication_failed');
   });
 
-  it('tries the public key alone: no password, no `none`', async () => {
+  it('tries only the public key: no password, no `none`', async () => {
     const host = await Sshd.start(['ed25519'], WORDY);
     await (await ssh.connect(host.target, DEADLINE)).close();
     await host[Symbol.asyncDispose]();
@@ -54,14 +54,14 @@ describe('a login on a real sshd', () => {
     expect(host.log).not.toMatch(/method (none|password|keyboard-interactive|hostbased)/);
   });
 
-  it('fails before dialling when the private key is none, and does not show it', async () => {
+  it('fails before dialling if the private key is invalid, and does not show it', async () => {
     const target = { ...sshd.target, privateKey: new Secret('not a key at all') };
     const { code, failure } = await failing(ssh.connect(target, DEADLINE));
     expect(code).toBe('ssh_authentication_failed');
     expect(JSON.stringify(failure) + failure.stack + JSON.stringify(failure.finding)).not.toContain('not a key');
   });
 
-  it('shows the host’s key to a person without authenticating', async () => {
+  it('reads the host key without authenticating', async () => {
     const host = await Sshd.start(['rsa'], WORDY);
     const { address, port } = host.target;
     expect(await ssh.readHostKey(address, port, DEADLINE)).toEqual({
@@ -73,13 +73,13 @@ describe('a login on a real sshd', () => {
     expect(host.log).not.toMatch(/userauth|service request/i);
   });
 
-  // Only a machine that does nothing else answers so fast.
+  // Only an idle machine answers this fast.
   it(
-    'comes with the first command in a seventh of a second, without waiting for delayed acknowledgements',
+    'completes with its first command in a seventh of a second, without waiting for delayed acknowledgements',
     { tags: 'thorough' },
     async () => {
       const times: number[] = [];
-      // What waits for acknowledgements does so each time; a busy machine leaves one quiet moment in so many.
+      // Delayed acknowledgements would slow every attempt, whereas even a busy machine allows one fast attempt.
       for (let round = 0; round < 40 && Math.min(...times) >= 150; round += 1) {
         const begun = performance.now();
         await using connection = await ssh.connect(sshd.target, DEADLINE);

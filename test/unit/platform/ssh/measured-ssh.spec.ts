@@ -57,7 +57,7 @@ describe('work over SSH is measured', () => {
     expect(await open()).toBe('0');
   });
 
-  it('a connection that is lost is counted no more, whoever notices', async () => {
+  it('a lost connection is no longer counted, wherever the loss is noticed', async () => {
     const connection = await ssh.connect(TARGET, { deadlineMs: 1_000 });
     answer = () => {
       isOpen = false;
@@ -69,7 +69,7 @@ describe('work over SSH is measured', () => {
     expect(await open()).toBe('0');
   });
 
-  it('scripts are timed by their name and how they ended; what fails is told to the caller as it is', async () => {
+  it('scripts are timed by name and outcome, and failures reach the caller unchanged', async () => {
     const connection = await ssh.connect(TARGET, { deadlineMs: 1_000 });
     await connection.script(SCRIPT, [], LIMITS);
     const failure = new SshFailure('ssh_command_timeout', HOST);

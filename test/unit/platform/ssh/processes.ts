@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** A file of a process under /proc, or nothing when it ended in between. */
+/** A process's file under /proc, or nothing if it has exited. */
 const read = (pid: number, file: string): string => {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'utf8');
@@ -27,6 +27,6 @@ export const isAlive = (pid: number): boolean => {
 export const isRunning = (argument: string): boolean =>
   pids().some((pid) => isAlive(pid) && read(pid, 'cmdline').includes(argument));
 
-/** Who runs in the group of this leader. */
+/** The running processes in this leader's group. */
 export const processGroup = (leader: number): number[] =>
   pids().filter((pid) => isAlive(pid) && stat(pid)[2] === `${leader}`);

@@ -6,7 +6,7 @@ import { SshFailure, type SshFailureCode } from '../../../../src/platform/ssh/ss
 export const NOON = instant(Date.UTC(2026, 10, 22, 12));
 export const standingClock: Clock = { now: () => NOON };
 
-/** An observer that remembers what it is told. */
+/** An observer that keeps all records. */
 export const recorder = (): { records: CommandRecord[]; onCommand: CommandObserver } => {
   const records: CommandRecord[] = [];
   return { records, onCommand: (record) => void records.push(record) };
@@ -29,7 +29,7 @@ export const failing = async (work: Promise<unknown>): Promise<Failing> => {
   return { code: cause.code, failure: cause, tookMs: performance.now() - begun };
 };
 
-/** Looks again and again until it holds; false when it still does not after `patienceMs`. */
+/** Polls until the condition holds; false if it still does not after `patienceMs`. */
 export const eventually = async (holds: () => boolean, patienceMs: number): Promise<boolean> => {
   const begun = performance.now();
   while (!holds()) {

@@ -32,7 +32,7 @@ afterAll(async () => {
 const connect = (): Promise<SshConnection> => ssh.connect(sshd.target, DEADLINE);
 
 describe('a command on a real sshd', () => {
-  it('brings back its exit code, both streams and its time', async () => {
+  it('returns its exit code, both streams and its duration', async () => {
     await using connection = await connect();
     const done = await connection.run(command('ls', '/etc/hostname', '/no/such file'), SOON);
     expect(done).toMatchObject({ exitCode: 2, stdout: '/etc/hostname\n', startedAt: NOON });
@@ -62,7 +62,7 @@ describe('a command on a real sshd', () => {
     expect(stdout.split('\0').slice(0, -1)).toEqual(nasty);
   });
 
-  it('reads what it is given, of any size, and an empty input otherwise', async () => {
+  it('reads input of any size, which is empty by default', async () => {
     await using connection = await connect();
     const text = 'line\n'.repeat(200_000);
     const options = { ...SOON, maxOutputBytes: 2_000_000 };
@@ -85,7 +85,7 @@ describe('a command on a real sshd', () => {
     expect((await connection.run(command('no-such-program'), SOON)).exitCode).toBe(127);
   });
 
-  it('is given up at its deadline, ends the connection, and is ended by the host too (invariant 28)', async () => {
+  it('is abandoned at its deadline, closes the connection, and is stopped by the host too (invariant 28)', async () => {
     const connection = await connect();
     const { code, tookMs } = await failing(connection.run(command('sleep', '98.7654'), { timeoutMs: 300 }));
     expect(code).toBe('ssh_command_timeout');
@@ -95,7 +95,7 @@ describe('a command on a real sshd', () => {
     expect(await eventually(() => !isRunning('98.7654'), 3_000)).toBe(true);
   });
 
-  it('is let go within a second of the freeze switch (invariant 29)', async () => {
+  it('is aborted within a second of the freeze switch (invariant 29)', async () => {
     const connection = await connect();
     const freeze = new AbortController();
     const work = failing(connection.run(command('sleep', '30'), { timeoutMs: 30_000, signal: freeze.signal }));
@@ -106,7 +106,7 @@ describe('a command on a real sshd', () => {
     expect(connection.isOpen).toBe(false);
   });
 
-  it('never begins when the freeze switch is already thrown', async () => {
+  it('never starts if the freeze switch is already on', async () => {
     await using connection = await connect();
     const file = join(directory, 'never');
     const work = connection.run(command('touch', file), { ...SOON, signal: AbortSignal.abort() });
@@ -125,7 +125,7 @@ describe('a command on a real sshd', () => {
 });
 
 describe('a script on a real sshd', () => {
-  it('gets arguments and payload, and brings back its exit code', async () => {
+  it('gets arguments and payload, and returns its exit code', async () => {
     await using connection = await connect();
     const payload = { PAYLOAD_TEXT: "quorum {\n\tprovider: 'x'\n}\n" };
     const done = await connection.script(echoArguments, ['a b', '$x'], { ...SOON, payload });

@@ -33,7 +33,7 @@ interface Ended {
   readonly stderr: string;
 }
 
-/** Starts it as a host does: under its deadline, with an input that stays open behind the script. */
+/** Starts it as a host does: with its deadline, and with an input that stays open after the script. */
 const start = (shell: string, script: Script, args: readonly string[] = [], payload: Payload = {}) => {
   const child = spawn('timeout', ['-k', '5', '60', shell, '-s', '--', ...args]);
   const out: Buffer[] = [];
@@ -62,7 +62,7 @@ describe('a loaded script', () => {
     });
   });
 
-  it('runs with its arguments behind `--`, so that none can become an option of the shell', () => {
+  it('runs with its arguments after `--`, so that none can become a shell option', () => {
     expect(scriptCommand(['-c', 'reboot']).bits).toEqual(['sh', '-s', '--', '-c', 'reboot']);
   });
 });
@@ -109,7 +109,7 @@ describe.each(['sh', 'bash'])('a script sent to %s', (shell) => {
     expect(stdout).toBe(`${createHash('sha256').update(config).digest('hex')}  -\n`);
   });
 
-  it('runs whole or not at all: cut at any byte, the stream has no effect', async () => {
+  it('runs completely or not at all: a stream cut at any byte has no effect', async () => {
     const trace = join(directory, `trace-${shell}`);
     const text = `echo one >>"$1"\necho two >>"$1"`;
     const payload = { PAYLOAD_A: "x'y\n" };
@@ -149,7 +149,7 @@ describe('the payload', () => {
   });
 
   it.each(['config', 'PATH', 'PAYLOAD_', 'PAYLOAD_a', 'PAYLOAD_A=1;reboot', 'PAYLOAD_A\n'])(
-    'has no name that could be anything but a payload: %j',
+    'refuses a name that could clash with another variable: %j',
     (name) => {
       expect(() => scriptInput(echoArguments, { [name]: 'x' })).toThrow(TypeError);
     },
@@ -161,7 +161,7 @@ describe('the payload', () => {
 });
 
 describe('the lifeline', () => {
-  it('ends the script and its children within a second of our going away (invariants 11 and 29)', async () => {
+  it('ends the script and its children within a second of a disconnect (invariants 11 and 29)', async () => {
     const file = join(directory, 'lifeline');
     const { child, ended } = start('sh', linger, [file]);
     expect(await eventually(() => existsSync(file), 5_000)).toBe(true);
@@ -173,7 +173,7 @@ describe('the lifeline', () => {
     expect(existsSync(`${file}.finished`)).toBe(false);
   });
 
-  it('lets a shielded stretch come to its end, and soon nothing more', async () => {
+  it('lets a protected section finish, and stops the script soon after', async () => {
     const file = join(directory, 'shielded');
     const { child, ended } = start('sh', shielded, [file]);
     expect(await eventually(() => existsSync(file), 5_000)).toBe(true);
@@ -182,7 +182,7 @@ describe('the lifeline', () => {
     expect(readFileSync(file, 'utf8')).toBe('finished\n');
   }, 15_000);
 
-  it('leaves nothing behind when a script ends by itself', async () => {
+  it('leaves nothing behind when a script ends normally', async () => {
     const { child, ended } = start('sh', scriptOf('exit 9'), []);
     expect((await ended).status).toBe(9);
     expect(await eventually(() => processGroup(child.pid ?? 0).length === 0, 1_000)).toBe(true);

@@ -5,7 +5,7 @@ import { CapturedOutput } from '../../../../src/platform/ssh/captured-output.ts'
 import { masked } from '../../../../src/platform/ssh/transcript.ts';
 
 describe('a masked text', () => {
-  it('holds no secret, wherever and however often it stood (invariant 16)', () => {
+  it('contains no secret, wherever and however often it appeared (invariant 16)', () => {
     const secret = fc.string({ minLength: 1, maxLength: 30 }).filter((text) => !'[secret]'.includes(text));
     fc.assert(
       fc.property(secret, fc.array(fc.string({ maxLength: 10 }), { maxLength: 6 }), (text, between) => {
@@ -15,24 +15,24 @@ describe('a masked text', () => {
     );
   });
 
-  it('holds no longer line of a secret either, since a key is often echoed line by line', () => {
+  it('contains no long line of a secret either, since a key is often echoed line by line', () => {
     const key = '-----BEGIN KEY-----\nfirst-line-of-it\nsecond-line-of-it\nshort\n-----END KEY-----\n';
     expect(masked('read first-line-of-it\n and short\n', [new Secret(key)])).toBe('read [secret]\n and short\n');
     expect(masked(key, [new Secret(key)])).toBe('[secret]');
     expect(masked(key.replaceAll('\n', '\r\n'), [new Secret(key)])).not.toContain('line-of-it');
   });
 
-  it('hides a secret that contains another as a whole', () => {
+  it('fully hides a secret that contains another', () => {
     expect(masked('x abcdefgh-12345678 y', [new Secret('abcdefgh'), new Secret('abcdefgh-12345678')])).toBe(
       'x [secret] y',
     );
   });
 
-  it('takes no secret for a pattern or a replacement', () => {
+  it('does not treat a secret as a pattern or a replacement', () => {
     expect(masked('a.c abc $& $$', [new Secret('a.c'), new Secret('$&')])).toBe('[secret] abc [secret] $$');
   });
 
-  it('is the text itself when there is nothing to hide', () => {
+  it('is unchanged if there is nothing to hide', () => {
     expect(masked('Quorate: Yes\n', [])).toBe('Quorate: Yes\n');
     expect(masked('Quorate: Yes\n', [new Secret('')])).toBe('Quorate: Yes\n');
   });

@@ -49,14 +49,14 @@ describe('addresses of the public Internet', () => {
     '100.63.255.255',
     '100.128.0.0',
     '223.255.255.255',
-  ])('%s is one', (address) => expect(isPublicAddress(address)).toBe(true));
+  ])('%s is public', (address) => expect(isPublicAddress(address)).toBe(true));
 
   it.each(['2606:4700:4700::1111', '2a00:1450:4001:801::200e', '2001:4860:4860::8888', '2003::1'])(
-    '%s is one',
+    '%s is public',
     (address) => expect(isPublicAddress(address)).toBe(true),
   );
 
-  it.each(SPECIAL)('%s: none', (_, ...addresses) => {
+  it.each(SPECIAL)('%s: not public', (_, ...addresses) => {
     expect(addresses.filter(isPublicAddress)).toEqual([]);
   });
 
@@ -73,11 +73,13 @@ describe('addresses of the public Internet', () => {
     'fe80::1%lo',
     '[::1]',
     '8.8.8.8 ',
-  ])('what is no address in its usual form is none: %j', (text) => expect(isPublicAddress(text)).toBe(false));
+  ])('anything but an address in its usual form is not public: %j', (text) =>
+    expect(isPublicAddress(text)).toBe(false),
+  );
 });
 
-describe('ranges that are allowed', () => {
-  it.each(['10.20.0.0/16', '127.0.0.1/32', '0.0.0.0/0', 'fd00::/8', '::1/128'])('%s is one', (text) => {
+describe('allowed ranges', () => {
+  it.each(['10.20.0.0/16', '127.0.0.1/32', '0.0.0.0/0', 'fd00::/8', '::1/128'])('%s is valid', (text) => {
     expect(isCidr(text)).toBe(true);
   });
 
@@ -91,9 +93,9 @@ describe('ranges that are allowed', () => {
     'localhost/8',
     '010.0.0.0/8/8',
     '10.0.0.0 /8',
-  ])('%j is none', (text) => expect(isCidr(text)).toBe(false));
+  ])('%j is invalid', (text) => expect(isCidr(text)).toBe(false));
 
-  it('hold their addresses and no others, each in its own family', () => {
+  it('contain only their own addresses, within their address family', () => {
     const ranges = new AllowedRanges(['10.20.0.0/16', 'fd00::/8']);
     expect(['10.20.0.0', '10.20.255.255', 'fd12::1'].filter((address) => !ranges.has(address))).toEqual([]);
     const outside = ['10.21.0.0', '10.19.255.255', 'fe80::1', '::ffff:10.20.0.1', '127.0.0.1', '10.20.1', 'x'];

@@ -19,7 +19,7 @@ describe('signatures of Standard Webhooks', () => {
     }
   };
 
-  it('are what the specification’s own example has', () => {
+  it('match the example in the specification', () => {
     const secret = new Secret('whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw');
     const body = '{"test": 2432232314}';
     expect(signatures([secret], 'msg_p5jXN8AQM9LWM0D4loKWxJek', 1614265330, body)).toBe(
@@ -27,14 +27,14 @@ describe('signatures of Standard Webhooks', () => {
     );
   });
 
-  it('are taken by an independent verifier, for bodies of any characters', () => {
+  it('pass an independent verifier, for bodies with any characters', () => {
     for (const body of ['{}', '{"name":"Müller & Söhne 🗳"}', '{"a":"\\u0000"}']) {
       const secret = randomWebhookSecret();
       expect(verifies(secret, 'id', 1_790_000_000, body, signatures([secret], 'id', 1_790_000_000, body))).toBe(true);
     }
   });
 
-  it('are refused when one thing differs', () => {
+  it('fail if any input differs', () => {
     const secret = randomWebhookSecret();
     const signed = signatures([secret], 'id', 1_790_000_000, '{}');
     expect(verifies(secret, 'id', 1_790_000_000, '{} ', signed)).toBe(false);
@@ -43,7 +43,7 @@ describe('signatures of Standard Webhooks', () => {
     expect(verifies(randomWebhookSecret(), 'id', 1_790_000_000, '{}', signed)).toBe(false);
   });
 
-  it('are two while a secret is being replaced, and either secret’s holder takes them', () => {
+  it('are sent for both secrets during a rotation, and verify with either', () => {
     const [fresh, old] = [randomWebhookSecret(), randomWebhookSecret()];
     const signed = signatures([fresh, old], 'id', 1_790_000_000, '{}');
     expect(signed).toMatch(/^v1,[A-Za-z0-9+/]{43}= v1,[A-Za-z0-9+/]{43}=$/);

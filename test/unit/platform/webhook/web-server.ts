@@ -13,13 +13,13 @@ export interface SeenRequest {
   readonly path: string;
   readonly headers: http.IncomingHttpHeaders;
   readonly body: string;
-  /** The name that the client asked for in its TLS greeting. */
+  /** The server name that the client sent in the TLS handshake. */
   readonly serverName: string | null;
 }
 
 export type Answer = (response: http.ServerResponse, request: SeenRequest, socket: Socket) => void;
 
-/** A web server on loopback that keeps what it is asked. */
+/** A web server on loopback that records its requests. */
 export interface WebServer {
   readonly port: number;
   readonly seen: SeenRequest[];
@@ -27,7 +27,7 @@ export interface WebServer {
   close(): Promise<void>;
 }
 
-/** A certificate for these names, signed by itself. */
+/** A self-signed certificate for these names. */
 export const selfSigned = (...names: string[]): { key: string; cert: string } => {
   const folder = mkdtempSync(join(tmpdir(), 'umpire-web-'));
   const [key, cert] = [join(folder, 'key'), join(folder, 'cert')];

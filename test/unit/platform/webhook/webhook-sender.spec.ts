@@ -12,7 +12,7 @@ const LOOPBACK: HostAddress = { address: '127.0.0.1', family: 4 };
 const secret = randomWebhookSecret();
 const MESSAGE = { id: 'message-1', body: '{"type":"test"}', secrets: [secret], timestamp: 1_790_000_000 };
 
-describe('a webhook that is sent', () => {
+describe('an outgoing webhook', () => {
   const certificate = selfSigned('hooks.example');
   let web: WebServer;
   let plain: WebServer;
@@ -56,12 +56,12 @@ describe('a webhook that is sent', () => {
     ]);
   });
 
-  it('goes to the address that was looked at, under the name of the URL: in TLS, in the certificate and in Host', async () => {
+  it('goes to the checked address, and uses the URL’s host name for TLS, the certificate and Host', async () => {
     await send(hooks());
     expect(web.seen[0]).toMatchObject({ serverName: 'hooks.example', headers: { host: `hooks.example:${web.port}` } });
   });
 
-  it('is not led elsewhere by a name that changes its answer (DNS rebinding): the name is asked once', async () => {
+  it('resolves the name once, so DNS rebinding cannot redirect it', async () => {
     const answers: HostAddress[][] = [[{ address: '93.184.216.34', family: 4 }], [LOOPBACK]];
     let asked = 0;
     const resolve = () => Promise.resolve(answers[asked++] ?? [LOOPBACK]);
@@ -82,7 +82,7 @@ describe('a webhook that is sent', () => {
     expect(web.seen).toHaveLength(1);
   });
 
-  it('uses no proxy, though the machine’s environment names one for everybody else', async () => {
+  it('uses no proxy, even if the environment sets one', async () => {
     let visits = 0;
     const proxy = createServer((socket) => {
       visits += 1;
@@ -104,7 +104,7 @@ describe('a webhook that is sent', () => {
     }
   });
 
-  it('refuses a certificate of another name, or of nobody known', async () => {
+  it('refuses a certificate for another name or from an unknown issuer', async () => {
     expect(await send(`https://other.example:${web.port}/`)).toEqual({
       kind: 'unreached',
       code: 'ERR_TLS_CERT_ALTNAME_INVALID',
@@ -129,25 +129,25 @@ describe('a webhook that is sent', () => {
     expect(await send(hooks())).toMatchObject({ status: 500, body: 'x'.repeat(4_096) });
   });
 
-  it('takes the status for the answer, also when the rest never comes', async () => {
+  it('accepts the status even if the body never arrives', async () => {
     web.answer = (response) => void response.writeHead(200, { 'content-length': '100' }).write('begun');
     const quick = new WebhookSender(300, certificate.cert);
     expect(await send(hooks(), { by: quick })).toMatchObject({ kind: 'answered', status: 200, body: 'begun' });
   });
 
-  it('tells Retry-After', async () => {
+  it('returns Retry-After', async () => {
     web.answer = (response) => void response.writeHead(503, { 'retry-after': '120' }).end('later');
     expect(await send(hooks())).toEqual({ kind: 'answered', status: 503, body: 'later', retryAfter: '120' });
   });
 
-  it('ends at its deadline when nobody answers (invariant 28)', async () => {
+  it('ends at its deadline if there is no answer (invariant 28)', async () => {
     web.answer = () => undefined;
     const before = performance.now();
     expect(await send(hooks(), { by: new WebhookSender(300, certificate.cert) })).toEqual({ kind: 'timeout' });
     expect(performance.now() - before).toBeLessThan(2_000);
   });
 
-  it('ends at once when it is broken off', async () => {
+  it('ends at once when aborted', async () => {
     web.answer = () => undefined;
     expect(await send(hooks(), { signal: AbortSignal.timeout(100) })).toEqual({ kind: 'timeout' });
   });
@@ -165,11 +165,11 @@ describe('a webhook that is sent', () => {
     expect(await send(hooks())).toMatchObject({ kind: 'unreached' });
   });
 
-  it('fails when nobody listens', async () => {
+  it('fails if nothing is listening', async () => {
     expect(await send('https://hooks.example:1025/')).toEqual({ kind: 'unreached', code: 'ECONNREFUSED' });
   });
 
-  it('goes without TLS where that was allowed', async () => {
+  it('is sent without TLS where allowed', async () => {
     expect(await send(`http://127.0.0.1:${plain.port}/x`)).toMatchObject({ status: 204 });
     expect(plain.seen[0]).toMatchObject({ path: '/x', headers: { 'webhook-id': 'message-1' } });
   });

@@ -30,12 +30,12 @@ const codeOf = async (...of: Parameters<typeof find>) => {
 };
 
 describe('where a webhook may go', () => {
-  it('to a name whose every address is public: to these, and no others', async () => {
+  it('to a name with only public addresses, and only to those addresses', async () => {
     expect(await find('https://public.example/')).toMatchObject({ ok: true, value: { addresses: [PUBLIC, PUBLIC_6] } });
   });
 
   it.each(['inside.example', 'both.example', 'loop.example', 'mapped.example'])(
-    'not to %s, for one address is enough',
+    'not to %s, because one internal address is enough',
     async (host) => {
       expect(await codeOf(`https://${host}/`)).toBe('webhook_target_refused');
     },
@@ -68,16 +68,16 @@ describe('where a webhook may go', () => {
       'https://255.255.255.255/',
       'https://[fe80::1]/',
     ],
-  ])('not to %s, without asking anybody', async (text) => {
+  ])('not to %s, which needs no lookup', async (text) => {
     const resolve = () => Promise.reject(new Error('nobody is to be asked'));
     expect(await codeOf(text, { resolve })).toBe('webhook_target_refused');
   });
 
-  it('what is refused tells no address', async () => {
+  it('a refusal reveals no address', async () => {
     expect(JSON.stringify(await find('https://inside.example/'))).not.toContain('10.20');
   });
 
-  it('the system’s resolver is asked as other programs ask it: localhost is refused, with and without its dot', async () => {
+  it('the system resolver is used: localhost is refused, with or without a trailing dot', async () => {
     for (const host of ['localhost', 'localhost.']) {
       const url = webhookUrl(`https://${host}/`);
       const found = url.ok && (await new WebhookTargets([]).find(url.value, true));
@@ -86,27 +86,27 @@ describe('where a webhook may go', () => {
   });
 });
 
-describe('ranges that are allowed', () => {
+describe('allowed ranges', () => {
   const allowed = ['10.20.0.0/16'];
 
-  it('are reached, also without TLS', async () => {
+  it('are reachable, even without TLS', async () => {
     expect(await codeOf('https://inside.example/', { allowed })).toBeNull();
     expect(await codeOf('http://inside.example/', { allowed })).toBeNull();
     expect(await codeOf('https://both.example/', { allowed })).toBeNull();
   });
 
-  it('open nothing else', async () => {
+  it('allow nothing else', async () => {
     expect(await codeOf('https://loop.example/', { allowed })).toBe('webhook_target_refused');
     expect(await codeOf('https://mapped.example/', { allowed })).toBe('webhook_target_refused');
     expect(await codeOf('https://10.21.0.1/', { allowed })).toBe('webhook_target_refused');
   });
 
-  it('do not count for what a customer’s own token has set', async () => {
+  it('do not apply to webhooks created by a customer’s token', async () => {
     expect(await codeOf('https://inside.example/', { allowed, mayBeInside: false })).toBe('webhook_target_refused');
     expect(await codeOf('http://inside.example/', { allowed, mayBeInside: false })).toBe('webhook_target_refused');
   });
 
-  it('http:// goes nowhere else: over the Internet others read along', async () => {
+  it('are the only targets for http://, which could be intercepted on the Internet', async () => {
     expect(await codeOf('http://public.example/', { allowed })).toBe('webhook_needs_tls');
     expect(await codeOf('http://both.example/', { allowed })).toBe('webhook_needs_tls');
   });

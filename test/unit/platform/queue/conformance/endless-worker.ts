@@ -1,4 +1,4 @@
-/** Takes work from the queue at a URL, prints its id and never ends it: `node endless-worker.ts URL`. Its parent kills it. */
+/** Takes work from the queue at a URL, prints its id and never finishes it: `node endless-worker.ts URL`. Its parent kills it. */
 import { openAt } from '../stores.ts';
 
 const queue = await openAt(process.argv[2] ?? '', (finding) => console.error(finding));

@@ -1,6 +1,6 @@
 import type { Process } from '../conformance.ts';
 
-/** A processor that only notes who was woken. */
+/** A processor that only records the woken ids. */
 export const noting = (): { readonly woken: string[]; readonly process: Process } => {
   const woken: string[] = [];
   const process: Process = (id) => {

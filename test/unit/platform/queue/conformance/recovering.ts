@@ -7,7 +7,7 @@ import { eventually } from '../eventually.ts';
 import type { SharedStore } from '../stores.ts';
 import { noting } from './noting.ts';
 
-/** Asks everything that there is to ask, and expects a refusal within seconds. */
+/** Calls every operation, and expects each to fail within seconds. */
 const expectRefusals = async (queue: ManagedQueue): Promise<void> => {
   const begun = performance.now();
   const answers: { readonly ok: boolean; readonly findings: readonly Finding[] }[] = await Promise.all([
@@ -23,9 +23,7 @@ const expectRefusals = async (queue: ManagedQueue): Promise<void> => {
 };
 
 export const recovering = (it: QueueTest<SharedStore>): void => {
-  it('refuses soon while its store is away, reports little, and goes on when it is back (invariant 23)', async ({
-    given,
-  }) => {
+  it('fails fast while its store is down, reports sparingly, and recovers (invariant 23)', async ({ given }) => {
     const { woken, process } = noting();
     const { queue, reported } = await given.start(process);
     await queue.wake('poll', 'before');
@@ -34,7 +32,7 @@ export const recovering = (it: QueueTest<SharedStore>): void => {
     await given.store.gate.away();
     await expectRefusals(queue);
     await sleep(2_000);
-    // One of the producers, one of the worker, however often they tried.
+    // One from the producers and one from the worker, however often they tried.
     expect(reported.length).toBeLessThanOrEqual(2);
     await given.store.gate.back();
     await eventually('it answers', async () => (await queue.ping()).ok);
@@ -43,7 +41,7 @@ export const recovering = (it: QueueTest<SharedStore>): void => {
     await eventually('the schedule beats', () => woken.filter((id) => id === 'schedule').length >= 2, 15_000);
   });
 
-  it('recovers though its first question came while the store was away', async ({ given }) => {
+  it('recovers even if the store was down at its first command', async ({ given }) => {
     const { woken, process } = noting();
     const { queue } = await given.open();
     await given.store.gate.away();
@@ -56,7 +54,7 @@ export const recovering = (it: QueueTest<SharedStore>): void => {
     await eventually('it works', () => woken.includes('after'), 15_000);
   });
 
-  it('refuses soon while its store hangs', async ({ given }) => {
+  it('fails fast while its store hangs', async ({ given }) => {
     const { woken, process } = noting();
     const { queue } = await given.start(process);
     await queue.wake('poll', 'before');
@@ -67,7 +65,7 @@ export const recovering = (it: QueueTest<SharedStore>): void => {
     await eventually('it answers', async () => (await queue.ping()).ok);
   });
 
-  it('closes soon while its store is away', async ({ given }) => {
+  it('closes promptly while its store is down', async ({ given }) => {
     const { woken, process } = noting();
     const { queue } = await given.start(process);
     await queue.wake('poll', 'before');
@@ -79,7 +77,7 @@ export const recovering = (it: QueueTest<SharedStore>): void => {
     expect(performance.now() - begun).toBeLessThan(10_000);
   });
 
-  it('goes on after its store has lost everything, and sets its schedules again (invariant 23)', async ({ given }) => {
+  it('continues after its store has lost everything, and restores its schedules (invariant 23)', async ({ given }) => {
     const { woken, process } = noting();
     const { queue } = await given.start(process);
     await queue.every('poll', 'arbiter', 300);

@@ -5,7 +5,7 @@ import { eventually } from '../eventually.ts';
 import { noting } from './noting.ts';
 
 export const scheduling = (it: QueueTest): void => {
-  it('beats every so often until it is cancelled, and skips beats while the id is processed', async ({ given }) => {
+  it('fires at its interval until cancelled, and skips runs while the id is being processed', async ({ given }) => {
     const beats: boolean[] = [];
     let active = 0;
     let most = 0;
@@ -34,7 +34,7 @@ export const scheduling = (it: QueueTest): void => {
     expect(await queue.counts()).toMatchObject({ value: [{ name: 'poll', waiting: 0, delayed: 2, active: 0 }] });
   });
 
-  it('takes a new period', async ({ given }) => {
+  it('accepts a new period', async ({ given }) => {
     const { woken, process } = noting();
     const { queue } = await given.start(process);
     await queue.every('poll', 'a', 3_600_000);

@@ -8,7 +8,7 @@ import { noting } from './noting.ts';
 import { WorkerProcess } from './worker-process.ts';
 
 export const sharing = (it: QueueTest<SharedStore>): void => {
-  it('has one process woken by another, at once', async ({ given }) => {
+  it('lets one process wake another at once', async ({ given }) => {
     const { woken, process } = noting();
     await given.start(process);
     const api = await given.open();
@@ -16,7 +16,7 @@ export const sharing = (it: QueueTest<SharedStore>): void => {
     const wokenAt = performance.now();
     await api.queue.wake('poll', 'a');
     await eventually('it was woken', () => woken.length === 1);
-    // Half of the 5 s after which a worker asks by itself (BullMQ's `drainDelay`).
+    // Half of the 5 s after which a worker polls anyway (BullMQ's `drainDelay`).
     expect(performance.now() - wokenAt).toBeLessThan(2_500);
   });
 
@@ -30,7 +30,7 @@ export const sharing = (it: QueueTest<SharedStore>): void => {
     expect(woken).toHaveLength(100);
   });
 
-  it('beats once for all processes that set the same schedule', async ({ given }) => {
+  it('fires once for all processes that set the same schedule', async ({ given }) => {
     const { woken, process } = noting();
     for (const { queue } of await Promise.all([1, 2, 3].map(() => given.start(process))))
       await queue.every('poll', 'arbiter', 1_000);
@@ -50,7 +50,7 @@ export const sharing = (it: QueueTest<SharedStore>): void => {
     await eventually('it was taken over', () => woken.length === 1, 30_000);
   });
 
-  it('leaves what it has not begun to the next process', async ({ given }) => {
+  it('leaves unstarted work to the next process', async ({ given }) => {
     const first = await given.start(async (_id, { signal }) => {
       if (!signal.aborted) await new Promise((resolve) => signal.addEventListener('abort', resolve));
       return { againInMs: 0 };
@@ -68,7 +68,7 @@ export const sharing = (it: QueueTest<SharedStore>): void => {
     await eventually('both were woken', () => new Set(woken).size === 2, 15_000);
   });
 
-  it('tells running work when its lock is lost, and has it begun again', async ({ given }) => {
+  it('aborts running work when its lock is lost, and restarts it', async ({ given }) => {
     const signals: AbortSignal[] = [];
     const { queue } = await given.start(async (_id, { signal }) => {
       signals.push(signal);

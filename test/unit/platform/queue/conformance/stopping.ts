@@ -23,7 +23,7 @@ export const stopping = (it: QueueTest): void => {
     expect(reported).toEqual([]);
   });
 
-  it('does not wait for stubborn work longer than it may', async ({ given }) => {
+  it('stops waiting for stuck work at the limit', async ({ given }) => {
     let runs = 0;
     const { queue, reported } = await given.start(() => new Promise(() => void (runs += 1)));
     await queue.wake('poll', 'a');

@@ -43,7 +43,7 @@ export const waking = (it: QueueTest): void => {
     });
   });
 
-  it('lets an immediate wake through while a delayed one stands', async ({ given }) => {
+  it('lets an immediate wake through while a delayed one is pending', async ({ given }) => {
     const { woken, process } = noting();
     const { queue } = await given.start(process);
     await queue.wake('poll', 'a', { delayMs: 60_000 });
@@ -51,7 +51,7 @@ export const waking = (it: QueueTest): void => {
     await eventually('it was woken', () => woken.length === 1);
   });
 
-  it('never processes one id twice at once, and once more after a wake that came meanwhile', async ({ given }) => {
+  it('never processes an id twice at once, and runs it again if woken in the meantime', async ({ given }) => {
     let active = 0;
     let most = 0;
     let runs = 0;
@@ -68,7 +68,7 @@ export const waking = (it: QueueTest): void => {
     await eventually('it ran again', () => runs >= 2 && active === 0);
     await sleep(1_000);
     expect(most).toBe(1);
-    // The first wake is noted by the run, and the others may follow it as one job.
+    // The current run records the first wake; the others may follow as one job.
     expect(runs).toBeGreaterThanOrEqual(2);
     expect(runs).toBeLessThanOrEqual(3);
   });
@@ -96,14 +96,14 @@ export const waking = (it: QueueTest): void => {
     );
     await queue.wake('poll', 'a');
     await eventually('three times', () => at.length === 3);
-    // Timers and clocks round apart.
+    // Timers and clocks round differently.
     expect(at[1]! - at[0]!).toBeGreaterThanOrEqual(245);
     expect(at[2]! - at[1]!).toBeGreaterThanOrEqual(245);
     await sleep(400);
     expect(at).toHaveLength(3);
   });
 
-  it('reports a processor that throws, drops that work, and goes on', async ({ given }) => {
+  it('reports a processor that throws, drops that work, and continues', async ({ given }) => {
     const { woken, process } = noting();
     const { queue, reported } = await given.start((id, context) =>
       id === 'bad' ? Promise.reject(new Error('broken')) : process(id, context),
@@ -119,7 +119,7 @@ export const waking = (it: QueueTest): void => {
     await eventually('the next one runs', () => woken.length === 1);
   });
 
-  it('does not hand the context of whoever wakes to the work', async ({ given }) => {
+  it('does not pass the caller’s async context to the work', async ({ given }) => {
     const context = new AsyncLocalStorage<string>();
     const seen: (string | undefined)[] = [];
     const { queue } = await given.start(() => {

@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
-/** Another process, which takes one piece of work and never ends it. */
+/** Another process, which takes one piece of work and never finishes it. */
 export class WorkerProcess {
   readonly #process: ChildProcess;
 
