@@ -7,7 +7,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { SshFailure } from '../platform/ssh/ssh-failure.ts';
 import { RecordSightings } from './record-sightings.ts';
-import { databaseUnreadable, lookAtCertificates, type SeenCertificate } from './seen-certificates.ts';
+import { databaseUnreadable, readCertificates, type SeenCertificate } from './seen-certificates.ts';
 import { SightingsStore, type ScannedHost } from './sightings.store.ts';
 
 /** A host whose scan failed is scanned again sooner. */
@@ -51,7 +51,7 @@ export class ScanHost {
     try {
       const session = new HostSession(host.id, host.address, connections, null, signal);
       return (
-        (await lookAtCertificates(session, nodeId === null ? 'arbiter' : 'node')) ?? databaseUnreadable(host.address)
+        (await readCertificates(session, nodeId === null ? 'arbiter' : 'node')) ?? databaseUnreadable(host.address)
       );
     } catch (thrown) {
       if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return thrown.finding;

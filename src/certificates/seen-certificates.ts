@@ -21,7 +21,7 @@ const READ_MS = 30_000;
  * @returns null when they could not be read
  * @throws SshFailure, HostRefusal
  */
-export const lookAtCertificates = async (
+export const readCertificates = async (
   session: HostSession,
   side: DatabaseSide,
   database?: string,

@@ -53,7 +53,7 @@ export class WatchCertificates implements OnApplicationBootstrap, BeforeApplicat
       this.changed.set(scanned.host.id, scanned);
   }
 
-  look(): Promise<void> {
+  scanNow(): Promise<void> {
     return this.repeat.now();
   }
 

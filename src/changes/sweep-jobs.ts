@@ -20,7 +20,7 @@ import type { Job } from './job.entity.ts';
 import { RUN_JOB } from './waking.ts';
 
 /** If there are more unfinished jobs, later sweeps wake the rest. */
-const MOST_JOBS = 500;
+const MAX_JOBS = 500;
 
 /**
  * Brings the queue back in line with the journal at startup and every minute, so a lost or flushed queue loses no job. Each worker has its
@@ -80,7 +80,7 @@ export class SweepJobs implements OnModuleInit, OnApplicationBootstrap, BeforeAp
   /** Stops at the first failed wake: the queue is down for all jobs, and each further attempt would run into the same timeout. */
   private async wakeJobs(): Promise<void> {
     const { database, jobs } = this.tools;
-    for (const { id } of await jobs.unfinished(database.read, MOST_JOBS)) {
+    for (const { id } of await jobs.unfinished(database.read, MAX_JOBS)) {
       const woken = await this.queue.wake(RUN_JOB, id);
       if (!woken.ok) return;
     }

@@ -7,12 +7,12 @@ import type { TranscriptEntry } from './job.entity.ts';
 import { JobsStore } from './jobs.store.ts';
 
 /** Longer output is cut to this length, with a note. */
-const MOST_CHARACTERS = 64 * 1024;
+const MAX_CHARACTERS = 64 * 1024;
 
 const cut = (text: string): string =>
-  text.length <= MOST_CHARACTERS
+  text.length <= MAX_CHARACTERS
     ? text
-    : `${text.slice(0, MOST_CHARACTERS)}\n[${text.length - MOST_CHARACTERS} more characters]`;
+    : `${text.slice(0, MAX_CHARACTERS)}\n[${text.length - MAX_CHARACTERS} more characters]`;
 
 /** PostgreSQL cannot store NUL in text, and a terminal that shows a transcript should not execute its escape sequences. */
 const printable = (text: string): string => cut(text).replace(/[^\P{Cc}\n\t]/gu, '\uFFFD');

@@ -4,11 +4,11 @@ import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entit
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { ARBITER_CHECKS, type ArbiterSeen } from './rules/arbiter-checks.ts';
-import { arbiterLook, type ArbiterProbe } from './rules/arbiter-look.ts';
+import { arbiterProbe, type ArbiterProbe } from './rules/arbiter-probe.ts';
 import { nodeInComment, type NamedKey } from './rules/authorized-keys.ts';
 import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
 import { INSTANCE_CHECKS, type InstanceSeen } from './rules/instance-checks.ts';
-import { instanceLook, type InstanceProbe } from './rules/instance-look.ts';
+import { instanceProbe, type InstanceProbe } from './rules/instance-probe.ts';
 import type { Found } from '../changes/rules/gates/situation.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../kernel/time.ts';
@@ -43,7 +43,7 @@ export class CheckArbiter {
     const instances = all.filter(({ state }) => state === 'prepared');
     if (instances.length === 0) return [];
     const units = instances.map((instance) => placeOf(instance).unit);
-    const host = await gatherFacts(session, SCRIPTS.lookConformanceArbiter, this.clock, arbiterLook, units);
+    const host = await gatherFacts(session, SCRIPTS.lookConformanceArbiter, this.clock, arbiterProbe, units);
     const checked = [...runChecks(ARBITER_CHECKS, arbiter.name, await this.hostSeen(arbiter, host))];
     for (const instance of instances) {
       const subject = `${arbiter.name}:${instance.port}`;
@@ -76,7 +76,7 @@ export class CheckArbiter {
   ): Promise<Probed<InstanceSeen>> {
     if (!('facts' in host)) return host;
     const place = placeOf(instance);
-    const read = (sections: Sections): InstanceProbe => instanceLook(sections, arbiter.name);
+    const read = (sections: Sections): InstanceProbe => instanceProbe(sections, arbiter.name);
     const found = await gatherFacts(session, SCRIPTS.lookConformanceInstance, this.clock, read, [place.key]);
     if (!('facts' in found)) return found;
     const database = { host: arbiter.name, path: place.database, instance, clusterId: null };
@@ -86,7 +86,7 @@ export class CheckArbiter {
       seen: {
         arbiter: arbiter.name,
         place,
-        look: found.facts,
+        facts: found.facts,
         now: this.clock.now(),
         database: await this.installed.read(session, database),
         clusters: clusters.map(({ name, nodes }) => ({

@@ -3,9 +3,9 @@ import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entit
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
-import { instanceLook } from './rules/instance-look.ts';
+import { instanceProbe } from './rules/instance-probe.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
-import { nodeLook } from './rules/node-look.ts';
+import { nodeProbe } from './rules/node-probe.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import { DatabaseDirectory } from '../corosync/qnetd/nss.ts';
 import type { Clock } from '../kernel/time.ts';
@@ -53,7 +53,7 @@ export class CheckCluster {
   }
 
   private async arbiter({ arbiter, instance }: ServedCluster, session: HostSession): Promise<NodeSeen['arbiter']> {
-    const read = (sections: Parameters<typeof instanceLook>[0]) => instanceLook(sections, arbiter.name);
+    const read = (sections: Parameters<typeof instanceProbe>[0]) => instanceProbe(sections, arbiter.name);
     const args = [placeOf(instance).key];
     const found = await gatherFacts(session, SCRIPTS.lookConformanceInstance, this.clock, read, args);
     return 'facts' in found ? found.facts : found;
@@ -65,7 +65,7 @@ export class CheckCluster {
     arbiter: NodeSeen['arbiter'],
     session: HostSession,
   ): Promise<Probed<NodeSeen>> {
-    const found = await gatherFacts(session, SCRIPTS.lookConformanceNode, this.clock, nodeLook);
+    const found = await gatherFacts(session, SCRIPTS.lookConformanceNode, this.clock, nodeProbe);
     if (!('facts' in found)) return found;
     const database = { host: address, path: DatabaseDirectory.qdevice, instance, clusterId: cluster.id };
     return {

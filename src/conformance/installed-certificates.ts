@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
-import { lookAtCertificates, type SeenCertificate } from '../certificates/seen-certificates.ts';
+import { readCertificates, type SeenCertificate } from '../certificates/seen-certificates.ts';
 import type { CertificateDatabase, InstalledCertificate } from './rules/certificate-checks.ts';
 import type { DatabaseSide } from '../corosync/nss/nss-listing.ts';
 import { originOf } from '../certificates/rules/origin.ts';
@@ -63,7 +63,7 @@ export class InstalledCertificates {
     side: DatabaseSide,
   ): Promise<readonly SeenCertificate[] | null> {
     try {
-      const seen = await lookAtCertificates(session, side, path);
+      const seen = await readCertificates(session, side, path);
       // The script skips a missing database. But there must be one here, so an empty result counts as unreadable.
       return seen && seen.length > 0 ? seen : null;
     } catch (thrown) {

@@ -55,7 +55,7 @@ export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, B
   }
 
   /** Runs now, or waits for the current run. Never rejects: a subject whose check failed stays due. */
-  look(): Promise<void> {
+  checkDue(): Promise<void> {
     return this.repeat.now();
   }
 

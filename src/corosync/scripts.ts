@@ -11,13 +11,13 @@ const composed = (name: string, ...files: readonly string[]): Script => {
   return { name: `${name}.sh`, text, sha256: createHash('sha256').update(text).digest('hex') };
 };
 
-const looking = (name: string, ...helpers: readonly string[]): Script => composed(name, 'report', ...helpers, name);
+const reading = (name: string, ...helpers: readonly string[]): Script => composed(name, 'report', ...helpers, name);
 /** For scripts that list the clients of a qnetd, which may be a long list. */
 const listing = (script: Script): Script => ({ ...script, maxOutputBytes: LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters });
 /** For scripts that read one qnetd instance, which is their last argument. */
-const lookingAtQnetd = (name: string): Script => listing(looking(name, 'qnetd-instance'));
+const readingQnetd = (name: string): Script => listing(reading(name, 'qnetd-instance'));
 /** Reads several instances of an arbiter at once. */
-export const lookingAtInstances = (count: number): Script => {
+export const readingInstances = (count: number): Script => {
   const { lookArbiter } = SCRIPTS;
   return { ...lookArbiter, maxOutputBytes: count * (LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters) };
 };
@@ -30,7 +30,7 @@ const changingQnetd = (name: string, ...helpers: readonly string[]): Script =>
   changing(name, 'qnetd-instance', ...helpers);
 
 /** An arbiter's certificate database in base64. Each certificate that was ever distrusted adds a few kilobytes. */
-const MOST_OF_DATABASE = 64 * 2 ** 20;
+const MAX_DATABASE_BYTES = 64 * 2 ** 20;
 
 /** A node runs this by itself if a change is not confirmed in time. It is sent as a payload of `writeConfig`. */
 export const RESTORE = load('restore');
@@ -42,15 +42,15 @@ export const AGENT = load('agent');
 export const SCRIPTS = {
   gatherNode: gathering('gather-node', 'sbd-state'),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
-  lookNode: looking('look-node'),
-  lookArbiter: lookingAtQnetd('look-arbiter'),
-  lookClients: lookingAtQnetd('look-clients'),
-  lookGates: looking('look-gates', 'signs'),
-  gatherCertificates: looking('gather-certificates'),
-  lookConformanceArbiter: looking('look-conformance-arbiter', 'service-address'),
-  lookConformanceInstance: lookingAtQnetd('look-conformance-instance'),
-  lookConformanceNode: looking('look-conformance-node', 'sbd-state'),
-  configState: looking('config-state'),
+  lookNode: reading('look-node'),
+  lookArbiter: readingQnetd('look-arbiter'),
+  lookClients: readingQnetd('look-clients'),
+  lookGates: reading('look-gates', 'signs'),
+  gatherCertificates: reading('gather-certificates'),
+  lookConformanceArbiter: reading('look-conformance-arbiter', 'service-address'),
+  lookConformanceInstance: readingQnetd('look-conformance-instance'),
+  lookConformanceNode: reading('look-conformance-node', 'sbd-state'),
+  configState: reading('config-state'),
   awaitConfig: load('await-config'),
   leave: changing('leave'),
   tryCertificate: load('try-certificate'),
@@ -81,7 +81,7 @@ export const SCRIPTS = {
   purgePackages: changing('purge-packages'),
   distrustCertificate: changingQnetd('distrust-certificate', 'qnetd-settings'),
   trustCertificate: changing('trust-certificate'),
-  readRevocations: { ...changing('read-revocations', 'standing-list'), maxOutputBytes: MOST_OF_DATABASE },
+  readRevocations: { ...changing('read-revocations', 'standing-list'), maxOutputBytes: MAX_DATABASE_BYTES },
   publishRevocations: changing('publish-revocations', 'standing-list'),
   withdrawRevocations: changing('withdraw-revocations', 'standing-list'),
   trustCa: changing('trust-ca', 'standing-ca', 'keep-database'),

@@ -4,7 +4,7 @@ import type { Finding } from './finding.ts';
 const TIMES = new Set(['ageMs', 'from', 'to']);
 
 /** A key for comparing findings. It leaves out times and messages, so it only changes if the situation changes. */
-export const told = (findings: readonly Finding[]): string =>
+export const findingsKey = (findings: readonly Finding[]): string =>
   JSON.stringify(
     findings.map(({ code, severity, subject, params }) => [
       ...[code, severity, subject],

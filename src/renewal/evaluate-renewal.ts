@@ -53,7 +53,7 @@ export class EvaluateRenewal {
     const target = needOfTarget(gathered.inputs, now);
     const job = row.state === 'asked' && row.jobId !== null ? await this.inUse.job(session, row.jobId) : null;
     if (row.state === 'asked' && isUnderWay(row, job, now))
-      return { row: { ...row, lookAt: plus(now, JOB_CHECK_MS), updatedAt: now }, judged: null };
+      return { row: { ...row, nextCheckAt: plus(now, JOB_CHECK_MS), updatedAt: now }, judged: null };
     const remembered = row.state === 'asked' && target?.need ? afterJob(row, job, now) : row;
     const judged = judgeRenewal(target, remembered, gathered, now);
     return { row: rowOf(row, target, judged, now), judged };

@@ -78,7 +78,7 @@ export class Renewal {
   /** When it is evaluated next. */
   @Index()
   @Column(instant({ name: 'look_at' }))
-  lookAt!: Instant;
+  nextCheckAt!: Instant;
 
   /** Consecutive rotations that were refused or undone. */
   @Column(count())

@@ -30,8 +30,8 @@ export class RenewalsStore {
 
   /** The targets to evaluate now, the longest overdue first. */
   toEvaluate(session: Session, now: Instant, limit: number): Promise<Renewal[]> {
-    const where = { lookAt: LessThanOrEqual(now) };
-    return session.manager.find(Renewal, { where, order: { lookAt: 'ASC' }, take: limit });
+    const where = { nextCheckAt: LessThanOrEqual(now) };
+    return session.manager.find(Renewal, { where, order: { nextCheckAt: 'ASC' }, take: limit });
   }
 
   /** Targets whose rotation may be requested now, by rank and expiry; without held ones, and without arbiters and customers at their limit. */
@@ -142,6 +142,6 @@ export class RenewalsStore {
 
   /** The new version invalidates an evaluation under way, which does not know of the change. */
   private async recheckAll(tx: Transaction, which: FindOptionsWhere<Renewal>, now: Instant): Promise<void> {
-    await tx.manager.update(Renewal, which, { lookAt: now, version: () => 'version + 1' });
+    await tx.manager.update(Renewal, which, { nextCheckAt: now, version: () => 'version + 1' });
   }
 }

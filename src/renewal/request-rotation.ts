@@ -65,7 +65,7 @@ export class RequestRotation {
       jobId,
       askedAt: now,
       updatedAt: now,
-      lookAt: plus(now, JOB_CHECK_MS),
+      nextCheckAt: plus(now, JOB_CHECK_MS),
     };
     const isOurs = await this.database.write(async (tx) => {
       if (!(await this.renewals.save(tx, asked))) return false;
@@ -94,7 +94,7 @@ export class RequestRotation {
       finding: kept.finding,
       waitsFor: isTemporary ? 'turn' : 'back_off',
       readyAt: heldUntil,
-      lookAt: soon,
+      nextCheckAt: soon,
       updatedAt: now,
     };
     await this.database.write((tx) => this.renewals.save(tx, due));

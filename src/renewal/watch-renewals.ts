@@ -187,7 +187,7 @@ const newRow = (target: NewTarget, now: Instant): Renewal => ({
   waitsFor: null,
   readyAt: null,
   ...NOTHING_REMEMBERED,
-  lookAt: now,
+  nextCheckAt: now,
   jobId: null,
   askedAt: null,
   version: 1,

@@ -7,7 +7,7 @@ import { presentSignature } from './reports.schema.ts';
 import { Reports } from './reports.ts';
 
 /** Many mail servers refuse larger messages, which grow by a third through encoding. */
-export const MOST_ATTACHED_BYTES = 5 * 1024 * 1024;
+export const MAX_ATTACHED_BYTES = 5 * 1024 * 1024;
 
 /** Attaches a report and its signature to its mail. The file is read only when the mail is sent, so the outbox holds no copy. */
 @Injectable()
@@ -24,7 +24,7 @@ export class AttachReport implements OnModuleInit {
   /** @returns nothing if the report is too large or was deleted */
   private async of(id: string): Promise<readonly Attachment[]> {
     const report = await this.reports.getFinished(EVERYTHING, id).catch(() => null);
-    if (report === null || report.byteCount > MOST_ATTACHED_BYTES) return [];
+    if (report === null || report.byteCount > MAX_ATTACHED_BYTES) return [];
     const { fileName, format } = report;
     return [
       { fileName, mediaType: MEDIA_TYPES[format], bytes: await buffer(this.reports.file(report)) },

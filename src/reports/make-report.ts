@@ -20,7 +20,7 @@ import { Pace, ReportFailure, tooLarge } from './report-source.ts';
 import { Sources } from './sources.ts';
 
 /** Reports are kept for more than a year, and nobody reads larger files. */
-const MOST_BYTES = 32 * 1024 * 1024;
+const MAX_BYTES = 32 * 1024 * 1024;
 const MEBIBYTE = 1024 * 1024;
 
 const WRITERS = { csv: csvOf, json: jsonOf };
@@ -65,7 +65,7 @@ export class MakeReport {
     const { text, size, rootHash } = await this.checkpoints.current();
     const document = reportDocument({ ...frame, checkpoint: { text, size, rootHash } }, body);
     const bytes = await (format === 'pdf' ? drawInThread(document, signal) : encoded(WRITERS[format](document), pace));
-    if (bytes.length > MOST_BYTES) throw new ReportFailure(tooLarge(`${MOST_BYTES / MEBIBYTE} MiB`));
+    if (bytes.length > MAX_BYTES) throw new ReportFailure(tooLarge(`${MAX_BYTES / MEBIBYTE} MiB`));
     return { bytes, document };
   }
 
@@ -91,7 +91,7 @@ const encoded = async (pieces: Iterable<string>, pace: Pace): Promise<Uint8Array
     buffers.push(bytes);
     length += bytes.length;
     waiting = [];
-    if (length > MOST_BYTES) throw new ReportFailure(tooLarge(`${MOST_BYTES / MEBIBYTE} MiB`));
+    if (length > MAX_BYTES) throw new ReportFailure(tooLarge(`${MAX_BYTES / MEBIBYTE} MiB`));
   };
   for (const piece of pieces) {
     waiting.push(piece);

@@ -2,7 +2,7 @@ import { error, type Finding } from '../kernel/finding.ts';
 import type { Session } from '../platform/database/database.ts';
 import type { Body, ReportFrame } from './rules/document.ts';
 import { writtenCount } from './rules/formats.ts';
-import { MOST_ROWS } from './rules/report-document.ts';
+import { MAX_ROWS } from './rules/report-document.ts';
 import type { Words } from './rules/words/words.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { EventLoopYielder } from '../votes/event-loop-yielder.ts';
@@ -57,7 +57,7 @@ export class Pace {
   /** Counts rows in memory. @throws ReportFailure when there are too many */
   take(rows: number): void {
     this.rows += rows;
-    if (this.rows > MOST_ROWS) throw new ReportFailure(tooLarge(`${writtenCount(MOST_ROWS, 'en')} rows`));
+    if (this.rows > MAX_ROWS) throw new ReportFailure(tooLarge(`${writtenCount(MAX_ROWS, 'en')} rows`));
   }
 
   /**

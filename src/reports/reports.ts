@@ -20,7 +20,7 @@ import { reportFileName } from './rules/file-name.ts';
 import { reportPeriod } from './rules/periods.ts';
 
 /** For one customer, or for the MSP. Only a runaway program requests more. */
-const MOST_UNFINISHED = 50;
+const MAX_UNFINISHED = 50;
 /** Few, because their files are large. */
 const PRUNED_AT_ONCE = 10;
 
@@ -80,8 +80,8 @@ export class Reports implements OnModuleInit {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.reports.find(tx, scope, id));
       if (before) return before;
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
-      if ((await this.reports.countUnfinished(tx, customerId)) >= MOST_UNFINISHED)
-        throw conflict('too_many_reports', `${MOST_UNFINISHED} reports are not finished yet. Wait for some of them.`);
+      if ((await this.reports.countUnfinished(tx, customerId)) >= MAX_UNFINISHED)
+        throw conflict('too_many_reports', `${MAX_UNFINISHED} reports are not finished yet. Wait for some of them.`);
       const request = { ...options, customerId, ...period.value, scheduleId: null };
       return this.enqueue(tx, caller.actor, request, caller.newResourceId ?? randomUUIDv7());
     });

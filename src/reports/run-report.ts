@@ -16,7 +16,7 @@ import { SendReportNotice } from './send-report-notice.ts';
 /** A run that has not extended its lease for this long is dead, and another one takes over. */
 const LEASE_MS = 2 * MINUTE_MS;
 const EXTEND_EVERY_MS = 20 * SECOND_MS;
-const MOST_ATTEMPTS = 3;
+const MAX_ATTEMPTS = 3;
 /** A part is one row of the database. */
 const PART_BYTES = 96 * 1024;
 const PARTS_PER_TRANSACTION = 4;
@@ -41,7 +41,7 @@ export class RunReport {
       this.reports.take(tx, report, randomUUIDv7(), plus(this.clock.now(), LEASE_MS)),
     );
     if (taken === null) return;
-    if (taken.attempts > MOST_ATTEMPTS) return this.fail(taken, GAVE_UP);
+    if (taken.attempts > MAX_ATTEMPTS) return this.fail(taken, GAVE_UP);
     const lost = new AbortController();
     const keeper = setInterval(() => void this.extend(taken, lost), EXTEND_EVERY_MS);
     // The database is closed soon after this.
@@ -113,7 +113,7 @@ export class RunReport {
   private async handleFailure(report: Report, thrown: unknown): Promise<void> {
     if (thrown instanceof ReportFailure) return this.fail(report, thrown.finding);
     this.log.error(thrown);
-    if (report.attempts >= MOST_ATTEMPTS) return this.fail(report, GAVE_UP);
+    if (report.attempts >= MAX_ATTEMPTS) return this.fail(report, GAVE_UP);
     await this.release(report, report.attempts);
   }
 

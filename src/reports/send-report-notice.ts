@@ -6,7 +6,7 @@ import { CustomersStore } from '../customers/customers.store.ts';
 import { EnqueueNotice } from '../alerts/delivery/enqueue-notice.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { MOST_ATTACHED_BYTES } from './attach-report.ts';
+import { MAX_ATTACHED_BYTES } from './attach-report.ts';
 import type { Report } from './report.entity.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 
@@ -64,4 +64,4 @@ const noticeOf = (report: Report, customer: string | null) => {
 };
 
 const whereToFind = ({ id, byteCount, fileName }: Report, { mail }: Words): string =>
-  (byteCount ?? 0) <= MOST_ATTACHED_BYTES ? mail.attached(fileName) : mail.tooLarge(`/v1/reports/${id}/file`);
+  (byteCount ?? 0) <= MAX_ATTACHED_BYTES ? mail.attached(fileName) : mail.tooLarge(`/v1/reports/${id}/file`);

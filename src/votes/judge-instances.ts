@@ -5,7 +5,7 @@ import type { RegisteredCluster } from './rules/imposters.ts';
 import { instanceState, type InstanceCondition, type InstanceSight } from './rules/instance-state.ts';
 import { foldedName } from './rules/changed-clusters.ts';
 import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { told } from '../kernel/told.ts';
+import { findingsKey } from '../kernel/findings-key.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
@@ -66,7 +66,7 @@ export class JudgeInstances {
     const known = await this.votes.findInstanceState(session, source.instanceId);
     this.judged.set(source.instanceId, { at, state });
     const isChanged =
-      known?.state !== state || told(known.findings) !== told(findings) || isInFuture(known.judgedAt, at);
+      known?.state !== state || findingsKey(known.findings) !== findingsKey(findings) || isInFuture(known.judgedAt, at);
     return {
       instanceId: source.instanceId,
       arbiterId: source.arbiterId,

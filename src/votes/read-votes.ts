@@ -8,8 +8,8 @@ import { placeOf, type InstanceIdentity, type InstancePlace } from '../corosync/
 import type { Device } from './rules/arithmetic.ts';
 import type { VoteState } from './rules/vote-state.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
-import { HostRefusal, type HostSession, type LookOptions } from '../inventory/hosts/host-session.ts';
-import { lookingAtInstances, SCRIPTS } from '../corosync/scripts.ts';
+import { HostRefusal, type HostSession, type ReadOptions } from '../inventory/hosts/host-session.ts';
+import { readingInstances, SCRIPTS } from '../corosync/scripts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { SshFailure } from '../platform/ssh/ssh-failure.ts';
 import type { Script } from '../platform/ssh/script.ts';
@@ -27,7 +27,7 @@ const INSTANCES_LOOK_MS = 5 * SECOND_MS;
 /** Two hanging daemons take six seconds (`look-node.sh`). The other nodes of the cluster are not read again before that. */
 const NODE_LOOK_MS = 8 * SECOND_MS;
 
-interface LookContext {
+interface ReadContext {
   readonly hostOf: (hostId: string) => HostSession;
   readonly qnetd: InstancePlace;
 }
@@ -57,10 +57,10 @@ export class ReadVotes {
     session: HostSession,
   ): Promise<{ wasReached: boolean; unsettled: readonly string[] }> {
     const asked = instances.map((instance) => ({ source: sourceOf(instance), key: placeOf(instance).key }));
-    const looks = await this.lookAtInstances(asked, session);
-    await Promise.all(looks.map((look) => this.readings.run([look])));
+    const readings = await this.probeInstances(asked, session);
+    await Promise.all(readings.map((reading) => this.readings.run([reading])));
     return {
-      wasReached: looks.some(wasReached),
+      wasReached: readings.some(wasReached),
       unsettled: instances.flatMap(({ id }) => this.judged.claimChecksOf(id)),
     };
   }
@@ -77,9 +77,9 @@ export class ReadVotes {
     // Each reading is stored as soon as it arrives, so that it does not wait for a node that does not answer.
     const reached = await Promise.all(
       nodes.map(async (node) => {
-        const look = await this.lookAtNode(node, sessionOf(node));
-        await this.readings.run([look]);
-        return [node.id, wasReached(look)] as const;
+        const reading = await this.probeNode(node, sessionOf(node));
+        await this.readings.run([reading]);
+        return [node.id, wasReached(reading)] as const;
       }),
     );
     if (!this.judged.isJudged(cluster)) await this.readings.rejudge([cluster.id]);
@@ -90,27 +90,27 @@ export class ReadVotes {
    * Reads the arbiter and all nodes of a cluster at once.
    * @param device the device that the cluster should have; it may not be stored yet
    */
-  async readNow(cluster: ClusterWithNodes, { hostOf, qnetd }: LookContext, device: Device): Promise<VoteState> {
+  async readNow(cluster: ClusterWithNodes, { hostOf, qnetd }: ReadContext, device: Device): Promise<VoteState> {
     const { instanceId, arbiterId } = cluster;
     const asked = { source: sourceOf({ id: instanceId, arbiterId }), key: qnetd.key };
-    const looks = await Promise.all([
-      this.lookAtInstances([asked], hostOf(arbiterId)),
-      ...cluster.nodes.map((node) => this.lookAtNode(node, hostOf(node.id))),
+    const readings = await Promise.all([
+      this.probeInstances([asked], hostOf(arbiterId)),
+      ...cluster.nodes.map((node) => this.probeNode(node, hostOf(node.id))),
     ]);
-    await this.readings.run(looks.flat());
+    await this.readings.run(readings.flat());
     return (await this.judge.judge({ ...cluster, device })).vote;
   }
 
-  private async lookAtInstances(asked: readonly AskedInstance[], session: HostSession): Promise<NewReading[]> {
+  private async probeInstances(asked: readonly AskedInstance[], session: HostSession): Promise<NewReading[]> {
     const options = { args: asked.map(({ key }) => key), timeoutMs: INSTANCES_LOOK_MS };
-    const raw = await rawOf(session, lookingAtInstances(asked.length), options);
+    const raw = await rawOf(session, readingInstances(asked.length), options);
     const at = this.clock.now();
     if ('unreachable' in raw) return asked.map(({ source }) => ({ source, at, raw }));
     const sections = new Map(Object.entries(raw.tools));
     return asked.map(({ source, key }) => ({ source, at, raw: { tools: outputOf(key, sections) } }));
   }
 
-  private async lookAtNode(node: Node, session: HostSession): Promise<NewReading> {
+  private async probeNode(node: Node, session: HostSession): Promise<NewReading> {
     const raw = await rawOf(session, SCRIPTS.lookNode, { timeoutMs: NODE_LOOK_MS });
     return { source: nodeSource(node), at: this.clock.now(), raw };
   }
@@ -131,7 +131,7 @@ const outputOf = (key: string, sections: Sections): Readonly<Record<string, Tool
 const wasReached = ({ raw }: NewReading): boolean => 'tools' in raw;
 
 /** An unreachable host is a reading, too. */
-const rawOf = async (session: HostSession, script: Script, options: LookOptions): Promise<RawReading> => {
+const rawOf = async (session: HostSession, script: Script, options: ReadOptions): Promise<RawReading> => {
   try {
     return { tools: Object.fromEntries(await session.read(script, options)) };
   } catch (thrown) {

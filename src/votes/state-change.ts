@@ -1,6 +1,6 @@
 import { info, warning, type Finding } from '../kernel/finding.ts';
 import { iso, SECOND_MS, type Instant } from '../kernel/time.ts';
-import { told } from '../kernel/told.ts';
+import { findingsKey } from '../kernel/findings-key.ts';
 import type { Judgement } from './judge-votes.ts';
 import { isInFuture } from './rules/clock-change.ts';
 import type { VoteStateRow, VoteTransition } from './vote.entity.ts';
@@ -91,4 +91,4 @@ const differs = (known: VoteStateRow, now: VoteStateRow): boolean =>
   known.lossesWithArbiter !== now.lossesWithArbiter ||
   known.lossesWithoutArbiter !== now.lossesWithoutArbiter ||
   known.arbiterVote !== now.arbiterVote ||
-  told(known.findings) !== told(now.findings);
+  findingsKey(known.findings) !== findingsKey(now.findings);

@@ -54,12 +54,12 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     this.queue.register({
       name: LOOK_AT_ARBITER,
       concurrency: ARBITERS_AT_ONCE,
-      process: (id, context) => this.lookAtArbiter(id, context),
+      process: (id, context) => this.readArbiter(id, context),
     });
     this.queue.register({
       name: LOOK_AT_NODES,
       concurrency: NODES_AT_ONCE,
-      process: (id, context) => this.lookAtNodes(id, context),
+      process: (id, context) => this.readNodes(id, context),
     });
   }
 
@@ -104,7 +104,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     await this.connections.closeAll();
   }
 
-  private async lookAtArbiter(arbiterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
+  private async readArbiter(arbiterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
     const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiterId);
     const prepared = instances.filter(({ state }) => state === 'prepared');
@@ -120,7 +120,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     return 'done';
   }
 
-  private async lookAtNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
+  private async readNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
     if (cluster?.state !== 'onboarded') {
       await this.queue.cancel(LOOK_AT_NODES, clusterId);

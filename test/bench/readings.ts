@@ -52,7 +52,7 @@ const reportOf = (node: RegisteredNode, index: number, condition: Condition): Ne
   return { source: { kind: 'push', nodeId, clusterId, customerId, address }, at: clock.now(), raw: { tools } };
 };
 
-const lookAt = (instance: RegisteredInstance, index: number, condition: (cluster: number) => Condition): NewReading => {
+const nextCheckAt = (instance: RegisteredInstance, index: number, condition: (cluster: number) => Condition): NewReading => {
   const first = index * CLUSTERS_OF_ONE;
   const listed = Array.from({ length: CLUSTERS_OF_ONE }, (_, i) => ({
     cluster: first + i,
@@ -91,7 +91,7 @@ const passMinute = async (day: Day): Promise<number> => {
   minute += 1;
   let took = 0;
   for (let step = 0; step < STEPS; step += 1) {
-    const looks = instances.map((one, i) => lookAt(one, i, (cluster) => day.arbiters(cluster, minute, step)));
+    const looks = instances.map((one, i) => nextCheckAt(one, i, (cluster) => day.arbiters(cluster, minute, step)));
     const due = nodes.map((node, index) => ({ node, index })).filter(({ index }) => index % STEPS === step);
     const reports = due.map(({ node, index }) =>
       reportOf(node, index, day.nodes(Math.floor(index / NODES_OF_ONE), minute)),

@@ -25,7 +25,7 @@ export interface WebhookWithSecret {
 }
 
 /** Every notice for a customer is sent to each of its webhooks, and a receiver that hangs blocks an attempt for 15 s. */
-const MOST_PER_CUSTOMER = 10;
+const MAX_PER_CUSTOMER = 10;
 
 @Injectable()
 export class Webhooks {
@@ -146,10 +146,10 @@ export class Webhooks {
 
   private async demandRoom(tx: Transaction, { scope }: Caller, customerId: string): Promise<void> {
     if (!(await this.customers.find(tx, scope, customerId))) throw notFound('customer');
-    if ((await this.webhooks.countOf(tx, customerId)) >= MOST_PER_CUSTOMER)
+    if ((await this.webhooks.countOf(tx, customerId)) >= MAX_PER_CUSTOMER)
       throw conflict(
         'too_many_webhooks',
-        `A customer can have at most ${MOST_PER_CUSTOMER} webhooks. Delete one first.`,
+        `A customer can have at most ${MAX_PER_CUSTOMER} webhooks. Delete one first.`,
       );
   }
 

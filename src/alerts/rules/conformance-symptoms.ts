@@ -17,7 +17,7 @@ export interface JudgedConformance {
 const SBD_CHECK = 'sbd_outlasts_device';
 
 /** More would not be read; GET …/conformance has them all. */
-const MOST_FINDINGS = 20;
+const MAX_FINDINGS = 20;
 
 const counted = (checks: readonly KeptCheck[], what: string): readonly string[] =>
   checks.length === 0 ? [] : [`${checks.length} ${checks.length === 1 ? 'check' : 'checks'} ${what}`];
@@ -47,7 +47,7 @@ export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedCon
       verdict: began.length > 0 ? 'bad' : isUnclear ? 'unclear' : 'fine',
       since: earliestOf(began) ?? checkedAt,
       summary: `${owner} ${failed.length === 0 ? 'may not be' : 'is not'} conformant: ${problems}.`,
-      findings: [...failed.map(failedFinding), ...hidden.map(hiddenFinding)].slice(0, MOST_FINDINGS),
+      findings: [...failed.map(failedFinding), ...hidden.map(hiddenFinding)].slice(0, MAX_FINDINGS),
       details: {
         conformance: { checkedAt: iso(checkedAt), failed: listed(failed), unknown: listed(hidden) },
       },

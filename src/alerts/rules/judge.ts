@@ -1,5 +1,5 @@
 import { instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import { told } from '../../kernel/told.ts';
+import { findingsKey } from '../../kernel/findings-key.ts';
 import { countsFor, coversAt, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import type { AlertSeverity } from './rule.ts';
 import type { RuleInForce } from './settings.ts';
@@ -64,7 +64,7 @@ const just = (change: AlertChange): Judgement => ({ change, next: null });
 
 /** Changes when recipients should get an update. */
 export const essenceOf = ({ summary, findings }: Symptom, severity: AlertSeverity, recurrences: number): string =>
-  JSON.stringify([severity, recurrences, summary, told(findings)]);
+  JSON.stringify([severity, recurrences, summary, findingsKey(findings)]);
 
 /**
  * Opens an alert when the problem has lasted long enough without a break, and resolves it when everything has been healthy long

@@ -34,7 +34,7 @@ const SIZE = /^(0|[1-9][0-9]{0,14})$/;
 /** The format forbids whitespace and `+`. We also forbid non-ASCII characters, because we choose the names. */
 const NAME = /^[!-*,-~]+$/;
 const SIGNATURE = /^\u2014 ([!-*,-~]+) ([A-Za-z0-9+/]+={0,2})$/;
-const MOST_SIGNATURES = 100;
+const MAX_SIGNATURES = 100;
 
 const hex = (bytes: Uint8Array): string => [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 const fromHex = (text: string): Uint8Array => Uint8Array.from(text.match(/../g) ?? [], (pair) => parseInt(pair, 16));
@@ -70,7 +70,7 @@ export const readCheckpoint = (text: string): Checkpoint | null => {
     /^([^\n]+)\n([^\n]+)\n([^\n]+)\n\n([^]*)$/.exec(text) ?? [];
   if (!NAME.test(origin) || !SIZE.test(size) || !HASH.test(rootHash) || fromBase64(rootHash) === null) return null;
   const lines = rest.split('\n');
-  if (lines.pop() !== '' || lines.length === 0 || lines.length > MOST_SIGNATURES) return null;
+  if (lines.pop() !== '' || lines.length === 0 || lines.length > MAX_SIGNATURES) return null;
   const signatures: Checkpoint['signatures'][number][] = [];
   for (const line of lines) {
     const [, name = '', encoded = ''] = SIGNATURE.exec(line) ?? [];

@@ -55,7 +55,7 @@ export class FreezeSwitch {
         kind: 'freeze.released',
         data: { reason: before.reason ?? '' },
       });
-      tx.afterCommit(() => this.watch.tellRelease());
+      tx.afterCommit(() => this.watch.notifyRelease());
     });
   }
 }

@@ -54,7 +54,7 @@ export class FreezeWatch {
     this.onRelease.push(listener);
   }
 
-  tellRelease(): void {
+  notifyRelease(): void {
     for (const listener of this.onRelease) listener();
   }
 

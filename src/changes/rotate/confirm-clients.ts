@@ -43,7 +43,7 @@ export class NoteClients implements Step<Input, Noted> {
   }
 }
 
-const MOST_NAMED = 10;
+const MAX_NAMED = 10;
 
 export const confirmClients = (subject: string, hostId: string, input: Input) =>
   planned('confirm-clients', subject, hostId, input);
@@ -78,8 +78,8 @@ export class ConfirmClients implements Step<Input> {
 }
 
 const notBack = (subject: string, missing: readonly NotedClient[]): Finding => {
-  const names = missing.slice(0, MOST_NAMED).map(({ cluster, nodeId }) => `node ${nodeId} of "${cluster}"`);
-  const rest = missing.length > MOST_NAMED ? ` and ${missing.length - MOST_NAMED} more` : '';
+  const names = missing.slice(0, MAX_NAMED).map(({ cluster, nodeId }) => `node ${nodeId} of "${cluster}"`);
+  const rest = missing.length > MAX_NAMED ? ` and ${missing.length - MAX_NAMED} more` : '';
   const message = `After the restart of qnetd on "${subject}", these nodes are not connected again, or have no vote: ${names.join(', ')}${rest}. See "journalctl -t corosync-qnetd" there.`;
   return error('clients_not_back', subject, message, { clients: names });
 };

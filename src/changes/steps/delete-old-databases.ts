@@ -8,17 +8,17 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 /**
  * Deletes something on a host in a lasting step. The job cannot turn back any more, so a failure is reported as a warning and the job
  * continues.
- * @param told makes the warning from the cause of the failure
+ * @param toWarning makes the warning from the cause of the failure
  */
 export const deleteForGood = async (
   deletion: () => Promise<unknown>,
-  told: (cause: Finding) => Finding,
+  toWarning: (cause: Finding) => Finding,
 ): Promise<PassedOn> => {
   try {
     await deletion();
     return {};
   } catch (thrown) {
-    if (thrown instanceof HostRefusal || thrown instanceof SshFailure) return passedOn(told(thrown.finding));
+    if (thrown instanceof HostRefusal || thrown instanceof SshFailure) return passedOn(toWarning(thrown.finding));
     throw thrown;
   }
 };

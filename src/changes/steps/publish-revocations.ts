@@ -17,7 +17,7 @@ interface Input {
 type Work = StepWork<Input>;
 
 /** How often to retry if another job publishes a list on the same arbiter at the same time. */
-const MOST_TRIES = 5;
+const MAX_TRIES = 5;
 
 export const publishRevocations = (subject: string, hostId: string, input: Input) =>
   planned('publish-revocations', subject, hostId, input);
@@ -82,7 +82,7 @@ export class PublishRevocations implements Step<Input> {
    * Signs and publishes the list, together with the serials that are left out on purpose: withdrawn revocations, and expired certificates.
    * Starts over if the arbiter got another list in the meantime.
    */
-  private async publish(work: Work, standing: StandingList, triesLeft = MOST_TRIES - 1): Promise<void> {
+  private async publish(work: Work, standing: StandingList, triesLeft = MAX_TRIES - 1): Promise<void> {
     const { host, input, job, qnetd } = work;
     const { number, serials, base64 } = await this.revocations.sign(input.caId, job.id);
     const { nickname } = await this.authorities.pemOf(input.caId);

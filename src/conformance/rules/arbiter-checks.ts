@@ -1,4 +1,4 @@
-import type { ArbiterProbe, QnetdProcess } from './arbiter-look.ts';
+import type { ArbiterProbe, QnetdProcess } from './arbiter-probe.ts';
 import { nodeInComment, type NamedKey } from './authorized-keys.ts';
 import { failed, met, metIf, unknown, type Check, type Verdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';

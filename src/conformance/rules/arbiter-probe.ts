@@ -25,7 +25,7 @@ export interface QnetdProcess {
 
 const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '');
 
-export const arbiterLook = (sections: Sections, askedAt: Instant): ArbiterProbe => {
+export const arbiterProbe = (sections: Sections, askedAt: Instant): ArbiterProbe => {
   const [before, after] = [pidsOf(answer(sections, 'pidsBefore')), pidsOf(answer(sections, 'pidsAfter'))];
   const ruleset = answer(sections, 'ruleset');
   const oldTables = answer(sections, 'oldTables');

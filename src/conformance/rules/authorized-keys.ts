@@ -24,15 +24,15 @@ export interface NamedKey extends AuthorizedKey {
 const KEY = /^(?:(.*?)\s)?(?:ssh|ecdsa|sk)-[A-Za-z0-9@.-]{1,60}\s+(AAAA[A-Za-z0-9+/]{20,12000}={0,2})(?:\s+(.*))?$/;
 /** With this option, every certificate signed by the key can log in. */
 const IS_CA = /(?:^|,)cert-authority(?:,|$)/i;
-const MOST_KEYS = 3_000;
+const MAX_KEYS = 3_000;
 
 /**
  * Parses the keys printed by `look-conformance-arbiter.sh`. Lines that are not keys are skipped, as sshd does.
  * @returns null if the output is incomplete or malformed
  */
 export const readKeys = (text: string | null): AuthorizedKeys | null => {
-  const lines = text?.split('\n', MOST_KEYS + 2) ?? [];
-  if (lines.at(-1) !== 'end' || lines.length > MOST_KEYS) return null;
+  const lines = text?.split('\n', MAX_KEYS + 2) ?? [];
+  if (lines.at(-1) !== 'end' || lines.length > MAX_KEYS) return null;
   const keys: AuthorizedKey[] = [];
   const unread: string[] = [];
   const unnamed: string[] = [];

@@ -1,7 +1,7 @@
 import { SECOND_MS } from '../../kernel/time.ts';
 import { failed, met, metIf, unknown, type Verdict } from './check.ts';
 import { commands } from './fixes.ts';
-import { isAtLeast, LEAST_VERSION, versionOf } from './versions.ts';
+import { isAtLeast, MIN_VERSION, versionOf } from './versions.ts';
 
 const RIGHT_MS = 2 * SECOND_MS;
 /** With a larger offset, new certificates are refused as not yet valid, and the times in journals are misleading. */
@@ -25,12 +25,12 @@ export const versionVerdict = (host: string, name: string, installed: string | u
   if (installed === undefined || version === null)
     return unknown({ package: name, version: installed ?? null, why: 'dpkg does not know its version' });
   return metIf(
-    isAtLeast(version, LEAST_VERSION),
+    isAtLeast(version, MIN_VERSION),
     commands(
       host,
       'This restarts the daemon, so do it while all nodes are online.',
       `apt-get update && apt-get install --only-upgrade ${name}`,
     ),
-    { package: name, version: installed, least: LEAST_VERSION.join('.') },
+    { package: name, version: installed, least: MIN_VERSION.join('.') },
   );
 };

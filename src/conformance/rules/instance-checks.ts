@@ -6,7 +6,7 @@ import { unauthorisedClients, type RegisteredCluster } from '../../votes/rules/i
 import type { Instant } from '../../kernel/time.ts';
 import { noForeign, noStock, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
 import { failed, met, metIf, unknown, unreached, type Check, type Evidence, type Verdict } from './check.ts';
-import type { InstanceProbe } from './instance-look.ts';
+import type { InstanceProbe } from './instance-probe.ts';
 import { asPrepared } from './fixes.ts';
 import { portVerdict, type GuardedPort } from './port-check.ts';
 import { qnetdOptions } from './qnetd-arguments.ts';
@@ -16,7 +16,7 @@ import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './versions.ts';
 export interface InstanceSeen {
   readonly arbiter: string;
   readonly place: InstancePlace;
-  readonly look: InstanceProbe;
+  readonly facts: InstanceProbe;
   readonly database: CertificateDatabase;
   /** All registered clusters of the instance. */
   readonly clusters: readonly RegisteredCluster[];
@@ -29,23 +29,23 @@ export interface InstanceSeen {
 const asPreparedOn = ({ arbiter, place }: InstanceSeen): string => asPrepared(arbiter, place);
 
 /** If qnetd does not run, the alert `arbiter_unreachable` already reports it. */
-const notRead = ({ look: { status } }: InstanceSeen, evidence: Evidence): Verdict =>
+const notRead = ({ facts: { status } }: InstanceSeen, evidence: Evidence): Verdict =>
   status.kind === 'down' ? unreached(status.finding) : unknown(evidence);
 
 const tlsVerdict = (seen: InstanceSeen): Verdict => {
-  const { look } = seen;
-  const options = look.words && qnetdOptions(look.words);
-  const reported = look.status.kind === 'known' ? look.status.value.tls : null;
-  const evidence = { pid: look.pid, arguments: look.words ?? [], statusTool: reported };
+  const { facts } = seen;
+  const options = facts.words && qnetdOptions(facts.words);
+  const reported = facts.status.kind === 'known' ? facts.status.value.tls : null;
+  const evidence = { pid: facts.pid, arguments: facts.words ?? [], statusTool: reported };
   if (!options) return notRead(seen, { ...evidence, why: 'the arguments of the running process could not be read' });
   return metIf(options.tls === 'req' && (reported === null || reported === 'required'), asPreparedOn(seen), evidence);
 };
 
 const clientCertificateVerdict = (seen: InstanceSeen): Verdict => {
-  const { look } = seen;
-  const options = look.words && qnetdOptions(look.words);
-  const reported = look.status.kind === 'known' ? look.status.value.clientCertificateRequired : null;
-  const evidence = { pid: look.pid, arguments: look.words ?? [], statusTool: reported };
+  const { facts } = seen;
+  const options = facts.words && qnetdOptions(facts.words);
+  const reported = facts.status.kind === 'known' ? facts.status.value.clientCertificateRequired : null;
+  const evidence = { pid: facts.pid, arguments: facts.words ?? [], statusTool: reported };
   const isAsked = options && (options.clientCertificate === null || options.clientCertificate === 'on');
   if (reported === false || (options && !isAsked)) return failed(asPreparedOn(seen), evidence);
   return reported === null || !options
@@ -54,7 +54,7 @@ const clientCertificateVerdict = (seen: InstanceSeen): Verdict => {
 };
 
 const privilegeVerdict = (seen: InstanceSeen): Verdict => {
-  const { pid, userIds, capabilities } = seen.look;
+  const { pid, userIds, capabilities } = seen.facts;
   const evidence = { pid, userIds: userIds?.join(' ') ?? null, effectiveCapabilities: capabilities };
   if (userIds === null || capabilities === null)
     return notRead(seen, { ...evidence, why: 'the user and capabilities of the running process could not be read' });
@@ -63,7 +63,7 @@ const privilegeVerdict = (seen: InstanceSeen): Verdict => {
 
 /** Older versions of NSS do not need the variable, and ignore it. */
 const trustVerdict = (seen: InstanceSeen): Verdict => {
-  const { pid, isPkixDisabled, packages } = seen.look;
+  const { pid, isPkixDisabled, packages } = seen.facts;
   const installed = packages.get('libnss3');
   const nss = installed === undefined ? null : versionOf(installed);
   const evidence = { pid, nss: installed ?? null, NSS_DISABLE_PKIX_VERIFY: isPkixDisabled };
@@ -75,7 +75,7 @@ const trustVerdict = (seen: InstanceSeen): Verdict => {
 };
 
 const verifiedVerdict = (seen: InstanceSeen): Verdict => {
-  const { clusters } = seen.look;
+  const { clusters } = seen.facts;
   if (clusters.kind !== 'known') return unreached(clusters.finding);
   const clients = clusters.value.flatMap(({ name, clients: all }) => all.map((client) => ({ name, ...client })));
   const bare = clients.filter((client) => !isVerified(client));
@@ -86,15 +86,15 @@ const verifiedVerdict = (seen: InstanceSeen): Verdict => {
 };
 
 /** Clients behind an address translation are not unexpected; their findings are only information. */
-const unexpected = ({ look, clusters }: InstanceSeen): readonly Finding[] =>
-  look.clusters.kind === 'known'
-    ? unauthorisedClients(look.clusters.value, clusters).filter(
+const unexpected = ({ facts, clusters }: InstanceSeen): readonly Finding[] =>
+  facts.clusters.kind === 'known'
+    ? unauthorisedClients(facts.clusters.value, clusters).filter(
         ({ code, severity }) => code !== 'client_not_verified' && severity !== 'info',
       )
     : [];
 
 const knownVerdict = (seen: InstanceSeen): Verdict => {
-  const { clusters } = seen.look;
+  const { clusters } = seen.facts;
   if (clusters.kind !== 'known') return unreached(clusters.finding);
   const found = unexpected(seen);
   const clients = clusters.value.reduce((sum, one) => sum + one.clients.length, 0);
@@ -105,10 +105,10 @@ const knownVerdict = (seen: InstanceSeen): Verdict => {
 };
 
 /** Connected addresses that a firewall would block, because they belong to no known node. */
-const elsewhere = ({ look, guard }: InstanceSeen): readonly string[] => {
-  if (look.clusters.kind !== 'known') return [];
+const elsewhere = ({ facts, guard }: InstanceSeen): readonly string[] => {
+  if (facts.clusters.kind !== 'known') return [];
   const known = new Set([...guard.nodes, ...guard.others].map(plainAddress));
-  const connected = look.clusters.value.flatMap(({ clients }) => clients.map(({ address }) => plainAddress(address)));
+  const connected = facts.clusters.value.flatMap(({ clients }) => clients.map(({ address }) => plainAddress(address)));
   return [...new Set(connected)].filter((address) => !known.has(address));
 };
 

@@ -24,9 +24,9 @@ export interface InstanceProbe extends Pick<HostFacts, 'machineId' | 'addresses'
   readonly clusters: ToolReading<readonly QnetdCluster[]>;
 }
 
-const MOST_WORDS = 200;
+const MAX_WORDS = 200;
 
-export const instanceLook = (sections: Sections, subject: string): InstanceProbe => {
+export const instanceProbe = (sections: Sections, subject: string): InstanceProbe => {
   const identity = answer(sections, 'identity') ?? '';
   const userIds = /^Uid:\s+(\d+)\s+(\d+)\s+(\d+)\s+(\d+)$/m.exec(identity);
   return {
@@ -56,5 +56,5 @@ const wordsOf = (base64: string | null): readonly string[] | null => {
   if (base64 === null || !/^[A-Za-z0-9+/]+={0,2}$/.test(base64) || base64.length % 4 !== 0) return null;
   const text = atob(base64);
   const words = text.split('\0');
-  return text.endsWith('\0') && words.length <= MOST_WORDS ? words.slice(0, -1) : null;
+  return text.endsWith('\0') && words.length <= MAX_WORDS ? words.slice(0, -1) : null;
 };

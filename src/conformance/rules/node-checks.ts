@@ -8,7 +8,7 @@ import { noForeignCa, ownCertificate, type CertificateDatabase } from './certifi
 import { failed, met, metIf, unknown, unreached, type Check, type Verdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
 import { commands } from './fixes.ts';
-import type { NodeProbe } from './node-look.ts';
+import type { NodeProbe } from './node-probe.ts';
 
 /** The input of the checks of a node. */
 export interface NodeSeen {

@@ -17,7 +17,7 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly sbd: SbdFacts | null;
 }
 
-export const nodeLook = (sections: Sections, askedAt: Instant): NodeProbe => {
+export const nodeProbe = (sections: Sections, askedAt: Instant): NodeProbe => {
   return {
     ...hostFacts(sections, askedAt),
     config: configOf(answer(sections, 'config')),
@@ -35,11 +35,11 @@ const configOf = (base64: string | null): ConfView | null => {
   return view.ok ? view.value : null;
 };
 
-const MOST_KEYS = 1_000;
+const MAX_KEYS = 1_000;
 
 /** `quorum.device.net.tls (str) = required` */
 const cmapOf = (text: string | null): ReadonlyMap<string, string> | null => {
-  const lines = (text ?? '').split('\n', MOST_KEYS);
+  const lines = (text ?? '').split('\n', MAX_KEYS);
   const pairs = lines.flatMap((line) => {
     const [, key, value] = /^(quorum\.device\.[a-z0-9_.]{1,200}) \(\w+\) = (.{0,255})$/.exec(line) ?? [];
     return key === undefined || value === undefined ? [] : [[key, value] as const];

@@ -2,7 +2,7 @@
 export type Version = readonly number[];
 
 /** The first release of qnetd and qdevice with the TLS support that this service needs. */
-export const LEAST_VERSION: Version = [3, 0, 1];
+export const MIN_VERSION: Version = [3, 0, 1];
 
 /** Since this version, NSS keeps refusing a certificate that was distrusted once, unless NSS_DISABLE_PKIX_VERIFY is set. */
 export const FIRST_NSS_THAT_REMEMBERS: Version = [3, 102];

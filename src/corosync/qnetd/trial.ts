@@ -9,16 +9,16 @@ export type Trial =
 /** The TLS alerts with which a server refuses a certificate (RFC 8446, 6.2). */
 const REFUSAL =
   /\bSSL_ERROR_(?:ACCESS_DENIED|BAD_CERT|UNSUPPORTED_CERT|REVOKED_CERT|EXPIRED_CERT|UNKNOWN_CA|CERTIFICATE_UNKNOWN)_ALERT\b/;
-const MOST_WORDS = 200;
+const MAX_WORDS = 200;
 /** A hundred times what NSS prints. More output is not credible, and would take long to parse. */
-const MOST_CHARACTERS = 32_768;
+const MAX_CHARACTERS = 32_768;
 
 /**
  * Parses the output of `try-certificate.sh`: `accepted`, or `closed` and the output of NSS's `tstclnt`, or `failed` and the reason. Only an alert
  * about the certificate counts as a refusal, not a broken connection.
  */
 export const readTrial = (printed: string): Trial => {
-  if (printed.length > MOST_CHARACTERS) return unclear(printed.slice(0, MOST_CHARACTERS));
+  if (printed.length > MAX_CHARACTERS) return unclear(printed.slice(0, MAX_CHARACTERS));
   const [first = '', ...rest] = printed.trim().split('\n');
   if (first === 'accepted' && rest.length === 0) return { verdict: 'accepted' };
   const alert = first === 'closed' ? REFUSAL.exec(rest.join(' '))?.[0] : undefined;
@@ -32,5 +32,5 @@ export const couldNotConnect = (trial: Trial): boolean =>
 
 const unclear = (printed: string): Trial => ({
   verdict: 'unclear',
-  why: printed.trim().replaceAll(/\s+/g, ' ').slice(0, MOST_WORDS),
+  why: printed.trim().replaceAll(/\s+/g, ' ').slice(0, MAX_WORDS),
 });

@@ -16,7 +16,7 @@ export interface SbdFacts {
  */
 export const sbdFacts = (sections: Sections): SbdFacts | null => {
   const { stdout } = section(sections, 'sbd');
-  const lines = stdout.split('\n', MOST_LINES).map((line) => /^(\w+)=(.*)$/.exec(line));
+  const lines = stdout.split('\n', MAX_LINES).map((line) => /^(\w+)=(.*)$/.exec(line));
   const values = new Map(lines.flatMap((line) => (line?.[1] ? [[line[1], line[2] ?? ''] as const] : [])));
   // If systemd does not report a state, an installed sbd may be running.
   const runs = values.size > 0 && !STOPPED.includes(values.get('ActiveState') ?? '');
@@ -27,10 +27,10 @@ export const sbdFacts = (sections: Sections): SbdFacts | null => {
   return { watchdogSeconds, isChangedSinceStart };
 };
 
-const MOST_LINES = 20;
+const MAX_LINES = 20;
 const STOPPED = ['inactive', 'failed'];
 /** Many times the file that Debian ships, in base64. */
-const MOST_LENGTH = 100_000;
+const MAX_LENGTH = 100_000;
 
 const textOf = (base64: string): string =>
-  base64.length <= MOST_LENGTH && base64.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(base64) ? atob(base64) : '';
+  base64.length <= MAX_LENGTH && base64.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(base64) ? atob(base64) : '';

@@ -13,7 +13,7 @@ const newNode = z.strictObject({
 });
 
 /** Corosync allows 384 nodes (PROCESSOR_COUNT_MAX), but no clusters beyond 32 are known. */
-const MOST_NODES = 32;
+const MAX_NODES = 32;
 
 const distinct = (nodes: readonly { address: string; sshPort: number }[]): boolean =>
   new Set(nodes.map((node) => `${node.address.toLowerCase()} ${node.sshPort}`)).size === nodes.length;
@@ -25,7 +25,7 @@ export const newCluster = z.strictObject({
   arbiterId: uuid,
   name,
   kind: z.enum(['pve', 'corosync']),
-  nodes: z.array(newNode).min(2, 'must list at least two nodes').max(MOST_NODES).refine(distinct, 'lists a node twice'),
+  nodes: z.array(newNode).min(2, 'must list at least two nodes').max(MAX_NODES).refine(distinct, 'lists a node twice'),
 });
 export type NewCluster = z.output<typeof newCluster>;
 

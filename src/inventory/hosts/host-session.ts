@@ -35,7 +35,7 @@ export interface ChangeOptions {
   readonly timeoutMs?: number;
 }
 
-export type LookOptions = Omit<ChangeOptions, 'payload'>;
+export type ReadOptions = Omit<ChangeOptions, 'payload'>;
 
 const CHANGE_MS = 45_000;
 const READ_MS = 15_000;
@@ -64,7 +64,7 @@ export class HostSession {
    * change.
    * @throws SshFailure, HostRefusal
    */
-  async read(script: Script, { args = [], timeoutMs = READ_MS }: LookOptions = {}): Promise<Sections> {
+  async read(script: Script, { args = [], timeoutMs = READ_MS }: ReadOptions = {}): Promise<Sections> {
     const nonce = randomNonceText();
     return readSections(await this.wait(script, [nonce, this.installation, ...args], timeoutMs), nonce);
   }

@@ -83,13 +83,13 @@ const cidrs = z
   .transform((text) => text.split(',').map((range) => range.trim()))
   .refine((ranges) => ranges.every(isCidr), 'must be comma-separated ranges, such as 10.20.0.0/16,fd00::/8');
 /** By default corosync's totem uses UDP ports 5404 and 5405, and the shared qnetd uses 5403. */
-const LEAST_PORT = 1024;
-const MOST_PORT = 65_535;
+const MIN_PORT = 1024;
+const MAX_PORT = 65_535;
 const ports = z.string().transform((text, context): readonly [number, number] => {
   const [, first, last] = (/^(\d{4,5})-(\d{4,5})$/.exec(text) ?? []).map(Number);
-  if (first !== undefined && last !== undefined && LEAST_PORT <= first && first <= last && last <= MOST_PORT)
+  if (first !== undefined && last !== undefined && MIN_PORT <= first && first <= last && last <= MAX_PORT)
     return [first, last];
-  context.addIssue({ code: 'custom', message: `must be FIRST-LAST, two ports from ${LEAST_PORT} to ${MOST_PORT}` });
+  context.addIssue({ code: 'custom', message: `must be FIRST-LAST, two ports from ${MIN_PORT} to ${MAX_PORT}` });
   return z.NEVER;
 });
 /** Whole seconds within bounds, in milliseconds. */

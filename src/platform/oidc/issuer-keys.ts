@@ -10,7 +10,7 @@ const KEPT_MS = 10 * MINUTE_MS;
 const COOL_DOWN_MS = 30 * SECOND_MS;
 /** Pause after the issuer did not answer. */
 const REST_MS = 10 * SECOND_MS;
-const MOST_BYTES = 256 * 1024;
+const MAX_BYTES = 256 * 1024;
 
 /** The issuer does not answer, or its answer is invalid. */
 export class IssuerUnavailable extends Error {}
@@ -70,7 +70,7 @@ const bounded = async (response: Response): Promise<string> => {
   let bytes = 0;
   for await (const chunk of (response.body ?? []) as AsyncIterable<Uint8Array>) {
     bytes += chunk.length;
-    if (bytes > MOST_BYTES) throw new Error('its answer is too large');
+    if (bytes > MAX_BYTES) throw new Error('its answer is too large');
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');

@@ -10,7 +10,7 @@ const TYPES = ['jwt', 'at+jwt', 'application/at+jwt'];
 const TOLERANCE_SECONDS = 30;
 /** The token lists a person's groups, so a long-lived one would grant access after they left a group. */
 const LONGEST_MS = DAY_MS;
-const MOST_CHARACTERS = 255;
+const MAX_CHARACTERS = 255;
 
 export type VerifiedToken =
   | { readonly kind: 'good'; readonly subject: string; readonly groups: unknown; readonly expiresAt: Instant }
@@ -48,7 +48,7 @@ export class OidcVerifier {
 
   private read(payload: JWTPayload): VerifiedToken {
     const { sub = '', exp = 0, iat = 0 } = payload;
-    if (sub === '' || sub.length > MOST_CHARACTERS) return bad('its subject is empty or too long');
+    if (sub === '' || sub.length > MAX_CHARACTERS) return bad('its subject is empty or too long');
     if (iat * SECOND_MS > this.clock.now() + TOLERANCE_SECONDS * SECOND_MS) return bad('it was issued in the future');
     if ((exp - iat) * SECOND_MS > LONGEST_MS) return bad('it is valid for more than a day');
     const expiresAt = instant(Math.floor(exp * SECOND_MS));

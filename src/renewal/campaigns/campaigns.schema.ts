@@ -32,7 +32,7 @@ const selector = z
   );
 
 /** Three months. */
-const MOST_REST_MINUTES = 90 * 24 * 60;
+const MAX_REST_MINUTES = 90 * 24 * 60;
 
 const upTo = (most: number, usual: number) => z.int().min(1).max(most).default(usual);
 
@@ -75,7 +75,7 @@ const newRollover = z.strictObject({
   restMinutes: z
     .int()
     .min(0)
-    .max(MOST_REST_MINUTES)
+    .max(MAX_REST_MINUTES)
     .default(0)
     .describe('How long to wait after each phase before the next one begins.'),
   clients: z

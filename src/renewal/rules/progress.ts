@@ -22,7 +22,7 @@ export interface Resting extends Remembered {
   readonly message: string | null;
   readonly waitsFor: null;
   readonly readyAt: null;
-  readonly lookAt: Instant;
+  readonly nextCheckAt: Instant;
 }
 
 export interface Due extends Remembered, RenewalNeed {
@@ -30,7 +30,7 @@ export interface Due extends Remembered, RenewalNeed {
   readonly waitsFor: 'schedule' | 'back_off' | 'turn';
   /** When a rotation may be requested. */
   readonly readyAt: Instant;
-  readonly lookAt: Instant;
+  readonly nextCheckAt: Instant;
   readonly permission: Permission;
 }
 
@@ -68,7 +68,7 @@ export const judgeRenewal = (
     permission,
     waitsFor: isHeld ? 'back_off' : permission.mayBegin ? 'turn' : 'schedule',
     readyAt: later(opensAt, kept.heldUntil),
-    lookAt: plus(now, DUE_CHECK_MS),
+    nextCheckAt: plus(now, DUE_CHECK_MS),
   };
 };
 
@@ -84,7 +84,7 @@ const resting = (target: TargetNeed | null, now: Instant): Resting => {
     message: next?.message ?? null,
     waitsFor: null,
     readyAt: null,
-    lookAt: next === null ? latest : earlier(next.dueAt, latest),
+    nextCheckAt: next === null ? latest : earlier(next.dueAt, latest),
   };
 };
 

@@ -9,7 +9,7 @@ const LABEL: Style = { face: 'regular', size: 7.6, color: QUIET_INK };
 const HEIGHT = 170;
 const SCALE = 34;
 /** Keeps small values visible. */
-const LEAST_HEIGHT = 1.1;
+const MIN_HEIGHT = 1.1;
 const LABEL_WIDTH = 48;
 
 export const drawChart = (sheet: Sheet, chart: Chart, language: ReportLanguage): void => {
@@ -44,7 +44,7 @@ const drawBar = (
 ): void => {
   const whole = values.reduce((sum, value) => sum + value, 0);
   if (whole === 0) return;
-  const heights = values.map((value) => (value === 0 ? 0 : Math.max(LEAST_HEIGHT, (HEIGHT * value) / whole)));
+  const heights = values.map((value) => (value === 0 ? 0 : Math.max(MIN_HEIGHT, (HEIGHT * value) / whole)));
   const others = heights.slice(1).reduce((sum, height) => sum + height, 0);
   heights[0] = Math.max(0, HEIGHT - others);
   let bottom = top + HEIGHT;

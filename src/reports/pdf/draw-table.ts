@@ -8,7 +8,7 @@ import type { Sheet } from './sheet.ts';
 import type { Line, Style } from './type-setter.ts';
 
 /** These fill some hundred pages. Nobody reads more. */
-export const MOST_ROWS_DRAWN = 5_000;
+export const MAX_ROWS_DRAWN = 5_000;
 
 /** After these, other work gets a turn, such as writing finished pages. */
 const ROWS_PER_TURN = 50;
@@ -19,7 +19,7 @@ const QUIET: Style = { face: 'regular', size: 8.2, color: QUIET_INK };
 const GAP = 12;
 const PADDING = 3.4;
 /** Enough for the instructions of a check, the longest text in a report. Longer text is cut off here, but complete in CSV and JSON. */
-const MOST_LINES = 10;
+const MAX_LINES = 10;
 
 interface Placed {
   readonly column: Column;
@@ -51,7 +51,7 @@ export const drawTable = async (
     sheet.rule(sheet.y, ACCENT, 0.9);
   };
   drawTitles();
-  const shown = table.rows.slice(0, MOST_ROWS_DRAWN);
+  const shown = table.rows.slice(0, MAX_ROWS_DRAWN);
   for (const [index, row] of shown.entries()) {
     drawRow(sheet, row, { columns, language, isShaded: index % 2 === 1, drawTitles });
     if (index % ROWS_PER_TURN === 0) await turn();
@@ -108,5 +108,5 @@ const cellOf = (
 ): { readonly lines: readonly Line[]; readonly style: Style } => {
   const isNothing = value === null || value === '' || value === 0;
   const style = isNothing ? QUIET : BODY;
-  return { lines: sheet.type.lines(writtenCell(value, column, language), style, width, MOST_LINES), style };
+  return { lines: sheet.type.lines(writtenCell(value, column, language), style, width, MAX_LINES), style };
 };

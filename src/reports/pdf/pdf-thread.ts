@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import type { ReportDocument, Row, Table } from '../rules/document.ts';
-import { MOST_ROWS_DRAWN } from './draw-table.ts';
+import { MAX_ROWS_DRAWN } from './draw-table.ts';
 
 const WORKER = new URL(`./pdf-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
 /** Copying these to the thread takes less than a millisecond. */
@@ -37,8 +37,8 @@ const send = async (worker: Worker, report: ReportDocument): Promise<void> => {
   const bare = report.tables.map((table): Table => ({ ...table, rows: [], rowCount: table.rows.length }));
   post({ kind: 'report', report: { ...report, tables: bare } });
   for (const [table, { rows }] of report.tables.entries())
-    for (let from = 0; from < Math.min(rows.length, MOST_ROWS_DRAWN); from += ROWS_PER_MESSAGE) {
-      post({ kind: 'rows', table, rows: rows.slice(from, Math.min(from + ROWS_PER_MESSAGE, MOST_ROWS_DRAWN)) });
+    for (let from = 0; from < Math.min(rows.length, MAX_ROWS_DRAWN); from += ROWS_PER_MESSAGE) {
+      post({ kind: 'rows', table, rows: rows.slice(from, Math.min(from + ROWS_PER_MESSAGE, MAX_ROWS_DRAWN)) });
       await turn();
     }
   post({ kind: 'draw' });

@@ -3,7 +3,7 @@ import type { Stretch } from '../../votes/rules/stretches.ts';
 import { DAY_MS, type Instant, type Period } from '../../kernel/time.ts';
 
 /** For longer periods each bar is a week, so that the chart stays readable. */
-const MOST_DAYS = 62;
+const MAX_DAYS = 62;
 const WEEK_MS = 7 * DAY_MS;
 
 export type PresenceSum = Record<Presence, number>;
@@ -12,7 +12,7 @@ export const noTime = (): PresenceSum => ({ present: 0, degraded: 0, absent: 0, 
 
 /** Splits the period into UTC days, or into weeks from its first day. The first and the last bar may be shorter. */
 export const barsOf = ({ from, to }: Period): readonly Period[] => {
-  const length = (to - from) / DAY_MS > MOST_DAYS ? WEEK_MS : DAY_MS;
+  const length = (to - from) / DAY_MS > MAX_DAYS ? WEEK_MS : DAY_MS;
   const midnight = Math.floor(from / DAY_MS) * DAY_MS;
   const bars: Period[] = [];
   for (let at = midnight; at < to; at += length) {

@@ -3,7 +3,7 @@ import { mappingsOf, SOURCES } from './framework-map.ts';
 import { wordsIn, type Words } from './words/words.ts';
 
 /** Limits the memory that a report takes. */
-export const MOST_ROWS = 50_000;
+export const MAX_ROWS = 50_000;
 
 export const reportDocument = (frame: ReportFrame, body: Body): ReportDocument => {
   const words = wordsIn(frame.language);

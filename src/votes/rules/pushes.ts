@@ -13,7 +13,7 @@ const BADNESS: Readonly<Record<State | 'unseen', number>> = { ok: 0, unseen: 1, 
 const ABSENCE: Readonly<Record<Presence, number>> = { present: 0, degraded: 1, unknown: 2, absent: 2 };
 
 /** A larger difference is reported, although nothing depends on a node's clock here. The same limit as for certificates (`changes/rules/gates/host-gates.ts`). */
-const MOST_SKEW_MS = 30 * SECOND_MS;
+const MAX_SKEW_MS = 30 * SECOND_MS;
 
 const isPush = ({ source }: NodeView): boolean => source === 'push';
 
@@ -39,11 +39,11 @@ const isWorse = (a: VoteState, b: VoteState): boolean =>
 export const loweredByPushes = (judge: (evidence: VoteEvidence) => VoteState, evidence: VoteEvidence): VoteState => {
   const pushes = evidence.nodes.filter(isPush);
   if (pushes.length === 0) return judge(evidence);
-  const looked = judge(withoutPushes(evidence));
+  const polled = judge(withoutPushes(evidence));
   const reported = judge(evidence);
-  const worse = isWorse(reported, looked) ? reported : looked;
+  const worse = isWorse(reported, polled) ? reported : polled;
   // A reported fault makes the state worse, but does not prove that the vote is present: if that was unknown, it stays unknown.
-  const presence = isMoreAbsent(looked.presence, worse.presence) ? looked.presence : worse.presence;
+  const presence = isMoreAbsent(polled.presence, worse.presence) ? polled.presence : worse.presence;
   const others = reported.state === worse.state ? reported.findings.filter((finding) => !includes(worse, finding)) : [];
   const findings = [...worse.findings, ...others, ...agentFindings(pushes, evidence)];
   return { ...worse, presence, findings, sources: reported.sources };
@@ -59,7 +59,7 @@ const agentFindings = (pushes: readonly NodeView[], { inventory, at, limits }: V
     if (!last) return [];
     if (!isFresh(last, at, limits.nodeFreshMs)) return [silent(address, ageMs(last, at))];
     const offsetMs = last.clockOffsetMs ?? 0;
-    return Math.abs(offsetMs) > MOST_SKEW_MS ? [clockDiffers(address, offsetMs)] : [];
+    return Math.abs(offsetMs) > MAX_SKEW_MS ? [clockDiffers(address, offsetMs)] : [];
   });
 
 const silent = (address: string, forMs: number): VoteFinding =>

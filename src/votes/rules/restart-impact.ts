@@ -95,8 +95,8 @@ const WORST_FIRST: readonly Impact[] = ['would-lose', 'not-known', 'lost', 'stay
  * node's token must not be able to make an unsafe restart look safe.
  */
 export const restartImpactFrom = (evidence: VoteEvidence): RestartImpact => {
-  const [looked, reported] = [impactIn(withoutPushes(evidence)), impactIn(evidence)];
-  return WORST_FIRST.indexOf(reported.impact) < WORST_FIRST.indexOf(looked.impact) ? reported : looked;
+  const [polled, reported] = [impactIn(withoutPushes(evidence)), impactIn(evidence)];
+  return WORST_FIRST.indexOf(reported.impact) < WORST_FIRST.indexOf(polled.impact) ? reported : polled;
 };
 
 /** Whether qnetd can stop: every cluster is known to keep quorum, or has already lost it. */

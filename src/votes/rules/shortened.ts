@@ -1,16 +1,16 @@
 import type { Finding, Params } from '../../kernel/finding.ts';
 
 /** The most items that a finding lists; the rest are only counted. A forged reading may contain thousands. */
-export const MOST_NAMED = 20;
+export const MAX_NAMED = 20;
 
 const isTooLong = (value: Params[string]): value is readonly string[] | readonly number[] =>
-  Array.isArray(value) && value.length > MOST_NAMED;
+  Array.isArray(value) && value.length > MAX_NAMED;
 
 /** Cuts long lists and adds their original length as `<name>Count`. */
 export const shortened = (params: Params): Params => {
   const kept: Record<string, Params[string]> = {};
   for (const [name, value] of Object.entries(params)) {
-    kept[name] = isTooLong(value) ? value.slice(0, MOST_NAMED) : value;
+    kept[name] = isTooLong(value) ? value.slice(0, MAX_NAMED) : value;
     if (isTooLong(value)) kept[`${name}Count`] = value.length;
   }
   return kept;
@@ -18,14 +18,14 @@ export const shortened = (params: Params): Params => {
 
 /** `1, 2, 3`, or for many ids the lowest ones and the number of the others. */
 export const inOrder = (ids: readonly number[]): string => {
-  const named = ids.toSorted((a, b) => a - b).slice(0, MOST_NAMED);
-  return named.join(', ') + (ids.length > MOST_NAMED ? ` and ${ids.length - MOST_NAMED} more` : '');
+  const named = ids.toSorted((a, b) => a - b).slice(0, MAX_NAMED);
+  return named.join(', ') + (ids.length > MAX_NAMED ? ` and ${ids.length - MAX_NAMED} more` : '');
 };
 
 /** Limits the findings of each code. The last one of a code says how many more there are. */
 export const firstOfEachCode = (findings: readonly Finding[]): readonly Finding[] =>
   [...Map.groupBy(findings, ({ code }) => code).values()].flatMap((alike) => {
-    const named = alike.slice(0, MOST_NAMED);
+    const named = alike.slice(0, MAX_NAMED);
     const last = named.at(-1);
     const more = alike.length - named.length;
     if (last === undefined || more === 0) return named;

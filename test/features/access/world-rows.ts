@@ -293,7 +293,7 @@ const putRenewal = (tx: Transaction, { clock }: TestApp, { low, customerId, clus
     windowMs: HOUR_MS,
     waitsFor: null,
     readyAt: null,
-    lookAt: plus(clock.now(), 300 * DAY_MS),
+    nextCheckAt: plus(clock.now(), 300 * DAY_MS),
     failures: 0,
     heldUntil: null,
     essence: null,

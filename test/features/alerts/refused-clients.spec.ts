@@ -47,7 +47,7 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
       const line = [Buffer.from('QNet CA').toString('base64'), trust, new X509Certificate(pem).raw.toString('base64')];
       app.hosts.cluster.databases.set(ARBITER_ADDRESS, `${line.join(' ')}\n`);
       app.clock.advance(DAY_MS);
-      await get(WatchCertificates).look();
+      await get(WatchCertificates).scanNow();
     };
     await standing('T,,');
     await standing(',,');

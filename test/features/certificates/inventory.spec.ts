@@ -42,7 +42,7 @@ const line = (nickname: string, trust: string, pem: string): string =>
 
 const shown = async (query = '', agent = app.admin): Promise<Shown[]> =>
   (await agent.get(`/v1/certificates${query}`).expect(200)).body.items as Shown[];
-const scan = () => app.umpire.app.get(WatchCertificates, { strict: false }).look();
+const scan = () => app.umpire.app.get(WatchCertificates, { strict: false }).scanNow();
 const events = async (kind: string): Promise<Record<string, unknown>[]> =>
   (await app.database.read.manager.find(AuditEventRow, { where: { kind }, order: { id: 'ASC' } })).map(
     ({ data }) => data as Record<string, unknown>,

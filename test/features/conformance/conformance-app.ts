@@ -94,7 +94,7 @@ export const startConformanceApp = async (start?: Start): Promise<ConformanceApp
     oldQnetd,
     shown: async (kind, agent = admin) => (await agent.get(pathOf(kind)).expect(200)).body as ShownConformance,
     checkNow: async (kind) => (await admin.post(pathOf(kind)).send({}).expect(200)).body as ShownConformance,
-    turn: () => app.umpire.app.get(WatchConformance, { strict: false }).look(),
+    turn: () => app.umpire.app.get(WatchConformance, { strict: false }).checkDue(),
   };
 };
 

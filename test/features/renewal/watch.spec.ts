@@ -338,7 +338,7 @@ onEachDatabase('automatic renewal', (start) => {
     const ends = { notBefore: plus(clock.now(), -200 * DAY_MS), notAfter: plus(clock.now(), 10 * DAY_MS) };
     const own = { customerId: null, clusterId: null, nodeId: arbiterId, subject: 'CN=Qnetd Server' };
     await app.database.write((tx) => tx.manager.insert(Certificate, { ...server, ...own, ...ends }));
-    await app.database.write((tx) => tx.manager.update(Renewal, { id: instanceId }, { lookAt: clock.now() }));
+    await app.database.write((tx) => tx.manager.update(Renewal, { id: instanceId }, { nextCheckAt: clock.now() }));
     Object.assign(app, { rotations: DEGRADED, about: 'arbiter' });
     await app.pass();
     expect(await app.renewal(instanceId)).toMatchObject({ reason: 'renewal_due', finding: { code: DEGRADED.code } });

@@ -34,10 +34,10 @@ const drawnFrom =
     };
   };
 
-const MOST_WORDS = 1_500;
+const MAX_WORDS = 1_500;
 
 /** Findings are displayed and logged, so any text that they quote must be harmless. */
-const isFitToShow = (message: string): boolean => message.length < MOST_WORDS && /^[ -~…]*$/.test(message);
+const isFitToShow = (message: string): boolean => message.length < MAX_WORDS && /^[ -~…]*$/.test(message);
 
 /** Checks a reading: `known` must account for the whole text, and `down` requires a matching error message. */
 export const judgeReading = (inverse: Inverse, output: ToolOutput, reading: ToolReading<unknown>): string | null => {

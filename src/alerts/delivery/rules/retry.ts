@@ -13,7 +13,7 @@ export const PAUSES_MS: readonly number[] = [
 export const JITTER = 0.2;
 
 /** Receivers can ask for a longer delay, but notices must still arrive in useful time. */
-const MOST_RETRY_AFTER_MS = 6 * HOUR_MS;
+const MAX_RETRY_AFTER_MS = 6 * HOUR_MS;
 
 export interface Failed {
   /** At least one. */
@@ -29,7 +29,7 @@ export interface Failed {
 /** null: never. */
 export const nextAttemptAt = ({ attempts, now, giveUpAt, retryAfterMs, chance }: Failed): Instant | null => {
   const pause = PAUSES_MS[Math.min(attempts, PAUSES_MS.length) - 1] ?? 0;
-  const asked = Math.min(retryAfterMs ?? 0, MOST_RETRY_AFTER_MS);
+  const asked = Math.min(retryAfterMs ?? 0, MAX_RETRY_AFTER_MS);
   const next = plus(now, Math.max(pause, asked) * (1 + JITTER * chance));
   return next > giveUpAt ? null : next;
 };

@@ -7,10 +7,10 @@ import { withoutNulls, type Gate } from './gate.ts';
 export type HostGate = Gate<[facts: HostFacts, subject: string], Finding | null>;
 
 /** With a greater difference, no certificate is issued, because the two sides would disagree on its validity (invariant 19). */
-export const MOST_SKEW_MS = 30_000;
+export const MAX_SKEW_MS = 30_000;
 
 /** A package with its dependencies needs less than 30 MiB, an NSS database less than 100 KiB. */
-const LEAST_FREE_KIB = 50 * 1024;
+const MIN_FREE_KIB = 50 * 1024;
 
 export const signsUnknown = (subject: string): Finding => {
   const message = `${subject} did not report whether other tools are at work there. Try again. If this persists, check the log of sshd there.`;
@@ -31,7 +31,7 @@ export const HOST_GATES: readonly HostGate[] = [
     check: ({ clockOffsetMs }, subject) => {
       if (clockOffsetMs === null)
         return error('clock_unknown', subject, `${subject} did not report its time. Run "date" there to see why.`);
-      if (Math.abs(clockOffsetMs) <= MOST_SKEW_MS) return null;
+      if (Math.abs(clockOffsetMs) <= MAX_SKEW_MS) return null;
       const seconds = Math.round(clockOffsetMs / 1000);
       const message = `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} the clock of this service. Synchronise both with NTP.`;
       return error('clock_skew', subject, message, { seconds });
@@ -40,8 +40,8 @@ export const HOST_GATES: readonly HostGate[] = [
   {
     because: 'a change that runs out of disk space stops halfway',
     check: ({ freeKiB }, subject) => {
-      if (freeKiB === null || freeKiB >= LEAST_FREE_KIB) return null;
-      const message = `${subject} has only ${freeKiB} KiB of free disk space; a change needs ${LEAST_FREE_KIB} KiB. Make room.`;
+      if (freeKiB === null || freeKiB >= MIN_FREE_KIB) return null;
+      const message = `${subject} has only ${freeKiB} KiB of free disk space; a change needs ${MIN_FREE_KIB} KiB. Make room.`;
       return error('disk_full', subject, message, { freeKiB });
     },
   },

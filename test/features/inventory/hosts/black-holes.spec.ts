@@ -16,7 +16,7 @@ import { LOOPBACK } from '../../../unit/platform/ssh/sshd.ts';
 /** The time that invariant 28 allows for a host that never answers. */
 const BOUND_MS = 60_000;
 /** For all cases together, in one process that also runs the hostile servers. */
-const MOST_BYTES = 200 * 1024 * 1024;
+const MAX_BYTES = 200 * 1024 * 1024;
 
 const ssh = new Ssh2Connector(standingClock);
 
@@ -189,7 +189,7 @@ describe('a host that swallows what it is sent (invariant 28)', () => {
     await Promise.all(reads.flat());
     clearInterval(timer);
     expect(sources).toHaveLength(2);
-    expect(most - before).toBeLessThan(MOST_BYTES);
+    expect(most - before).toBeLessThan(MAX_BYTES);
   });
 });
 

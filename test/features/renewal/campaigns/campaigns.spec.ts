@@ -65,7 +65,7 @@ const askedFor = (cluster: Cluster | undefined, now: Instant): Renewal => ({
   waitsFor: 'job',
   readyAt: null,
   ...NOTHING_REMEMBERED,
-  lookAt: plus(now, DAY_MS),
+  nextCheckAt: plus(now, DAY_MS),
   jobId: randomUUIDv7(),
   askedAt: now,
   version: 1,

@@ -99,13 +99,13 @@ describe('a qnetd instance', () => {
 
   it('fails with unverified or unknown clients, and is unknown if their list is unreadable', () => {
     const seen = instanceSeen();
-    if (seen.look.clusters.kind !== 'known') throw new Error('no clients');
-    const [cluster] = seen.look.clusters.value;
+    if (seen.facts.clusters.kind !== 'known') throw new Error('no clients');
+    const [cluster] = seen.facts.clusters.value;
     if (!cluster) throw new Error('no cluster');
     const bare = cluster.clients.map((client) => ({ ...client, tls: { active: false, certificateVerified: false } }));
     const withClients = (clusters: readonly (typeof cluster)[]) => ({
       ...seen,
-      look: { ...seen.look, clusters: { kind: 'known' as const, value: clusters } },
+      look: { ...seen.facts, clusters: { kind: 'known' as const, value: clusters } },
     });
     expect(unmet(ofInstance(withClients([{ ...cluster, clients: bare }])))).toEqual(['failed clients_verified']);
     expect(unmet(ofInstance({ ...seen, clusters: [] }))).toEqual(['failed clients_known']);

@@ -13,8 +13,8 @@ const codes = (checks: readonly KeptCheck[]): string[] => checks.map(({ code }) 
 /** An instance with another customer's name and address in every possible place. */
 const invaded = (): readonly CheckedNow[] => {
   const seen = instanceSeen({}, { ruleset: rules(rulesetOf([])) });
-  if (seen.look.clusters.kind !== 'known') throw new Error('no clients');
-  const stranger = seen.look.clusters.value.map((cluster) => ({
+  if (seen.facts.clusters.kind !== 'known') throw new Error('no clients');
+  const stranger = seen.facts.clusters.value.map((cluster) => ({
     ...cluster,
     name: 'globex',
     clients: cluster.clients.map((client) => ({
@@ -26,7 +26,7 @@ const invaded = (): readonly CheckedNow[] => {
   const foreign = { subject: 'CN=globex', belongs: false } as const;
   return ofInstance({
     ...seen,
-    look: { ...seen.look, clusters: { kind: 'known', value: [...seen.look.clusters.value, ...stranger] } },
+    facts: { ...seen.facts, clusters: { kind: 'known', value: [...seen.facts.clusters.value, ...stranger] } },
     database: {
       ...seen.database,
       certificates: [

@@ -1,11 +1,11 @@
 import { ARBITER_CHECKS, type ArbiterSeen } from '../../../../src/conformance/rules/arbiter-checks.ts';
-import { arbiterLook } from '../../../../src/conformance/rules/arbiter-look.ts';
+import { arbiterProbe } from '../../../../src/conformance/rules/arbiter-probe.ts';
 import type { InstalledCertificate } from '../../../../src/conformance/rules/certificate-checks.ts';
 import { runChecks, type CheckedNow } from '../../../../src/conformance/rules/check.ts';
 import { INSTANCE_CHECKS, type InstanceSeen } from '../../../../src/conformance/rules/instance-checks.ts';
-import { instanceLook } from '../../../../src/conformance/rules/instance-look.ts';
+import { instanceProbe } from '../../../../src/conformance/rules/instance-probe.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from '../../../../src/conformance/rules/node-checks.ts';
-import { nodeLook } from '../../../../src/conformance/rules/node-look.ts';
+import { nodeProbe } from '../../../../src/conformance/rules/node-probe.ts';
 import { readRuleset, type Ruleset } from '../../../../src/conformance/rules/nft-ruleset.ts';
 import type { ToolOutput } from '../../../../src/kernel/tool-output.ts';
 import { placeOf } from '../../../../src/corosync/qnetd/instance-place.ts';
@@ -147,13 +147,13 @@ const sections = (all: SectionsOf, change: SectionsOf) => new Map(Object.entries
 export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSeen['guard']> = {}): InstanceSeen => {
   const arbiter = faults(withStatus({}))(world({ nodeCount: 2 })).arbiter;
   if (arbiter?.reading.kind !== 'known' || arbiter.status?.kind !== 'known') throw new Error('no arbiter');
-  const probe = instanceLook(sections(INSTANCE_SECTIONS, change), 'north');
+  const probe = instanceProbe(sections(INSTANCE_SECTIONS, change), 'north');
   return {
     arbiter: 'north',
     place: placeOf({ customerId: null, port: 5403 }),
     now: NOW,
     rotation: 'POST /v1/jobs {}',
-    look: {
+    facts: {
       ...probe,
       status: 'status' in change ? probe.status : known({ ...arbiter.status.value, tls: 'required' }),
       clusters: 'clients' in change ? probe.clusters : arbiter.reading,
@@ -174,7 +174,7 @@ export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSee
 };
 
 export const arbiterSeen = (change: SectionsOf = {}, more: Partial<ArbiterSeen> = {}): ArbiterSeen => {
-  const probe = arbiterLook(sections(ARBITER_SECTIONS, change), NOW);
+  const probe = arbiterProbe(sections(ARBITER_SECTIONS, change), NOW);
   const keys = (probe.keys?.keys ?? []).map((key) => ({ ...key, fingerprint: `SHA256:${key.blob.slice(0, 12)}` }));
   return { name: 'north', probe, keys, customerKeys: new Set(), nodeNames: new Set(['pve1']), ...more };
 };
@@ -184,7 +184,7 @@ export const nodeSeen = (change: SectionsOf = {}, more: Partial<NodeSeen> = {}):
   now: NOW,
   rotation: 'POST /v1/jobs {}',
   instance: { host: '10.77.0.2', port: 5403 },
-  probe: nodeLook(sections(NODE_SECTIONS, change), NOW),
+  probe: nodeProbe(sections(NODE_SECTIONS, change), NOW),
   arbiter: { addresses: ['10.77.0.2'], machineId: 'a'.repeat(32) },
   database: {
     host: '10.77.1.1',

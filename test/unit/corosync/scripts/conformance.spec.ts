@@ -2,9 +2,9 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { arbiterLook } from '../../../../src/conformance/rules/arbiter-look.ts';
-import { instanceLook } from '../../../../src/conformance/rules/instance-look.ts';
-import { nodeLook } from '../../../../src/conformance/rules/node-look.ts';
+import { arbiterProbe } from '../../../../src/conformance/rules/arbiter-probe.ts';
+import { instanceProbe } from '../../../../src/conformance/rules/instance-probe.ts';
+import { nodeProbe } from '../../../../src/conformance/rules/node-probe.ts';
 import { qnetdOptions } from '../../../../src/conformance/rules/qnetd-arguments.ts';
 import { readSections } from '../../../../src/corosync/facts/sections.ts';
 import { instant } from '../../../../src/kernel/time.ts';
@@ -49,7 +49,7 @@ const pretender = async (...args: readonly string[]): Promise<number> => {
 };
 
 const atArbiter = async (units: readonly string[] = []) =>
-  arbiterLook(
+  arbiterProbe(
     await sections(SCRIPTS.lookConformanceArbiter, units, {
       '/usr/sbin/sshd': join(host.directory, 'sshd'),
       '/etc/ssh': join(host.directory, 'ssh'),
@@ -131,7 +131,7 @@ describe('inspecting an arbiter', () => {
       `SSH_CONNECTION='10.9.8.7 1 10.0.0.1 22' sh -c 'env -u SSH_CONNECTION sh ${host.directory}/look.sh "$@"; :' - "$@"`,
       ...[NONCE, '-'],
     );
-    expect(arbiterLook(readSections(stdout, NONCE), instant(0)).service).toBe('10.9.8.7');
+    expect(arbiterProbe(readSections(stdout, NONCE), instant(0)).service).toBe('10.9.8.7');
   });
 });
 
@@ -140,7 +140,7 @@ describe('inspecting an instance', () => {
     const pid = await pretender('1');
     await host.program('systemctl', `echo ${pid}`);
     await host.program('corosync-qnetd-tool', 'exit 3');
-    const look = instanceLook(await sections(SCRIPTS.lookConformanceInstance, ['stock']), 'north');
+    const look = instanceProbe(await sections(SCRIPTS.lookConformanceInstance, ['stock']), 'north');
     expect(look.pid).toBe(pid);
     expect(look.words).toEqual([join(host.directory, 'corosync-qnetd'), '1000', '1']);
     expect(look.userIds).toHaveLength(4);
@@ -152,7 +152,7 @@ describe('inspecting an instance', () => {
   it('reports nothing for a unit that is not running', async () => {
     await host.program('systemctl', 'echo 0');
     await host.program('corosync-qnetd-tool', 'exit 3');
-    const look = instanceLook(await sections(SCRIPTS.lookConformanceInstance, ['5410']), 'north');
+    const look = instanceProbe(await sections(SCRIPTS.lookConformanceInstance, ['5410']), 'north');
     expect(look).toMatchObject({ pid: null, words: null, userIds: null, capabilities: null });
   });
 });
@@ -164,7 +164,7 @@ describe('inspecting a node', () => {
     await writeFile(join(database, 'key4.db'), '', { mode: 0o660 });
     await writeFile(join(host.directory, 'corosync.conf'), CONFIG);
     await host.program('corosync-cmapctl', "echo 'quorum.device.net.tls (str) = required'");
-    const look = nodeLook(
+    const look = nodeProbe(
       await sections(SCRIPTS.lookConformanceNode, [], {
         '/etc/corosync/qdevice/net/nssdb': database,
         '/etc/corosync/corosync.conf': join(host.directory, 'corosync.conf'),

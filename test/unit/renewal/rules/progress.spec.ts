@@ -30,10 +30,10 @@ describe('a renewal target', () => {
       state: 'resting',
       reason: 'renewal_due',
       dueAt: due,
-      lookAt: plus(NOW, DAY_MS / 2),
+      nextCheckAt: plus(NOW, DAY_MS / 2),
     });
     const justBefore = plus(due, -HOUR_MS);
-    expect(judge(justBefore)).toMatchObject({ state: 'resting', since: null, readyAt: null, lookAt: due });
+    expect(judge(justBefore)).toMatchObject({ state: 'resting', since: null, readyAt: null, nextCheckAt: due });
   });
 
   it('is ready for a rotation as soon as it is due', () => {
@@ -84,7 +84,7 @@ describe('a renewal target', () => {
       state: 'resting',
       reason: null,
       dueAt: null,
-      lookAt: plus(NOW, DAY_MS / 2),
+      nextCheckAt: plus(NOW, DAY_MS / 2),
     });
   });
 });

@@ -41,7 +41,7 @@ interface SimCluster {
   readonly arbiterId: string;
   readonly hours: { readonly schedules: readonly OpenHours[]; readonly windows: readonly [] };
   nodes: OnRecord[];
-  lookAt: Instant;
+  nextCheckAt: Instant;
   readyAt: Instant;
   failures: number;
 }
@@ -55,7 +55,7 @@ const fleet = (): SimCluster[] =>
     // All were onboarded in one week.
     const nodes = issue(id, plus(START, -Math.floor(die(id) * 7 * DAY_MS)));
     const hours = { schedules: SCHEDULES[index % SCHEDULES.length] ?? [], windows: [] as const };
-    return { id, arbiterId: `a${index % ARBITERS}`, hours, nodes, lookAt: START, readyAt: START, failures: 0 };
+    return { id, arbiterId: `a${index % ARBITERS}`, hours, nodes, nextCheckAt: START, readyAt: START, failures: 0 };
   });
 
 /** The service is down for a day every ten weeks. */
@@ -79,13 +79,13 @@ const live = (): Told => {
     for (const { nodes } of clusters) if (nodes.some(({ notAfter }) => notAfter < now)) told.served += 1;
     if (isDown(now)) continue;
     const ready = clusters.flatMap((cluster) => {
-      if (cluster.lookAt > now) return [];
+      if (cluster.nextCheckAt > now) return [];
       const target = needOfTarget(
         cluster.nodes.map((node) => inputOf(node, POLICY)),
         now,
       );
       if (!target?.need) {
-        cluster.lookAt = target?.next?.dueAt ?? END;
+        cluster.nextCheckAt = target?.next?.dueAt ?? END;
         return [];
       }
       if (cluster.readyAt > now) return [];
@@ -125,7 +125,7 @@ const live = (): Told => {
       if (permission.because !== 'no_schedule' && permission.because !== 'scheduled') told.outside += 1;
       told.leastLeftMs = Math.min(told.leastLeftMs, target.endsAt - now);
       cluster.nodes = issue(cluster.id, now);
-      cluster.lookAt = now;
+      cluster.nextCheckAt = now;
       cluster.failures = 0;
     }
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { error } from '../../../../src/kernel/finding.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
-import { firstOfEachCode, inOrder, MOST_NAMED, shortened } from '../../../../src/votes/rules/shortened.ts';
+import { firstOfEachCode, inOrder, MAX_NAMED, shortened } from '../../../../src/votes/rules/shortened.ts';
 import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
 import { faults, withClient, withClients, withDevice, withQuorum, world, type Fault } from './worlds.ts';
 
@@ -10,8 +10,8 @@ const ids = (count: number): NodeId[] => Array.from({ length: count }, (_, index
 describe('lists in findings', () => {
   it('are cut to twenty items with a total, and short ones are unchanged', () => {
     const params = { nodeIds: ids(5_000), addresses: ['a', 'b'], seen: 'lms' };
-    expect(shortened(params)).toEqual({ ...params, nodeIds: ids(MOST_NAMED), nodeIdsCount: 5_000 });
-    expect(shortened({ nodeIds: ids(MOST_NAMED) })).toEqual({ nodeIds: ids(MOST_NAMED) });
+    expect(shortened(params)).toEqual({ ...params, nodeIds: ids(MAX_NAMED), nodeIdsCount: 5_000 });
+    expect(shortened({ nodeIds: ids(MAX_NAMED) })).toEqual({ nodeIds: ids(MAX_NAMED) });
   });
 
   it('are sorted, in messages too', () => {
@@ -23,7 +23,7 @@ describe('lists in findings', () => {
     const alike = ids(25).map((id) => error('unexpected_client', 'duo', `Client ${id}.`, { id }));
     const other = error('client_not_verified', 'duo', 'One more.');
     const named = firstOfEachCode([...alike, other]);
-    expect(named).toHaveLength(MOST_NAMED + 1);
+    expect(named).toHaveLength(MAX_NAMED + 1);
     expect(named.at(-2)).toMatchObject({
       message: 'Client 20. There are 5 more like it.',
       params: { id: 20, more: 5 },

@@ -3,14 +3,14 @@ import { decideFirewall, type FirewallSituation } from '../../../../../src/chang
 import { error } from '../../../../../src/kernel/finding.ts';
 import { NODES, instanceSeen } from '../../../conformance/rules/seen.ts';
 
-const { clusters, look } = instanceSeen();
+const { clusters, facts } = instanceSeen();
 
 const decided = (change: Partial<FirewallSituation> = {}) =>
   decideFirewall({
     arbiter: 'north',
     port: 5410,
     clusters,
-    connected: look.clusters,
+    connected: facts.clusters,
     waysIn: [],
     further: [],
     ...change,

@@ -7,8 +7,8 @@ import {
 } from '../../../../../src/changes/rules/jobs/progress.ts';
 import { job, keyOf, legalEvents, reachable, type Shape } from './job-worlds.ts';
 
-const MOST_STEPS = 4;
-const MOST_STAGES = 3;
+const MAX_STEPS = 4;
+const MAX_STAGES = 3;
 
 /** Every way to arrange up to four steps in up to three stages. */
 const shapesOf = (stages: number, steps: number): Shape[] => {
@@ -17,8 +17,8 @@ const shapesOf = (stages: number, steps: number): Shape[] => {
     shapesOf(stages - 1, steps - first).map((rest) => [first, ...rest]),
   );
 };
-const SHAPES: readonly Shape[] = Array.from({ length: MOST_STEPS + 1 }, (_, steps) => steps).flatMap((steps) =>
-  Array.from({ length: MOST_STAGES + 1 }, (_, stages) => stages).flatMap((stages) => shapesOf(stages, steps)),
+const SHAPES: readonly Shape[] = Array.from({ length: MAX_STEPS + 1 }, (_, steps) => steps).flatMap((steps) =>
+  Array.from({ length: MAX_STAGES + 1 }, (_, stages) => stages).flatMap((stages) => shapesOf(stages, steps)),
 );
 
 const LAST = ['done', 'undone', 'cancelled'];
