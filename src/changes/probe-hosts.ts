@@ -70,7 +70,9 @@ export const probeCaTrust = async (
   openHost: OpenHost,
   clock: Clock,
 ): Promise<{ readonly standing: readonly CaStanding[]; readonly findings: readonly Finding[] }> => {
-  const probed = await Promise.all(ca === null ? [] : hosts.map((host) => probeTrustOn(host, caPem(ca), openHost, clock)));
+  const probed = await Promise.all(
+    ca === null ? [] : hosts.map((host) => probeTrustOn(host, caPem(ca), openHost, clock)),
+  );
   return {
     standing: probed.flatMap((found) => ('facts' in found ? [found.facts] : [])),
     findings: probed.flatMap((found) => ('unreachable' in found ? [found.unreachable] : [])),

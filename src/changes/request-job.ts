@@ -166,7 +166,8 @@ const planOf = async (
   installation: InstallationId,
 ): Promise<Plan> => {
   const never = new AbortController().signal;
-  const openHost = (hostId: string, subject: string) => new HostSession(hostId, subject, hosts, null, never, installation);
+  const openHost = (hostId: string, subject: string) =>
+    new HostSession(hostId, subject, hosts, null, never, installation);
   return kind.plan({ jobId: id, target, options, openHost });
 };
 

@@ -13,7 +13,10 @@ const composed = (name: string, ...files: readonly string[]): Script => {
 
 const reading = (name: string, ...helpers: readonly string[]): Script => composed(name, 'report', ...helpers, name);
 /** For scripts that list the clients of a qnetd, which may be a long list. */
-const listing = (script: Script): Script => ({ ...script, maxOutputBytes: LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters });
+const listing = (script: Script): Script => ({
+  ...script,
+  maxOutputBytes: LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters,
+});
 /** For scripts that read one qnetd instance, which is their last argument. */
 const readingQnetd = (name: string): Script => listing(reading(name, 'qnetd-instance'));
 /** Reads several instances of an arbiter at once. */

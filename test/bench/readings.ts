@@ -52,7 +52,11 @@ const reportOf = (node: RegisteredNode, index: number, condition: Condition): Ne
   return { source: { kind: 'push', nodeId, clusterId, customerId, address }, at: clock.now(), raw: { tools } };
 };
 
-const nextCheckAt = (instance: RegisteredInstance, index: number, condition: (cluster: number) => Condition): NewReading => {
+const nextCheckAt = (
+  instance: RegisteredInstance,
+  index: number,
+  condition: (cluster: number) => Condition,
+): NewReading => {
   const first = index * CLUSTERS_OF_ONE;
   const listed = Array.from({ length: CLUSTERS_OF_ONE }, (_, i) => ({
     cluster: first + i,

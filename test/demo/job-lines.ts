@@ -20,13 +20,7 @@ export const stepLine = (step: StepView, hostNames: ReadonlyMap<string, string>)
 export const jobLine = (title: string, job: JobView): string =>
   `${title}: ${job.state}${took(job)}${job.finding ? ` (${job.finding.message})` : ''}`;
 
-const took = ({
-  startedAt,
-  endedAt,
-}: {
-  readonly startedAt: string | null;
-  readonly endedAt: string | null;
-}): string =>
+const took = ({ startedAt, endedAt }: { readonly startedAt: string | null; readonly endedAt: string | null }): string =>
   startedAt === null || endedAt === null
     ? ''
     : ` in ${((Date.parse(endedAt) - Date.parse(startedAt)) / 1000).toFixed(1)} s`;

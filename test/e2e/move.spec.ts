@@ -27,7 +27,7 @@ describeWorld('A move to a dedicated qnetd', {}, (world) => {
   });
 
   it.each(['duo', 'trio', 'pve'])(
-    'moves %s with no inquorate moment, and never do two instances vote for it (invariants 1, 13)',
+    'moves %s with no inquorate moment, and two instances never vote for it (invariants 1, 13)',
     async (name) => {
       const { client, lab } = world();
       const { nodes } = lab.cluster(name);

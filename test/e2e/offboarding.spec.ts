@@ -176,7 +176,7 @@ describeWorld('Offboarding', {}, (world) => {
     expect(codesOf(answer.body.findings)).toContain('absent_node_online');
   });
 
-  it('takes four nodes their device while one is dead, and cleans up that one when it is back (invariants 1, 2, 27)', async () => {
+  it('removes the device of four nodes while one is dead, and cleans up that one when it is back (invariants 1, 2, 27)', async () => {
     const { inventory, client, lab } = world();
     const id = ids['quad'] ?? '';
     const dead = await nodeIdOf(world(), id, 'quad-4');

@@ -139,7 +139,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     for (const name of ['duo', 'DUO', 'dUo']) {
       const answer = await client.ask<Answered>('POST', '/v1/clusters', { ...asked, name });
       expect(answer).toMatchObject({ status: 409, body: { code: 'name_taken' } });
-      expect(answer.body.detail).toMatch(/rename one, or use another arbiter/);
+      expect(answer.body.detail).toMatch(/Rename one, or use another arbiter/);
     }
     const ifMatch = { 'if-match': other.headers.get('etag') ?? '' };
     const patched = await client.ask<Answered>('PATCH', `/v1/clusters/${otherId}`, { name: 'Duo' }, ifMatch);
@@ -159,7 +159,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
         const clusterId = await registered(world(), 'duo');
         const findings = await refused(world(), { kind: 'onboard', clusterId }, [...duo(world()), lab.arbiter]);
         expect(findings).toContainEqual(expect.objectContaining({ code: 'name_taken', severity: 'error' }));
-        expect(JSON.stringify(findings)).toMatch(/A cluster named \\"DUO\\" is connected/);
+        expect(JSON.stringify(findings)).toMatch(/A cluster named \\"DUO\\" is already connected/);
       });
     } finally {
       await twin.stop();

@@ -172,7 +172,7 @@ describe.skipIf(obstacle !== null)(
       expect(await hasNoTimers(lab.cluster('r7').nodes)).toBe(true);
     });
 
-    it('restore by the clock itself: nobody calls them (invariant 14)', async () => {
+    it('restore themselves when their timers fire (invariant 14)', async () => {
       const { nodes, id, trees, configs } = byTheClock;
       await until('no node has a timer any more', () => hasNoTimers(nodes), { withinMs: 220_000, everyMs: 2_000 });
       (await sampler.stop()).assertNeverInquorate(STRICTNESS);

@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client } from './client.ts';
+import { COMPILE_CACHE } from '../machine/build.ts';
 
 const MAIN = new URL('../../dist/src/main.js', import.meta.url).pathname;
 const TOKEN = 'an-admin-token-for-tests-only-0123456789';
@@ -126,6 +127,7 @@ const launch = (
     env: {
       PATH: process.env['PATH'],
       NODE_OPTIONS: '',
+      NODE_COMPILE_CACHE: COMPILE_CACHE,
       UMPIRE_DATA: directory,
       UMPIRE_LISTEN: `${listenOn?.host ?? '127.0.0.1'}:${port}`,
       UMPIRE_ADMIN_TOKEN: TOKEN,

@@ -16,7 +16,7 @@ describeWorld('Undo', {}, (world) => {
     // The device's packages were not installed here before, so they are removed again.
     ['raw', {}, ['start-qdevice']],
   ])(
-    'leaves %s exactly as it was but for config_version, whichever step fails (invariants 1, 9, 13)',
+    'leaves %s exactly as it was except for config_version, whichever step fails (invariants 1, 9, 13)',
     async (name, options, steps) => {
       const first = await Service.start({ main: DYING_MAIN });
       try {

@@ -1,12 +1,8 @@
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Service, type ServiceOptions } from '../e2e/service.ts';
 import { until } from '../lab/waiting.ts';
 import type { Order, Report } from './orders.ts';
 
 const MAIN = new URL('./faulty-service.ts', import.meta.url).pathname;
-/** V8's compile cache is kept between the service's many starts, which would otherwise take most of a cell's time. */
-const COMPILED = join(tmpdir(), 'umpire-faults-compiled');
 
 /** Controls the service under test, which obeys orders (orders.ts) and reports when it reaches its stop point. */
 export class FaultyService {
@@ -19,16 +15,10 @@ export class FaultyService {
     this.#heard = heard;
   }
 
-  static async start({
-    env,
-    ...options
-  }: Pick<ServiceOptions, 'dataDirectory' | 'env' | 'listenOn'>): Promise<FaultyService> {
+  static async start(options: Pick<ServiceOptions, 'dataDirectory' | 'env' | 'listenOn'>): Promise<FaultyService> {
     const heard: Heard = { reached: 0, obeyed: new Set() };
     const listener = (told: unknown): void => hear(heard, told as Report);
-    return new FaultyService(
-      await Service.start({ ...options, main: MAIN, env: { NODE_COMPILE_CACHE: COMPILED, ...env }, listener }),
-      heard,
-    );
+    return new FaultyService(await Service.start({ ...options, main: MAIN, listener }), heard);
   }
 
   /** Gives an order and waits until it is obeyed. @throws Error after ten seconds */

@@ -178,14 +178,14 @@ describe('the OpenAPI document', () => {
     for (const { route, requestBody } of operations) {
       const schema = requestBody?.content['application/json']?.schema;
       // A body with several variants is a union of closed objects.
-      const kinds: object[] = (schema as { oneOf?: object[] } | undefined)?.oneOf ?? (schema ? [schema] : []);
+      const kinds: object[] = schema?.oneOf ?? (schema ? [schema] : []);
       for (const each of kinds) expect(each, route).toMatchObject({ type: 'object', additionalProperties: false });
     }
   });
 
   it('each list takes limit and cursor, and returns items and nextCursor', () => {
     const lists = operations.filter(({ method, responses }) => {
-      const schema = Object.values(responses['200']?.content ?? {})[0]?.schema as { properties?: object } | undefined;
+      const schema = Object.values(responses['200']?.content ?? {})[0]?.schema;
       return method === 'get' && schema?.properties !== undefined && 'nextCursor' in schema.properties;
     });
     expect(lists.length).toBeGreaterThanOrEqual(5);

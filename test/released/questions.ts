@@ -43,7 +43,7 @@ export const askEverything = async (service: OfflineService, document: ApiDocume
   /** The stream of a job's events ends with the job. */
   const isEndless = (path: string): boolean => {
     const job = /^(\/v1\/jobs\/.+)\/events$/.exec(path)?.[1];
-    return job !== undefined && !ENDED.has((answers[job]?.body as Row)['state']);
+    return job !== undefined && !ENDED.has((answers[job]?.body as Row | undefined)?.['state']);
   };
   const takesLimit = (route: string): boolean =>
     (document.paths[route]?.get?.parameters ?? []).some(({ name }) => name === 'limit');

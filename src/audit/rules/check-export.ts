@@ -10,7 +10,8 @@ export interface Verified {
 }
 
 export type ExportVerdict =
-  { readonly ok: true; readonly verified: Verified } | { readonly ok: false; readonly line: number; readonly bad: Bad };
+  | { readonly ok: true; readonly verified: Verified }
+  | { readonly ok: false; readonly line: number; readonly bad: Bad };
 
 /** Verifies an export line by line, up to the first error. */
 export class ExportCheck {

@@ -74,7 +74,8 @@ export class ReplaceServerCertificate implements Step<Input> {
     const reading = await this.clients.read(work, work.input.instanceId);
     // A qnetd that is down has no clients. One that does not answer may have many.
     if (reading.kind === 'down') return { shut: null, digest: NOBODY_ASKED };
-    if (reading.kind === 'unknown') return { shut: { ...reading.finding, subject: work.subject }, digest: NOBODY_ASKED };
+    if (reading.kind === 'unknown')
+      return { shut: { ...reading.finding, subject: work.subject }, digest: NOBODY_ASKED };
     const [first, ...others] = restartFindings(reading.value.connected);
     return { shut: first ? together(first, others) : null, digest: reading.value.digest };
   }

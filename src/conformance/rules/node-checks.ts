@@ -19,7 +19,8 @@ export interface NodeSeen {
   readonly instance: { readonly host: string; readonly port: number };
   /** The identity of the arbiter's host, or why it could not be read. */
   readonly arbiter:
-    { readonly addresses: readonly string[]; readonly machineId: string | null } | { readonly unreachable: Finding };
+    | { readonly addresses: readonly string[]; readonly machineId: string | null }
+    | { readonly unreachable: Finding };
   /** The API request for new certificates. */
   readonly rotation: string;
   readonly now: Instant;

@@ -13,7 +13,8 @@ import type { Section } from './tree.ts';
  * stays unwritten, so that votequorum gives it one less than there are nodes, today and after a node joins.
  */
 export type NetDevice = { readonly host: HostAddress; readonly port: number; readonly tls: 'required' } & (
-  { readonly algorithm: 'ffsplit'; readonly votes: 1 } | { readonly algorithm: 'lms'; readonly votes: null }
+  | { readonly algorithm: 'ffsplit'; readonly votes: 1 }
+  | { readonly algorithm: 'lms'; readonly votes: null }
 );
 
 /**

@@ -72,7 +72,7 @@ put_firewall() {
   firewall_text "$1" >"$new" || refuse firewall_not_put "$new cannot be written"
   if ! said=$(nft -c -f "$new" 2>&1); then
     rm -f "$new"
-    refuse firewall_not_put "nft does not take the rules: $(printf '%s' "$said" | head -n 1)"
+    refuse firewall_not_put "nft rejects the rules: $(printf '%s' "$said" | head -n 1)"
   fi
   { sync "$new" && mv -f "$new" "$firewall_rules"; } || refuse firewall_not_put "$firewall_rules cannot be written"
   if ! firewall_template_text | cmp -s - "$firewall_template"; then

@@ -23,7 +23,12 @@ export interface QdeviceNet {
   readonly algorithm: Algorithm;
   readonly tieBreaker: TieBreaker;
   readonly keepActivePartitionTieBreaker:
-    'enabled' | 'disabled' | 'unsupported-by-qnetd' | 'hard-coded' | 'unsupported-by-algorithm' | null;
+    | 'enabled'
+    | 'disabled'
+    | 'unsupported-by-qnetd'
+    | 'hard-coded'
+    | 'unsupported-by-algorithm'
+    | null;
   readonly pollTimer: { readonly running: boolean; readonly castVote: boolean };
   readonly state: 'connected' | 'connecting' | 'connect-failed' | 'disconnected';
   readonly heuristicsResult: {

@@ -4,7 +4,8 @@ import { hexadecimalU32, printableOrNothing, splitRemark, u32, type Printed } fr
 
 /** One node's device column: registered with its three flags, or `not-registered` (printed NR). */
 export type DeviceColumn =
-  { readonly alive: boolean; readonly cast: boolean; readonly masterWins: boolean } | 'not-registered';
+  | { readonly alive: boolean; readonly cast: boolean; readonly masterWins: boolean }
+  | 'not-registered';
 
 export interface QuorumMember {
   readonly nodeId: NodeId;

@@ -3,4 +3,5 @@ export type Variables<Name extends string> = Readonly<Partial<Record<Name, strin
 
 /** The settings that were read, or one sentence for each problem. */
 export type SettingsResult<Settings> =
-  ({ readonly ok: true } & Readonly<Settings>) | { readonly ok: false; readonly problems: readonly string[] };
+  | ({ readonly ok: true } & Readonly<Settings>)
+  | { readonly ok: false; readonly problems: readonly string[] };

@@ -5,7 +5,12 @@ import { lifeOf, type RenewalPolicy, type RenewedKind } from './policy.ts';
 
 /** Why a certificate has to be replaced. */
 export type RenewalReason =
-  'revoked' | 'latent_expiry' | 'ca_retiring' | 'key_too_weak' | 'profile_changed' | 'renewal_due';
+  | 'revoked'
+  | 'latent_expiry'
+  | 'ca_retiring'
+  | 'key_too_weak'
+  | 'profile_changed'
+  | 'renewal_due';
 
 /** A certificate in use, as recorded. */
 export interface OnRecord extends Dated {

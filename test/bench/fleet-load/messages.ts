@@ -24,7 +24,9 @@ export type GeneratorOrder =
   | { readonly kind: 'end' };
 
 export type GeneratorReport =
-  ({ readonly kind: 'hosts' } & HostsPlace) | { readonly kind: 'measuring' } | ({ readonly kind: 'ended' } & Generated);
+  | ({ readonly kind: 'hosts' } & HostsPlace)
+  | { readonly kind: 'measuring' }
+  | ({ readonly kind: 'ended' } & Generated);
 
 export interface Generated {
   /** Since the start, including the warm-up: all of them must be stored. */

@@ -81,7 +81,7 @@ export class TestIssuer {
     return new Promise((resolve) => this.#server.close(() => resolve()));
   }
 
-  private answer(path: string): { status: number; body: string } {
+  answer(path: string): { status: number; body: string } {
     this.asked.push(path);
     if (this.instead) return this.instead;
     if (path === '/realms/msp/.well-known/openid-configuration') {

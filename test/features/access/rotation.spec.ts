@@ -4,6 +4,7 @@ import { PostgresServer, onPostgres } from '../../unit/platform/postgres-server.
 import { startApp, type IssuedToken, type TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { startJobsApp } from '../changes/jobs-app.ts';
+import { unhinderedMs } from '../../runner/cpu-time.ts';
 
 onEachDatabase('the rotation of a token', (start) => {
   let app: TestApp;
@@ -78,10 +79,10 @@ describe('a stream of events', () => {
       const reader = response.body?.getReader();
       await reader?.read();
       await revoke(app, token);
-      const since = performance.now();
+      const since = unhinderedMs();
       while (!(await reader?.read())?.done) continue;
       expect(await app.job(id)).toMatchObject({ state: 'running' });
-      return performance.now() - since;
+      return unhinderedMs() - since;
     } finally {
       begin();
       await app.close();

@@ -112,7 +112,7 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
   });
 
   it('are never replaced in their directory, whatever the database says', async () => {
-    const [{ text = '', size = 0 } = {}] = await kept();
+    const { text = '', size = 0 } = (await kept())[0] ?? {};
     const file = join(directory, `checkpoint-${String(size).padStart(12, '0')}.txt`);
     const say = (what: string) =>
       app.database.write((tx) =>

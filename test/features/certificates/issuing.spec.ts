@@ -22,6 +22,7 @@ import type { TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { clientOrder } from './host-orders.ts';
 import { isNssSkipped, whyNssSkipped } from '../../machine/nss-tools.ts';
+import { cpuMs } from '../../runner/cpu-time.ts';
 
 const run = promisify(execFile);
 const MANY = 1_000;
@@ -192,13 +193,13 @@ onEachDatabase('issuing certificates', (start) => {
     const instanceId = randomUUIDv7();
     beforeEach(() => app.umpire.app.get(Authorities).ensure(instanceId, theJob(randomUUIDv7())));
 
-    /** The best of three runs, because a busy machine can only slow it down. */
+    /** Processor time, the best of three: the first run also compiles the code. */
     const fastestMs = async (work: () => Promise<unknown>): Promise<number> => {
       let best = Number.POSITIVE_INFINITY;
       for (let i = 0; i < 3; i += 1) {
-        const begun = performance.now();
+        const begun = cpuMs();
         await work();
-        best = Math.min(best, performance.now() - begun);
+        best = Math.min(best, cpuMs() - begun);
       }
       return best;
     };

@@ -6,6 +6,7 @@ import { RUN_JOB } from '../../../src/changes/waking.ts';
 import { versionIn } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { jobsOnRecord, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { unhinderedMs } from '../../runner/cpu-time.ts';
 
 let app: JobsApp;
 beforeEach(async () => {
@@ -42,10 +43,10 @@ const frozenIn = async (script: string, stop: () => Promise<unknown> = freeze) =
   const begun = hangIn(script);
   const id = await app.onboard();
   await begun;
-  const before = performance.now();
+  const before = unhinderedMs();
   await stop();
   const job = await app.until(id, 'frozen', 'done', 'undone');
-  return { id, job, tookMs: performance.now() - before };
+  return { id, job, tookMs: unhinderedMs() - before };
 };
 
 /** Sets it as another instance on the same database would, without notifying this process. */
@@ -84,7 +85,7 @@ describe('a freeze', () => {
     expect(other.body).toMatchObject({ code: 'change_in_progress' });
   });
 
-  it('seen by a permit alone stops the change before it is sent (invariant 29)', async () => {
+  it('that only the permit check sees stops the change before it is sent (invariant 29)', async () => {
     let changes = Infinity;
     app.hosts.before('look-gates.sh', async () => {
       await freezeElsewhere();

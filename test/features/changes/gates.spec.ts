@@ -23,7 +23,7 @@ const edited = ({ args, address }: Call) => {
 };
 
 describe('before each step that can affect quorum', () => {
-  it('every node is looked at once more, after the step’s intent and before its effect (invariant 2)', async () => {
+  it('every node is checked again, after the step’s intent and before its effect (invariant 2)', async () => {
     await app.ended(await app.onboard());
     const order = app.hosts.calls
       .map(({ script, address }) => `${script} ${address}`)

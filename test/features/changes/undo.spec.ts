@@ -40,7 +40,7 @@ describe('a job that fails before the configuration is written', () => {
   it.each([
     ['before the first write', 'install-certificates.sh'],
     ['between two writes', 'write-config.sh'],
-  ])('lets an edit by another hand stand that came %s, and ends undone (invariant 12)', async (_, script) => {
+  ])('keeps a manual edit that was made %s, and ends undone (invariant 12)', async (_, script) => {
     const node = app.hosts.cluster.node(SECOND);
     let edits = 0;
     app.hosts.before(

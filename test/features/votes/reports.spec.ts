@@ -94,6 +94,12 @@ describe('a report', () => {
     expect(await tokens(app)).toMatchObject([{ sequence: 1, reportedAt: app.clock.now() }]);
   });
 
+  /** The service checks a bad report on the node at once, so the history may already show the recovery. */
+  const lastDecline = async (): Promise<unknown> => {
+    const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history?limit=2`).expect(200);
+    return body.items.find(({ to }: { to: string }) => to !== 'ok');
+  };
+
   it('of a stopped device lowers the state immediately, and the history shows why', async () => {
     app.clock.advance(1_000);
     const tools = { ...app.hosts.cluster.viewOf(app.hosts.cluster.nodes[1]!), device: NOT_RUNNING };
@@ -101,8 +107,7 @@ describe('a report', () => {
       .post(path)
       .send(reportOf(app, 1, 1, { tools }))
       .expect(204);
-    const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history`).expect(200);
-    expect(body.items[0]).toMatchObject({ to: 'at-risk', findings: [{ code: 'qdevice_down' }] });
+    expect(await lastDecline()).toMatchObject({ to: 'at-risk', findings: [{ code: 'qdevice_down' }] });
     // The service then reads the node itself to confirm the report.
     await eventually(
       () => voteOf(app),
@@ -185,8 +190,7 @@ describe('a report', () => {
       .post(path)
       .send(reportOf(app, 0, 1))
       .expect(204);
-    const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history`).expect(200);
-    expect(body.items[0]).toMatchObject({ to: 'at-risk', findings: [{ code: 'node_is_another' }] });
+    expect(await lastDecline()).toMatchObject({ to: 'at-risk', findings: [{ code: 'node_is_another' }] });
   });
 
   it('never raises a state that the service’s own reading has lowered (invariant 21)', async () => {

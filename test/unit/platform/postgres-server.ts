@@ -50,6 +50,7 @@ export class PostgresServer {
   readonly folder: string;
   /** null if another process starts and stops it. */
   readonly #process: ChildProcess | null;
+  readonly #created: string[] = [];
 
   private constructor(folder: string, process: ChildProcess | null) {
     this.folder = folder;
@@ -94,7 +95,13 @@ export class PostgresServer {
   createDatabase(template = 'template1'): string {
     const name = `test_${randomBytes(8).toString('hex')}`;
     this.sql('postgres', `CREATE DATABASE ${name} TEMPLATE ${template}`);
+    this.#created.push(name);
     return this.urlOf(name);
+  }
+
+  /** Each takes 10 MB, and a run creates hundreds. */
+  dropCreatedDatabases(): void {
+    for (const name of this.#created.splice(0)) this.sql('postgres', `DROP DATABASE ${name} WITH (FORCE)`);
   }
 
   urlOf(database: string): string {

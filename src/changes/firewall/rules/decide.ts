@@ -45,7 +45,9 @@ export const decideFirewall = (situation: FirewallSituation): FirewallDecision =
   ];
   const keepsOthers = waysIn.includes(null);
   const list = admitted.length > 0 ? admitted.join(', ') : 'no one else';
-  const kept = keepsOthers ? ' Addresses that are already admitted stay admitted until every node has been seen connected.' : '';
+  const kept = keepsOthers
+    ? ' Addresses that are already admitted stay admitted until every node has been seen connected.'
+    : '';
   const admits = info('firewall_admits', arbiter, `Port ${port} will admit this service, and ${list}.${kept}`, {
     port,
     admitted,

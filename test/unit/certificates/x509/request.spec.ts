@@ -8,13 +8,14 @@ import { LIES, REFUSED } from './hostile-corpus.ts';
 import { honest, honestRsa } from './hostile-requests.ts';
 import { request, spkiOf } from './request-builder.ts';
 import { repeats } from '../../../runner/selection.ts';
+import { cpuMs } from '../../../runner/cpu-time.ts';
 
-/** The best of three runs, because a busy machine can only slow it down. */
+/** Processor time, the best of three: the first run also compiles the code. */
 const fastestMs = (work: () => unknown): number => {
   const once = (): number => {
-    const start = performance.now();
+    const start = cpuMs();
     work();
-    return performance.now() - start;
+    return cpuMs() - start;
   };
   return Math.min(once(), once(), once());
 };

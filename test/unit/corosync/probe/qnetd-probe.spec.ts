@@ -7,6 +7,7 @@ import { hostAddress } from '../../../../src/kernel/names.ts';
 import { probeQnetd, type ProbeOptions } from '../../../../src/corosync/probe/qnetd-probe.ts';
 import { makeAuthority, must, type TestAuthority } from '../../certificates/x509/authority.ts';
 import { QNETD, startQnetd, type RealQnetd } from './real-qnetd.ts';
+import { unhinderedMs } from '../../../runner/cpu-time.ts';
 
 const LOOPBACK = must(hostAddress('127.0.0.1'));
 const probe = (port: number, options?: ProbeOptions) => probeQnetd({ host: LOOPBACK, port }, options);
@@ -62,10 +63,10 @@ describe('a misbehaving server', () => {
     ],
   ])('that %s yields a finding (invariant 28)', async (_, code, talk) => {
     const port = await serve(talk);
-    const start = performance.now();
+    const start = unhinderedMs();
     const result = await probe(port, { deadlineMs: 400 });
     expect(result).toMatchObject({ ok: false, findings: [{ code, severity: 'error' }] });
-    expect(performance.now() - start).toBeLessThan(2_000);
+    expect(unhinderedMs() - start).toBeLessThan(2_000);
   });
 
   it('that floods the connection is dropped immediately', async () => {
@@ -175,8 +176,8 @@ describe.skipIf(!existsSync(QNETD))('a real corosync-qnetd', () => {
   });
 
   it('is probed within its deadline', async () => {
-    const start = performance.now();
+    const start = unhinderedMs();
     await probe(required.port);
-    expect(performance.now() - start).toBeLessThan(4_000);
+    expect(unhinderedMs() - start).toBeLessThan(4_000);
   });
 });

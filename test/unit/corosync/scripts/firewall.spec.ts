@@ -107,9 +107,7 @@ describe('the firewall of a port', () => {
     await put('10.77.1.1');
     const before = await rules();
     await host.program('nft', 'echo "Error: no" >&2; exit 1');
-    expect((await put('10.77.1.2')).stderr).toContain(
-      'umpire: firewall_not_put: nft does not take the rules: Error: no',
-    );
+    expect((await put('10.77.1.2')).stderr).toContain('umpire: firewall_not_put: nft rejects the rules: Error: no');
     expect(await rules()).toBe(before);
   });
 

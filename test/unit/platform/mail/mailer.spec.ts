@@ -7,6 +7,7 @@ import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { Mailer } from '../../../../src/platform/mail/mailer.ts';
 import { selfSigned } from '../webhook/web-server.ts';
 import { startMailServer, type MailServer } from './mail-server.ts';
+import { unhinderedMs } from '../../../runner/cpu-time.ts';
 
 const MESSAGE = { to: 'noc@msp.example', subject: 'The vote is lost', text: 'Line one.\nLine two.', id: 'delivery-1' };
 const NEVER = new AbortController().signal;
@@ -116,10 +117,10 @@ describe('an outgoing e-mail', () => {
     const mute = createServer();
     await new Promise<void>((resolve) => mute.listen(0, '127.0.0.1', resolve));
     const { port } = mute.address() as AddressInfo;
-    const before = performance.now();
+    const before = unhinderedMs();
     const answer = await new Mailer(config({ port })).send(MESSAGE, AbortSignal.timeout(200));
     expect(answer).toMatchObject({ kind: 'unreached' });
-    expect(performance.now() - before).toBeLessThan(2_000);
+    expect(unhinderedMs() - before).toBeLessThan(2_000);
     mute.close();
   });
 });

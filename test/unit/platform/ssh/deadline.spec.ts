@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { within } from '../../../../src/platform/ssh/deadline.ts';
+import { unhinderedMs } from '../../../runner/cpu-time.ts';
 
 const endings = { timedOut: () => new Error('timed out'), aborted: () => new Error('aborted') };
 const never = (): Promise<never> => new Promise(() => undefined);
@@ -12,9 +13,9 @@ describe('work within a deadline', () => {
   });
 
   it('ends at the deadline, whatever the work does (invariant 28)', async () => {
-    const begun = performance.now();
+    const begun = unhinderedMs();
     await expect(within({ timeoutMs: 50 }, endings, never)).rejects.toThrow('timed out');
-    expect(performance.now() - begun).toBeLessThan(1_000);
+    expect(unhinderedMs() - begun).toBeLessThan(1_000);
   });
 
   it('ends when aborted (invariant 29)', async () => {

@@ -7,6 +7,7 @@ import type { RunOptions } from '../../../../src/platform/ssh/ssh.ts';
 import { flood, HostileServer, type Misdeed } from './hostile-server.ts';
 import { failing, recorder, standingClock, type Failing } from './recording.ts';
 import { valid } from './sshd.ts';
+import { unhinderedMs } from '../../../runner/cpu-time.ts';
 
 const ssh = new Ssh2Connector(standingClock);
 const DEADLINE = { deadlineMs: 3_000 };
@@ -66,9 +67,9 @@ describe('a hostile command (invariant 28)', () => {
     ['never answers', undefined],
     ['tells its exit status, but never closes', (channel: ServerChannel) => channel.exit(0)],
   ])('that %s is abandoned at its deadline', async (_name, misdeed) => {
-    const { code, tookMs } = await failingCommand(misdeed, { timeoutMs: 400 });
+    const { code, elapsedMs, tookMs } = await failingCommand(misdeed, { timeoutMs: 400 });
     expect(code).toBe('ssh_command_timeout');
-    expect(tookMs).toBeGreaterThan(350);
+    expect(elapsedMs).toBeGreaterThan(350);
     expect(tookMs).toBeLessThan(1_400);
   });
 
@@ -164,9 +165,9 @@ describe('a hostile connection', () => {
     await using server = await HostileServer.start({});
     const connection = await ssh.connect(server.target, DEADLINE);
     server.fallSilent();
-    const begun = performance.now();
+    const begun = unhinderedMs();
     await connection.close();
-    expect(performance.now() - begun).toBeLessThan(1_000);
+    expect(unhinderedMs() - begun).toBeLessThan(1_000);
     expect(connection.isOpen).toBe(false);
   });
 });

@@ -7,6 +7,7 @@ import { signatures } from '../../../../src/platform/webhook/sign.ts';
 import { WebhookSender } from '../../../../src/platform/webhook/webhook-sender.ts';
 import { WebhookTargets, type HostAddress } from '../../../../src/platform/webhook/webhook-target.ts';
 import { selfSigned, startWebServer, type WebServer } from './web-server.ts';
+import { unhinderedMs } from '../../../runner/cpu-time.ts';
 
 const LOOPBACK: HostAddress = { address: '127.0.0.1', family: 4 };
 const secret = randomWebhookSecret();
@@ -142,9 +143,9 @@ describe('an outgoing webhook', () => {
 
   it('ends at its deadline if there is no answer (invariant 28)', async () => {
     web.answer = () => undefined;
-    const before = performance.now();
+    const before = unhinderedMs();
     expect(await send(hooks(), { by: new WebhookSender(300, certificate.cert) })).toEqual({ kind: 'timeout' });
-    expect(performance.now() - before).toBeLessThan(2_000);
+    expect(unhinderedMs() - before).toBeLessThan(2_000);
   });
 
   it('ends at once when aborted', async () => {

@@ -4,7 +4,7 @@ import { pauseAfter } from '../../../../src/renewal/rules/back-off.ts';
 import { mayBegin } from '../../../../src/renewal/rules/begin.ts';
 import { chooseNow, Flights, rankOf } from '../../../../src/renewal/rules/choose.ts';
 import type { OnRecord } from '../../../../src/renewal/rules/reasons.ts';
-import type { OpenHours } from '../../../../src/kernel/schedule.ts';
+import type { OpenHours, Recurrence } from '../../../../src/kernel/schedule.ts';
 import { needOfTarget } from '../../../../src/renewal/rules/target.ts';
 import { DAY_MS, HOUR_MS, instant, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { readSchedule } from '../../../../src/platform/clock/cron.ts';
@@ -23,10 +23,19 @@ const die = (...what: readonly (string | number)[]): number =>
 const serialOf = (...what: readonly (string | number)[]): string =>
   `01${createHash('sha256').update(what.join(' ')).digest('hex').slice(0, 30)}`;
 
+/** The same times from a table, because each conversion between time zones is slow. */
+const tabulated = (recurrence: Recurrence): Recurrence => {
+  const times: Instant[] = [];
+  const last = plus(END, 100 * DAY_MS);
+  for (let at = recurrence.next(plus(START, -DAY_MS)); at !== null && at < last; at = recurrence.next(at))
+    times.push(at);
+  return { next: (after) => times.find((at) => at > after) ?? null };
+};
+
 const schedule = (cron: string, timeZone: string, durationMinutes: number): OpenHours => {
   const read = readSchedule({ cron, timeZone, durationMinutes });
   if (!read.ok) throw new Error(read.findings[0]?.message);
-  return { recurrence: read.value, durationMinutes };
+  return { recurrence: tabulated(read.value), durationMinutes };
 };
 /** A quarter each: no schedule, every night, Sundays, and the first of the month, which is too rare for fourteen-day certificates. */
 const SCHEDULES = [

@@ -1,4 +1,8 @@
-import { AvailabilityTally, type Availability, type AvailabilityQuestion } from '../../../../src/votes/rules/availability.ts';
+import {
+  AvailabilityTally,
+  type Availability,
+  type AvailabilityQuestion,
+} from '../../../../src/votes/rules/availability.ts';
 import { Stretches, type PresenceChange, type Stretch } from '../../../../src/votes/rules/stretches.ts';
 import type { Instant } from '../../../../src/kernel/time.ts';
 

@@ -85,7 +85,7 @@ describe('invariant 15, over every state that a job of up to 4 steps in up to 3 
     );
   });
 
-  it('a job that has not ended always has a way on, and from everywhere a way to done, undone or cancelled', () => {
+  it('a job that has not ended can always continue, and from everywhere a way to done, undone or cancelled', () => {
     expect(nodes.filter(({ progress, next }) => !isEnd(progress) && next.length === 0)).toEqual([]);
     for (const { graph } of GRAPHS) {
       const good = new Set(graph.filter(({ progress }) => LAST.includes(progress.state)).map(({ key }) => key));

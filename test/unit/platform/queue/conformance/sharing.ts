@@ -79,7 +79,7 @@ export const sharing = (it: QueueTest<SharedStore>): void => {
     await eventually('it runs', () => signals.length === 1);
     await given.store.lose();
     await eventually('it was told', () => signals[0]?.aborted === true);
-    expect((signals[0]?.reason as Finding).code).toBe('lock_lost');
+    expect((signals[0]?.reason as Finding | undefined)?.code).toBe('lock_lost');
     await eventually('it has begun again', () => signals.length === 2);
   });
 };

@@ -31,7 +31,7 @@ const waitsFor = (move: PhaseMove): string[] =>
   move.kind === 'wait' ? move.waitsFor.map(({ code, subject }) => `${code} ${subject}`) : expect.fail(move.kind);
 
 describe('a rollover, when every member of a phase has had its turn', () => {
-  it('goes through its phases in the one order in which whoever connects is taken (invariant 18)', () => {
+  it('goes through its phases in the only order in which every client can connect (invariant 18)', () => {
     expect(ROLLOVER_PHASES).toEqual(['trust', 'clients', 'server', 'distrust']);
     const next = (phase: RolloverPhase) => at({ phase, overSince: NOW });
     expect(next('trust')).toEqual({ kind: 'next', phase: 'clients' });
