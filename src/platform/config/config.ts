@@ -81,7 +81,7 @@ const url = (schemes: readonly string[]) =>
 const cidrs = z
   .string()
   .transform((text) => text.split(',').map((range) => range.trim()))
-  .refine((ranges) => ranges.every(isCidr), 'must be comma-separated ranges, such as 10.20.0.0/16,fd00::/8');
+  .refine((ranges) => ranges.every(isCidr), 'must be ranges separated by commas, such as 10.20.0.0/16,fd00::/8');
 /** By default corosync's totem uses UDP ports 5404 and 5405, and the shared qnetd uses 5403. */
 const MIN_PORT = 1024;
 const MAX_PORT = 65_535;
