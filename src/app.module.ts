@@ -20,7 +20,7 @@ import { JobsModule } from './changes/jobs.module.ts';
 import { NotificationsModule } from './alerts/delivery/notifications.module.ts';
 import { MaintenanceModule } from './inventory/maintenance/maintenance.module.ts';
 import { logModule } from './platform/log/log.module.ts';
-import { PlatformModule, type Surroundings } from './platform/platform.module.ts';
+import { PlatformModule, type PlatformDependencies } from './platform/platform.module.ts';
 import { QueueModule } from './platform/queue/queue.module.ts';
 import { ReportsModule } from './reports/reports.module.ts';
 import { RenewalModule } from './renewal/renewal.module.ts';
@@ -53,7 +53,7 @@ const SHUTDOWN_MS = 22_000;
 /** The whole service. */
 @Module({})
 export class AppModule {
-  static for(surroundings: Surroundings, log: DestinationStream): DynamicModule {
+  static for(surroundings: PlatformDependencies, log: DestinationStream): DynamicModule {
     const { config, clock } = surroundings;
     return {
       module: AppModule,

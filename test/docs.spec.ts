@@ -133,6 +133,12 @@ describe('the documents', () => {
     expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
   });
 
+  it('the map of src names only files that exist', () => {
+    const named = all(textOf('src/README.md'), /([\w-][\w./-]*\.(?:ts|sh))\b/g);
+    expect(named.length).toBeGreaterThan(20);
+    expect(named.filter((name) => !SOURCES.some((path) => path.endsWith(`/${name}`)))).toEqual([]);
+  });
+
   it('the configuration table has every variable that is read, and no other', () => {
     const read = all(textOf('src/platform/config/config.ts'), /^ {2}([A-Z_]+): (?:z|url)\b/gm);
     const table = all(textOf('docs/configuration.md'), /^\| `([A-Z_]+)` \|/gm);

@@ -66,7 +66,7 @@ export class OidcTokens {
       scopes,
       person: { issuer, subject },
       scope: customerId === null ? EVERYTHING : onlyCustomer(customerId),
-      stands: async () => expiresAt > this.clock.now() && !(await this.isRefused(id)),
+      isStillValid: async () => expiresAt > this.clock.now() && !(await this.isRefused(id)),
     };
   }
 

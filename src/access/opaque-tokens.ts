@@ -38,10 +38,10 @@ export class OpaqueTokens {
     const { id, lineage, scopes, customerId, origin } = token;
     const bearer = { id: origin === 'boot' ? FIRST_ADMIN_TOKEN : id, lineage };
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
-    return { id, bearer, scopes, scope, person: null, stands: () => this.stands(id, shown) };
+    return { id, bearer, scopes, scope, person: null, isStillValid: () => this.isStillValid(id, shown) };
   }
 
-  private async stands(id: string, shown: string): Promise<boolean> {
+  private async isStillValid(id: string, shown: string): Promise<boolean> {
     const token = await this.tokens.find(this.database.read, EVERYTHING, id);
     const now = this.clock.now();
     return token !== null && isShown(token, shown, now) && !hasExpired(token, now);

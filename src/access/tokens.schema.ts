@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Instant, iso } from '../kernel/time.ts';
+import { iso, isoOrNull } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { label, time, uuid } from '../platform/http/schemas.ts';
@@ -54,8 +54,6 @@ export const issuedTokenSchema = tokenSchema.extend({
   token: z.string().describe('Send it as `Authorization: Bearer …`. It is shown only this once.'),
 });
 export const tokenPageSchema = pageOf(tokenSchema);
-
-const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
 
 /** Leaves out the hashes. */
 export const presentToken = ({ secretHash: _, oldSecretHash: __, lineage: ___, ...token }: Token) => ({

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { IsNull } from 'typeorm';
 import type { AlertRuleName } from './rules/rule.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { lockedWhereShared } from '../platform/database/rows.ts';
+import { lockIfShared } from '../platform/database/rows.ts';
 import { AlertRuleRow } from './alert.entity.ts';
 
 export const ownerKey = (customerId: string | null): string => customerId ?? 'everybody';
@@ -18,7 +18,7 @@ export class AlertRulesStore {
   /** Locks the row, so that a concurrent change waits and then sees the new version. */
   findToChange(tx: Transaction, rule: AlertRuleName, customerId: string | null): Promise<AlertRuleRow | null> {
     const where = { rule, whose: ownerKey(customerId) };
-    return tx.manager.findOne(AlertRuleRow, { where, ...lockedWhereShared(tx) });
+    return tx.manager.findOne(AlertRuleRow, { where, ...lockIfShared(tx) });
   }
 
   async put(tx: Transaction, row: AlertRuleRow): Promise<void> {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES } from './rules/rule.ts';
-import { iso, type Instant } from '../kernel/time.ts';
+import { iso, isoOrNull } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
 import type { Alert } from './alert.entity.ts';
@@ -61,8 +61,6 @@ export const alertSchema = z.object({
   version: z.int(),
 });
 export const alertPageSchema = pageOf(alertSchema);
-
-const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
 
 export const presentAlert = (alert: Alert) => ({
   ...alert,

@@ -86,7 +86,7 @@ export class AuditTreeStore {
   }
 
   /** The part is intact. @param seen the recorded damage before the check. Newer damage that another process found is kept. */
-  async noteWell(tx: Transaction, next: number, at: Instant, seen: string | null): Promise<void> {
+  async markIntact(tx: Transaction, next: number, at: Instant, seen: string | null): Promise<void> {
     await changeRows(tx, NOTE_WELL, [next, at, seen ?? '']);
   }
 
@@ -95,13 +95,13 @@ export class AuditTreeStore {
   }
 
   /** Checks the stored hashes that were completed by the last leaf before `end`. @throws a problem: `audit_log_damaged` */
-  async hold(session: Session, end: number, tier = 0): Promise<void> {
+  async verify(session: Session, end: number, tier = 0): Promise<void> {
     if (end === 0 || end % TILE_WIDTH !== 0) return;
     const index = end / TILE_WIDTH - 1;
     const made = headOver(await this.tile(session, tier, index * TILE_WIDTH));
     const kept = await this.heads(session)({ level: (tier + 1) * LEVELS, index });
     if (base64(made) !== base64(kept)) throw damaged(`hash ${index} of tier ${tier + 1} does not match its events`);
-    await this.hold(session, end / TILE_WIDTH, tier + 1);
+    await this.verify(session, end / TILE_WIDTH, tier + 1);
   }
 
   /** The root hash of a range of leaves. @throws a problem: `audit_log_damaged` */

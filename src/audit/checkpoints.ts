@@ -55,11 +55,11 @@ export class AuditCheckpoints {
     if (damage !== null) throw foundDamaged(damage);
     // A log must not sign a checkpoint that is inconsistent with one that it signed before (C2SP tlog-checkpoint).
     const kept = await this.checkpoints.newest(this.database.read);
-    if (kept) await this.hold(kept);
+    if (kept) await this.verify(kept);
     // Somebody who rewrites the log can also delete its stored checkpoints, but not the following two.
     const filed = await this.files.newest();
-    if (filed) await this.hold(filed, `${filed.name} in UMPIRE_AUDIT_CHECKPOINT_DIR`);
-    if (this.last) await this.hold(this.last, 'the newest checkpoint that this process has signed');
+    if (filed) await this.verify(filed, `${filed.name} in UMPIRE_AUDIT_CHECKPOINT_DIR`);
+    if (this.last) await this.verify(this.last, 'the newest checkpoint that this process has signed');
     const head = await this.signed(size);
     if (size > (this.last?.size ?? 0)) this.last = head;
     return head;
@@ -70,7 +70,7 @@ export class AuditCheckpoints {
    * @param name what to call the checkpoint in an error
    * @throws a problem: `audit_log_damaged`
    */
-  async hold(known: Pick<AuditCheckpointRow, 'size' | 'rootHash' | 'text'>, name = 'its checkpoint'): Promise<void> {
+  async verify(known: Pick<AuditCheckpointRow, 'size' | 'rootHash' | 'text'>, name = 'its checkpoint'): Promise<void> {
     const size = await this.tree.size(this.database.read);
     if (size < known.size) throw damaged(`it has ${size} events, but ${name} covers ${known.size}`);
     const { rootHash, text } = await this.signed(known.size);

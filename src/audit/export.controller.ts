@@ -75,7 +75,7 @@ export class ExportController {
 /** Passes on the chunks while the caller's token is valid; then closes the connection. */
 const whileAuthorized = async function* (caller: Caller, chunks: AsyncGenerator<string>, response: Response) {
   for await (const chunk of chunks) {
-    if (!(await caller.stands())) return void response.destroy();
+    if (!(await caller.isStillValid())) return void response.destroy();
     if (chunk !== '') yield chunk;
   }
 };

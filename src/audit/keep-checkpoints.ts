@@ -57,7 +57,7 @@ export class KeepCheckpoints implements OnApplicationBootstrap, BeforeApplicatio
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  onKept(listener: CheckpointListener): void {
+  onStored(listener: CheckpointListener): void {
     this.listeners.push(listener);
   }
 
@@ -113,7 +113,7 @@ export class KeepCheckpoints implements OnApplicationBootstrap, BeforeApplicatio
   private async writeFiles(): Promise<void> {
     if (!this.files.isConfigured) return;
     for (const kept of await this.store.unfiled(this.database.read, FILES_PER_RUN)) {
-      await this.checkpoints.hold(kept);
+      await this.checkpoints.verify(kept);
       await this.files.write(kept);
       await this.database.write((tx) => this.store.markFiled(tx, kept.id, this.clock.now()));
     }

@@ -49,7 +49,7 @@ export class RecheckLog {
       throw thrown;
     }
     const next = piece.to < size ? piece.to : 0;
-    await this.database.write((tx) => this.tree.noteWell(tx, next, now, damage));
+    await this.database.write((tx) => this.tree.markIntact(tx, next, now, damage));
   }
 
   private async recheck({ from, to }: LeafRange): Promise<void> {
@@ -59,10 +59,10 @@ export class RecheckLog {
       if (!event || Number(event.seq) !== seq || !isAsWritten(event)) throw damaged(`event ${seq} was changed`);
     }
     await turn();
-    await this.tree.hold(this.database.read, to);
+    await this.tree.verify(this.database.read, to);
     for (const checkpoint of await this.kept.between(this.database.read, from + 1, to)) {
       await turn();
-      await this.checkpoints.hold(checkpoint);
+      await this.checkpoints.verify(checkpoint);
     }
   }
 }

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { readCertificate } from './rules/certificate-reading.ts';
-import { usualProfile } from './rules/profile.ts';
+import { defaultProfile } from './rules/profile.ts';
 import { caNickname } from '../corosync/qnetd/nss.ts';
 import type { Result } from '../kernel/finding.ts';
 import { HOUR_MS, iso, type Clock } from '../kernel/time.ts';
@@ -46,7 +46,7 @@ export const caPem = ({ pem, sha256, generation }: CertificateAuthority): CaPem 
   nickname: caNickname(generation),
 });
 
-const CA_PROFILE = usualProfile('ca');
+const CA_PROFILE = defaultProfile('ca');
 
 /** The CAs of the qnetd instances. */
 @Injectable()

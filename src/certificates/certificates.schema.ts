@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { withIsoTimes } from '../inventory/iso-times.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
 import { ORIGINS } from './rules/origin.ts';
 import { iso } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';

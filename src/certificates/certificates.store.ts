@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThan, LessThanOrEqual, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
-import { type Filter, pageInScope } from '../inventory/filters.store.ts';
+import { type Filter, pageInScope } from '../platform/database/filters.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { insertRows, lockedWhereShared } from '../platform/database/rows.ts';
+import { insertRows, lockIfShared } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Certificate, CertificateAuthority, type CertificateState } from './certificate.entity.ts';
@@ -167,7 +167,7 @@ export class CertificatesStore {
 
   /** Locks the CA until the transaction ends, so that only one revocation list is made at a time. */
   async lockAuthority(tx: Transaction, id: string): Promise<void> {
-    await tx.manager.findOne(CertificateAuthority, { select: { id: true }, where: { id }, ...lockedWhereShared(tx) });
+    await tx.manager.findOne(CertificateAuthority, { select: { id: true }, where: { id }, ...lockIfShared(tx) });
   }
 
   /** The generation that issues certificates for an instance now. */

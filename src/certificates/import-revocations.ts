@@ -7,7 +7,7 @@ import {
   type RevokedReading,
 } from './rules/revocation-list-reading.ts';
 import { reasonOf } from './rules/revocation.ts';
-import type { StandingList } from './rules/standing-list.ts';
+import type { InstalledList } from './rules/installed-list.ts';
 import { error } from '../kernel/finding.ts';
 import type { Clock } from '../kernel/time.ts';
 import { HostRefusal } from '../inventory/hosts/host-session.ts';
@@ -53,7 +53,7 @@ export class ImportRevocations {
    * Records all revocations on the list that the database does not have, and the number of the list, so that the next one is higher.
    * @throws HostRefusal if this CA did not sign the list
    */
-  async run(list: StandingList, origin: ListOrigin): Promise<void> {
+  async run(list: InstalledList, origin: ListOrigin): Promise<void> {
     const { caId } = origin;
     const known = await this.lists.listOf(this.database.read, caId);
     if (list.number <= (known?.number ?? 0)) return;
@@ -68,7 +68,7 @@ export class ImportRevocations {
     });
   }
 
-  private async prove({ number, database }: StandingList, authority: CertificateAuthority): Promise<ProvenList> {
+  private async prove({ number, database }: InstalledList, authority: CertificateAuthority): Promise<ProvenList> {
     const issuer = await this.authorities.issuerOf(authority);
     for (const der of revocationListsIn(Buffer.from(database ?? '', 'base64'))) {
       const read = readRevocationList(der, authority.subject);

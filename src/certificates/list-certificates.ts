@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
-import { definedOnly } from '../inventory/filters.store.ts';
+import { definedOnly } from '../platform/database/filters.ts';
 import { parseInstant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { mergedPage, type Page, type PageRequest } from '../platform/database/page.ts';

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThan, type EntityTarget } from 'typeorm';
 import { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { Cluster, Node } from '../inventory/clusters/cluster.entity.ts';
-import { type Filter, pageInScope } from '../inventory/filters.store.ts';
+import { type Filter, pageInScope } from '../platform/database/filters.ts';
 import type { CertificateOrigin } from './rules/origin.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';

@@ -118,7 +118,7 @@ export class JobsController {
       'Cache-Control': 'no-cache, no-transform',
       'X-Accel-Buffering': 'no',
     });
-    const mayRead = () => caller.stands();
+    const mayRead = () => caller.isStillValid();
     for await (const text of this.stream.of(id, sequenceOf(lastEventId), gone.signal, mayRead)) response.write(text);
     response.end();
   }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Plan } from './rules/jobs/plan.ts';
 import { isAllowed } from './rules/jobs/plan.ts';
-import { iso, type Instant } from '../kernel/time.ts';
+import { iso, isoOrNull } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
@@ -136,8 +136,6 @@ export const transcriptSchema = pageOf(
     durationMs: z.int(),
   }),
 );
-
-const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
 
 export const presentPlan = (plan: Plan) => ({
   findings: plan.findings,

@@ -48,9 +48,9 @@ export class SweepJobs implements OnModuleInit, OnApplicationBootstrap, BeforeAp
   ) {}
 
   onModuleInit(): void {
-    this.ends.listen((job) => void this.afterJob(job).catch((thrown: unknown) => this.repeat.complain(thrown)));
+    this.ends.listen((job) => void this.afterJob(job).catch((thrown: unknown) => this.repeat.logFailure(thrown)));
     // Jobs that were queued during a freeze continue by themselves.
-    this.freezes.listen(() => void this.wakeJobs().catch((thrown: unknown) => this.repeat.complain(thrown)));
+    this.freezes.listen(() => void this.wakeJobs().catch((thrown: unknown) => this.repeat.logFailure(thrown)));
   }
 
   async onApplicationBootstrap(): Promise<void> {
@@ -74,7 +74,7 @@ export class SweepJobs implements OnModuleInit, OnApplicationBootstrap, BeforeAp
   /** In parallel: a host that drops packets takes ten seconds to show no key, and must not delay the rest. */
   private async sweepAll(): Promise<void> {
     const parts = [this.wakeJobs(), this.votes.schedule(), this.hostKeys.run(), this.history.run()];
-    await Promise.all(parts.map((part) => part.catch((thrown: unknown) => this.repeat.complain(thrown))));
+    await Promise.all(parts.map((part) => part.catch((thrown: unknown) => this.repeat.logFailure(thrown))));
   }
 
   /** Stops at the first failed wake: the queue is down for all jobs, and each further attempt would run into the same timeout. */

@@ -8,7 +8,7 @@ import { Answers } from '../platform/http/answers.ts';
 import type { Authenticated } from '../platform/http/caller.ts';
 import { Refusal } from '../kernel/refusal.ts';
 import { cameFrom } from '../platform/http/remote-address.ts';
-import { OpenToAll, problemAnswer, TellsMoreTo } from '../platform/http/requires.ts';
+import { OpenToAll, problemAnswer, OptionalToken } from '../platform/http/requires.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
 import { AllowedRanges } from '../platform/webhook/addresses.ts';
 import { Readiness } from './readiness.ts';
@@ -48,7 +48,7 @@ export class HealthController {
   }
 
   @Get('metrics')
-  @TellsMoreTo('read')
+  @OptionalToken('read')
   @ApiProduces('text/plain')
   @Answers(
     200,

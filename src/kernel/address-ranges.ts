@@ -32,9 +32,10 @@ export const without = (ranges: AddressRanges, taken: AddressRanges): AddressRan
   return left;
 };
 
-export const common = (one: AddressRanges, other: AddressRanges): AddressRanges => without(one, without(one, other));
+export const intersection = (one: AddressRanges, other: AddressRanges): AddressRanges =>
+  without(one, without(one, other));
 
-export const holds = (ranges: AddressRanges, address: bigint): boolean =>
+export const contains = (ranges: AddressRanges, address: bigint): boolean =>
   ranges.some(([first, last]) => first <= address && address <= last);
 
 /** The individual addresses; null if there are more than `most`. */

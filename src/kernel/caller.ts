@@ -18,11 +18,11 @@ export interface Caller {
    */
   readonly newResourceId: string | null;
   /** Whether the token is still valid. Long responses must check this. */
-  stands(): Promise<boolean>;
+  isStillValid(): Promise<boolean>;
 }
 
 /** The owner of the token in a request. */
-export interface Identity extends Pick<Caller, 'bearer' | 'scopes' | 'scope' | 'stands'> {
+export interface Identity extends Pick<Caller, 'bearer' | 'scopes' | 'scope' | 'isStillValid'> {
   readonly id: string;
   /** The user of an OIDC token. */
   readonly person: Person | null;
@@ -36,7 +36,7 @@ export interface Identity extends Pick<Caller, 'bearer' | 'scopes' | 'scope' | '
 export const theServiceAsCaller = (newResourceId: string, onBehalfOf: Actor | null = null): Caller => ({
   tokenId: '',
   bearer: { id: '', lineage: [] },
-  stands: () => Promise.resolve(true),
+  isStillValid: () => Promise.resolve(true),
   scopes: ['admin'],
   scope: EVERYTHING,
   actor: onBehalfOf ?? THE_SERVICE,

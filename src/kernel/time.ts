@@ -75,3 +75,5 @@ export const monthOf = (text: string): Period | null => {
 
 /** `2026-11`: the month of a moment in UTC. */
 export const monthName = (at: Instant): string => iso(at).slice(0, 7);
+
+export const isoOrNull = (at: Instant | null): string | null => (at === null ? null : iso(at));

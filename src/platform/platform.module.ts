@@ -12,7 +12,7 @@ import { WebhookSender } from './webhook/webhook-sender.ts';
 import { WebhookTargets } from './webhook/webhook-target.ts';
 
 /** External dependencies, which are opened before the application. */
-export interface Surroundings {
+export interface PlatformDependencies {
   readonly config: Config;
   readonly clock: Clock;
   readonly database: Database;
@@ -24,7 +24,7 @@ export interface Surroundings {
 @Global()
 @Module({})
 export class PlatformModule {
-  static for({ config, clock, database, keyring, ssh }: Surroundings): DynamicModule {
+  static for({ config, clock, database, keyring, ssh }: PlatformDependencies): DynamicModule {
     return {
       module: PlatformModule,
       providers: [

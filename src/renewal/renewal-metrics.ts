@@ -18,7 +18,7 @@ export class RenewalMetrics implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.metrics.addOfFleet((scope) => this.read(scope));
+    this.metrics.addFleetSource((scope) => this.read(scope));
   }
 
   /** If the database does not answer, only these figures are missing. */

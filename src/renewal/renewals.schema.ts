@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { withIsoTimes } from '../inventory/iso-times.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
 import { RENEWAL_REASONS } from './rules/reasons.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';

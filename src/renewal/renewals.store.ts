@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThanOrEqual, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
 import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
-import { type Filter, pageInScope } from '../inventory/filters.store.ts';
+import { type Filter, pageInScope } from '../platform/database/filters.ts';
 import type { Subject } from '../inventory/maintenance/find-subject.ts';
 import { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import type { RenewedKind } from './rules/policy.ts';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { IsNull } from 'typeorm';
-import { type Filter, pageInScope } from '../inventory/filters.store.ts';
+import { type Filter, pageInScope } from '../platform/database/filters.ts';
 import type { WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { FRAMEWORKS, REPORT_FORMATS, REPORT_KINDS, REPORT_LANGUAGES } from './rules/report-kind.ts';
-import { iso, type Instant } from '../kernel/time.ts';
+import { iso, isoOrNull } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { FinishedReport, Report } from './report.entity.ts';
@@ -77,8 +77,6 @@ export const signatureSchema = z.object({
   signature: z.string().describe('Signature of the file in base64.'),
   checkpoint: checkpoint.nullable().describe('The state of the audit log on which the report is based.'),
 });
-
-const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
 
 export const presentReport = ({ byteCount, ...report }: Report) => ({
   ...report,

@@ -5,7 +5,7 @@ import { instant, type Instant, type Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../platform/database/each-row.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { lockedWhereShared } from '../platform/database/rows.ts';
+import { lockIfShared } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { NodeSource, Source } from './source.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
@@ -124,7 +124,7 @@ export class VotesStore {
    */
   async statesForChange(tx: Transaction, clusterIds: readonly string[]): Promise<Map<string, VoteStateRow>> {
     const where = { clusterId: In([...clusterIds].toSorted()) };
-    const rows = await tx.manager.find(VoteStateRow, { where, order: { clusterId: 'ASC' }, ...lockedWhereShared(tx) });
+    const rows = await tx.manager.find(VoteStateRow, { where, order: { clusterId: 'ASC' }, ...lockIfShared(tx) });
     return new Map(rows.map((row) => [row.clusterId, row]));
   }
 

@@ -300,7 +300,7 @@ export const HOUSE_RULES: readonly HouseRule[] = [
   },
   {
     says: 'no rule of the linter or the compiler is switched off',
-    breaches: (file) => places(file, /eslint-disable|@ts-(ignore|expect-error|nocheck)/),
+    breaches: (file) => places(file, /(es|ox)lint-disable|@ts-(ignore|expect-error|nocheck)/),
     wouldBreak: [
       { path: 'src/a.ts', text: `// eslint-disable-next-line` },
       { path: 'src/a.ts', text: `// @ts-ignore` },

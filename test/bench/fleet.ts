@@ -156,8 +156,10 @@ interface Runs {
 }
 
 const { Metrics } = await built<{ Metrics: unknown }>('platform/metrics/metrics.js');
-const { SummariseFleet } = await built<{ SummariseFleet: unknown }>('fleet/summarise-fleet.js');
-const { ReportAvailability } = await built<{ ReportAvailability: unknown }>('availability/report-availability.js');
+const { SummariseFleet } = await built<{ SummariseFleet: unknown }>('reports/fleet/summarise-fleet.js');
+const { ReportAvailability } = await built<{ ReportAvailability: unknown }>(
+  'votes/availability/report-availability.js',
+);
 const { readConfig } = await built<{ readConfig: (env: object) => { config: object } }>('platform/config/config.js');
 
 const data = mkdtempSync(join(tmpdir(), 'umpire-bench-fleet-'));

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { createPrivateKey, sign } from 'node:crypto';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import { usualProfile } from '../../src/certificates/rules/profile.ts';
+import { defaultProfile } from '../../src/certificates/rules/profile.ts';
 import { clientCommonName } from '../../src/certificates/rules/subject.ts';
 import { validityAt } from '../../src/certificates/rules/validity.ts';
 import type { CertificateOrder } from '../../src/certificates/rules/order.ts';
@@ -70,14 +70,14 @@ const signBare = (pair: KeyPair, times: number): void => {
 
 const issuerOf = async (pair: KeyPair): Promise<Issuer> => {
   const signer = must(localSigner(pair.privateKeyPem));
-  const profile = usualProfile('ca');
+  const profile = defaultProfile('ca');
   const at = { now: NOW, serial: randomSerialNumber() };
   const order = must(orderCa({ instanceId: randomUUIDv7(), generation: 1 }, profile, signer, at));
   return must(openIssuer(must(await createCa(order, profile, signer)).der, signer));
 };
 
 const issueMany = async (issuer: Issuer, nodeKey: KeyPair, times: number): Promise<void> => {
-  const profile = usualProfile('client');
+  const profile = defaultProfile('client');
   const commonName = clientCommonName(must(clusterName('lab1')));
   const issueOne = async (): Promise<void> => {
     const validity = must(validityAt(profile, NOW, issuer.validity));

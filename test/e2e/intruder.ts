@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { initMessage } from '../fixtures/tools/plain-client.ts';
 import type { LabHost } from '../lab/host.ts';
-import type { Door } from './door.ts';
+import type { Door } from './qnetd-verdicts.ts';
 import type { Authority } from './leaked-authority.ts';
 
 /** A node disconnects if it does not trust qnetd's certificate. The intruder accepts any (`-o`), so that qnetd decides. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
-import { Door, JUDGED } from './door.ts';
+import { Door, JUDGED } from './qnetd-verdicts.ts';
 import type { Inventory } from './inventory.ts';
 import { Intruder, type Forgery } from './intruder.ts';
 import { leakedAuthority } from './leaked-authority.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { treeDiff } from '../lab/tree.ts';
 import type { JobView } from './client.ts';
-import { Door, JUDGED } from './door.ts';
+import { Door, JUDGED } from './qnetd-verdicts.ts';
 import { Intruder } from './intruder.ts';
 import { clientsOf, movable, OWN, SHARED } from './two-qnetds.ts';
 import { configsAt, describeWorld, differencesSince, stepsOf, treesAt, watched } from './world.ts';

@@ -3,7 +3,7 @@ import { beforeAll, expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { campaignOnce } from './campaign.ts';
 import type { Client } from './client.ts';
-import { spoken, voteGaps } from './vote-gaps.ts';
+import { formatGaps, voteGaps } from './vote-gaps.ts';
 import { describeWorld, stepsOf, watched } from './world.ts';
 
 const NAMES = Array.from({ length: 10 }, (_, index) => `g${index + 1}`);
@@ -233,7 +233,7 @@ describeWorld('A rollover of the CA', {}, (world) => {
       expect(gaps[index]?.gapsMs.length, name).toBeLessThanOrEqual(2);
     }
     process.stdout.write(
-      `rollover: ${result.tries} connections tried, none refused; without the device's vote: ${gaps.map(spoken).join('; ')}\n`,
+      `rollover: ${result.tries} connections tried, none refused; without the device's vote: ${gaps.map(formatGaps).join('; ')}\n`,
     );
     await expectRolled(4);
     await watched(world(), NAMES, expectAllReturn);

@@ -8,7 +8,7 @@ import { DEGRADED_DEVICES } from './degraded-worlds.ts';
 import { Inventory } from './inventory.ts';
 import { differences, refused, treesOf, type Answered } from './refusal.ts';
 import { Service } from './service.ts';
-import { quantile, spoken, voteGaps } from './vote-gaps.ts';
+import { quantile, formatGaps, voteGaps } from './vote-gaps.ts';
 import { codesOf, describeWorld, differencesSince, stepsOf, treesAt, watched, type World } from './world.ts';
 
 interface CertificateView {
@@ -120,7 +120,7 @@ describeWorld('Rotation', {}, (world) => {
       const { result: job, record } = await watched(world(), NAMES, () => rotate(client, id, { proof: 'restart' }));
       expect(job.state, stepsOf(job)).toBe('done');
       const gaps = voteGaps(record, nodesOf(name));
-      process.stdout.write(`rotation of ${name}, without the device's vote: ${spoken(gaps)}\n`);
+      process.stdout.write(`rotation of ${name}, without the device's vote: ${formatGaps(gaps)}\n`);
       expect(gaps.overlapping).toBe(false);
       // A quarter of a second on a quiet machine (npm run bench -- rotate); this one runs other suites beside it.
       expect(quantile(gaps.perNodeMs, 0.5)).toBeLessThan(1_500);
@@ -240,7 +240,7 @@ describeWorld('Rotation', {}, (world) => {
     expect(job.state, stepsOf(job)).toBe('done');
     for (const name of ['duo', 'quad']) {
       process.stdout.write(
-        `server certificate, ${name} without the device's vote: ${spoken(voteGaps(record, nodesOf(name)))}\n`,
+        `server certificate, ${name} without the device's vote: ${formatGaps(voteGaps(record, nodesOf(name)))}\n`,
       );
       // The job has seen the votes itself; the state follows with the nodes' next readings.
       const isOk = async () => (await client.vote(ids[name] ?? '')).state === 'ok';

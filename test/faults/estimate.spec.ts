@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { spoken, timeLeft } from './estimate.ts';
+import { formatDuration, timeLeft } from './estimate.ts';
 
 describe('The estimate', () => {
   it('counts each fault with its own time, and an unknown one with the mean', () => {
@@ -17,6 +17,6 @@ describe('The estimate', () => {
     [180_000, '3 min'],
     [3_900_000, '1 h 5 min'],
   ])('%i ms is printed as %s', (ms, says) => {
-    expect(spoken(ms)).toBe(says);
+    expect(formatDuration(ms)).toBe(says);
   });
 });

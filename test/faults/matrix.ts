@@ -6,7 +6,7 @@ import { makeBase, makeSpareBase } from './base.ts';
 import { FAULTS } from './catalogue/catalogue.ts';
 import { cellsOf, idOf, type Cell, type KindPlan } from './cell.ts';
 import { runCells } from './crew.ts';
-import { spoken, timeLeft } from './estimate.ts';
+import { formatDuration, timeLeft } from './estimate.ts';
 import { ARBITER, shapeNamed } from './kinds.ts';
 import { Lane } from './lane.ts';
 import { plansOf } from './plans.ts';
@@ -71,7 +71,7 @@ const runSome = async (options: MatrixOptions, lab: Lab, lanes: readonly Lane[],
   const left = cells.map(({ fault }) => fault);
   const seen = readResults(results).map(({ cell, ms }) => ({ fault: cell.fault, ms }));
   let failed = 0;
-  say(`${cells.length} cells on ${lanes.length} lanes, about ${spoken(timeLeft(left, seen, lanes.length))}`);
+  say(`${cells.length} cells on ${lanes.length} lanes, about ${formatDuration(timeLeft(left, seen, lanes.length))}`);
   await runCells(lab, lanes, cells, {
     stop,
     told: (result) => {
@@ -80,7 +80,7 @@ const runSome = async (options: MatrixOptions, lab: Lab, lanes: readonly Lane[],
       seen.push({ fault: result.cell.fault, ms: result.ms });
       if (result.outcome === 'FAILED') failed += 1;
       const why = [result.finding ?? '', ...result.troubles].filter(Boolean).join('; ');
-      const rest = `${left.length} left, about ${spoken(timeLeft(left, seen, lanes.length))}`;
+      const rest = `${left.length} left, about ${formatDuration(timeLeft(left, seen, lanes.length))}`;
       say(
         `${result.outcome.padEnd(6)} ${(result.ms / 1000).toFixed(1).padStart(5)} s  ${result.id}  ${why}  [${rest}]`,
       );

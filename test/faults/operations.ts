@@ -4,7 +4,7 @@ import { FAULTS, NO_FAULT } from './catalogue/catalogue.ts';
 import { cellsOf, type Cell, type KindPlan } from './cell.ts';
 import { chanceOf, oneOf, type Chance } from './chance.ts';
 import { runCells } from './crew.ts';
-import { spoken } from './estimate.ts';
+import { formatDuration } from './estimate.ts';
 import { KINDS, shapeNamed } from './kinds.ts';
 import { Lane } from './lane.ts';
 import { plansOf } from './plans.ts';
@@ -46,11 +46,12 @@ export const runOperations = async (options: OperationsOptions): Promise<boolean
         tally.losses += result.losses;
         if (result.outcome === 'FAILED') say(`FAILED ${result.id}  ${result.troubles.join('; ')}`);
         const ran = tally.done + tally.undone + tally.frozen + tally.FAILED;
-        if (ran % 10 === 0) say(`${ran} operations in ${spoken(performance.now() - begun)}: ${JSON.stringify(tally)}`);
+        if (ran % 10 === 0)
+          say(`${ran} operations in ${formatDuration(performance.now() - begun)}: ${JSON.stringify(tally)}`);
       },
     });
     const ran = tally.done + tally.undone + tally.frozen + tally.FAILED;
-    say(`${ran} of ${count} operations in ${spoken(performance.now() - begun)}: ${JSON.stringify(tally)}`);
+    say(`${ran} of ${count} operations in ${formatDuration(performance.now() - begun)}: ${JSON.stringify(tally)}`);
     return tally.FAILED === 0;
   } finally {
     for (const lane of lanes) await lane.close();

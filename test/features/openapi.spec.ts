@@ -9,10 +9,13 @@ import { startApp, type TestApp } from './app.ts';
 interface Operation {
   readonly route: string;
   readonly method: string;
-  readonly responses: Record<string, { description: string; content?: Record<string, { schema: object }> }>;
+  readonly responses: Record<
+    string,
+    { description: string; content?: Record<string, { schema: { properties?: object } }> }
+  >;
   readonly parameters: { name: string; in: string; required?: boolean; schema?: object }[];
   readonly security: object[] | undefined;
-  readonly requestBody: { content: Record<string, { schema: object }> } | undefined;
+  readonly requestBody: { content: Record<string, { schema: { oneOf?: object[] } }> } | undefined;
 }
 
 /** These do not return JSON, but Prometheus metrics, an event stream or files. */

@@ -140,5 +140,5 @@ const requesterOf = ({ id, askedBy: { actor, bearer, scopes, customerId } }: App
   actor,
   newResourceId: id,
   scope: customerId === null ? EVERYTHING : onlyCustomer(customerId),
-  stands: () => Promise.resolve(true),
+  isStillValid: () => Promise.resolve(true),
 });

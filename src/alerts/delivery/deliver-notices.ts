@@ -118,7 +118,7 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
     const attempt = this.attempts
       .run(delivery, this.cutOff.signal)
       .then((hasAnswered) => void (hasAnswered ? this.answering.add(targetId) : this.answering.delete(targetId)))
-      .catch((thrown: unknown) => this.loop.complain(thrown))
+      .catch((thrown: unknown) => this.loop.logFailure(thrown))
       .finally(() => {
         this.underWay.delete(attempt);
         this.wake();

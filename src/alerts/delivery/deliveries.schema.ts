@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { NOTICE_EVENTS } from './rules/notice.ts';
-import { iso, type Instant } from '../../kernel/time.ts';
+import { iso, isoOrNull } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { DeliveryWithLog } from './deliveries.ts';
@@ -31,8 +31,6 @@ export const deliverySchema = z.object({
   ),
 });
 export const deliveryPageSchema = pageOf(deliverySchema);
-
-const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
 
 export const presentDelivery = (delivery: DeliveryWithLog) => ({
   ...delivery,

@@ -14,7 +14,7 @@ export class SendCheckpoints implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.checkpoints.onKept(async (tx, { size, rootHash, text, createdAt: occurredAt }) => {
+    this.checkpoints.onStored(async (tx, { size, rootHash, text, createdAt: occurredAt }) => {
       await this.enqueueNotice.run(tx, {
         event: 'audit.checkpoint',
         customerId: null,

@@ -72,7 +72,7 @@ const inWords = (minutes: number): string => (minutes < DAY ? `${minutes / HOUR}
 /** The default validity in minutes: CA 10 years, server 825 days, client a year. */
 export const usualValidityMinutes = (kind: CertificateKind): number => rules[kind].validityMinutes.usual;
 
-export const usualProfile = (kind: CertificateKind): Profile => {
+export const defaultProfile = (kind: CertificateKind): Profile => {
   const made = certificateProfile({ kind, validityMinutes: usualValidityMinutes(kind) });
   if (!made.ok) throw new Error(`the usual ${kind} profile breaks its own bounds`);
   return made.value;

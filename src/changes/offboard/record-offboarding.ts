@@ -46,7 +46,7 @@ export class RecordOffboarding implements Step<Input> {
     await this.database.write(async (tx) => {
       const changed = await recordDevice(tx, this.clusters, input.clusterId, NO_DEVICE, this.clock.now());
       if (!changed) return;
-      for (const { id, leftovers } of input.nodes) await this.clusters.keepOfNode(tx, id, { leftovers });
+      for (const { id, leftovers } of input.nodes) await this.clusters.updateNodeCleanup(tx, id, { leftovers });
       await this.turn(tx, input, job.id, { state: 'revoked', revokedAt: this.clock.now() });
       await this.votes.forget(tx, [input.clusterId]);
       await this.audit.record(tx, theJob(job.id), job.customerId, {
@@ -62,7 +62,7 @@ export class RecordOffboarding implements Step<Input> {
       const now = this.clock.now();
       const changed = await recordDevice(tx, this.clusters, clusterId, { state: 'onboarded', device, setAside }, now);
       if (!changed) return;
-      for (const { id } of input.nodes) await this.clusters.keepOfNode(tx, id, { leftovers: null });
+      for (const { id } of input.nodes) await this.clusters.updateNodeCleanup(tx, id, { leftovers: null });
       await this.turn(tx, input, job.id, { state: 'installed', revokedAt: null });
       await this.audit.record(tx, theJob(job.id), job.customerId, {
         kind: 'cluster.device-restored',

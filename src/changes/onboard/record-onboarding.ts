@@ -72,7 +72,7 @@ export class RecordOnboarding implements Step<Input> {
     const installed = outputOf('install-packages', nodeId) as { readonly brought: readonly string[] } | null;
     if (!installed) return;
     const before = nodes.find((node) => node.id === nodeId)?.brought ?? [];
-    await this.clusters.keepOfNode(tx, nodeId, { brought: [...new Set([...before, ...installed.brought])] });
+    await this.clusters.updateNodeCleanup(tx, nodeId, { brought: [...new Set([...before, ...installed.brought])] });
   }
 
   async undo({ job, input }: StepWork<Input>): Promise<void> {

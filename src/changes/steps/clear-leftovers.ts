@@ -54,7 +54,7 @@ export class ClearLeftovers implements Step<Input, PassedOn> {
   private async record(job: Job, nodeId: string, address: string, { clusterId, leftovers }: Input): Promise<void> {
     await this.database.write(async (tx) => {
       const noPackages = leftovers.packages.length > 0 ? { brought: null } : {};
-      await this.clusters.keepOfNode(tx, nodeId, { leftovers: null, ...noPackages });
+      await this.clusters.updateNodeCleanup(tx, nodeId, { leftovers: null, ...noPackages });
       await this.audit.record(tx, theJob(job.id), job.customerId, {
         kind: 'node.leftovers-cleared',
         data: { clusterId, nodeId, address },

@@ -46,12 +46,12 @@ export class FirewallRules {
 
   /** Records the addresses that a person has added. */
   async name({ hostId, input }: Work, admit: readonly string[]): Promise<void> {
-    await this.database.write((tx) => this.arbiters.changeLetIn(tx, portOf(hostId, input), () => ({ admit })));
+    await this.database.write((tx) => this.arbiters.changeAdmitted(tx, portOf(hostId, input), () => ({ admit })));
   }
 
   private async note({ hostId, input }: Work, service: readonly string[], besideOthers: boolean): Promise<void> {
     await this.database.write((tx) =>
-      this.arbiters.changeLetIn(tx, portOf(hostId, input), ({ serviceAddresses: before }) => ({
+      this.arbiters.changeAdmitted(tx, portOf(hostId, input), ({ serviceAddresses: before }) => ({
         serviceAddresses: besideOthers ? [...new Set([...before, ...service])] : service,
       })),
     );

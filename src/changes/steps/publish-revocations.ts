@@ -3,7 +3,7 @@ import { Authorities, unwrap } from '../../certificates/authorities.ts';
 import { ImportRevocations } from '../../certificates/import-revocations.ts';
 import { Revocations } from '../../certificates/revocations.ts';
 import type { RevocationReason } from '../../certificates/rules/revocation.ts';
-import { readStandingList, type StandingList } from '../../certificates/rules/standing-list.ts';
+import { readInstalledList, type InstalledList } from '../../certificates/rules/installed-list.ts';
 import { HostRefusal } from '../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
@@ -69,11 +69,11 @@ export class PublishRevocations implements Step<Input> {
   }
 
   /** Reads the arbiter's current list, and saves what our database does not know yet. */
-  private async standing({ host, hostId, input: { caId }, job, qnetd, subject }: Work): Promise<StandingList> {
+  private async standing({ host, hostId, input: { caId }, job, qnetd, subject }: Work): Promise<InstalledList> {
     const { nickname } = await this.authorities.pemOf(caId);
     const known = await this.revocations.lastNumber(caId);
     const args = [qnetd.database, nickname, String(known)];
-    const list = unwrap(readStandingList(await host().change(SCRIPTS.readRevocations, { args }), subject));
+    const list = unwrap(readInstalledList(await host().change(SCRIPTS.readRevocations, { args }), subject));
     await this.learning.run(list, { caId, arbiterId: hostId ?? job.arbiterId, jobId: job.id });
     return list;
   }
@@ -82,7 +82,7 @@ export class PublishRevocations implements Step<Input> {
    * Signs and publishes the list, together with the serials that are left out on purpose: withdrawn revocations, and expired certificates.
    * Starts over if the arbiter got another list in the meantime.
    */
-  private async publish(work: Work, standing: StandingList, triesLeft = MAX_TRIES - 1): Promise<void> {
+  private async publish(work: Work, standing: InstalledList, triesLeft = MAX_TRIES - 1): Promise<void> {
     const { host, input, job, qnetd } = work;
     const { number, serials, base64 } = await this.revocations.sign(input.caId, job.id);
     const { nickname } = await this.authorities.pemOf(input.caId);

@@ -1,4 +1,11 @@
-import { common, everyAddress, NO_ADDRESS, union, without, type AddressRanges } from '../../kernel/address-ranges.ts';
+import {
+  intersection,
+  everyAddress,
+  NO_ADDRESS,
+  union,
+  without,
+  type AddressRanges,
+} from '../../kernel/address-ranges.ts';
 import { conditionHolds, type Question, type Sources } from './nft-condition.ts';
 import { isRow, placeIn, type BaseChain, type Ruleset, type Statement } from './nft-ruleset.ts';
 
@@ -11,7 +18,7 @@ export interface Admitted {
 }
 
 const fromSources = (group: AddressRanges, { ranges, negated }: Sources): AddressRanges =>
-  negated ? without(group, union(ranges)) : common(group, union(ranges));
+  negated ? without(group, union(ranges)) : intersection(group, union(ranges));
 
 /** Statements that neither decide about packets nor filter them. */
 const HARMLESS = ['counter', 'log', 'mangle', 'notrack', 'ct helper', 'comment'];

@@ -1,5 +1,5 @@
 import { failed, met, unknown, type Evidence, type Verdict } from './check.ts';
-import { everyAddress, holds, listed, union, without, type AddressRanges } from '../../kernel/address-ranges.ts';
+import { everyAddress, contains, listed, union, without, type AddressRanges } from '../../kernel/address-ranges.ts';
 import { addressText, ipAddress, type IpAddress } from '../../kernel/ip-address.ts';
 import { admittedBy } from './nft-admitted.ts';
 import type { Ruleset } from './nft-ruleset.ts';
@@ -59,7 +59,7 @@ export const portVerdict = (guarded: GuardedPort): Verdict => {
   });
   const missing = required.filter(
     ({ address }) =>
-      !admitted.some(({ family, addresses }) => family === address.family && holds(addresses, address.value)),
+      !admitted.some(({ family, addresses }) => family === address.family && contains(addresses, address.value)),
   );
   const open = admitted.filter(({ strangers }) => strangers.length > 0);
   const evidence: Evidence = {

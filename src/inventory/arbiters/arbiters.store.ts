@@ -73,7 +73,7 @@ export class ArbitersStore {
    * Changes which other addresses the firewall admits. Jobs of several clusters may do so at once in different processes, so the row is
    * locked before it is read.
    */
-  async changeLetIn(
+  async changeAdmitted(
     tx: Transaction,
     port: Pick<QnetdInstance, 'arbiterId' | 'port'>,
     change: (before: QnetdInstance) => Partial<Pick<QnetdInstance, 'admit' | 'serviceAddresses'>>,
@@ -83,7 +83,7 @@ export class ArbitersStore {
     if (instance) await tx.manager.update(QnetdInstance, port, { ...port, ...change(instance) });
   }
 
-  /** Leaves out the columns that `occupy`, `release` and `changeLetIn` maintain. */
+  /** Leaves out the columns that `occupy`, `release` and `changeAdmitted` maintain. */
   async updateInstance(tx: Transaction, instance: QnetdInstance): Promise<void> {
     const { id, customerId, name, port, state, firewalled, caId, serverCertificateId } = instance;
     const values = { customerId, name, port, state, firewalled, caId, serverCertificateId };

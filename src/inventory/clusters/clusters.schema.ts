@@ -3,7 +3,7 @@ import { clusterName, hostAddress } from '../../kernel/names.ts';
 import { named, sshAccess } from '../hosts/hosts.schema.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { time, uuid } from '../../platform/http/schemas.ts';
-import { withIsoTimes } from '../iso-times.ts';
+import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Node } from './cluster.entity.ts';
 import type { ClusterWithNodes } from './clusters.store.ts';
 

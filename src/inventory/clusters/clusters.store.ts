@@ -7,7 +7,7 @@ import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts'
 import { insertRows } from '../../platform/database/rows.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { covers, customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
-import { type Filter, pageInScope } from '../filters.store.ts';
+import { type Filter, pageInScope } from '../../platform/database/filters.ts';
 import { Cluster, Node } from './cluster.entity.ts';
 
 export type ClusterWithNodes = Cluster & { readonly nodes: readonly Node[] };
@@ -150,7 +150,11 @@ export class ClustersStore {
     await eachRow(tx, 'UPDATE nodes SET way_in = ? WHERE id = ?', rows);
   }
 
-  async keepOfNode(tx: Transaction, id: string, kept: Partial<Pick<Node, 'brought' | 'leftovers'>>): Promise<void> {
+  async updateNodeCleanup(
+    tx: Transaction,
+    id: string,
+    kept: Partial<Pick<Node, 'brought' | 'leftovers'>>,
+  ): Promise<void> {
     await tx.manager.update(Node, { id }, kept);
   }
 

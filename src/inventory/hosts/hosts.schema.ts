@@ -3,7 +3,7 @@ import { hostKeyFingerprint, userName } from '../../kernel/names.ts';
 import type { Result } from '../../kernel/finding.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { label, time, uuid } from '../../platform/http/schemas.ts';
-import { withIsoTimes } from '../iso-times.ts';
+import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { HostKey } from './host-key.entity.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
 

@@ -5,7 +5,7 @@ import type { Session, Transaction } from '../../platform/database/database.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../../kernel/scope.ts';
-import { pageInScope } from '../filters.store.ts';
+import { pageInScope } from '../../platform/database/filters.ts';
 import { HostKey } from './host-key.entity.ts';
 import { InstallationRow } from './installation.entity.ts';
 import { SshCredential } from './ssh-credential.entity.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { time, uuid } from '../../platform/http/schemas.ts';
-import { withIsoTimes } from '../iso-times.ts';
+import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Subject } from './find-subject.ts';
 import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 

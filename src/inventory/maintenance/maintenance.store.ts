@@ -5,7 +5,7 @@ import type { Session, Transaction } from '../../platform/database/database.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
-import { type Filter, pageInScope } from '../filters.store.ts';
+import { type Filter, pageInScope } from '../../platform/database/filters.ts';
 import { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 
 type WindowFilter = Filter<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'arbiterId'>;

@@ -29,13 +29,13 @@ export class Repeat {
     if (this.stopping.signal.aborted) return Promise.resolve();
     this.current ??= this.work
       .run(this.stopping.signal)
-      .catch((thrown: unknown) => this.complain(thrown))
+      .catch((thrown: unknown) => this.logFailure(thrown))
       .finally(() => (this.current = null));
     return this.current;
   }
 
   /** Logs a failure that does not end the run. Once the service is stopping, failures are to be expected. */
-  complain(thrown: unknown): void {
+  logFailure(thrown: unknown): void {
     if (this.stopping.signal.aborted) return;
     this.work.log.error(thrown instanceof Error ? thrown : new Error(`${this.work.what} failed`));
   }
@@ -51,7 +51,7 @@ export class Repeat {
   async each<T>(items: readonly T[], sideBySide: number, run: (item: T) => Promise<void>): Promise<void> {
     for (let from = 0; from < items.length && !this.stopping.signal.aborted; from += sideBySide) {
       const outcomes = await Promise.allSettled(items.slice(from, from + sideBySide).map(run));
-      for (const outcome of outcomes) if (outcome.status === 'rejected') this.complain(outcome.reason);
+      for (const outcome of outcomes) if (outcome.status === 'rejected') this.logFailure(outcome.reason);
     }
   }
 }

@@ -31,5 +31,5 @@ export const updateRow = async <T extends ObjectLiteral>(
 };
 
 /** Locks a row that is read in order to change it. SQLite needs no lock, because it has one writer at a time. */
-export const lockedWhereShared = (tx: Transaction) =>
+export const lockIfShared = (tx: Transaction) =>
   tx.manager.connection.options.type === 'postgres' ? ({ lock: { mode: 'pessimistic_write' } } as const) : {};

@@ -21,7 +21,7 @@ export const callerOf = (request: Request, { id, bearer, scopes, scope, person, 
     remoteAddress: remoteAddressOf(request),
     ...person,
   },
-  stands: () => identity.stands(),
+  isStillValid: () => identity.isStillValid(),
 });
 
 /** The caller as a controller's argument. The token guard puts it on the request. */

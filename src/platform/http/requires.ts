@@ -28,7 +28,7 @@ export const Requires = (scope: TokenScope): MethodDecorator & ClassDecorator =>
   );
 
 /** A route that needs no token but shows more to one with this scope. An invalid token is still refused. */
-export const TellsMoreTo = (scope: TokenScope): MethodDecorator & ClassDecorator =>
+export const OptionalToken = (scope: TokenScope): MethodDecorator & ClassDecorator =>
   applyDecorators(Requires(scope), ApiSecurity({}), SetMetadata(ALSO_WITHOUT_TOKEN, true));
 
 /** A route for the agents on nodes only. Each has its own token. */

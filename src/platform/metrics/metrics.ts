@@ -51,7 +51,7 @@ export class Metrics {
   }
 
   /** Adds metrics about customers, which not everybody may see. */
-  addOfFleet(source: FleetSource): void {
+  addFleetSource(source: FleetSource): void {
     this.ofFleet.push(source);
   }
 

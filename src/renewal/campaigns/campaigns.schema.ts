@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { withIsoTimes } from '../../inventory/iso-times.ts';
+import { withIsoTimes } from '../../kernel/iso-times.ts';
 import {
   CAMPAIGN_KINDS,
   CAMPAIGN_STATES,

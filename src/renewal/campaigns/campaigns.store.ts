@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In, type FindOptionsWhere } from 'typeorm';
 import { Cluster } from '../../inventory/clusters/cluster.entity.ts';
-import { type Filter, pageInScope, definedOnly } from '../../inventory/filters.store.ts';
+import { type Filter, pageInScope, definedOnly } from '../../platform/database/filters.ts';
 import type { NewRotation } from './campaigns.schema.ts';
 import { NOT_BEGUN } from './members.ts';
 import type { MemberState } from './rules/campaign.ts';

@@ -26,7 +26,7 @@ export class FleetMetrics implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.metrics.addOfFleet((scope) => this.read(scope));
+    this.metrics.addFleetSource((scope) => this.read(scope));
   }
 
   /** Without the database, only these metrics are missing. */

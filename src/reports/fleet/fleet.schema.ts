@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ALERT_SEVERITIES } from '../../alerts/rules/rule.ts';
-import { iso, type Instant } from '../../kernel/time.ts';
+import { iso, isoOrNull } from '../../kernel/time.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { BadCluster, InstanceHealth } from './fleet.store.ts';
 import type { FleetSummary } from './summarise-fleet.ts';
@@ -64,8 +64,6 @@ const totals = <T>(
   for (const [key, number] of items.map(countOf)) sums[key] = (sums[key] ?? 0) + number;
   return sums;
 };
-
-const isoOrNull = (at: Instant | null) => (at === null ? null : iso(at));
 
 const presentBad = ({ lossesWithArbiter, lossesWithoutArbiter, since, ...cluster }: BadCluster) => ({
   ...cluster,

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  common,
+  intersection,
   everyAddress,
-  holds,
+  contains,
   listed,
   union,
   without,
@@ -15,16 +15,16 @@ const ranges = fc
   .array(fc.tuple(fc.nat(MOST), fc.nat(6)), { maxLength: 8 })
   .map((all) => union(all.map(([first, more]) => [BigInt(first), BigInt(first + more)])));
 const all = Array.from({ length: MOST + 10 }, (_, address) => BigInt(address));
-const inside = (some: AddressRanges): bigint[] => all.filter((address) => holds(some, address));
+const inside = (some: AddressRanges): bigint[] => all.filter((address) => contains(some, address));
 
 describe('ranges of addresses', () => {
   it('behave like sets of addresses, using as few ranges as possible', () => {
     fc.assert(
       fc.property(ranges, ranges, (one, other) => {
         for (const [made, expected] of [
-          [union(one, other), all.filter((address) => holds(one, address) || holds(other, address))],
-          [without(one, other), inside(one).filter((address) => !holds(other, address))],
-          [common(one, other), inside(one).filter((address) => holds(other, address))],
+          [union(one, other), all.filter((address) => contains(one, address) || contains(other, address))],
+          [without(one, other), inside(one).filter((address) => !contains(other, address))],
+          [intersection(one, other), inside(one).filter((address) => contains(other, address))],
         ] as const) {
           expect(inside(made)).toEqual(expected);
           expect(union(made)).toEqual(made);

@@ -183,7 +183,7 @@ describe('a host that swallows what it is sent (invariant 28)', () => {
     const before = held();
     let most = before;
     const timer = setInterval(() => (most = Math.max(most, held())), 20);
-    const floods = [SILENT_LATER['prints without end'], BEFORE_THE_LOGIN['floods before it says who it is']];
+    const floods = [SILENT_LATER['prints endlessly'], BEFORE_THE_LOGIN['sends endless text before its version banner']];
     const sources = floods.flatMap((stage) => (stage ? [stage[0]] : []));
     const reads = Array.from({ length: 20 }, () => sources.map((open) => outcomeOf(open, readNode)));
     await Promise.all(reads.flat());

@@ -5,6 +5,7 @@ import { MINUTE_MS } from '../../../../src/kernel/time.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
 import { WatchVotes } from '../../../../src/votes/watch-votes.ts';
 import type { Agent } from '../../app.ts';
+import { onEachDatabase } from '../../each-database.ts';
 import { addressOf } from '../../fake-cluster.ts';
 import { created, eventually, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putState, takeForOnboarded } from '../../vote-rows.ts';
@@ -70,7 +71,7 @@ describe('what-if for a cluster that was never read', () => {
   });
 });
 
-describe('an arbiter with clusters of two customers', () => {
+onEachDatabase('an arbiter with clusters of two customers', (start) => {
   let app: JobsApp;
   let customerId: string;
   let otherCluster: string;
@@ -78,7 +79,7 @@ describe('an arbiter with clusters of two customers', () => {
   let other: Agent;
 
   beforeAll(async () => {
-    app = await startJobsApp();
+    app = await startJobsApp({ start });
     await app.ended(await app.onboard());
     await eventually(
       async () => (await app.admin.get(`/v1/arbiters/${app.arbiterId}/clients`)).body.items.length as number,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ExtensionsReading } from '../../../../src/certificates/rules/extensions.ts';
 import { lintCertificate, type LintCase } from '../../../../src/certificates/rules/lint.ts';
-import { usualProfile } from '../../../../src/certificates/rules/profile.ts';
+import { defaultProfile } from '../../../../src/certificates/rules/profile.ts';
 import { serialNumber } from '../../../../src/certificates/rules/serial.ts';
 import { clientCommonName } from '../../../../src/certificates/rules/subject.ts';
 import { clusterName } from '../../../../src/kernel/names.ts';
@@ -46,7 +46,7 @@ const good: LintCase = {
     validity,
     key: { spki, family: 'ec', keyId: KEY_ID },
   },
-  profile: usualProfile('client'),
+  profile: defaultProfile('client'),
   issuer: { nameDer: CA_NAME, subjectKeyId: CA_KEY_ID, signatureAlgorithm: ECDSA },
 };
 
@@ -162,7 +162,7 @@ describe('lintCertificate', () => {
         basicConstraints: { critical: true, isCa: true, pathLength: 0 },
         authorityKeyId: null,
       }),
-      profile: usualProfile('ca'),
+      profile: defaultProfile('ca'),
     };
     const caWith = (changed: Partial<ExtensionsReading>): LintCase => ({
       ...ca,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { judgeOrder, type CertificateOrder } from '../../../../src/certificates/rules/order.ts';
-import { usualProfile } from '../../../../src/certificates/rules/profile.ts';
+import { defaultProfile } from '../../../../src/certificates/rules/profile.ts';
 import { serialNumber } from '../../../../src/certificates/rules/serial.ts';
 import { clientCommonName, SERVER_COMMON_NAME } from '../../../../src/certificates/rules/subject.ts';
 import { validityAt } from '../../../../src/certificates/rules/validity.ts';
@@ -14,8 +14,8 @@ const must = <T>(result: Result<T>): T => {
 };
 
 const NOW = instant(Date.UTC(2026, 10, 22));
-const issuer = must(validityAt(usualProfile('ca'), NOW, null));
-const client = usualProfile('client');
+const issuer = must(validityAt(defaultProfile('ca'), NOW, null));
+const client = defaultProfile('client');
 const order: CertificateOrder = {
   serial: must(serialNumber(new Uint8Array(16).fill(1))),
   commonName: clientCommonName(must(clusterName('lab1'))),
@@ -54,8 +54,8 @@ describe('judgeOrder', () => {
 
   it('refuses a client with the server’s name, and a server with any other', () => {
     expect(codes({ commonName: SERVER_COMMON_NAME })).toEqual(['order_name_refused']);
-    expect(codes({}, usualProfile('server'))).toEqual(['order_name_refused']);
-    expect(codes({ commonName: SERVER_COMMON_NAME }, usualProfile('server'))).toEqual([]);
+    expect(codes({}, defaultProfile('server'))).toEqual(['order_name_refused']);
+    expect(codes({ commonName: SERVER_COMMON_NAME }, defaultProfile('server'))).toEqual([]);
   });
 
   it('reports all problems at once', () => {
@@ -68,7 +68,7 @@ describe('judgeOrder', () => {
   });
 
   it('checks a self-signed CA against its profile only', () => {
-    const ca = usualProfile('ca');
+    const ca = defaultProfile('ca');
     const validity = must(validityAt(ca, NOW, null));
     expect(judgeOrder({ ...order, validity }, ca, null)).toEqual([]);
   });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   certificateProfile,
   keyUsages,
-  usualProfile,
+  defaultProfile,
   type CertificateKind,
 } from '../../../../src/certificates/rules/profile.ts';
 import { HOUR_MS, MINUTE_MS } from '../../../../src/kernel/time.ts';
@@ -51,14 +51,14 @@ describe('certificateProfile', () => {
   });
 
   it('lets a CA live longer than what it signs', () => {
-    expect(usualProfile('ca').lifetimeMs).toBeGreaterThan(usualProfile('server').lifetimeMs);
-    expect(usualProfile('ca').lifetimeMs).toBeGreaterThan(usualProfile('client').lifetimeMs);
+    expect(defaultProfile('ca').lifetimeMs).toBeGreaterThan(defaultProfile('server').lifetimeMs);
+    expect(defaultProfile('ca').lifetimeMs).toBeGreaterThan(defaultProfile('client').lifetimeMs);
   });
 
   it('gives each kind exactly one extended key usage, and a CA none (RFC 5280, 4.2.1.12)', () => {
-    expect(usualProfile('server').extendedKeyUsage).toBe('1.3.6.1.5.5.7.3.1');
-    expect(usualProfile('client').extendedKeyUsage).toBe('1.3.6.1.5.5.7.3.2');
-    expect(usualProfile('ca').extendedKeyUsage).toBeNull();
+    expect(defaultProfile('server').extendedKeyUsage).toBe('1.3.6.1.5.5.7.3.1');
+    expect(defaultProfile('client').extendedKeyUsage).toBe('1.3.6.1.5.5.7.3.2');
+    expect(defaultProfile('ca').extendedKeyUsage).toBeNull();
   });
 });
 

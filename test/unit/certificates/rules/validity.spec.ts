@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { certificateProfile, usualProfile, type Profile } from '../../../../src/certificates/rules/profile.ts';
+import { certificateProfile, defaultProfile, type Profile } from '../../../../src/certificates/rules/profile.ts';
 import { lifeStage, renewalTime, validityAt, type Validity } from '../../../../src/certificates/rules/validity.ts';
 import { DAY_MS, HOUR_MS, instant, plus, SECOND_MS, type Instant } from '../../../../src/kernel/time.ts';
 
@@ -23,7 +23,9 @@ describe('validityAt', () => {
   it('is a pure function of now', () => {
     fc.assert(
       fc.property(moments, (now) => {
-        expect(validityAt(usualProfile('client'), now, null)).toEqual(validityAt(usualProfile('client'), now, null));
+        expect(validityAt(defaultProfile('client'), now, null)).toEqual(
+          validityAt(defaultProfile('client'), now, null),
+        );
       }),
     );
   });
@@ -31,7 +33,7 @@ describe('validityAt', () => {
   it('begins an hour ago and never in the future, in whole seconds', () => {
     fc.assert(
       fc.property(moments, (now) => {
-        const { notBefore, notAfter } = valid(usualProfile('client'), now, null);
+        const { notBefore, notAfter } = valid(defaultProfile('client'), now, null);
         expect(now - notBefore).toBeGreaterThanOrEqual(HOUR_MS);
         expect(now - notBefore).toBeLessThan(HOUR_MS + SECOND_MS);
         expect([notBefore % SECOND_MS, notAfter % SECOND_MS]).toEqual([0, 0]);

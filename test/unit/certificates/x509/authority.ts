@@ -1,5 +1,5 @@
 import type { CertificateOrder, SubjectKey } from '../../../../src/certificates/rules/order.ts';
-import { usualProfile, type CertificateKind, type Profile } from '../../../../src/certificates/rules/profile.ts';
+import { defaultProfile, type CertificateKind, type Profile } from '../../../../src/certificates/rules/profile.ts';
 import { clientCommonName, SERVER_COMMON_NAME } from '../../../../src/certificates/rules/subject.ts';
 import { validityAt } from '../../../../src/certificates/rules/validity.ts';
 import type { Result } from '../../../../src/kernel/finding.ts';
@@ -29,11 +29,11 @@ export interface TestAuthority {
 /** A CA with a new key, created as the service does it. Uses the real time, because openssl and certutil do. */
 export const makeAuthority = async (kind: KeyKind, now: Instant = instant(Date.now())): Promise<TestAuthority> => {
   const signer = must(localSigner((await generateKeys(kind)).privateKeyPem));
-  const profile = usualProfile('ca');
+  const profile = defaultProfile('ca');
   const generation = { instanceId: randomUUIDv7(), generation: 1 };
   const order = must(orderCa(generation, profile, signer, { now, serial: randomSerialNumber() }));
   const ca = must(await createCa(order, profile, signer));
-  return { now, signer, ca, issuer: must(openIssuer(ca.der, signer)), profile: usualProfile };
+  return { now, signer, ca, issuer: must(openIssuer(ca.der, signer)), profile: defaultProfile };
 };
 
 /** A certificate order for the cluster `lab1`, or for the server. */

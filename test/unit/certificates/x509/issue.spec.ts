@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readCertificate, type CertificateReading } from '../../../../src/certificates/rules/certificate-reading.ts';
 import type { CertificateOrder } from '../../../../src/certificates/rules/order.ts';
-import { usualProfile } from '../../../../src/certificates/rules/profile.ts';
+import { defaultProfile } from '../../../../src/certificates/rules/profile.ts';
 import { caCommonName, SERVER_COMMON_NAME } from '../../../../src/certificates/rules/subject.ts';
 import { DAY_MS, HOUR_MS, instant, plus } from '../../../../src/kernel/time.ts';
 import { createCa, orderCa } from '../../../../src/certificates/x509/ca.ts';
@@ -44,7 +44,7 @@ describe('createCa', () => {
   });
 
   it('names each generation differently and gives each its own key id (invariant 18)', async () => {
-    const profile = usualProfile('ca');
+    const profile = defaultProfile('ca');
     const made = async (generation: number): Promise<CertificateReading> => {
       const signer = must(localSigner((await generateKeys('p256')).privateKeyPem));
       const at = { now: authority.now, serial: randomSerialNumber() };
@@ -66,7 +66,7 @@ describe('createCa', () => {
   it('refuses a profile of another kind, and an instance without an id', () => {
     const at = { now: authority.now, serial: randomSerialNumber() };
     const ordered = (instanceId: string, kind: 'ca' | 'client') =>
-      orderCa({ instanceId, generation: 1 }, usualProfile(kind), authority.signer, at);
+      orderCa({ instanceId, generation: 1 }, defaultProfile(kind), authority.signer, at);
     expect(ordered(INSTANCE, 'client')).toMatchObject({ ok: false, findings: [{ code: 'order_kind_refused' }] });
     expect(ordered('lab1', 'ca')).toMatchObject({ ok: false, findings: [{ code: 'invalid_ca_name' }] });
   });
@@ -156,13 +156,13 @@ describe('an order outside its profile', () => {
   ])('is not signed: %s (invariant 16)', async (_, code, order) => {
     const signer = countingSigner(authority.signer);
     const issuer = must(openIssuer(authority.ca.der, signer));
-    expect(await issuer.issue(order(), usualProfile('client'))).toMatchObject({ ok: false, findings: [{ code }] });
+    expect(await issuer.issue(order(), defaultProfile('client'))).toMatchObject({ ok: false, findings: [{ code }] });
     expect(signer.signed).toBe(0);
   });
 
   it('is not signed when it asks for another CA', async () => {
     const order = orderFor(authority, 'client', node.publicKey);
-    expect(await authority.issuer.issue(order, usualProfile('ca'))).toMatchObject({
+    expect(await authority.issuer.issue(order, defaultProfile('ca'))).toMatchObject({
       ok: false,
       findings: [{ code: 'order_kind_refused' }],
     });
@@ -190,7 +190,7 @@ describe('a signer that fails', () => {
   const issueWith = async (sign: Signer['sign']) => {
     const { publicKeySpki, algorithm } = authority.signer;
     const issuer = must(openIssuer(authority.ca.der, { publicKeySpki, algorithm, sign }));
-    return issuer.issue(orderFor(authority, 'client', node.publicKey), usualProfile('client'));
+    return issuer.issue(orderFor(authority, 'client', node.publicKey), defaultProfile('client'));
   };
 
   it.each<[string, Signer['sign']]>([
@@ -237,7 +237,7 @@ describe('openIssuer', () => {
 
   it('opens a CA again after a restart, from its certificate and its key', async () => {
     const again = must(openIssuer(authority.ca.der, authority.signer));
-    const issued = await again.issue(orderFor(authority, 'client', node.publicKey), usualProfile('client'));
+    const issued = await again.issue(orderFor(authority, 'client', node.publicKey), defaultProfile('client'));
     expect(issued.ok).toBe(true);
     expect(again.validity).toEqual(authority.ca.validity);
   });

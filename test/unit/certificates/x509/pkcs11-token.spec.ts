@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { createPublicKey, verify, X509Certificate } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { usualProfile } from '../../../../src/certificates/rules/profile.ts';
+import { defaultProfile } from '../../../../src/certificates/rules/profile.ts';
 import type { Result } from '../../../../src/kernel/finding.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { createCa, orderCa } from '../../../../src/certificates/x509/ca.ts';
@@ -50,13 +50,13 @@ describe('A key in a token', () => {
     it('signs through the same interface as a local key, and can back a CA', async () => {
       const { signer } = must(await token.make(randomUUIDv7()));
       const at = { now: instant(Date.now()), serial: randomSerialNumber() };
-      const profile = usualProfile('ca');
+      const profile = defaultProfile('ca');
       const order = must(orderCa({ instanceId: randomUUIDv7(), generation: 1 }, profile, signer, at));
       const ca = must(await createCa(order, profile, signer));
       const issuer = must(openIssuer(ca.der, signer));
       const { publicKey } = await generateKeys('rsa2048');
-      const authority = { now: at.now, signer, ca, issuer, profile: usualProfile };
-      const issued = must(await issuer.issue(orderFor(authority, 'client', publicKey), usualProfile('client')));
+      const authority = { now: at.now, signer, ca, issuer, profile: defaultProfile };
+      const issued = must(await issuer.issue(orderFor(authority, 'client', publicKey), defaultProfile('client')));
       expect(new X509Certificate(issued.der).verify(new X509Certificate(ca.der).publicKey)).toBe(true);
     });
 

@@ -105,7 +105,7 @@ describe('a qnetd instance', () => {
     const bare = cluster.clients.map((client) => ({ ...client, tls: { active: false, certificateVerified: false } }));
     const withClients = (clusters: readonly (typeof cluster)[]) => ({
       ...seen,
-      look: { ...seen.facts, clusters: { kind: 'known' as const, value: clusters } },
+      facts: { ...seen.facts, clusters: { kind: 'known' as const, value: clusters } },
     });
     expect(unmet(ofInstance(withClients([{ ...cluster, clients: bare }])))).toEqual(['failed clients_verified']);
     expect(unmet(ofInstance({ ...seen, clusters: [] }))).toEqual(['failed clients_known']);

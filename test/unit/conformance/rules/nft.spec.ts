@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { addressText, ipAddress, isAmong } from '../../../../src/kernel/ip-address.ts';
-import { holds } from '../../../../src/kernel/address-ranges.ts';
+import { contains } from '../../../../src/kernel/address-ranges.ts';
 import { admittedBy } from '../../../../src/conformance/rules/nft-admitted.ts';
 import { readRuleset } from '../../../../src/conformance/rules/nft-ruleset.ts';
 import { ACCEPT, DROP, port, rules, rulesetOf, source } from './seen.ts';
@@ -116,7 +116,7 @@ describe('the addresses that a rule set admits to a port', () => {
         const read = readRuleset(text);
         if (!read) return;
         const { addresses } = admittedBy(read, { family: 4, port: 5410 });
-        expect(holds(addresses, value('10.0.0.2'))).toBe(true);
+        expect(contains(addresses, value('10.0.0.2'))).toBe(true);
       }),
       { numRuns: repeats(500) },
     );

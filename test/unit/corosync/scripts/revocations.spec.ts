@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nextThisUpdate, revocationTime } from '../../../../src/certificates/rules/revocation.ts';
 import { readRevocationList } from '../../../../src/certificates/rules/revocation-list-reading.ts';
 import type { SerialNumber } from '../../../../src/certificates/rules/serial.ts';
-import { readStandingList, type StandingList } from '../../../../src/certificates/rules/standing-list.ts';
+import { readInstalledList, type InstalledList } from '../../../../src/certificates/rules/installed-list.ts';
 import { Nickname, TrustFlags } from '../../../../src/corosync/qnetd/nss.ts';
 import { plus } from '../../../../src/kernel/time.ts';
 import { revocationListsIn } from '../../../../src/platform/crypto/nss-lists.ts';
@@ -59,10 +59,10 @@ const publish = async (number: number, serials = SERIALS.slice(0, number), leftO
 };
 
 /** What the service reads about the installed list if it knows lists up to this number. */
-const read = async (known: number): Promise<StandingList> => {
+const read = async (known: number): Promise<InstalledList> => {
   const { exitCode, stdout } = await run(READ, known);
   expect(exitCode).toBe(0);
-  return must(readStandingList(stdout, 'arbiter'));
+  return must(readInstalledList(stdout, 'arbiter'));
 };
 
 /** The number of the installed list, according to NSS's own tool. */

@@ -10,7 +10,7 @@ const caller = (scope: Scope): Caller => ({
   actor: { kind: 'token', tokenId: 't', requestId: 'r', remoteAddress: '127.0.0.1' },
   newResourceId: null,
   bearer: { id: 't', lineage: [] },
-  stands: () => Promise.resolve(true),
+  isStillValid: () => Promise.resolve(true),
 });
 
 describe('the owner of a new resource', () => {

@@ -48,7 +48,7 @@ describe('metrics', () => {
 
   it('of the fleet are included only for a given scope, and never shared between scopes', async () => {
     const metrics = new Metrics();
-    metrics.addOfFleet((scope) => Promise.resolve([Buffer.from(`# of ${customerOf(scope) ?? 'all'}\n`)]));
+    metrics.addFleetSource((scope) => Promise.resolve([Buffer.from(`# of ${customerOf(scope) ?? 'all'}\n`)]));
     const scopes = [null, EVERYTHING, onlyCustomer('a'), onlyCustomer('b')];
     const texts = await Promise.all(scopes.map((scope) => toldText(metrics, scope)));
     expect(texts.map((text) => /# of (.*)\n$/.exec(text)?.[1])).toEqual([undefined, 'all', 'a', 'b']);

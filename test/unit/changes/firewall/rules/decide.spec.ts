@@ -42,7 +42,7 @@ describe('a firewall admits', () => {
     const { keepsOthers, findings } = decided({ waysIn: [NODES[0] ?? '', null] });
     expect(keepsOthers).toBe(true);
     expect(findings).toMatchObject([
-      { code: 'firewall_admits', message: expect.stringContaining('already admitted stays') },
+      { code: 'firewall_admits', message: expect.stringContaining('already admitted stay admitted') },
     ]);
   });
 });

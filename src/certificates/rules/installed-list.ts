@@ -1,7 +1,7 @@
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 
 /** The revocation list in an arbiter's NSS database, as `read-revocations.sh` prints it. */
-export interface StandingList {
+export interface InstalledList {
   /** 0 if there is no list. */
   readonly number: number;
   /** Lower-case hexadecimal. */
@@ -14,7 +14,7 @@ const PROOF = '\ndatabase\n';
 const LIST = /^\d{1,15}(?:\n[0-9a-f]+)*$/;
 
 /** Parses the output of `read-revocations.sh`. @returns the list, or `crl_not_read` */
-export const readStandingList = (text: string, subject: string): Result<StandingList> => {
+export const readInstalledList = (text: string, subject: string): Result<InstalledList> => {
   const printed = text.trimEnd();
   if (printed === '') return succeed({ number: 0, serials: [], database: null });
   const proof = printed.indexOf(PROOF);

@@ -1,4 +1,4 @@
-import { type Instant, iso } from '../kernel/time.ts';
+import { type Instant, iso } from './time.ts';
 
 type WithIsoTimes<T, K extends keyof T> = Omit<T, K> & { [Field in K]: null extends T[Field] ? string | null : string };
 

@@ -1,7 +1,7 @@
 import type { EntityTarget, FindOptionsWhere } from 'typeorm';
-import { type Scope, narrowed, ownedBy } from '../kernel/scope.ts';
-import type { Session } from '../platform/database/database.ts';
-import { type PageRequest, type Page, findPage } from '../platform/database/page.ts';
+import { type Scope, narrowed, ownedBy } from '../../kernel/scope.ts';
+import type { Session } from './database.ts';
+import { type PageRequest, type Page, findPage } from './page.ts';
 
 /** The values that some columns must have. A column without a value matches every row. */
 export type Filter<T, K extends keyof T> = { readonly [Column in K]?: NonNullable<T[Column]> };
