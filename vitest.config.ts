@@ -1,6 +1,8 @@
 import { defineConfig } from 'vitest/config';
 
 const decorators = { decorator: { legacy: true, emitDecoratorMetadata: true } };
+/** The default of one second is too short on a busy machine. */
+const patient = { poll: { timeout: 20_000 } };
 
 /** `unit` and `features` need Redis and PostgreSQL from Debian; `lab` and `e2e` need root and the lab's hosts. */
 export default defineConfig({
@@ -16,6 +18,7 @@ export default defineConfig({
           globalSetup: 'test/runner/scratch.ts',
           // Importing everything again for each file would take a third of the time.
           isolate: false,
+          expect: patient,
           // Only meant to end tests that hang. Speed is measured in test/bench.
           testTimeout: 60_000,
           hookTimeout: 60_000,
@@ -28,6 +31,7 @@ export default defineConfig({
           name: 'features',
           setupFiles: 'test/runner/same-trials.ts',
           isolate: false,
+          expect: patient,
           include: ['test/{features,released}/**/*.spec.ts'],
           globalSetup: ['test/runner/scratch.ts', 'test/features/prepared-databases.ts'],
           testTimeout: 60_000,

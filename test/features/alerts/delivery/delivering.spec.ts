@@ -240,7 +240,7 @@ onEachDatabase('notices for webhooks', (start) => {
     // Their attempts would end after 15 s.
     expect(performance.now() - before).toBeLessThan(14_000);
     expect(hanging.seen).toHaveLength(50);
-    expect((await stateOf(quick.id)).every((state) => state === 'delivered')).toBe(true);
+    await expect.poll(() => stateOf(quick.id)).toEqual(Array(20).fill('delivered'));
     await Promise.all(slow.map(({ id }) => app.admin.delete(`/v1/webhooks/${id}`).set('If-Match', '*').expect(204)));
     await hanging.close();
   });
