@@ -14,6 +14,8 @@ import { Database } from '../platform/database/database.ts';
 import { theServiceAsCaller } from '../kernel/caller.ts';
 import { Refusal } from '../kernel/refusal.ts';
 import { ROTATE } from './certificates-in-use.store.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { FlightsStore } from './campaigns/flights.store.ts';
 import { EvaluateRenewal, JOB_CHECK_MS } from './evaluate-renewal.ts';
 import type { Renewal } from './renewal.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';
@@ -34,6 +36,8 @@ export class RequestRotation {
     private readonly evaluate: EvaluateRenewal,
     private readonly requestJob: RequestJob,
     private readonly audit: AuditStore,
+    private readonly flights: FlightsStore,
+    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -53,7 +57,7 @@ export class RequestRotation {
     }
   }
 
-  /** @returns null when another process has claimed or changed the target in the meantime */
+  /** @returns null if the target was claimed or changed in the meantime, or other rotations have used up the limit */
   private async claim(row: Renewal, { permission }: Due): Promise<{ row: Renewal; jobId: string } | null> {
     const now = this.clock.now();
     const jobId = randomUUIDv7();
@@ -68,6 +72,7 @@ export class RequestRotation {
       nextCheckAt: plus(now, JOB_CHECK_MS),
     };
     const isOurs = await this.database.write(async (tx) => {
+      if (!(await this.flights.holdRoom(tx, row, this.config.rotations))) return false;
       if (!(await this.renewals.save(tx, asked))) return false;
       const { id: subjectId, kind: subjectKind, reason, serials, customerId } = row;
       const because = permission.mayBegin ? permission.because : '';

@@ -50,7 +50,7 @@ export class FlightsStore {
   }
 
   /** Whether one more change may begin. Until the transaction ends, no other can begin on the same arbiter. */
-  async holdRoom(tx: Transaction, change: InFlight, pace: Pace): Promise<boolean> {
+  async holdRoom(tx: Transaction, change: InFlight, pace: Pick<Pace, 'perArbiter' | 'perCustomer'>): Promise<boolean> {
     await this.arbiters.hold(tx, change.arbiterId);
     return hasRoom(change, pace, await this.inFlight(tx));
   }

@@ -8,6 +8,7 @@ import { Job } from '../../../src/changes/job.entity.ts';
 import type { Transaction } from '../../../src/platform/database/database.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { FlightsStore } from '../../../src/renewal/campaigns/flights.store.ts';
 import { RequestRotation } from '../../../src/renewal/request-rotation.ts';
 import { Renewal } from '../../../src/renewal/renewal.entity.ts';
 import { RenewalsStore } from '../../../src/renewal/renewals.store.ts';
@@ -312,6 +313,19 @@ onEachDatabase('automatic renewal', (start) => {
     expect(await asked()).toBe(1);
     const { body } = await app.admin.get('/v1/audit/events?kind=rotation.asked').expect(200);
     expect(body.items).toHaveLength(1);
+  });
+
+  it('waits if a campaign has used up the limit since the target was chosen', async () => {
+    await untilDue();
+    const { arbiterId, customerId } = app;
+    const row = await app.database.read.manager.findOneByOrFail(Renewal, { id: app.clusterId });
+    const claims = [1, 2].map(() => ({ arbiterId, customerId, jobId: null }));
+    app.umpire.app.get(FlightsStore).countAlso(() => Promise.resolve(claims));
+    await app.umpire.app.get(RequestRotation).run(row);
+    expect(await asked()).toBe(0);
+    claims.pop();
+    await app.pass();
+    expect(await asked()).toBe(1);
   });
 
   it('stops watching a cluster once it is off-boarded', async () => {

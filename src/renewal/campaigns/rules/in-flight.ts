@@ -9,7 +9,7 @@ export interface InFlight {
 /** Whether one more change may begin beside these. */
 export const hasRoom = (
   { arbiterId, customerId }: Pick<Member, keyof InFlight>,
-  { perArbiter, perCustomer }: Pace,
+  { perArbiter, perCustomer }: Pick<Pace, 'perArbiter' | 'perCustomer'>,
   inFlight: readonly InFlight[],
 ): boolean =>
   inFlight.filter((other) => other.arbiterId === arbiterId).length < perArbiter &&
