@@ -23,7 +23,9 @@ section units units
 section config base64 -w0 /etc/corosync/corosync.conf
 section runningVersion corosync-cmapctl -g totem.config_version
 section quorum corosync-quorumtool -s
-section device corosync-qdevice-tool -sv
+# A device that qnetd refuses sleeps for up to 4.5 s before each new attempt, and does not answer meanwhile (qdevice-model-net.c).
+# The watchdog would take that for a hang, and so block the rotation that repairs it.
+section device timeout -s KILL 7 corosync-qdevice-tool -sv
 section files files
 section database nss_database /etc/corosync/qdevice/net/nssdb
 section means means

@@ -39,6 +39,12 @@ describe('a reading', () => {
     expect(seconds).toBeLessThan(5);
   }, 20_000);
 
+  it('before a change waits for a device that pauses between attempts to connect', async () => {
+    for (const tool of ['systemctl', 'corosync-cmapctl', 'corosync-quorumtool']) await host.program(tool, 'exit 1');
+    await host.program('corosync-qdevice-tool', 'sleep 4.5; echo there');
+    expect((await look(SCRIPTS.gatherNode)).codes).toMatchObject({ device: 0 });
+  });
+
   // Seen on systemd 252: after an undo had removed the link, `show` still reported the unit as enabled, so the next preparation
   // assumed that an administrator had enabled it.
   it('of an arbiter checks on disk whether qnetd is enabled, not in systemd’s cache', async () => {
