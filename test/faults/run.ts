@@ -126,7 +126,7 @@ program
   )
   .action(async () => {
     const cells = runsEverything
-      ? matrix({ lanes: 'duo,duo,duo' })
+      ? matrix({ lanes: 'duo,duo,duo,duo' })
       : matrix({ lanes: 'duo,duo' }, sampleOf, ['onboard']);
     const kills = process.env[INSIDE] ? 0 : durability({ kills: runsEverything ? '10' : '3' });
     process.exitCode = (await Promise.all([cells, kills])).find((code) => code !== 0) ?? 0;

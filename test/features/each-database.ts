@@ -6,20 +6,32 @@ import { MIGRATED } from './prepared-databases.ts';
 export type Start = (options?: TestOptions) => Promise<TestApp>;
 
 /**
- * Runs guarantees of the service on the embedded database and on a real PostgreSQL, an empty one for each start. `npm test` runs
- * them on PostgreSQL only: all other tests, the end-to-end ones included, use the embedded one.
+ * Runs guarantees of the service on SQLite and on a real PostgreSQL, with an empty database for each start.
+ * @param quick the only one that `npm test` uses.
  */
-export const onEachDatabase = (what: string, guarantees: (start: Start) => void): void => {
-  describe(`${what}, on SQLite`, { tags: 'thorough' }, () => guarantees(startApp));
+const onBoth =
+  (quick: 'SQLite' | 'PostgreSQL') =>
+  (what: string, guarantees: (start: Start) => void): void => {
+    const on = (database: typeof quick, body: () => void): void => {
+      describe(`${what}, on ${database}`, { tags: database === quick ? [] : ['thorough'] }, body);
+    };
 
-  describe(`${what}, on PostgreSQL`, () => {
-    onPostgres(() => {
-      const server = PostgresServer.running(inject('postgresFolder') ?? '');
-      afterAll(() => server.dropCreatedDatabases());
-      guarantees((options) => {
-        const config = { databaseUrl: server.createDatabase(MIGRATED), ...options?.config };
-        return startApp({ ...options, config });
+    on('SQLite', () => guarantees(startApp));
+
+    on('PostgreSQL', () => {
+      onPostgres(() => {
+        const server = PostgresServer.running(inject('postgresFolder') ?? '');
+        afterAll(() => server.dropCreatedDatabases());
+        guarantees((options) => {
+          const config = { databaseUrl: server.createDatabase(MIGRATED), ...options?.config };
+          return startApp({ ...options, config });
+        });
       });
     });
-  });
-};
+  };
+
+/** `npm test` uses SQLite, because a start on PostgreSQL costs several times as much. */
+export const onEachDatabase = onBoth('SQLite');
+
+/** For suites that try many queries after a single start. `npm test` uses PostgreSQL. */
+export const onEachDatabasePreferringPostgres = onBoth('PostgreSQL');

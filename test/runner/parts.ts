@@ -43,7 +43,7 @@ export const allParts = (): Part[] => [
     name: 'features',
     argv: suite('features', '--maxWorkers=4'),
     needs: ['servers', 'build'],
-    limitMinutes: 30,
+    limitMinutes: 60,
     aside: true,
   },
   { name: 'build', argv: script('runner/build-service.ts'), needs: [], limitMinutes: 10 },

@@ -8,7 +8,7 @@ import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { ENTITIES } from '../../../src/entities.ts';
 import { InstallationRow } from '../../../src/inventory/hosts/installation.entity.ts';
 import type { Agent } from '../app.ts';
-import { onEachDatabase } from '../each-database.ts';
+import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import { ROUTES, type Row } from './route-table.ts';
 import { SCOPES, startWorld, type HeldScope, type Things, type World } from './world.ts';
 
@@ -63,7 +63,7 @@ const operationsOf = (document: OpenAPIObject): { route: string; ids: string[] }
 const itWhere = (applies: boolean): ((name: string, statement: () => Promise<void>) => void) =>
   applies ? it : () => undefined;
 
-onEachDatabase('the matrix of routes, scopes and owners', (start) => {
+onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (start) => {
   let world: World;
   let document: OpenAPIObject;
   beforeAll(async () => {

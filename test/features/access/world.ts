@@ -60,7 +60,6 @@ export const startWorld = async (start: Start): Promise<World> => {
   vi.spyOn(WatchAlerts.prototype, 'onApplicationBootstrap').mockReturnValue();
   vi.spyOn(WatchCertificates.prototype, 'onApplicationBootstrap').mockReturnValue();
   vi.spyOn(WatchRenewals.prototype, 'pass').mockResolvedValue();
-  vi.spyOn(WatchRenewals.prototype, 'onApplicationBootstrap').mockReturnValue();
   vi.spyOn(WatchConformance.prototype, 'onApplicationBootstrap').mockReturnValue();
   vi.spyOn(WorkReports.prototype, 'onApplicationBootstrap').mockResolvedValue();
   vi.spyOn(WorkReports.prototype, 'wake').mockResolvedValue();

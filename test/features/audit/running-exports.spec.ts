@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import http from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';

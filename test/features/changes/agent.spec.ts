@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, describe, expect, it } from 'vitest';
 import { AgentToken } from '../../../src/access/agent-token.entity.ts';
 import { iso } from '../../../src/kernel/time.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { Leases } from '../../../src/changes/leases.ts';

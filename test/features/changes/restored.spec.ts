@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';

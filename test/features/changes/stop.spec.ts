@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Interruption, CutOff, STEP_GRACE_MS } from '../../../src/changes/interruption.ts';
 import { startApp, type TestApp } from '../app.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ConformanceSource } from '../../../src/alerts/sources/conformance.ts';
 import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';

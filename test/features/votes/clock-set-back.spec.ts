@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { HOUR_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { VoteTransition } from '../../../src/votes/vote.entity.ts';

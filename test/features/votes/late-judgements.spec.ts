@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import { MINUTE_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { KeepReadings } from '../../../src/votes/keep-readings.ts';

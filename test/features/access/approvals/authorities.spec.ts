@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { Authorities } from '../../../../src/certificates/authorities.ts';
 import { CertificateAuthority } from '../../../../src/certificates/certificate.entity.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { Delivery } from '../../../../src/alerts/delivery/delivery.entity.ts';
 import { plus, SECOND_MS } from '../../../../src/kernel/time.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { QnetdInstance } from '../../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';

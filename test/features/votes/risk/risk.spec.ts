@@ -5,7 +5,7 @@ import { MINUTE_MS } from '../../../../src/kernel/time.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
 import { WatchVotes } from '../../../../src/votes/watch-votes.ts';
 import type { Agent } from '../../app.ts';
-import { onEachDatabase } from '../../each-database.ts';
+import { onEachDatabasePreferringPostgres } from '../../each-database.ts';
 import { addressOf } from '../../fake-cluster.ts';
 import { created, eventually, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putState, takeForOnboarded } from '../../vote-rows.ts';
@@ -71,7 +71,7 @@ describe('what-if for a cluster that was never read', () => {
   });
 });
 
-onEachDatabase('an arbiter with clusters of two customers', (start) => {
+onEachDatabasePreferringPostgres('an arbiter with clusters of two customers', (start) => {
   let app: JobsApp;
   let customerId: string;
   let otherCluster: string;
