@@ -69,7 +69,7 @@ is_provided() { [ -x "$node" ] && is_new_enough "$node"; }
 
 [ -d "$modules/.bin" ] || give_up 'Its packages are not installed yet: npm ci does that.'
 if ! is_provided; then
-  # Whoever comes second waits, and finds it there. Not every system that can run the service has flock.
+  # A second caller waits for the first. Not every system that can run the service has flock.
   (
     flock 9 2>/dev/null || :
     is_provided || provide
