@@ -1,3 +1,4 @@
+import type { Role } from '../../../src/platform/config/config.ts';
 import { instant, type Instant } from '../../../src/kernel/time.ts';
 import { ADMIN_TOKEN, startApp, TestClock } from '../app.ts';
 import { ARBITER_ADDRESS, CLUSTER_NAME } from '../fake-cluster.ts';
@@ -50,8 +51,9 @@ export const registerHosts = async (
 export class BuiltService {
   readonly run: Run;
 
-  constructor(build: Build, { dataDirectory, kekFile, databaseUrl, redisUrl }: Places) {
+  constructor(build: Build, { dataDirectory, kekFile, databaseUrl, redisUrl }: Places, role: Role = 'all') {
     this.run = new Run(build, {
+      UMPIRE_ROLE: role,
       UMPIRE_DATA: dataDirectory,
       UMPIRE_KEK_FILE: kekFile,
       UMPIRE_ADMIN_TOKEN: ADMIN_TOKEN,

@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { Role } from '../../../src/platform/config/config.ts';
+import { unhinderedMs } from '../../runner/cpu-time.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { findRedis, RedisServer } from '../../unit/platform/queue/redis-server.ts';
 import { buildService, type Build } from '../built-service.ts';
@@ -45,8 +47,8 @@ const placesIn = (name: string, shared: Partial<Places> = {}): Places => ({
   redisUrl: null,
   ...shared,
 });
-const start = (places: Places): BuiltService => {
-  const service = new BuiltService(build, places);
+const start = (places: Places, role: Role = 'all'): BuiltService => {
+  const service = new BuiltService(build, places, role);
   services.push(service);
   return service;
 };
@@ -99,21 +101,27 @@ const twoInstances = (): void => {
     await postgres.stop();
   });
 
-  it('stops the other within a second: running work is aborted, nothing new starts, and it resumes after the release (invariant 29)', async () => {
+  /** The other one only serves the API, so it never takes the job. */
+  const startBoth = async () => {
     const shared = { databaseUrl: postgres.createDatabase(), redisUrl: redis.url };
     const clusterId = await registerHosts(placesIn('first', shared), hosts, front);
     const worker = start(placesIn('second', shared));
+    const other = start(placesIn('third', shared), 'api');
+    await other.run.listening();
+    return { clusterId, worker, other };
+  };
+  const nowMs = (): number => unhinderedMs(...services.flatMap(({ run }) => run.process.pid ?? []));
+
+  it('stops the other within a second: running work is aborted, nothing new starts, and it resumes after the release (invariant 29)', async () => {
+    const { clusterId, worker, other } = await startBoth();
     const begun = hangIn('start-qdevice.sh');
     const id = await worker.onboard(clusterId);
     await begun;
-    // It starts later, so it does not own the job.
-    const other = start(placesIn('third', shared));
-    await other.run.listening();
     const changes = hosts.changes.length;
-    const before = performance.now();
+    const before = nowMs();
     await other.ask('POST', '/v1/freeze', { reason: 'a person says stop' });
     const job = await worker.until(id, 'frozen', 'done', 'undone');
-    expect(performance.now() - before).toBeLessThan(1_000);
+    expect(nowMs() - before).toBeLessThan(1_000);
     expect(job).toMatchObject({ state: 'frozen', finding: { code: 'service_frozen' } });
     await wait(1_500);
     expect(hosts.changes).toHaveLength(changes);
@@ -123,9 +131,7 @@ const twoInstances = (): void => {
   });
 
   it('stops the other before its next changing command, if none was running (invariant 29)', async () => {
-    const shared = { databaseUrl: postgres.createDatabase(), redisUrl: redis.url };
-    const clusterId = await registerHosts(placesIn('first', shared), hosts, front);
-    const worker = start(placesIn('second', shared));
+    const { clusterId, worker, other } = await startBoth();
     const looking = Promise.withResolvers<void>();
     const go = Promise.withResolvers<void>();
     // A probe in the middle of the job: the next command would be the reload.
@@ -135,13 +141,11 @@ const twoInstances = (): void => {
     });
     const id = await worker.onboard(clusterId);
     await looking.promise;
-    const other = start(placesIn('third', shared));
-    await other.run.listening();
     await other.ask('POST', '/v1/freeze', { reason: 'a person says stop' });
-    const frozenAt = performance.now();
+    const frozenAt = nowMs();
     go.resolve();
     const job = await worker.until(id, 'frozen', 'done', 'undone');
-    expect(performance.now() - frozenAt).toBeLessThan(1_000);
+    expect(nowMs() - frozenAt).toBeLessThan(1_000);
     expect(job).toMatchObject({ state: 'frozen', finding: { code: 'service_frozen' } });
     expect(scripts()).not.toContain('reload.sh');
   });

@@ -18,6 +18,7 @@ onEachDatabase('an availability report', (start) => {
     // The clock jumps by minutes here, and the service would add what it sees in between to this history.
     vi.spyOn(WatchFreshness.prototype, 'onApplicationBootstrap').mockReturnValue();
     vi.spyOn(WatchVotes.prototype, 'soon').mockResolvedValue();
+    vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
     app = await startJobsApp({ start });
     const begun = plus(app.clock.now(), -2 * DAY_MS);
     await putTransition(app, app, begun, 'ok');

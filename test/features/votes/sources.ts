@@ -1,5 +1,6 @@
 import { expect, vi } from 'vitest';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
+import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { KeepReadings } from '../../../src/votes/keep-readings.ts';
 import { rawOf } from '../../../src/votes/raw-reading.ts';
 import type { NewReading } from '../../../src/votes/source.ts';
@@ -80,24 +81,26 @@ export const sourcesOf = (app: () => JobsApp) => {
 };
 
 /** The suspended regular checks, which are restored for the next app. */
-const ownLooks: { mockRestore(): void }[] = [];
+const suspended: { mockRestore(): void }[] = [];
 
 /** A service with a healthy, onboarded cluster and no regular checks, so that the test controls every reading. */
 export const startWellApp = async (start?: Start): Promise<JobsApp> => {
-  for (const held of ownLooks.splice(0)) held.mockRestore();
+  for (const held of suspended.splice(0)) held.mockRestore();
   const app = await startJobsApp({
     app: { config: { cadence: { arbiterEveryMs: 300_000, nodesEveryMs: 3_600_000 } } },
     ...(start ? { start } : {}),
   });
   const { rows, state } = sourcesOf(() => app);
   const looks = async (): Promise<number> => (await rows(Reading)).reduce((sum, one) => sum + one.looks, 0);
+  // The evaluation of alerts would clear `evaluateAt` at a moment of its own choosing.
+  await app.umpire.app.get(WatchAlerts).beforeApplicationShutdown();
   await app.ended(await app.onboard());
   // Each host is read once automatically after the job.
   const before = await looks();
   await eventually(looks, (now) => now >= before + 3);
   await eventually(state, (row) => row?.state === 'ok');
   // On a slow machine, the service's own readings would otherwise interleave with those of the test.
-  ownLooks.push(
+  suspended.push(
     vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue({ wasReached: true, unsettled: [] }),
     vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue(new Map()),
   );
