@@ -24,10 +24,8 @@ export const runCells = async (
   const open = [...cells];
   const passage = new Passage();
   await Promise.all(
-    lanes.map(async (lane, index) => {
-      // The last cells, revocations, mostly wait. Every other lane begins with them, so that the rest work meanwhile.
-      const take = (): Cell | undefined => takeFor(lane, open, index % 2 === 0 ? 'first' : 'last');
-      for (let cell = take(); cell && !stop.aborted; cell = take()) {
+    lanes.map(async (lane) => {
+      for (let cell = takeFor(lane, open); cell && !stop.aborted; cell = takeFor(lane, open)) {
         const next = cell;
         const work = (): Promise<CellResult> => seenClearly(lab, lane, next);
         told(await (strikesAll(cell) ? passage.alone(work) : passage.together(work)));
@@ -70,9 +68,8 @@ const broken = (lane: Lane, cell: Cell, thrown: unknown): CellResult => {
 };
 
 /** The next cell of this lane's shape, preferably one that begins near where the last one ended and needs the service as it is. */
-const takeFor = (lane: Lane, open: Cell[], from: 'first' | 'last'): Cell | undefined => {
+const takeFor = (lane: Lane, open: Cell[]): Cell | undefined => {
   const fits = open.filter(({ shape }) => shape === lane.shape.name);
-  if (from === 'last') fits.reverse();
   const cost = (cell: Cell): number =>
     lane.distanceTo(kindNamed(cell.kind).from) +
     ((faultNamed(cell.fault).redis ?? false) === (lane.redis !== null) ? 0 : 2);
