@@ -121,7 +121,8 @@ export class CertificatesStore {
         state: Not(In(['reserved', 'discarded'] satisfies CertificateState[])),
         ...ownedBy(scope),
       },
-      order: { notAfter: 'ASC' },
+      // The id breaks ties. Two processes that update these rows in different orders would deadlock.
+      order: { notAfter: 'ASC', id: 'ASC' },
       take: limit,
     });
   }

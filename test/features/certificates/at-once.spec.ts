@@ -5,6 +5,7 @@ import { CertificatesStore } from '../../../src/certificates/certificates.store.
 import { IssueCertificate } from '../../../src/certificates/issue-certificate.ts';
 import { RecordExpiry } from '../../../src/certificates/record-expiry.ts';
 import { Revocations } from '../../../src/certificates/revocations.ts';
+import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { DAY_MS } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { honest } from '../../unit/certificates/x509/hostile-requests.ts';
@@ -47,6 +48,15 @@ describe('concurrent writes of certificates on PostgreSQL', () => {
       const byNumber = lists.toSorted((one, other) => one.number - other.number);
       expect(byNumber.map(({ number }) => number)).toEqual(issued.map((_, at) => at + 1));
       expect(byNumber.at(-1)?.serials).toHaveLength(COUNT);
+    });
+
+    it('take certificates that expire together in a fixed order, so that two processes cannot deadlock', async () => {
+      app.clock.advance(400 * DAY_MS);
+      // PostgreSQL moves an updated row to the end of its table.
+      await app.database.read.manager.update(Certificate, { id: issued[0] ?? '' }, { state: 'superseded' });
+      const store = app.umpire.app.get(CertificatesStore, { strict: false });
+      const expired = await store.newlyExpired(app.database.read, EVERYTHING, app.clock.now(), COUNT);
+      expect(expired.map(({ id }) => id)).toEqual(issued.toSorted());
     });
 
     it('are all kept when an expiry is recorded at the same time, and the expiry is logged once', async () => {
