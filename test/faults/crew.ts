@@ -23,12 +23,14 @@ export const runCells = async (
 ): Promise<void> => {
   const open = [...cells];
   const passage = new Passage();
+  const revocations = new Passage();
   await Promise.all(
     lanes.map(async (lane) => {
       for (let cell = takeFor(lane, open); cell && !stop.aborted; cell = takeFor(lane, open)) {
         const next = cell;
         const work = (): Promise<CellResult> => seenClearly(lab, lane, next);
-        told(await (strikesAll(cell) ? passage.alone(work) : passage.together(work)));
+        const inTurn = (): Promise<CellResult> => (strikesAll(next) ? passage.alone(work) : passage.together(work));
+        told(await (writesRevocationList(next) ? revocations.alone(inTurn) : inTurn()));
       }
     }),
   );
@@ -39,6 +41,12 @@ export const strikesAll = ({ fault, part, shape }: Cell): boolean => {
   const { everywhere = false, sparesHosts = false } = faultNamed(fault);
   return everywhere || (part === 'arbiter' && shape !== ARBITER.name && !sparesHosts);
 };
+
+/**
+ * The lanes' services are copies of one installation and share its revocation list. One that finds another's revocation there keeps it for
+ * good, as it must after a restored backup, so the other could no longer undo it.
+ */
+const writesRevocationList = ({ kind }: Cell): boolean => kind === 'revoke';
 
 const seenClearly = async (lab: Lab, lane: Lane, cell: Cell): Promise<CellResult> => {
   for (let tries = 1; ; tries += 1) {
