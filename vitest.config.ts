@@ -34,8 +34,9 @@ export default defineConfig({
           expect: patient,
           include: ['test/{features,released}/**/*.spec.ts'],
           globalSetup: ['test/runner/scratch.ts', 'test/features/prepared-databases.ts'],
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
+          // These run at a low priority beside the labs, and then get a tenth of a core.
+          testTimeout: 240_000,
+          hookTimeout: 240_000,
         },
       },
       {

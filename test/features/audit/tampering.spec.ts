@@ -65,7 +65,7 @@ describe('1,000 random tamperings: all are found, and the first bad entry is nam
     expect(partly.length).toBeLessThan(whole.length);
   });
 
-  it('500 in exports', { timeout: 60_000 }, async () => {
+  it('500 in exports', async () => {
     const chance = seeded(SEED);
     const kinds = new Map<string, number>();
     for (let round = 0; round < 500; round += 1) {
@@ -86,7 +86,7 @@ describe('1,000 random tamperings: all are found, and the first bad entry is nam
     expect(Math.min(...kinds.values())).toBeGreaterThan(20);
   });
 
-  it('10 in exports, with the independent script', { timeout: 60_000 }, () => {
+  it('10 in exports, with the independent script', () => {
     const chance = seeded(SEED + 2);
     const home = join(folder, 'newest.txt');
     writeFileSync(home, newestNote);

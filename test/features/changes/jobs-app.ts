@@ -59,7 +59,8 @@ export interface Wishes {
   readonly start?: (options: TestOptions) => Promise<TestApp>;
 }
 
-const PATIENCE_MS = 25_000;
+/** An undo alone is tried for 16 s before its job freezes. */
+const PATIENCE_MS = 80_000;
 
 export const startJobsApp = async ({
   nodeCount = 2,
