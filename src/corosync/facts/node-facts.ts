@@ -12,6 +12,8 @@ export interface NodeFacts extends HostFacts {
   readonly config: string | null;
   /** The `totem.config_version` of the running corosync; null if unknown. */
   readonly runningVersion: string | null;
+  /** The name under which corosync runs, which only a restart changes; null if unknown. */
+  readonly runningName: string | null;
   readonly quorum: ToolReading<QuorumStatus>;
   readonly device: ToolReading<QdeviceStatus>;
   /** Which of the relevant files exist. */
@@ -30,6 +32,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   ...hostFacts(sections, askedAt, { quorum: 'corosync', runningVersion: 'corosync', device: 'qdevice' }),
   config: answer(sections, 'config'),
   runningVersion: runningVersionOf(answer(sections, 'runningVersion')),
+  runningName: runningNameOf(answer(sections, 'runningVersion')),
   quorum: quorumtool.parse(section(sections, 'quorum'), subject),
   device: qdeviceTool.parse(section(sections, 'device'), subject),
   files: answer(sections, 'files') === null ? [] : listing(sections, 'files').split('\n').filter(Boolean),
@@ -41,6 +44,9 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
     : null,
 });
 
-/** `totem.config_version (u64) = 3` */
+/** `totem.config_version (u64) = 3`. A corosync that reports its name but no version runs a file without one, which counts as 0. */
 const runningVersionOf = (text: string | null): string | null =>
-  /^totem\.config_version \(\w+\) = (\d+)$/.exec(text ?? '')?.[1] ?? null;
+  /^totem\.config_version \(\w+\) = (\d+)$/m.exec(text ?? '')?.[1] ?? (runningNameOf(text) === null ? null : '0');
+
+const runningNameOf = (text: string | null): string | null =>
+  /^totem\.cluster_name \(str\) = (.+)$/m.exec(text ?? '')?.[1] ?? null;

@@ -20,6 +20,8 @@ export interface HostRef {
   readonly sshPort: number;
   readonly credentialId: string;
   readonly hostKeyId: string;
+  /** A key that a person has confirmed but that is not on record for this host yet. It replaces the recorded one. */
+  readonly confirmedKey?: string;
 }
 
 /** The place that a credential's sealed key is bound to. */
@@ -54,9 +56,7 @@ export class ReachHosts {
 
   /** @throws HostRefusal when the host's key is not confirmed, or its credential cannot be used */
   private async target(host: HostRef): Promise<{ target: SshTarget; login: SshLogin }> {
-    const hostKey = await this.hosts.findHostKey(this.database.read, EVERYTHING, host.hostKeyId);
-    if (hostKey?.status !== 'confirmed' || hostKey.fingerprint === null)
-      throw new HostRefusal(unconfirmed(host, hostKey?.fingerprint ?? null));
+    const hostKey = host.confirmedKey ?? (await this.recordedKey(host));
     const credential = await this.hosts.findCredential(this.database.read, EVERYTHING, host.credentialId);
     if (!credential)
       throw new HostRefusal(
@@ -71,9 +71,15 @@ export class ReachHosts {
       port: host.sshPort,
       user: credential.user as UserName,
       privateKey: this.privateKey(credential),
-      hostKey: hostKey.fingerprint as HostKeyFingerprint,
+      hostKey: hostKey as HostKeyFingerprint,
     };
     return { target, login: { user: credential.user, credential: credential.fingerprint, hostKey: target.hostKey } };
+  }
+
+  private async recordedKey(host: HostRef): Promise<string> {
+    const hostKey = await this.hosts.findHostKey(this.database.read, EVERYTHING, host.hostKeyId);
+    if (hostKey?.status === 'confirmed' && hostKey.fingerprint !== null) return hostKey.fingerprint;
+    throw new HostRefusal(unconfirmed(host, hostKey?.fingerprint ?? null));
   }
 
   private privateKey(credential: SshCredential) {

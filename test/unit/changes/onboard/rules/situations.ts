@@ -61,6 +61,7 @@ const nodeFacts = (id: number, { nodeCount, kind, config }: Required<Wish>): Nod
     units: new Map([['corosync.service', { active: 'active', enabled: 'enabled' }]]),
     config: text,
     runningVersion: '7',
+    runningName: null,
     quorum: quorumOf(nodeCount, id, kind === 'corosync' && nodeCount === 2),
     device: {
       kind: 'down',
