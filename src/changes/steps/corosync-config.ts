@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { error } from '../../kernel/finding.ts';
-import { answer } from '../../corosync/facts/sections.ts';
+import { answer, section } from '../../corosync/facts/sections.ts';
 import { HostRefusal, type HostSession } from '../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
@@ -38,9 +38,11 @@ interface ConfigState {
 
 const stateOf = async (session: HostSession): Promise<ConfigState> => {
   const sections = await session.read(SCRIPTS.configState);
+  const running = section(sections, 'running');
   return {
     file: answer(sections, 'file'),
-    running: answer(sections, 'running')?.split(' = ')[1] ?? null,
+    // A file without a version counts as 0.
+    running: running.exitCode === 0 ? (running.stdout.trim().split(' = ')[1] ?? '0') : null,
     master: answer(sections, 'master'),
   };
 };

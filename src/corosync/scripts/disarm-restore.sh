@@ -5,6 +5,7 @@
 # Payload: the text to keep, in base64 (empty if there is none).
 name=$1
 path=$2
+[ ! -L "$path" ] || path=$(readlink -f "$path")
 home=/var/lib/umpire/$name
 units=/etc/systemd/system
 if [ "$3" != - ] && [ "$(sha256sum <"$path")" != "$3  -" ]; then

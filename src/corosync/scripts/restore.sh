@@ -16,6 +16,7 @@ units=/etc/systemd/system
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 LC_ALL=C
 export PATH LC_ALL
+[ ! -L "$path" ] || path=$(readlink -f "$path")
 
 # The same lock as every change of a job.
 mkdir -p /run/umpire
@@ -24,7 +25,8 @@ flock -w 20 9 || exit 0
 
 say() { echo "umpire: $1"; }
 sum() { sha256sum <"$1" | cut -d ' ' -f 1; }
-running() { corosync-cmapctl -g totem.config_version 2>/dev/null | sed 's/.* = //'; }
+# A file without a version counts as 0.
+running() { key=$(corosync-cmapctl totem.config_version 2>/dev/null) && key=${key##* = } && echo "${key:-0}"; }
 
 # Quorum without the device's votes, and every node online: otherwise one of them would miss the reload.
 votes_stand() {

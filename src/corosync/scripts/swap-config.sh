@@ -2,6 +2,8 @@
 # Compare-and-swap of a configuration file. Arguments: PATH EXPECTED-SHA256 NEW-SHA256 VOTES
 # Payload: the new text in base64, so that it arrives byte for byte.
 path=$1
+# A symbolic link stays, and the file that it leads to is replaced.
+[ ! -L "$path" ] || path=$(readlink -f "$path")
 expected=$2
 new=$3
 # Sets `sum` to the hash of the file.
