@@ -11,6 +11,8 @@ const WAIT_MS = 10_000;
 export interface JobConnections {
   readonly hosts: HostConnections<string>;
   observe(observer: CommandObserver): void;
+  /** Makes one more host reachable by its id. */
+  add(host: HostRef): void;
 }
 
 /**
@@ -26,7 +28,12 @@ export class ConnectionShelf implements OnApplicationShutdown {
   /** Each connection is opened when it is first needed. */
   open(hosts: readonly HostRef[], observer: CommandObserver): JobConnections {
     let current = observer;
-    return { hosts: this.reach.connections(hosts, (record) => current(record)), observe: (next) => (current = next) };
+    const known = [...hosts];
+    return {
+      hosts: this.reach.connections(known, (record) => current(record)),
+      observe: (next) => (current = next),
+      add: (host) => void known.push(host),
+    };
   }
 
   put(jobId: string, connections: JobConnections): void {

@@ -4,6 +4,7 @@ import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Plan } from './rules/jobs/plan.ts';
 import type { HostRef } from '../inventory/hosts/reach-hosts.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
+import type { Scope } from '../kernel/scope.ts';
 
 export interface JobTarget {
   readonly arbiter: Arbiter;
@@ -21,6 +22,10 @@ export interface PlanRequest<Options> {
   readonly options: Options;
   /** Opens a host read-only: a plan may not change anything. */
   readonly openHost: (hostId: string, subject: string) => HostSession;
+  /** The same for a host that is not on record. */
+  readonly openOther: (host: HostRef) => HostSession;
+  /** What the requester may see and use. */
+  readonly scope: Scope;
 }
 
 /** An option of jobs that remove something from an arbiter. */
@@ -46,8 +51,7 @@ export const clusterOf = ({ cluster }: JobTarget): ClusterWithNodes => {
 };
 
 /** Every host that the job may need. */
-export const hostsOf = ({ arbiter, cluster, served }: JobTarget): HostRef[] => [
-  arbiter,
-  ...(cluster?.nodes ?? []),
-  ...served.flatMap(({ nodes }) => nodes),
-];
+export const hostsOf = (
+  { arbiter, cluster, served }: JobTarget,
+  nodes: readonly HostRef[] = cluster?.nodes ?? [],
+): HostRef[] => [arbiter, ...nodes, ...served.flatMap((other) => other.nodes)];

@@ -15,6 +15,7 @@ import { Revoke } from './revoke/revoke.ts';
 import { Rotate } from './rotate/rotate.ts';
 import { TrustCa } from './ca-trust/trust-ca.ts';
 import { Verify } from './verify/verify.ts';
+import { Reconcile } from './reconcile/reconcile.ts';
 
 /** A new kind of job gets a folder of its own and a line here. */
 const KINDS: Readonly<Record<JobKindName, Type<JobKind>>> = {
@@ -22,6 +23,7 @@ const KINDS: Readonly<Record<JobKindName, Type<JobKind>>> = {
   'retire-instance': RetireInstance,
   firewall: Firewall,
   onboard: Onboard,
+  reconcile: Reconcile,
   offboard: Offboard,
   move: Move,
   rotate: Rotate,

@@ -38,7 +38,8 @@ export class JobSessions {
 
   /** @param stop aborted when the service should stop */
   async open(journal: Journal, target: JobTarget, keeper: LeaseKeeper, stop: AbortSignal): Promise<OpenSessions> {
-    const hosts = hostsOf(target);
+    const nodes = journal.job.plan.nodes ?? target.cluster?.nodes ?? [];
+    const hosts = hostsOf(target, nodes);
     const installation = await this.installation.id();
     const observe = this.transcriber.live(journal.job.id, () => journal.currentStep);
     const connections = this.shelf.take(journal.job.id) ?? this.shelf.open(hosts, observe);
@@ -51,7 +52,7 @@ export class JobSessions {
     const addressOf = (hostId: string): string => hosts.find((host) => host.id === hostId)?.address ?? hostId;
     return {
       of: (hostId) => new HostSession(hostId, addressOf(hostId), connections.hosts, permit, signal, installation),
-      nodes: target.cluster?.nodes ?? [],
+      nodes,
       qnetd: placeOf(target.instance),
       permit,
       signal,

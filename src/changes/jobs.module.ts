@@ -36,6 +36,9 @@ import { FirewallRules } from './steps/firewall-rules.ts';
 import { STEP_PROVIDERS, Steps } from './steps.ts';
 import { SweepJobs } from './sweep-jobs.ts';
 import { Transcriber } from './transcriber.ts';
+import { FollowCluster } from '../inventory/clusters/follow-cluster.ts';
+import { FindNodes } from './reconcile/find-nodes.ts';
+import { InspectCluster } from './reconcile/inspect-cluster.ts';
 
 @Module({
   imports: [
@@ -60,7 +63,7 @@ import { Transcriber } from './transcriber.ts';
     JobRecords,
     JobStream,
     ...KIND_PROVIDERS,
-    ...[CaTrust, PlanClusterRotation, PlanServerRotation, ConnectedClients],
+    ...[CaTrust, PlanClusterRotation, PlanServerRotation, ConnectedClients, InspectCluster, FindNodes, FollowCluster],
     JobKinds,
     FirewallRules,
     ...STEP_PROVIDERS,

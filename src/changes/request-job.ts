@@ -18,6 +18,7 @@ import { planDigest } from './plan-digest.ts';
 import { JobContext } from './job-context.ts';
 import { Transcriber } from './transcriber.ts';
 import { RUN_JOB } from './waking.ts';
+import type { HostRef } from '../inventory/hosts/reach-hosts.ts';
 
 export type Requested =
   | { readonly kind: 'plan'; readonly plan: Plan }
@@ -96,13 +97,14 @@ export class RequestJob {
     let handedOn = false;
     try {
       const plannedAt = this.clock.now();
-      const plan = await planOf(draft, connections, await this.installation.id());
+      const plan = await planOf(draft, caller, connections, await this.installation.id());
       if (asked.dryRun || !isAllowed(plan)) return refusedFor(asked, plan);
       if (approved !== null && planDigest(asked, plan) !== approved) throw planChanged();
       const { job, steps } = this.rowsOf(draft, { plan, plannedAt, askedBy: caller.actor });
       await this.stores.insert(caller, draft.kind, job, steps, (tx) => transcript.write(tx));
-      this.shelf.put(job.id, connections);
-      handedOn = true;
+      // If the plan found other nodes than the recorded ones, its connections lead to the wrong hosts.
+      handedOn = plan.nodes === undefined;
+      if (handedOn) this.shelf.put(job.id, connections);
       // If this wake is lost, the next sweep wakes the job again.
       await this.queue.wake(RUN_JOB, job.id);
       return { kind: 'job', job, steps };
@@ -162,13 +164,18 @@ const refusedFor = (asked: NewJob, plan: Plan): Requested => {
 
 const planOf = async (
   { id, kind, target, options }: Draft,
-  { hosts }: JobConnections,
+  { scope }: Caller,
+  connections: JobConnections,
   installation: InstallationId,
 ): Promise<Plan> => {
   const never = new AbortController().signal;
   const openHost = (hostId: string, subject: string) =>
-    new HostSession(hostId, subject, hosts, null, never, installation);
-  return kind.plan({ jobId: id, target, options, openHost });
+    new HostSession(hostId, subject, connections.hosts, null, never, installation);
+  const openOther = (host: HostRef): HostSession => {
+    connections.add(host);
+    return openHost(host.id, host.address);
+  };
+  return kind.plan({ jobId: id, target, options, openHost, openOther, scope });
 };
 
 const optionsOf = (kind: JobKind, asked: NewJob): unknown => {

@@ -25,8 +25,9 @@ export class StepGates {
   ) {}
 
   /** @throws StepFailure with the first finding if a gate is closed; LeaseLost if that interrupted the check */
-  async demandDo(signal: AbortSignal): Promise<void> {
-    await this.demand(this.nodes, stepFindings, signal);
+  async demandDo(signal: AbortSignal, lowersQuorum = false): Promise<void> {
+    const applies = ({ code }: Finding): boolean => !lowersQuorum || code !== 'votes_missing';
+    await this.demand(this.nodes, (glanced) => stepFindings(glanced).filter(applies), signal);
   }
 
   /** @throws StepFailure if the step's own node would lose quorum without the device */

@@ -46,7 +46,8 @@ export class StepRunner {
       await this.steps.watch.at('intended', step, 'do');
       const named = this.steps.named(step.name);
       const tried = await this.attempt(position, DO_AGAIN_MS, isTransient, async () => {
-        if (named.touchesQuorum?.('do', step.input)) await this.gates.demandDo(this.sessions.signal);
+        if (named.touchesQuorum?.('do', step.input))
+          await this.gates.demandDo(this.sessions.signal, named.lowersQuorum?.(step.input));
         const output = await named.do(this.workOf(step));
         await this.steps.watch.at('effected', step, 'do');
         return output;

@@ -33,6 +33,8 @@ export interface Step<Input = never, Output = unknown> {
   readonly name: string;
   /** If true, the gates are checked again right before the step takes effect (step-gates.ts). Steps without it cannot affect quorum. */
   touchesQuorum?(direction: 'do' | 'undo', input: Input): boolean;
+  /** If true, the step takes dead nodes off the list. Its command counts the votes against the quorum that follows from that. */
+  lowersQuorum?(input: Input): boolean;
   /** Turns a failure into a warning, for a step that is not worth undoing the job for. The job continues. */
   ifItFails?(cause: Finding): Finding;
   /** Does only what is still missing, so running it twice has the same result as running it once. */

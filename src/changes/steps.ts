@@ -35,6 +35,10 @@ import { StartQdevice, HoldQdevice, StopQdevice } from './steps/qdevice.ts';
 import { GuardDevices } from './move/guard-devices.ts';
 import { JoinInstance } from './move/join-instance.ts';
 import { TrustAuthority } from './steps/trust-authority.ts';
+import { RecordNodes } from './reconcile/record-nodes.ts';
+import { RecordReconciliation } from './reconcile/record-reconciliation.ts';
+import { RetireStockQnetd } from './reconcile/retire-stock-qnetd.ts';
+import { HandOver } from './steps/hand-over.ts';
 
 export const STEP_PROVIDERS = [
   InstallPackages,
@@ -84,6 +88,10 @@ export const STEP_PROVIDERS = [
   GuardDevices,
   JoinInstance,
   RecordMove,
+  HandOver,
+  RecordNodes,
+  RecordReconciliation,
+  RetireStockQnetd,
   StopInstance,
   RecordRetirement,
   DeleteInstance,

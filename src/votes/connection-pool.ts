@@ -21,6 +21,10 @@ interface Pooled {
   readonly usedAt: Instant;
 }
 
+/** A host whose record was corrected gets a new connection. */
+const keyOf = ({ id, address, sshPort, credentialId, hostKeyId }: HostRef): string =>
+  [id, address, sshPort, credentialId, hostKeyId].join(' ');
+
 /** Keeps SSH connections open between regular checks. */
 export class ConnectionPool {
   private readonly pooled = new Map<string, Pooled>();
@@ -36,23 +40,23 @@ export class ConnectionPool {
   }
 
   to(host: HostRef): HostConnections<string> {
-    const connections = this.pooled.get(host.id)?.connections ?? this.open(host);
-    this.pooled.set(host.id, { connections, usedAt: this.clock.now() });
+    const connections = this.pooled.get(keyOf(host))?.connections ?? this.open(host);
+    this.pooled.set(keyOf(host), { connections, usedAt: this.clock.now() });
     return connections;
   }
 
   /** Call this after a check: it closes the connection if too many are open. */
-  async release({ id }: Pick<HostRef, 'id'>): Promise<void> {
-    const pooled = this.pooled.get(id);
+  async release(host: HostRef): Promise<void> {
+    const pooled = this.pooled.get(keyOf(host));
     if (!pooled || this.pooled.size <= MAX_OPEN) return;
-    this.pooled.delete(id);
+    this.pooled.delete(keyOf(host));
     await pooled.connections.closeAll();
   }
 
   async closeIdle(): Promise<void> {
     const now = this.clock.now();
     const idle = [...this.pooled].filter(([, { usedAt }]) => now - usedAt >= this.idleMs);
-    for (const [hostId] of idle) this.pooled.delete(hostId);
+    for (const [key] of idle) this.pooled.delete(key);
     const closing: Promise<void>[] = [];
     const yielder = new EventLoopYielder();
     for (const [, { connections }] of idle) {

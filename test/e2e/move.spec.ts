@@ -7,7 +7,7 @@ import { clientsOf, movable, OWN, SHARED } from './two-qnetds.ts';
 import { configsAt, describeWorld, differencesSince, stepsOf, treesAt, watched } from './world.ts';
 
 /** Steps of a move whose failures each leave something different to undo. The fault matrix covers all steps. */
-const FAILING = ['stop-qdevice', 'reload', 'join-instance', 'record-rotation'];
+const FAILING = ['write-config', 'hand-over', 'record-rotation'];
 
 describeWorld('A move to a dedicated qnetd', {}, (world) => {
   const ids = new Map<string, string>();
@@ -43,8 +43,7 @@ describeWorld('A move to a dedicated qnetd', {}, (world) => {
       expect(job.state, stepsOf(job)).toBe('done');
       expect((await clientsOf(lab.arbiter, SHARED)).filter((address) => addresses.includes(address))).toEqual([]);
       expect((await clientsOf(lab.arbiter, OWN)).filter((address) => addresses.includes(address))).toEqual(addresses);
-      // One gap in the arbiter's vote while the devices switch over; the nodes' own votes keep quorum meanwhile.
-      for (const one of nodes) expect(record.withoutDeviceVote(one.name)).toHaveLength(1);
+      expect(record.withoutDeviceVote()).toEqual([]);
       await expect
         .poll(async () => (await client.vote(ids.get(name) ?? '')).state, { timeout: 30_000, interval: 250 })
         .toBe('ok');

@@ -347,13 +347,27 @@ export class FakeHosts {
       case 'await-config.sh':
         return has === first && node.runningVersion === second ? told('') : refusing('config_not_running');
       case 'start-qdevice.sh':
-      case 'stop-qdevice.sh':
-        node.runsDevice = script.startsWith('start');
-        if (node.runsDevice) node.instance = node.named;
+      case 'revive-qdevice.sh':
+        if (!node.runsDevice) node.instance = node.named;
+        node.runsDevice = true;
         return told('');
+      case 'end-qdevice.sh':
+        if (this.cluster.online < Number(second)) return refusing('votes_missing');
+        return this.change(node, 'stop-qdevice.sh', [], {});
+      case 'stop-qdevice.sh':
+        node.runsDevice = false;
+        return told('');
+      case 'resume-qdevice.sh':
+        if (first !== 'same')
+          this.change(node, first === 'next' ? 'swap-database.sh' : 'give-back-database.sh', [second], {});
+        return this.change(node, 'start-qdevice.sh', [], {});
       case 'hold-qdevice.sh':
+      case 'prepare-hand-over.sh':
+        node.held = true;
+        return told('');
       case 'release-qdevice.sh':
-        node.held = script.startsWith('hold');
+      case 'finish-hand-over.sh':
+        node.held = false;
         return told('');
       case 'try-certificate.sh':
         // One refused certificate stands for all devices, because all certificates of a cluster are distrusted together.

@@ -56,7 +56,7 @@ export async function seedHost(paths: LabPaths, host: PlannedHost): Promise<void
 }
 
 /** Discards all changes to a host since it was created. It must be powered off. */
-export async function emptyHost(paths: LabPaths, host: PlannedHost): Promise<void> {
+export async function emptyHost(paths: LabPaths, host: Pick<PlannedHost, 'name'>): Promise<void> {
   const directory = paths.host(host.name);
   for (const part of ['upper', 'work', 'seeded']) await rm(join(directory, part), { recursive: true, force: true });
   for (const part of ['upper', 'work']) await mkdir(join(directory, part), { mode: 0o755 });

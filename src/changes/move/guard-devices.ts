@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { planned, type Step, type StepWork } from '../step.ts';
+import type { Step, StepWork } from '../step.ts';
 import type { ConfigChange } from '../steps/config-change.ts';
 import { GuardConfig, runningVersion, type Guarded } from '../steps/corosync-config.ts';
 import { startDevice } from '../steps/qdevice.ts';
 
-export const guardDevices = (subject: string, change: ConfigChange) => planned('guard-devices', subject, null, change);
-
 /**
+ * No plan has this step any more. It finishes moves that an earlier version began.
+ *
  * Comes before the first device stops, and undoes the change of corosync.conf and of all devices together, because that file tells the
  * devices where their qnetd is. A node that died in the meantime prevents the undo of corosync.conf, but must not keep the other nodes from
  * getting the arbiter's vote back, which their quorum may depend on. So where the new configuration never ran, the device is started first.

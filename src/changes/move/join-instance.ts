@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../step.ts';
+import type { Step, StepWork } from '../step.ts';
 import type { ConfigText } from '../steps/config-change.ts';
 import { awaitRunning } from '../steps/corosync-config.ts';
 import type { NssPlace } from '../steps/host-certificate.ts';
@@ -13,10 +13,9 @@ interface Input extends Pick<NssPlace, 'stage' | 'live'> {
   readonly votes: number;
 }
 
-export const joinInstance = (subject: string, hostId: string, input: Input) =>
-  planned('join-instance', subject, hostId, input);
-
 /**
+ * No plan has this step any more. It finishes moves that an earlier version began.
+ *
  * Connects the stopped device of one node to its new qnetd instance, with the key and certificate that were prepared for it. This is a
  * single step for each node, so that no node waits for another one, which may have died.
  */

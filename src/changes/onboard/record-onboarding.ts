@@ -2,28 +2,25 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../certificates/life-event.ts';
-import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { theJob } from '../../kernel/actor.ts';
 import type { SetAside } from '../../corosync/conf/edit.ts';
 import type { Device } from '../../votes/rules/arithmetic.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Database, type Transaction } from '../../platform/database/database.ts';
+import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 import { NO_DEVICE, recordDevice } from '../steps/record-device.ts';
+import type { Node } from '../../inventory/clusters/cluster.entity.ts';
+import { recordBrought } from '../steps/install-packages.ts';
 
 interface Input {
   readonly clusterId: string;
   readonly device: Device;
   readonly setAside: SetAside;
   /** What was learned about the nodes. */
-  readonly nodes: readonly {
-    readonly id: string;
-    readonly nodeId: number;
-    readonly name: string | null;
-    readonly machineId: string | null;
-  }[];
+  readonly nodes: readonly Pick<Node, 'id' | 'nodeId' | 'name' | 'machineId'>[];
 }
 
 export const recordOnboarding = (subject: string, input: Input) => planned('record-onboarding', subject, null, input);
@@ -47,10 +44,8 @@ export class RecordOnboarding implements Step<Input> {
       const now = this.clock.now();
       const changed = await recordDevice(tx, this.clusters, clusterId, { state: 'onboarded', device, setAside }, now);
       if (!changed) return;
-      for (const node of input.nodes) {
-        await this.clusters.updateNode(tx, node);
-        await this.keepBrought(tx, changed.nodes, node.id, outputOf);
-      }
+      for (const node of input.nodes) await this.clusters.updateNode(tx, node);
+      await recordBrought(tx, this.clusters, changed.nodes, outputOf);
       for (const certificate of await this.certificates.allOfJob(tx, EVERYTHING, job.id)) {
         await this.certificates.change(tx, certificate.id, { state: 'installed' });
         await this.audit.record(tx, theJob(job.id), certificate.customerId, lifeEvent('installed', certificate));
@@ -60,19 +55,6 @@ export class RecordOnboarding implements Step<Input> {
         data: { clusterId: changed.id, name: changed.name, algorithm: input.device.algorithm },
       });
     });
-  }
-
-  /** The packages that an offboarding may remove: those that this onboarding installed, and those of earlier ones. */
-  private async keepBrought(
-    tx: Transaction,
-    nodes: ClusterWithNodes['nodes'],
-    nodeId: string,
-    outputOf: StepWork<Input>['outputOf'],
-  ): Promise<void> {
-    const installed = outputOf('install-packages', nodeId) as { readonly brought: readonly string[] } | null;
-    if (!installed) return;
-    const before = nodes.find((node) => node.id === nodeId)?.brought ?? [];
-    await this.clusters.updateNodeCleanup(tx, nodeId, { brought: [...new Set([...before, ...installed.brought])] });
   }
 
   async undo({ job, input }: StepWork<Input>): Promise<void> {

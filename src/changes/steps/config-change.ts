@@ -23,8 +23,8 @@ export interface RestoreTimer {
   /** The name of the systemd unit, and of its directory on the node. */
   readonly name: string;
   readonly afterSeconds: number;
-  /** What the timer does with the device: stop one that the change added, or start one that it removed. */
-  readonly device: 'stops' | 'starts';
+  /** What the timer does with the device: stop one that the change added, start one that it removed, or return one that it handed over. */
+  readonly device: 'stops' | 'starts' | 'returns';
 }
 
 export interface ConfigChange {
@@ -39,7 +39,13 @@ export interface ConfigChange {
   readonly votesAfter: number;
   readonly votesRestored: number;
   readonly restore: RestoreTimer;
+  /** `after` and `restored` lack nodes that are dead, so they need fewer votes than `before`. */
+  readonly dropsNodes?: boolean;
 }
+
+/** The argument of `demand_votes` in the command that makes corosync run `after`. */
+export const votesToReload = ({ votesAfter, dropsNodes }: ConfigChange): string =>
+  `${dropsNodes ? '=' : ''}${votesAfter}`;
 
 const LOCAL = '/etc/corosync/corosync.conf';
 const MASTER = '/etc/pve/corosync.conf';

@@ -3,7 +3,7 @@ import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
-import { deviceFor } from '../../votes/rules/arithmetic.ts';
+import { deviceFor, type Device } from '../../votes/rules/arithmetic.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { ReadVotes } from '../../votes/read-votes.ts';
@@ -12,6 +12,8 @@ import { untilStable } from './until-stable.ts';
 
 interface Input {
   readonly clusterId: string;
+  /** The device that the job gives the cluster; missing if it stays the recorded one. */
+  readonly device?: Device;
 }
 
 export const confirmVote = (subject: string, input: Input) => planned('confirm-vote', subject, null, input);
@@ -39,8 +41,9 @@ export class ConfirmVote implements Step<Input> {
     if (!instance) throw new Error(`cluster ${input.clusterId} no longer exists`);
     // After a move, this is not the instance that the job started with.
     const qnetd = placeOf(instance);
+    const device = input.device ?? cluster.device ?? deviceFor(cluster.nodes.length);
     const check = async () => {
-      const { state, findings } = await this.votes.readNow(cluster, { hostOf, qnetd }, deviceFor(cluster.nodes.length));
+      const { state, findings } = await this.votes.readNow(cluster, { hostOf, qnetd }, device);
       return state === 'ok' ? null : notConfirmed(subject, state, findings);
     };
     await untilStable(check, { patienceMs: 40_000, pauseMs: 10, longestPauseMs: 250, signal });
@@ -52,8 +55,8 @@ const notConfirmed = (subject: string, state: string, findings: readonly Finding
     'vote_not_confirmed',
     subject,
     `The vote of "${subject}" is "${state}", not "ok": ${findings
+      .slice(0, 3)
       .map((finding) => finding.message)
-      .join(' ')
-      .slice(0, 500)}`,
+      .join(' ')}`,
     { state, codes: findings.map((finding) => finding.code) },
   );

@@ -4,7 +4,7 @@ import { answer, section } from '../../corosync/facts/sections.ts';
 import { HostRefusal, type HostSession } from '../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
-import { configPathOf, type ConfigChange, type ConfigNode, type ConfigText } from './config-change.ts';
+import { configPathOf, votesToReload, type ConfigChange, type ConfigNode, type ConfigText } from './config-change.ts';
 import { armAndWrite, disarm } from './restore-timer.ts';
 
 /** pmxcfs writes the local files and reloads within about 1.2 s (measured). A busy node may take longer. */
@@ -26,17 +26,23 @@ const swap = (
     payload: { PAYLOAD_CONFIG: to.base64 },
   });
 
-export const awaitRunning = (session: HostSession, text: Pick<ConfigText, 'sha256' | 'version'>): Promise<string> =>
-  session.wait(SCRIPTS.awaitConfig, [text.sha256, text.version, String(SETTLE_S)], (SETTLE_S + 5) * 1000);
+export const awaitRunning = (
+  session: HostSession,
+  text: Pick<ConfigText, 'sha256' | 'version'>,
+  seconds = SETTLE_S,
+): Promise<string> =>
+  session.wait(SCRIPTS.awaitConfig, [text.sha256, text.version, String(seconds)], (seconds + 5) * 1000);
 
 /** The SHA-256 of a node's files, and the version that its corosync runs. */
 interface ConfigState {
   readonly file: string | null;
   readonly running: string | null;
   readonly master: string | null;
+  /** What is at the path of the device's NSS database. */
+  readonly database: string | null;
 }
 
-const stateOf = async (session: HostSession): Promise<ConfigState> => {
+export const configStateOf = async (session: HostSession): Promise<ConfigState> => {
   const sections = await session.read(SCRIPTS.configState);
   const running = section(sections, 'running');
   return {
@@ -44,11 +50,13 @@ const stateOf = async (session: HostSession): Promise<ConfigState> => {
     // A file without a version counts as 0.
     running: running.exitCode === 0 ? (running.stdout.trim().split(' = ')[1] ?? '0') : null,
     master: answer(sections, 'master'),
+    database: answer(sections, 'database'),
   };
 };
 
 /** null if corosync does not answer. */
-export const runningVersion = async (session: HostSession): Promise<string | null> => (await stateOf(session)).running;
+export const runningVersion = async (session: HostSession): Promise<string | null> =>
+  (await configStateOf(session)).running;
 
 /** The output once files may have been written. */
 export interface Guarded {
@@ -83,35 +91,37 @@ export class GuardConfig implements Step<ConfigChange, Guarded> {
   async undo({ hostOf, input, output, outputOf }: StepWork<ConfigChange, Guarded>): Promise<void> {
     // Nothing is written before this step is done, so any difference in the files is not ours.
     if (output === null) return;
-    await this.restore({ hostOf, input, outputOf });
+    await restoreConfig({ hostOf, input, outputOf });
     await everywhere(input, (node) => disarm(hostOf(node.hostId), input));
   }
-
-  private async restore({
-    hostOf,
-    input,
-    outputOf,
-  }: Pick<StepWork<ConfigChange, Guarded>, 'hostOf' | 'input' | 'outputOf'>): Promise<void> {
-    const states = await everywhere(input, async (node) => ({ node, state: await stateOf(hostOf(node.hostId)) }));
-    const spread =
-      states.some(({ state }) => state.running !== input.before.version) ||
-      (input.master && states[0]?.state.master !== input.before.sha256);
-    const target = spread ? input.restored : input.before;
-    for (const { node, state } of states.filter(({ node }) => writtenOn(input).includes(node))) {
-      const isForeign = !isOurs(input, input.master ? state.master : state.file);
-      // Someone edited the file before we wrote it, and our version runs nowhere, so their edit stays.
-      if (isForeign && !spread && outputOf('write-config', node.hostId) === null) continue;
-      await putBack(hostOf(node.hostId), input, node, state, target);
-    }
-    if (!spread) return;
-    const first = input.nodes[0];
-    if (!input.master && first)
-      await hostOf(first.hostId).change(SCRIPTS.reload, {
-        args: [target.sha256, target.version, String(input.votesRestored), '0', '-'],
-      });
-    await everywhere(input, (node) => awaitRunning(hostOf(node.hostId), target));
-  }
 }
+
+export const restoreConfig = async ({
+  hostOf,
+  input,
+  outputOf,
+}: Pick<StepWork<ConfigChange>, 'hostOf' | 'input' | 'outputOf'>): Promise<void> => {
+  const states = await everywhere(input, async (node) => ({ node, state: await configStateOf(hostOf(node.hostId)) }));
+  const spread = states.some(({ state }) => hasSpread(input, state));
+  const target = spread ? input.restored : input.before;
+  for (const { node, state } of states.filter(({ node }) => writtenOn(input).includes(node))) {
+    const isForeign = !isOurs(input, input.master ? state.master : state.file);
+    // Someone edited the file before we wrote it, and our version runs nowhere, so their edit stays.
+    if (isForeign && !spread && outputOf('write-config', node.hostId) === null) continue;
+    await putBack(hostOf(node.hostId), input, node, state, target);
+  }
+  if (!spread) return;
+  const first = input.nodes[0];
+  if (!input.master && first)
+    await hostOf(first.hostId).change(SCRIPTS.reload, {
+      args: [target.sha256, target.version, String(input.votesRestored), '0', '-'],
+    });
+  await everywhere(input, (node) => awaitRunning(hostOf(node.hostId), target));
+};
+
+/** Whether corosync runs anything but the old text on this node, or is about to. */
+export const hasSpread = ({ before, master }: ConfigChange, state: ConfigState): boolean =>
+  state.running !== before.version || (master && state.master !== before.sha256);
 
 const everywhere = <T>({ nodes }: ConfigChange, work: (node: ConfigNode) => Promise<T>): Promise<T[]> =>
   Promise.all(nodes.map(work));
@@ -157,6 +167,10 @@ export class WriteConfig implements Step<WriteInput, Written> {
     return direction === 'do' && change.master;
   }
 
+  lowersQuorum({ change }: WriteInput): boolean {
+    return change.dropsNodes === true;
+  }
+
   async do({ host, hostId, input: { change } }: StepWork<WriteInput, Written>): Promise<Written> {
     const node = change.nodes.find((candidate) => candidate.hostId === hostId);
     if (!node) throw new Error(`no node ${hostId} in this change`);
@@ -181,12 +195,20 @@ export class ReloadConfig implements Step<WriteInput> {
     return direction === 'do';
   }
 
+  lowersQuorum({ change }: WriteInput): boolean {
+    return change.dropsNodes === true;
+  }
+
   async do({ host, input: { change } }: StepWork<WriteInput>): Promise<void> {
-    const { after, votesAfter, nodes, restore } = change;
-    const args = [after.sha256, after.version, String(votesAfter), String(nodes.length), restore.name];
-    await host().change(SCRIPTS.reload, { args });
+    await reload(host(), change);
   }
 }
+
+export const reload = (session: HostSession, change: ConfigChange, timeoutMs?: number): Promise<string> => {
+  const { after, nodes, restore } = change;
+  const args = [after.sha256, after.version, votesToReload(change), String(nodes.length), restore.name];
+  return session.change(SCRIPTS.reload, { args, timeoutMs });
+};
 
 export const awaitConfig = (change: ConfigChange) =>
   change.nodes.map((node) => planned('await-config', node.subject, node.hostId, { change }));

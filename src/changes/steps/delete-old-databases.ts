@@ -25,6 +25,8 @@ export const deleteForGood = async (
 
 interface Input {
   readonly live: string;
+  /** Whether the database of another tool, which the job replaced, is deleted too. */
+  readonly adopted?: boolean;
 }
 
 export const deleteOldDatabases = (subject: string, hostId: string, input: Input) => ({
@@ -39,7 +41,8 @@ export class DeleteOldDatabases implements Step<Input, PassedOn> {
   readonly undo = null;
 
   do({ host, subject, input }: StepWork<Input, PassedOn>): Promise<PassedOn> {
-    const deletion = () => host().change(SCRIPTS.deleteOldDatabases, { args: [input.live] });
+    const args = input.adopted ? [input.live, 'adopted'] : [input.live];
+    const deletion = () => host().change(SCRIPTS.deleteOldDatabases, { args });
     return deleteForGood(deletion, (cause) => kept(subject, cause));
   }
 }

@@ -19,6 +19,8 @@ export interface NssPlace {
   readonly group: string;
   /** Whether the new database starts as a copy of the live one, without its own certificate and key. */
   readonly inherits?: boolean;
+  /** Whether it replaces what an earlier device left on a node. Otherwise that is a reason to refuse. */
+  readonly replaces?: boolean;
 }
 
 interface Requested {
@@ -105,7 +107,11 @@ export class InstallCertificate implements Step<NssPlace> {
   async do({ host, hostId, input, outputOf }: StepWork<NssPlace>): Promise<void> {
     const { certificateId } = outputOf('issue-certificate', hostId) as Issued;
     const issued = await this.certificates.issued(certificateId);
-    await host().change(SCRIPTS.installCertificates, completion(input, issued));
+    await host().change(
+      input.replaces ? SCRIPTS.completeDatabase : SCRIPTS.installCertificates,
+      completion(input, issued),
+    );
+    if (input.replaces) await host().change(SCRIPTS.swapDatabase, { args: [input.stage, input.live] });
     await trustOthers(host(), input, issued);
   }
 

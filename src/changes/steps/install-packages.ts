@@ -1,6 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
+import type { Node } from '../../inventory/clusters/cluster.entity.ts';
+import type { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
+import type { Transaction } from '../../platform/database/session.ts';
 
 interface Input {
   readonly packages: readonly string[];
@@ -52,3 +55,17 @@ export class ForgetPackages implements Step<Pick<Input, 'record'>, null> {
     return null;
   }
 }
+
+/** Adds the packages that this job installed to those that an offboarding may remove. */
+export const recordBrought = async (
+  tx: Transaction,
+  clusters: ClustersStore,
+  nodes: readonly Node[],
+  outputOf: StepWork<unknown>['outputOf'],
+): Promise<void> => {
+  for (const { id, brought } of nodes) {
+    const installed = outputOf('install-packages', id) as Output | null;
+    if (installed)
+      await clusters.updateNodeCleanup(tx, id, { brought: [...new Set([...(brought ?? []), ...installed.brought])] });
+  }
+};

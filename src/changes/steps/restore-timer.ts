@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { HostSession } from '../../inventory/hosts/host-session.ts';
+import type { ChangeOptions, HostSession } from '../../inventory/hosts/host-session.ts';
 import { RESTORE, SCRIPTS } from '../../corosync/scripts.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
-import { configPathOf, type ConfigChange, type ConfigNode } from './config-change.ts';
+import { configPathOf, votesToReload, type ConfigChange, type ConfigNode } from './config-change.ts';
 
 /** What a node does when its timer fires; see restore.sh. */
 type Role = 'reloads' | 'follows' | 'writes' | 'waits';
@@ -18,15 +18,22 @@ const roleOf = (change: ConfigChange, node: ConfigNode): Role => {
  * Starts the timer, then writes the new file if this node has to. Unless the change is confirmed in time, the node restores the
  * configuration by itself, after the same checks as our own scripts (invariant 14). Refuses if someone else has changed corosync.conf.
  */
-export const armAndWrite = (session: HostSession, change: ConfigChange, node: ConfigNode): Promise<string> => {
-  const { before, after, restored, restore, nodes, votesAfter, votesRestored } = change;
+export const armAndWrite = (session: HostSession, change: ConfigChange, node: ConfigNode): Promise<string> =>
+  session.change(SCRIPTS.writeConfig, arming(change, node));
+
+/** Only starts the timer. */
+export const arm = (session: HostSession, change: ConfigChange, node: ConfigNode): Promise<string> =>
+  session.change(SCRIPTS.armRestore, arming(change, node));
+
+const arming = (change: ConfigChange, node: ConfigNode): ChangeOptions => {
+  const { before, after, restored, restore, nodes, votesRestored } = change;
   const texts = [before, after, restored].flatMap(({ sha256, version }) => [sha256, version]);
   const path = configPathOf(change);
-  return session.change(SCRIPTS.writeConfig, {
+  return {
     args: [
       ...[restore.name, String(restore.afterSeconds), path, roleOf(change, node), ...texts],
       ...[String(nodes.length), String(votesRestored), restore.device],
-      ...[path, before.sha256, after.sha256, String(votesAfter)],
+      ...[path, before.sha256, after.sha256, votesToReload(change)],
     ],
     payload: {
       PAYLOAD_BEFORE: before.base64,
@@ -34,7 +41,7 @@ export const armAndWrite = (session: HostSession, change: ConfigChange, node: Co
       PAYLOAD_RESTORE: RESTORE.text,
       PAYLOAD_CONFIG: after.base64,
     },
-  });
+  };
 };
 
 /** Removes the timer and its files, but does not change the configuration. */

@@ -40,6 +40,7 @@ shift 3
 
 # The final check happens on the node: would it still be quorate without the votes of the device?
 # Arguments: the minimum number of votes online, excluding the device's; optionally, the number of nodes that must be online.
+# A change that takes dead nodes off the list gives its votes as =N: the quorum of the shorter list counts, not the present one.
 demand_votes() {
   # A hung corosync leaves its tools waiting forever.
   view=$(timeout -s KILL 5 corosync-quorumtool -s 2>/dev/null)
@@ -53,7 +54,8 @@ demand_votes() {
     # The device row has node id 0, printed 0 or 0x00000000; its votes are those cast now.
     $1 ~ /^(0|0x0+)$/ { device = $2 }
     END {
-      if (needed < quorum) needed = quorum
+      if (sub(/^=/, "", needed)) needed += 0
+      else if (needed < quorum) needed = quorum
       exit !(quorate && !blocked && quorum > 0 && online >= nodes && total - device >= needed)
     }' <<VIEW || refuse votes_missing "without the device, the online nodes have too few votes, so quorum could be lost"
 $view

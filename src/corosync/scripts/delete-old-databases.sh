@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Permanently deletes all our NSS databases but the live one, with their keys and the links to them.
-# Arguments: LIVE
+# Arguments: LIVE [adopted]
 live=$1
 current=$(readlink "$live")
 case $current in
@@ -10,8 +10,8 @@ esac
 for path in "$live".umpire-*; do
   case $(basename "$path") in
   "$current") ;;
-  # A directory was there before us and is not ours to delete.
-  *.before) [ ! -L "$path" ] || rm -f "$path" ;;
+  # A directory was there before us and is not ours to delete, unless we have adopted its device.
+  *.before) if [ -L "$path" ] || [ "${2:-}" = adopted ]; then rm -rf "$path"; fi ;;
   *) rm -rf "$path" ;;
   esac
 done

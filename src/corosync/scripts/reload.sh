@@ -8,4 +8,6 @@ if [ "$5" != - ]; then
   [ "$(date +%s)" -lt "$deadline" ] || refuse restore_due 'it is too late to reload: the node is about to undo the change'
 fi
 demand_votes "$3" "$4"
-corosync-cfgtool -R >&2 || refuse reload_failed 'corosync-cfgtool -R failed'
+said=$(corosync-cfgtool -R 2>&1) && exit 0
+printf '%s\n' "$said" >&2
+refuse reload_failed "corosync-cfgtool -R failed: $(printf '%s' "$said" | tr '\n' ' ' | tail -c 240)"

@@ -24,3 +24,18 @@ swap_link() {
   rm -f "$1.from"
   sync "$(dirname "$2")"
 }
+
+# Like swap_link, but whatever is at LIVE: also another tool's directory, or nothing.
+swap_in() {
+  [ "$(readlink "$2")" != "$(basename "$1")" ] || return 0
+  if [ -L "$2" ]; then
+    swap_link "$1" "$2"
+  elif ! { { [ ! -e "$2" ] || mv -T "$2" "$1.before"; } && ln -s "$(basename "$1")" "$2"; }; then
+    refuse database_not_swapped "$2 cannot be put in place"
+  fi
+}
+
+swap_back() {
+  [ "$(readlink "$2")" != "$(basename "$1")" ] || rm -f "$2"
+  [ -e "$2" ] || [ ! -e "$1.before" ] || mv -T "$1.before" "$2"
+}

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull } from 'typeorm';
+import { In, IsNull, Not } from 'typeorm';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow } from '../../platform/database/each-row.ts';
 import { entityRows, marks } from '../../platform/database/entity-rows.ts';
@@ -142,6 +142,17 @@ export class ClustersStore {
     { id, nodeId, name, machineId }: Pick<Node, 'id' | 'nodeId' | 'name' | 'machineId'>,
   ): Promise<void> {
     await tx.manager.update(Node, { id }, { nodeId, name, machineId });
+  }
+
+  /** Replaces the name, the kind and the nodes of a cluster. */
+  async rewrite(
+    tx: Transaction,
+    { id, name, foldedName, kind, version, updatedAt }: Cluster,
+    nodes: readonly Node[],
+  ): Promise<void> {
+    await tx.manager.update(Cluster, { id }, { name, foldedName, kind, version, updatedAt });
+    await tx.manager.delete(Node, { clusterId: id, id: Not(In(nodes.map((node) => node.id))) });
+    await tx.manager.upsert(Node, [...nodes], ['id']);
   }
 
   /** Records the addresses from which the devices of these nodes connect. */

@@ -27,9 +27,9 @@ const stateOf = (job: ShownJob, name: string) =>
   job.steps.filter((step) => step.name === name).map(({ state }) => state);
 
 describe('a move', () => {
-  it('stops every device before any connects to the other instance, so two never vote for one cluster', async () => {
+  it('ends every device before any connects to the other instance, so two never vote for one cluster', async () => {
     const asked: (readonly (string | null)[])[] = [];
-    app.hosts.before('start-qdevice.sh', () => void asked.push(devices()));
+    app.hosts.before('resume-qdevice.sh', () => void asked.push(devices()));
     expect(await app.ended(await move())).toMatchObject({ state: 'done' });
     expect(asked.flat().filter((instance) => instance === 'stock')).toEqual([]);
     expect(devices()).toEqual([String(own.port), String(own.port)]);
@@ -49,7 +49,6 @@ describe('a move', () => {
 
   it('that cannot continue points every device back at the old instance', async () => {
     app.hosts.before('start-qdevice.sh', () => (devices().includes('stock') ? undefined : refusing('vote_not_cast')));
-    app.hosts.before('remove-certificates.sh', () => app.hosts.leave('start-qdevice.sh'));
     expect(await app.ended(await move())).toMatchObject({ state: 'undone', finding: { code: 'vote_not_cast' } });
     expect(devices()).toEqual(['stock', 'stock']);
   });
@@ -57,7 +56,7 @@ describe('a move', () => {
 
 describe('if a node dies during a move, the other keeps its vote from', () => {
   it.each([
-    ['the old instance, before its own device has stopped', 'stop-qdevice.sh', SECOND],
+    ['the old instance, before its own device has ended', 'end-qdevice.sh', SECOND],
     ['the old instance, before corosync runs the new configuration', 'reload.sh', FIRST],
   ])(
     '%s',
@@ -76,7 +75,7 @@ describe('if a node dies during a move, the other keeps its vote from', () => {
     dieAt(script, SECOND);
     const job = await app.ended(await move());
     expect(job).toMatchObject({ state: 'frozen', finding: { code: 'job_frozen' } });
-    expect(stateOf(job, 'join-instance')).toEqual(['undo-failed', 'undo-failed']);
+    expect(stateOf(job, 'hand-over')).toEqual(['undo-failed']);
     expect(devices()[0]).toBe(String(own.port));
     await backToTheOldOne(job.id, script);
   }, 90_000);
@@ -110,7 +109,7 @@ describe('both qnetd instances are reserved until a move ends', () => {
   };
 
   it('the target, before it serves the cluster', async () => {
-    expect(await retiredDuring('stop-qdevice.sh', 'own')).toEqual({ status: 409, code: 'change_in_progress' });
+    expect(await retiredDuring('complete-database.sh', 'own')).toEqual({ status: 409, code: 'change_in_progress' });
   });
 
   it('the source, while the move can still be undone', async () => {

@@ -6,15 +6,15 @@ import { decideConfig } from '../../rules/gates/decide-config.ts';
 import { withoutNulls } from '../../rules/gates/gate.ts';
 import { gateFindings } from '../../rules/gates/gates.ts';
 import { KEPT_DEVICE_GATES } from '../../rules/gates/kept-device-gates.ts';
-import type { ArbiterFound, ClusterSituation } from '../../rules/gates/situation.ts';
+import { seenNodes, type ArbiterFound, type ClusterSituation } from '../../rules/gates/situation.ts';
 import type { Verdict } from '../../rules/jobs/plan.ts';
-import { sameClusterName, type ClusterName } from '../../../kernel/names.ts';
 import { deviceFindings, nodeObstacle } from '../../offboard/rules/rules.ts';
 import { INSTANCE_RULES } from '../../onboard/rules/instance-rules.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import { quorumOf, type Device } from '../../../votes/rules/arithmetic.ts';
 import { forecastOf } from '../../rotate/rules/decide.ts';
 import { nodeObstacles } from '../../rotate/rules/rules.ts';
+import { handOverObstacles, nameFindings } from '../../reconcile/rules/rules.ts';
 
 export interface MovingSituation extends ClusterSituation {
   readonly device: Device | null;
@@ -37,7 +37,7 @@ export const decideMove = (situation: MovingSituation): Verdict<MovingDecision> 
       ...[...CONFIG_GATES, ...KEPT_DEVICE_GATES].flatMap((gate) => gate.check(config, situation)),
       ...deviceFindings(config, situation),
     ],
-    // The votes are the same afterwards. While the devices change over, the cluster relies on its nodes alone.
+    // The votes are the same afterwards.
     forecast: () => forecastOf(situation),
     edit: (config) => edit(situation, config),
   });
@@ -46,7 +46,6 @@ const obstacles = (situation: MovingSituation): Finding[] => {
   const { cluster, to, namesThere } = situation;
   const { name } = cluster;
   const notOnboarded = `"${name}" is not onboarded, so there is nothing to move. Onboard it instead.`;
-  const isTaken = namesThere.some((other) => sameClusterName(other as ClusterName, name as ClusterName));
   return [
     ...(cluster.onboarded ? [] : [error('not_onboarded', name, notOnboarded)]),
     ...gateFindings(situation, (node) => [
@@ -55,14 +54,9 @@ const obstacles = (situation: MovingSituation): Finding[] => {
     ]),
     ...('unreachable' in to.found ? [to.found.unreachable] : []),
     ...INSTANCE_RULES.flatMap((rule) => rule.check({ cluster, arbiter: to })),
-    ...(isTaken ? [nameTaken(name)] : []),
+    ...nameFindings(name, namesThere),
+    ...handOverObstacles(seenNodes(situation.nodes)),
   ];
-};
-
-/** The other cluster may belong to another customer, so the message must not say more about it. */
-const nameTaken = (name: string): Finding => {
-  const message = `The target qnetd instance already has a cluster named "${name}", possibly in another letter case. qnetd would merge the two. Rename or delete one of them.`;
-  return error('name_taken', name, message);
 };
 
 const edit = ({ nodes, device, to }: MovingSituation, { conf, view }: ReadConfig): Result<MovingDecision> => {

@@ -1,4 +1,4 @@
-import { isSameDevice, netDevice } from '../../../corosync/conf/net-device.ts';
+import { netDevice } from '../../../corosync/conf/net-device.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import type { ReadConfig } from '../../rules/gates/config-gates.ts';
@@ -8,6 +8,8 @@ import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
 import type { HostAddress } from '../../../kernel/names.ts';
 import { quorumOf } from '../../../votes/rules/arithmetic.ts';
 import type { OffboardingSituation } from './situation.ts';
+import { hasSettingsOf } from '../../../corosync/conf/converge.ts';
+import { configOf } from '../../rules/gates/node-config.ts';
 
 /** Node votes needed for quorum with and without the device. The change always needs the greater of the two. */
 export const votesNeeded = ({ nodes, absent, device }: OffboardingSituation) => {
@@ -31,7 +33,7 @@ export const OFFBOARDING_RULES: readonly Gate<[situation: OffboardingSituation]>
       const { withDevice, without } = votesNeeded(situation);
       const needed = Math.max(withDevice, without);
       if (nodes.length >= needed) return NO_FINDINGS;
-      const message = `Without the device, the ${nodes.length} online nodes have ${nodes.length} votes, but ${needed} are needed throughout. Removing the device now could cost "${cluster.name}" its quorum. Bring ${needed - nodes.length} of the ${absent.length} absent nodes back first.`;
+      const message = `Without the device, the ${nodes.length} online nodes have ${nodes.length} votes, but ${needed} are needed throughout. Removing the device now could cost "${cluster.name}" its quorum. Bring ${needed - nodes.length} of the ${absent.length} absent nodes back first. If they are dead for good, run a reconcile job with deadNodes.`;
       return [error('votes_missing', cluster.name, message, { votes: nodes.length, needed })];
     },
   },
@@ -73,13 +75,30 @@ export const deviceFindings = (
   const found = view.quorum.device;
   if (found === null) {
     const message =
-      'Someone has removed the quorum device from corosync.conf. Put it back, or finish removing the device by hand.';
+      'Someone has removed the quorum device from corosync.conf. Run a reconcile job to put it back, or an offboard job to do without it.';
     return [error('device_not_there', cluster.name, message)];
   }
   const ours = netDevice(arbiter.address as HostAddress, device.algorithm === 'lms' ? 'lms' : 'ffsplit', arbiter.port);
   if (!ours.ok) return ours.findings;
-  if (isSameDevice(found, ours.value)) return NO_FINDINGS;
-  const message = `Someone has replaced the device in corosync.conf; it should have host ${arbiter.address} and algorithm ${device.algorithm}. Remove it with the tool that set it up.`;
+  if (hasSettingsOf(found, ours.value)) return NO_FINDINGS;
+  const message = `Someone has replaced the device in corosync.conf; it should have host ${arbiter.address} and algorithm ${device.algorithm}. Run a reconcile job.`;
   const { host = '', algorithm = '' } = found.net ?? {};
   return [error('device_differs', cluster.name, message, { host, algorithm })];
+};
+
+/** Whether corosync runs under another name than the certificates have, so that the device of this node cannot vote. */
+export const isRenamed = ({ facts: { runningName } }: SeenNode, name: string): boolean =>
+  (runningName ?? name) !== name;
+
+export const isBeingRenamed = ({ nodes, cluster }: OffboardingSituation): boolean =>
+  seenNodes(nodes).some((node) => isRenamed(node, cluster.name));
+
+/** Whether another tool has removed the device: every node runs a corosync.conf without one. */
+export const isAlreadyRemoved = ({ nodes, cluster }: OffboardingSituation): boolean => {
+  const without = seenNodes(nodes).filter((node) => {
+    const config = configOf(node);
+    const view = config?.ok ? config.value.view : null;
+    return view?.quorum.device === null && node.facts.runningVersion === String(view.configVersion);
+  });
+  return cluster.onboarded && nodes.length > 0 && without.length === nodes.length;
 };

@@ -3,7 +3,7 @@ import type { SeenNode } from '../../rules/gates/situation.ts';
 
 /**
  * How to prove a new certificate. `handshake`: the node tests it on a separate connection to qnetd, which costs no vote. `restart`: the
- * device is restarted and reconnects with it, which costs its vote for a quarter of a second.
+ * device is restarted and reconnects with it, in a hand-over that keeps its vote.
  */
 export type Proof = 'handshake' | 'restart';
 
@@ -19,7 +19,7 @@ export const proofFor = (
   if (facts.canTry) return succeed('handshake');
   const lacks = `${address} lacks tstclnt (libnss3-tools) or perl`;
   if (asked === 'auto') {
-    const restarted = `${lacks}, so its device is restarted to prove its certificate. This costs its vote for a quarter of a second.`;
+    const restarted = `${lacks}, so its device is restarted to prove its certificate.`;
     return succeed('restart', [info('proof_by_restart', address, restarted)]);
   }
   const message = `${lacks}, which are needed to test its certificate. Install them, or use "proof": "restart".`;

@@ -1,5 +1,6 @@
 import { hasError, type Finding } from '../../../kernel/finding.ts';
 import type { QuorumFigures } from '../../../votes/rules/arithmetic.ts';
+import type { FoundNode } from '../../../inventory/clusters/rules/found-cluster.ts';
 
 /** A step with everything that it needs to know. */
 export interface PlannedStep {
@@ -38,6 +39,8 @@ export interface Plan {
   readonly quorum: QuorumForecast | null;
   /** The instance that a move leads to. Until the job ends, no other job may change this one or the current one. */
   readonly toInstanceId?: string;
+  /** The nodes that the job works on, if they are not the recorded ones. */
+  readonly nodes?: readonly FoundNode[];
 }
 
 export const isAllowed = (plan: Plan): boolean => !hasError(plan.findings);
@@ -48,8 +51,9 @@ export const refusal = (findings: readonly Finding[], quorum: QuorumForecast | n
   quorum,
 });
 
-type Unstaged = Omit<PlannedStep, 'stage'>;
+/** Steps that run in parallel. */
+export type Stage = readonly Omit<PlannedStep, 'stage'>[];
 
 /** Numbers the stages. Empty ones are left out. */
-export const inStages = (...stages: readonly (readonly Unstaged[])[]): PlannedStep[] =>
+export const inStages = (...stages: readonly Stage[]): PlannedStep[] =>
   stages.filter((steps) => steps.length > 0).flatMap((steps, stage) => steps.map((step) => ({ ...step, stage })));

@@ -1,0 +1,144 @@
+import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
+import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
+import type { PlanRequest } from '../job-kind.ts';
+import { recordMove } from '../move/record-move.ts';
+import { nodePlace } from '../nss-places.ts';
+import type { SeenNode } from '../rules/gates/situation.ts';
+import type { Stage } from '../rules/jobs/plan.ts';
+import { configChange, restoreTimer, type ConfigChange } from '../steps/config-change.ts';
+import { confirmVote } from '../steps/confirm-vote.ts';
+import { awaitConfig, guardConfig, reloadConfig, writeConfig } from '../steps/corosync-config.ts';
+import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
+import { admitNodes } from '../steps/firewall.ts';
+import { handOver, type HandedNode } from '../steps/hand-over.ts';
+import {
+  buildDatabase,
+  installCertificate,
+  issueCertificate,
+  requestKey,
+  type NssPlace,
+} from '../steps/host-certificate.ts';
+import { forgetPackages, installPackages } from '../steps/install-packages.ts';
+import { holdQdevice, startQdevice, stopQdevice } from '../steps/qdevice.ts';
+import { keepConfig } from '../steps/restore-timer.ts';
+import { proveHandshake } from '../steps/try-certificate.ts';
+import { deviceStateOf, type ConfigEdit, type DeviceWork } from './rules/situation.ts';
+
+/** The cluster and the instance that is to serve it. */
+export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: number }> {
+  /** As the records will have it. */
+  readonly cluster: Pick<Cluster, 'id' | 'name' | 'kind'>;
+  readonly nodes: readonly SeenNode[];
+  readonly instance: QnetdInstance;
+}
+
+/**
+ * The stages that give a cluster its device, for every job that does so. Everything that could keep a device from voting is tried before
+ * the first one is touched.
+ * @param records the job's own stages, which follow once the vote is confirmed
+ */
+export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonly Stage[]): Stage[] => {
+  const { jobId, target, cluster, nodes, instance } = scene;
+  const { certify, start, edit, device } = work;
+  const place = nodePlace(jobId, cluster.name);
+  const record = `/var/lib/umpire/packages-${jobId}`;
+  const lacking = start.filter((node) => missingOn(node).length > 0);
+  const order = { purpose: 'client', instanceId: instance.id, commonName: cluster.name } as const;
+  const change = edit && changeOf(scene, edit, work.votes);
+  // In the middle of a rename, one node has no device.
+  const isComplete = nodes.every(({ facts }) => (facts.runningName ?? cluster.name) === cluster.name);
+  return [
+    lacking.map((node) => installPackages(node.address, node.id, { packages: missingOn(node), record })),
+    certify.map(({ address, id }) => requestKey(address, id, place)),
+    certify.map(({ address, id }) => issueCertificate(address, id, order)),
+    admitNodes(target.arbiter, instance, nodes),
+    ...(change && edit.how === 'add' ? adding(scene, work, change, place) : replacing(scene, work, change, place)),
+    isComplete ? [confirmVote(cluster.name, { clusterId: cluster.id, device })] : [],
+    ...(change ? keepConfig(change) : []),
+    lacking.map(({ address, id }) => forgetPackages(address, id, { record })),
+    ...records,
+    // There is no way back from here.
+    certify
+      .filter(hasDatabase)
+      .map(({ address, id }) => deleteOldDatabases(address, id, { live: place.live, adopted: true })),
+  ];
+};
+
+const adding = (
+  scene: Scene,
+  { certify, start, stop, votes }: DeviceWork,
+  change: ConfigChange,
+  place: NssPlace,
+): Stage[] => [
+  // These devices outlived their section in corosync.conf.
+  ...stop.map(({ address, id }) => [stopQdevice(address, id, { votes: change.votesRestored })]),
+  certify.map((node) => installCertificate(node.address, node.id, { ...place, replaces: hasDatabase(node) })),
+  [guardConfig(scene.cluster.name, change)],
+  writeConfig(change),
+  reloadConfig(change),
+  awaitConfig(change),
+  moving(scene),
+  // One node at a time. The next one follows only after this one's vote was seen twice (invariant 7).
+  ...start.map(({ address, id }) => [startQdevice(address, id, { votes })]),
+];
+
+const replacing = (
+  scene: Scene,
+  { certify, start, stop, votes }: DeviceWork,
+  change: ConfigChange | null,
+  place: NssPlace,
+): Stage[] => {
+  const { target, cluster, instance } = scene;
+  const { stage, live } = place;
+  const trial = { address: target.arbiter.address, port: instance.port, clusterName: cluster.name };
+  const nodes = start.map((node) => handed(node, certify.includes(node)));
+  return [
+    certify.map(({ address, id }) => buildDatabase(address, id, place)),
+    nodes.map(({ subject, hostId, swaps }) =>
+      proveHandshake(subject, hostId, { ...trial, database: swaps ? stage : live }),
+    ),
+    ...stop.flatMap(({ address, id }) => [[holdQdevice(address, id, {})], [stopQdevice(address, id, { votes })]]),
+    ...(change ? [[guardConfig(cluster.name, change)], ...beforeHandOver(change)] : []),
+    moving(scene),
+    nodes.length > 0
+      ? [handOver(cluster.name, { nodes, members: scene.nodes.length, votes, change, stage, live })]
+      : [],
+  ];
+};
+
+/** With dead nodes on the list, quorum may depend on the devices, so the shorter list is reloaded while they run. */
+const beforeHandOver = (change: ConfigChange): Stage[] => {
+  if (change.dropsNodes) return [writeConfig(change), reloadConfig(change), awaitConfig(change)];
+  return change.master ? [] : [writeConfig(change)];
+};
+
+/** This must happen before the first device connects, or the cluster would be reported as an imposter. */
+const moving = ({ cluster, target, instance }: Scene): Stage =>
+  instance.id === target.instance.id
+    ? []
+    : [
+        recordMove(cluster.name, {
+          clusterId: cluster.id,
+          fromInstanceId: target.instance.id,
+          toInstanceId: instance.id,
+        }),
+      ];
+
+/** A device goes on voting when its database is deleted, but would not start again. */
+const handed = (node: SeenNode, swaps: boolean): HandedNode => {
+  const was = hasDatabase(node) ? deviceStateOf(node) : 'stopped';
+  return { hostId: node.id, subject: node.address, swaps, was };
+};
+
+const changeOf = ({ jobId, cluster, nodes, options }: Scene, edit: ConfigEdit, votesAfter: number): ConfigChange => {
+  const restore = restoreTimer(jobId, nodes.length, {
+    afterSeconds: options.restoreAfterSeconds,
+    device: edit.how === 'add' ? 'stops' : 'returns',
+  });
+  return { ...configChange(cluster.kind, { ...edit, votesAfter }, nodes, restore), dropsNodes: edit.how === 'shorten' };
+};
+
+const hasDatabase = ({ facts }: SeenNode): boolean => facts.database !== 'absent';
+
+const missingOn = ({ facts }: SeenNode): string[] =>
+  ['corosync-qdevice', 'libnss3-tools'].filter((needed) => !facts.packages.has(needed));

@@ -1,0 +1,199 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { ConfNode } from '../../corosync/conf/read-nodes.ts';
+import { nodeFacts, type NodeFacts } from '../../corosync/facts/node-facts.ts';
+import { SCRIPTS } from '../../corosync/scripts.ts';
+import type { Node } from '../../inventory/clusters/cluster.entity.ts';
+import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import type { FoundNode } from '../../inventory/clusters/rules/found-cluster.ts';
+import { HostKeys } from '../../inventory/hosts/host-keys.ts';
+import type { HostSession } from '../../inventory/hosts/host-session.ts';
+import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
+import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
+import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
+import { hostAddress } from '../../kernel/names.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import { Database } from '../../platform/database/database.ts';
+import { gatherFacts } from '../gather-facts.ts';
+import type { PlanRequest } from '../job-kind.ts';
+import type { ReadConfig } from '../rules/gates/config-gates.ts';
+import { configOf } from '../rules/gates/node-config.ts';
+import { corosyncDown } from '../rules/gates/node-gates.ts';
+import type { SeenNode } from '../rules/gates/situation.ts';
+import type { ReconcileOptions } from './reconcile-options.ts';
+import { isNamed, membershipFindings, membershipOf, namesOf } from './rules/membership.ts';
+
+/** A node that was reached, with what its record should say. */
+export interface Member extends SeenNode {
+  readonly record: FoundNode;
+  /** Opens it for further reading. */
+  readonly session: HostSession;
+}
+
+export interface Census {
+  readonly config: ReadConfig;
+  readonly members: readonly Member[];
+  readonly dead: readonly ConfNode[];
+}
+
+interface Reached extends SeenNode {
+  readonly host: HostRef;
+  readonly session: HostSession;
+}
+
+type Visit = Reached | Finding;
+type Request = PlanRequest<ReconcileOptions>;
+
+const isReached = (visit: Visit): visit is Reached => 'facts' in visit;
+
+/**
+ * Finds the nodes that a cluster has now: at their recorded addresses, at those in the request, and at those in corosync.conf. It logs in
+ * only where a person has confirmed the host key, for this cluster or in this request.
+ */
+@Injectable()
+export class FindNodes {
+  constructor(
+    private readonly database: Database,
+    private readonly hosts: HostsStore,
+    private readonly hostKeys: HostKeys,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async run(request: Request, cluster: ClusterWithNodes): Promise<Result<Census>> {
+    const { deadNodes } = request.options;
+    const isDead = ({ id, address, name, nodeId }: Node): boolean => isNamed(deadNodes, [id, address, name, nodeId]);
+    const keys = await this.confirmedKeys(cluster);
+    const visits = await this.search(
+      request,
+      { ...cluster, nodes: cluster.nodes.filter((node) => !isDead(node)) },
+      keys,
+    );
+    const reached = visits.filter(isReached);
+    const failures = visits.filter((visit): visit is Finding => !isReached(visit));
+    const membership = membershipOf(reached, cluster.name);
+    if (!membership) return fail(...failures, ...reached.flatMap(whyNoWitness), clusterNotFound(cluster.name));
+    const { config, members, unreached } = membership;
+    // A node that has taken over the id of a dead one is not dead.
+    const deadIds = cluster.nodes.filter(isDead).map(({ nodeId }) => nodeId);
+    const dead = config.view.nodes.filter(
+      (node) =>
+        isNamed(deadNodes, namesOf(node)) || (membership.absent.includes(node) && deadIds.includes(node.nodeId)),
+    );
+    const findings = [...(unreached.length > 0 ? failures : []), ...membershipFindings(membership, dead)];
+    if (findings.length > 0) return fail(...findings);
+    return succeed({ config, members: withRecords(members, cluster.nodes, keys), dead });
+  }
+
+  /** @returns the visits to addresses from the request first, because these replace recorded ones */
+  private async search(request: Request, { name, nodes }: ClusterWithNodes, keys: KeysByNode): Promise<Visit[]> {
+    const tried = new Set(nodes.map(({ address }) => address));
+    const follow = (addresses: readonly string[], like: HostRef | undefined): Promise<Visit[]> => {
+      const fresh = new Set(addresses.map((address) => address.toLowerCase()).filter((address) => !tried.has(address)));
+      for (const address of fresh) tried.add(address);
+      return Promise.all(like ? [...fresh].map((address) => this.visitOther(request, { ...like, address }, keys)) : []);
+    };
+    const [given, recorded] = await Promise.all([
+      follow(request.options.addresses, nodes[0]),
+      Promise.all(nodes.map((node) => this.visitRecorded(request, node, keys))),
+    ]);
+    const soFar = membershipOf([...given, ...recorded].filter(isReached), name);
+    const listed = (soFar?.unreached ?? []).flatMap(({ addresses }) => addresses.map(({ address }) => address));
+    const usable = listed.filter((address) => hostAddress(address).ok);
+    return [...given, ...recorded, ...(await follow(usable, soFar?.witness.host))];
+  }
+
+  private async visitRecorded(request: Request, node: Node, keys: KeysByNode): Promise<Visit> {
+    const visit = await this.visit(node, request.openHost(node.id, node.address));
+    const hasOtherKey = !isReached(visit) && ['host_key_mismatch', 'host_key_unconfirmed'].includes(visit.code);
+    return hasOtherKey ? this.visitOther(request, node, keys) : visit;
+  }
+
+  private async visitOther(
+    request: Request,
+    { address, sshPort, credentialId }: HostRef,
+    keys: KeysByNode,
+  ): Promise<Visit> {
+    const key = await this.hostKeys.read({ address, port: sshPort });
+    if (key === null) return noAnswer(address, sshPort);
+    const owner = [...keys].find(([, known]) => known === key)?.[0];
+    if (!owner && !request.options.hostKeys.includes(key)) return keyUnconfirmed(address, key);
+    // Otherwise a customer could have the provider's credential used on any host that accepts it.
+    if (!owner && !(await this.hosts.findCredential(this.database.read, request.scope, credentialId)))
+      return credentialNotOwn(address);
+    const ids = { id: randomUUIDv7(), hostKeyId: randomUUIDv7(), credentialId: owner?.credentialId ?? credentialId };
+    const host = { ...ids, address, sshPort, confirmedKey: key };
+    return this.visit(host, request.openOther(host));
+  }
+
+  private async visit(host: HostRef, session: HostSession): Promise<Visit> {
+    const { id, address } = host;
+    const found = await gatherFacts(session, SCRIPTS.gatherNode, this.clock, (sections, at) =>
+      nodeFacts(sections, at, address),
+    );
+    return 'facts' in found ? { id, address, facts: found.facts, host, session } : found.unreachable;
+  }
+
+  private async confirmedKeys({ nodes }: ClusterWithNodes): Promise<KeysByNode> {
+    const keys = new Map<Node, string | null>();
+    for (const node of nodes) {
+      const key = await this.hosts.findHostKey(this.database.read, EVERYTHING, node.hostKeyId);
+      if (key?.status === 'confirmed') keys.set(node, key.fingerprint);
+    }
+    return keys;
+  }
+}
+
+type KeysByNode = ReadonlyMap<Node, string | null>;
+
+/** A node keeps its record if it has kept its host key or its address. */
+const withRecords = (members: readonly Reached[], nodes: readonly Node[], keys: KeysByNode): Member[] => {
+  const free = new Set(nodes.filter(({ id }) => !members.some((member) => member.id === id)));
+  return members.map(({ host, facts, session }) => {
+    const { address, confirmedKey } = host;
+    const candidates = confirmedKey === undefined ? [] : [...free];
+    const before =
+      candidates.find((node) => keys.get(node) === confirmedKey) ?? candidates.find((node) => node.address === address);
+    if (before) free.delete(before);
+    const id = before?.id ?? host.id;
+    return { id, address, facts, session, record: recordOf({ ...host, id }, facts) };
+  });
+};
+
+export const recordOf = (
+  { id, address, sshPort, credentialId, hostKeyId, confirmedKey }: HostRef,
+  { quorum, machineId }: NodeFacts,
+): FoundNode => {
+  const own = quorum.kind === 'known' ? quorum.value.members.find((member) => member.local) : undefined;
+  const { nodeId = null, name = null } = own ?? {};
+  return { id, address, sshPort, credentialId, hostKeyId, confirmedKey, nodeId, name, machineId };
+};
+
+const whyNoWitness = (node: SeenNode): readonly Finding[] => {
+  const {
+    address,
+    facts: { quorum },
+  } = node;
+  const ofFile = configOf(node)?.findings ?? [];
+  if (ofFile.length > 0 || quorum.kind === 'known') return ofFile;
+  return [quorum.kind === 'down' ? corosyncDown(address) : { ...quorum.finding, subject: address }];
+};
+
+const clusterNotFound = (name: string): Finding => {
+  const message = `No node of "${name}" could tell what the cluster looks like. If all its SSH addresses have changed, repeat the request with one of them in "addresses".`;
+  return error('cluster_not_found', name, message);
+};
+
+const noAnswer = (address: string, port: number): Finding =>
+  error('ssh_unreachable', address, `No SSH server answers at ${address}, port ${port}.`);
+
+const keyUnconfirmed = (address: string, fingerprint: string): Finding => {
+  const message = `${address} presents an SSH host key that nobody has confirmed. Compare it on the host itself (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub), then repeat the request with "hostKeys": ["${fingerprint}"].`;
+  return error('host_key_unconfirmed', address, message, { fingerprint });
+};
+
+const credentialNotOwn = (address: string): Finding => {
+  const message = `The nodes are reached with an SSH credential of the provider, so only the provider can confirm the host key of ${address}.`;
+  return error('credential_not_own', address, message);
+};

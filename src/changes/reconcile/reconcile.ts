@@ -1,0 +1,144 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Injectable } from '@nestjs/common';
+import type { Certificate } from '../../certificates/certificate.entity.ts';
+import type { SetAside } from '../../corosync/conf/edit.ts';
+import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
+import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
+import { recordChanges, type FoundCluster } from '../../inventory/clusters/rules/found-cluster.ts';
+import { hasError } from '../../kernel/finding.ts';
+import { Database } from '../../platform/database/database.ts';
+import { adviceFor } from '../../votes/rules/advice.ts';
+import { clusterOf, type JobKind, type JobTarget, type PlanRequest } from '../job-kind.ts';
+import { recordOnboarding } from '../onboard/record-onboarding.ts';
+import { gateFindings } from '../rules/gates/gates.ts';
+import { seenNodes } from '../rules/gates/situation.ts';
+import { inStages, refusal, type Plan, type Stage } from '../rules/jobs/plan.ts';
+import { distrustCertificates } from '../steps/distrust-certificates.ts';
+import { recordRotation } from '../steps/record-rotation.ts';
+import { deviceStages } from './device-stages.ts';
+import { InspectCluster, type Inspection } from './inspect-cluster.ts';
+import { reconcileOptions, type ReconcileOptions } from './reconcile-options.ts';
+import { recordNodes } from './record-nodes.ts';
+import { recordReconciliation } from './record-reconciliation.ts';
+import { retireStockQnetd } from './retire-stock-qnetd.ts';
+import { decideReconciliation } from './rules/decide.ts';
+import { noInstance, stillConnected } from './rules/rules.ts';
+import type { DeviceWork } from './rules/situation.ts';
+import { awaitsReplacement, nodeLeft, nothingToDo, summaryOf } from './rules/summary.ts';
+
+/** Gives the cluster, as it is now, the device that it should have, and does only what that takes. */
+@Injectable()
+export class Reconcile implements JobKind<ReconcileOptions> {
+  readonly name = 'reconcile';
+  readonly about = 'cluster';
+  readonly changes = true;
+  readonly options = reconcileOptions;
+
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly inspect: InspectCluster,
+  ) {}
+
+  async plan(request: PlanRequest<ReconcileOptions>): Promise<Plan> {
+    const {
+      target,
+      options: { to },
+    } = request;
+    const owner = to === 'own' ? clusterOf(target).customerId : null;
+    const instance = to
+      ? await this.arbiters.instanceFor(this.database.read, target.arbiter.id, owner)
+      : target.instance;
+    if (!instance) return refusal([noInstance(target.arbiter.name, owner)]);
+    const inspected = await this.inspect.run(request, instance);
+    if (!inspected.ok) return refusal(inspected.findings);
+    const { situation } = inspected.value;
+    if (situation.nodes.length === 1) return planForSurvivor(target, inspected.value);
+    const { decision, findings, quorum } = decideReconciliation(situation);
+    if (!decision) return refusal(findings, quorum);
+    const plan = planWork(request, instance, inspected.value, decision);
+    return { ...plan, findings: [...plan.findings, ...findings], quorum };
+  }
+}
+
+const planWork = (
+  request: PlanRequest<ReconcileOptions>,
+  instance: QnetdInstance,
+  { situation, found, certificates, usesStockQnetd }: Inspection,
+  work: DeviceWork,
+): Omit<Plan, 'quorum'> => {
+  const { target, options } = request;
+  const cluster = clusterOf(target);
+  const records = recordChanges(cluster, found);
+  const unused = certificates
+    .filter(({ holder }) => holder === null || work.certify.some(({ id }) => id === holder))
+    .map(({ certificate }) => certificate);
+  const isRight =
+    isDeepStrictEqual(cluster.device, work.device) &&
+    [records, unused, work.start, work.stop].every(({ length }) => length === 0);
+  if (isRight) return { steps: [], findings: [nothingToDo(found.name)] };
+  const nodes = seenNodes(situation.nodes);
+  const scene = { ...request, cluster: { ...cluster, ...found }, nodes, instance };
+  const left = cluster.nodes.filter(({ id }) => !nodes.some((node) => node.id === id));
+  return {
+    steps: inStages(
+      records.length > 0 ? [recordNodes(found)] : [],
+      ...deviceStages(scene, work, ...recordStages(target, found, work, unused)),
+      usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter)] : [],
+    ),
+    findings: [...summaryOf(situation, work, records), ...left.map(({ address }) => nodeLeft(address))],
+    toInstanceId: instance.id === cluster.instanceId ? undefined : instance.id,
+    nodes: records.length > 0 ? found.nodes : undefined,
+  };
+};
+
+const recordStages = (
+  target: JobTarget,
+  found: FoundCluster,
+  { device, edit, certify }: DeviceWork,
+  unused: readonly Certificate[],
+): Stage[] => {
+  const { id: clusterId, state, setAside: kept } = clusterOf(target);
+  const setAside = [edit?.setAside, kept].find((one) => one?.nodeCount === found.nodes.length) ?? usualSetAside(found);
+  if (state !== 'onboarded')
+    return [[recordOnboarding(found.name, { clusterId, device, setAside, nodes: found.nodes })]];
+  return [
+    ...revoking(target, unused, { device, setAside }),
+    certify.length > 0 ? [recordRotation(found.name, { replacedIds: [], instanceId: null })] : [],
+  ];
+};
+
+/** What an off-boarding puts back if nobody saw this cluster without its device. pcs and crmsh give two nodes `two_node`, pvecm does not. */
+const usualSetAside = ({ kind, nodes }: FoundCluster): SetAside => ({
+  nodeCount: nodes.length,
+  lines: kind === 'corosync' && nodes.length === 2 ? [{ section: 0, index: 0, raw: '  two_node: 1\n' }] : [],
+});
+
+const revoking = (
+  target: JobTarget,
+  certificates: readonly Certificate[],
+  after?: Pick<Cluster, 'device' | 'setAside'>,
+): Stage[] => {
+  const { name, device, setAside } = clusterOf(target);
+  const before = { device, setAside };
+  return [
+    certificates.length > 0 ? [distrustCertificates(target.arbiter.name, target.arbiter.id, certificates)] : [],
+    [recordReconciliation(name, { before, after: after ?? before, revokedIds: certificates.map(({ id }) => id) })],
+  ];
+};
+
+/** The last node is quorate by the device alone, so only the certificates of the others are revoked (invariant 4). */
+const planForSurvivor = (target: JobTarget, { situation, certificates }: Inspection): Plan => {
+  const [survivor] = seenNodes(situation.nodes);
+  if (!survivor || !situation.cluster.onboarded) return refusal(adviceFor({ nodeCount: 1, acceptOddNodeRisk: false }));
+  const obstacles = [...gateFindings(situation, undefined, false), ...stillConnected(situation)];
+  if (hasError(obstacles)) return refusal(obstacles);
+  // If it has no record, any of the certificates may be the one that it votes with.
+  const isKnown = clusterOf(target).nodes.some(({ id }) => id === survivor.id);
+  const lost = certificates
+    .map(({ certificate }) => certificate)
+    .filter(({ nodeId }) => isKnown && nodeId !== survivor.id);
+  const steps = lost.length > 0 ? inStages(...revoking(target, lost)) : [];
+  return { steps, findings: [awaitsReplacement(survivor.address)], quorum: null };
+};

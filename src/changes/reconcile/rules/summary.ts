@@ -1,0 +1,35 @@
+import { info, warning, type Finding } from '../../../kernel/finding.ts';
+import type { SeenNode } from '../../rules/gates/situation.ts';
+import { nameOf } from './membership.ts';
+import type { DeviceWork, ReconcilingSituation } from './situation.ts';
+
+/** What a reconcile job is about to do, for the person who reads its plan. */
+export const summaryOf = (
+  { cluster, arbiter, dead }: ReconcilingSituation,
+  { device, edit, certify, start }: DeviceWork,
+  records: readonly string[],
+): Finding[] => {
+  const on = (nodes: readonly SeenNode[]): string => nodes.map(({ address }) => address).join(', ');
+  const tasks: readonly (readonly [isNeeded: boolean, sentence: string])[] = [
+    [records.length > 0, `Update the records: ${records.join('; ')}.`],
+    [certify.length > 0, `Issue a certificate for ${on(certify)}.`],
+    [dead.length > 0, `Take ${dead.map(nameOf).join(', ')} out of corosync.conf.`],
+    [edit !== null, `Configure the device for ${device.algorithm} at ${arbiter.address}, port ${arbiter.port}.`],
+    [start.length > 0, `Start a new device on ${on(start)}.`],
+  ];
+  return tasks.flatMap(([isNeeded, sentence]) => (isNeeded ? info('change_planned', cluster.name, sentence) : []));
+};
+
+export const nothingToDo = (cluster: string): Finding =>
+  info('nothing_to_do', cluster, `"${cluster}" has the device that it should have, and its records are right.`);
+
+export const nodeLeft = (address: string): Finding => {
+  const message = `${address} is no longer a node, and nothing was done on it. It must not start corosync with its old file. If you keep the machine, run there: systemctl disable --now corosync-qdevice corosync && rm -rf /etc/corosync/qdevice`;
+  return warning('node_left', address, message);
+};
+
+/** ffsplit votes for half of the listed nodes, but not for a third of them. */
+export const awaitsReplacement = (survivor: string): Finding => {
+  const message = `${survivor} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run another reconcile job.`;
+  return warning('awaiting_replacement', survivor, message);
+};

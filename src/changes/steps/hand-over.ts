@@ -1,0 +1,150 @@
+import { basename } from 'node:path';
+import { Injectable } from '@nestjs/common';
+import { SCRIPTS } from '../../corosync/scripts.ts';
+import { HostRefusal, type HostSession } from '../../inventory/hosts/host-session.ts';
+import { planned, type Step, type StepWork } from '../step.ts';
+import type { ConfigChange, ConfigNode, ConfigText } from './config-change.ts';
+import { awaitRunning, configStateOf, hasSpread, reload, restoreConfig } from './corosync-config.ts';
+import type { NssPlace } from './host-certificate.ts';
+import { startDevice } from './qdevice.ts';
+import { arm, armAndWrite } from './restore-timer.ts';
+
+export interface HandedNode extends ConfigNode {
+  /** Whether a new NSS database was built for it. */
+  readonly swaps: boolean;
+  /** What its device did before, and so has to do again after an undo. */
+  readonly was: 'voting' | 'running' | 'stopped';
+}
+
+interface Input extends Pick<NssPlace, 'stage' | 'live'> {
+  /** All nodes if the settings of the device change; otherwise those that need a repair. */
+  readonly nodes: readonly HandedNode[];
+  /** How many nodes, and how many of their votes, must be online. */
+  readonly members: number;
+  readonly votes: number;
+  /** Takes effect while no device runs. */
+  readonly change: ConfigChange | null;
+}
+
+type Work = StepWork<Input>;
+
+/** One direction of a hand-over. */
+interface Crossing {
+  readonly nodes: readonly HandedNode[];
+  readonly database: 'next' | 'previous';
+  readonly config: { readonly text: ConfigText; readonly load: () => Promise<unknown> } | null;
+}
+
+/** For each thing that happens while no device runs. If a node dies then, corosync on the others waits 30 s for theirs. */
+const GAP_S = 7;
+
+export const handOver = (subject: string, input: Input) => planned('hand-over', subject, null, input);
+
+/**
+ * Replaces running devices without losing their vote: all are killed, the configuration is reloaded, and all start again before corosync
+ * misses them. None starts before the last has ended, so two qnetds never vote for one cluster. It is a single step, so that neither a
+ * cancellation nor a shutdown of the service stops it halfway.
+ */
+@Injectable()
+export class HandOver implements Step<Input> {
+  readonly name = 'hand-over';
+
+  /** In an undo only the commands count the votes; see GuardConfig. */
+  touchesQuorum(direction: 'do' | 'undo'): boolean {
+    return direction === 'do';
+  }
+
+  async do(work: Work): Promise<void> {
+    const { nodes, change } = work.input;
+    // On Proxmox VE, writing the file reloads it. So no earlier step has written it, or set the timers.
+    if (change?.master) await onEach(work, nodes, (host, node) => arm(host, change, node));
+    const config = change && { text: change.after, load: () => load(work, change) };
+    await cross(work, { nodes, database: 'next', config });
+  }
+
+  async undo(work: Work): Promise<void> {
+    const { nodes, change, votes, stage } = work.input;
+    const idle = nodes.filter(({ was }) => was === 'stopped');
+    const others = nodes.filter(({ was }) => was !== 'stopped');
+    const states = await onEach(work, nodes, configStateOf);
+    await onEach(work, idle, async (host) => {
+      await host.change(SCRIPTS.finishHandOver);
+      await host.change(SCRIPTS.stopQdevice, { args: [String(votes)] });
+    });
+    const isLoaded = change !== null && states.some((state) => hasSpread(change, state));
+    const isSwapped = states.some(({ database }) => database === `link ${basename(stage)}`);
+    if (others.length === 0 || (!isLoaded && !isSwapped)) return carryOn(work, others);
+    const config = isLoaded ? { text: change.restored, load: () => restoreConfig({ ...work, input: change }) } : null;
+    await cross(work, { nodes: others, database: 'previous', config });
+  }
+}
+
+const cross = async (work: Work, { nodes, database, config }: Crossing): Promise<void> => {
+  const { members, votes, stage, live } = work.input;
+  try {
+    await onEach(work, nodes, (host) => host.change(SCRIPTS.prepareHandOver, { args: [String(members)] }));
+    const ending = { args: [String(votes), String(members)], timeoutMs: GAP_S * 1000 };
+    await onEach(work, nodes, (host) => host.change(SCRIPTS.endQdevice, ending));
+    if (config) await untilLoaded(work, nodes, config);
+  } catch (thrown) {
+    // If a node has just died, the others need their vote more than ever.
+    await carryOn(work, nodes).catch(() => undefined);
+    throw thrown;
+  }
+  // From here on no node waits for another one, which may have died.
+  await onEach(work, nodes, async (host, { swaps, was }) => {
+    const resume = async (): Promise<void> => {
+      if (config) await awaitRunning(host, config.text, GAP_S);
+      await host.change(SCRIPTS.resumeQdevice, { args: [swaps ? database : 'same', stage, live] });
+    };
+    if (database === 'previous' && was !== 'voting') await resume().catch(ignoreRefusal);
+    else await resume().then(() => startDevice(host));
+    await host.change(SCRIPTS.finishHandOver);
+  });
+};
+
+/** A reload whose answer was lost may have happened all the same, so what counts is whether any node runs the text. */
+const untilLoaded = async (
+  work: Work,
+  nodes: readonly HandedNode[],
+  config: NonNullable<Crossing['config']>,
+): Promise<void> => {
+  const [loading] = await Promise.allSettled([config.load()]);
+  const seconds = loading.status === 'fulfilled' ? GAP_S : 0;
+  try {
+    await Promise.any(nodes.map(({ hostId }) => awaitRunning(work.hostOf(hostId), config.text, seconds)));
+  } catch (thrown) {
+    throw loading.status === 'rejected' ? loading.reason : (thrown as AggregateError).errors[0];
+  }
+};
+
+const load = ({ hostOf }: Work, change: ConfigChange): Promise<unknown> => {
+  const [first] = change.nodes;
+  if (!first) throw new Error('a change without nodes');
+  const host = hostOf(first.hostId);
+  return change.master ? armAndWrite(host, change, first) : reload(host, change, GAP_S * 1000);
+};
+
+/** Lets the devices go on with what they have, and starts those that were ended. */
+const carryOn = async (work: Work, nodes: readonly HandedNode[]): Promise<void> => {
+  await onEach(work, nodes, async (host, { was }) => {
+    if (was !== 'stopped') await host.change(SCRIPTS.reviveQdevice).catch(was === 'voting' ? undefined : ignoreRefusal);
+    await host.change(SCRIPTS.finishHandOver);
+  });
+};
+
+/** A device that was broken before may not start again. */
+const ignoreRefusal = (thrown: unknown): void => {
+  if (!(thrown instanceof HostRefusal && thrown.finding.code === 'qdevice_not_started')) throw thrown;
+};
+
+/** Waits for all nodes, even if one fails. */
+const onEach = async <T>(
+  { hostOf }: Work,
+  nodes: readonly HandedNode[],
+  action: (host: HostSession, node: HandedNode) => Promise<T>,
+): Promise<T[]> => {
+  const actions = nodes.map((node) => action(hostOf(node.hostId), node));
+  await Promise.allSettled(actions);
+  return Promise.all(actions);
+};

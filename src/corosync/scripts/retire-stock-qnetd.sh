@@ -1,0 +1,21 @@
+# shellcheck shell=sh
+# Stops Debian's own qnetd for good and deletes its NSS database, with the key of its CA, if it has no client left.
+# Prints the number of its clients.
+# shellcheck disable=SC2154
+qnetd_instance stock
+[ ! -L "$qnetd_database" ] || refuse foreign_nss_database "$qnetd_database is a link, so the stock tools did not create it"
+mark=$qnetd_database/umpire-retiring
+if [ -e "$qnetd_database" ] && [ ! -e "$mark" ]; then
+  # A device that has just lost its connection is back within 8 seconds.
+  for pause in 0 9; do
+    sleep "$pause"
+    clients=$(qnetd_count)
+    [ -n "$clients" ] || refuse qnetd_hung 'qnetd does not say how many clients it has'
+    [ "$clients" = 0 ] || { echo "$clients" && exit 0; }
+  done
+  : >"$mark"
+fi
+systemctl stop "$qnetd_unit" || refuse qnetd_not_stopped "systemctl stop $qnetd_unit failed"
+rm -f "/etc/systemd/system/multi-user.target.wants/$qnetd_unit"
+rm -rf "$qnetd_database"
+echo 0

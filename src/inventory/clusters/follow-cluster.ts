@@ -1,0 +1,68 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
+import { AuditStore } from '../../audit/audit.store.ts';
+import type { Actor } from '../../kernel/actor.ts';
+import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import type { Transaction } from '../../platform/database/session.ts';
+import { HostKeys } from '../hosts/host-keys.ts';
+import { HostsStore } from '../hosts/hosts.store.ts';
+import type { Node } from './cluster.entity.ts';
+import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
+import { recordChanges, type FoundCluster, type FoundNode } from './rules/found-cluster.ts';
+
+/** Makes the records of a cluster say what the cluster itself says. */
+@Injectable()
+export class FollowCluster {
+  constructor(
+    private readonly clusters: ClustersStore,
+    private readonly hosts: HostsStore,
+    private readonly hostKeys: HostKeys,
+    private readonly agents: RevokeAgentTokens,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** The caller's job must hold the cluster. */
+  async run(tx: Transaction, actor: Actor, clusterId: string, found: FoundCluster): Promise<void> {
+    const recorded = await this.clusters.find(tx, EVERYTHING, clusterId);
+    if (!recorded || recordChanges(recorded, found).length === 0) return;
+    const { nodes: before, ...cluster } = recorded;
+    const { name, kind, nodes } = found;
+    for (const { id } of before) if (!nodes.some((node) => node.id === id)) await this.agents.ofNode(tx, actor, id);
+    for (const node of nodes) await this.keepHostKey(tx, actor, cluster.customerId, node);
+    const foldedName = foldClusterName(name as ClusterName);
+    const after = { ...cluster, name, foldedName, kind, version: cluster.version + 1, updatedAt: this.clock.now() };
+    await this.clusters.rewrite(
+      tx,
+      after,
+      nodes.map((node, position) => rowOf(recorded, node, position)),
+    );
+    for (const { hostKeyId } of before)
+      if (!nodes.some((node) => node.hostKeyId === hostKeyId)) await this.hosts.deleteHostKey(tx, hostKeyId);
+    await this.audit.record(tx, actor, cluster.customerId, {
+      kind: 'cluster.followed',
+      data: { clusterId, name, nodes: addressesOf(nodes), nodesBefore: addressesOf(before) },
+    });
+  }
+
+  private async keepHostKey(tx: Transaction, actor: Actor, customerId: string, node: FoundNode): Promise<void> {
+    if (node.confirmedKey === undefined) return;
+    const hostKey = await this.hostKeys.prepare(customerId, { ...node, hostKeyFingerprint: node.confirmedKey });
+    await this.hostKeys.insert(tx, actor, { ...hostKey, id: node.hostKeyId });
+  }
+}
+
+const addressesOf = (nodes: readonly FoundNode[]): string[] => nodes.map(({ address }) => address);
+
+const rowOf = (
+  { id: clusterId, customerId, nodes }: ClusterWithNodes,
+  { confirmedKey: _, ...node }: FoundNode,
+  position: number,
+): Node => {
+  const same = nodes.find(({ id, machineId }) => id === node.id && machineId === node.machineId);
+  const { wayIn = null, brought = null, leftovers = null } = same ?? {};
+  return { ...node, clusterId, customerId, position, wayIn, brought, leftovers };
+};
