@@ -5,16 +5,16 @@ import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { seenNodes, type SeenNode } from '../rules/gates/situation.ts';
-import { error } from '../../kernel/finding.ts';
-import { inStages, refusal, type Plan, type PlannedStep } from '../rules/jobs/plan.ts';
-import { decideOffboarding, type OffboardingDecision } from './rules/decide.ts';
+import { error, hasError } from '../../kernel/finding.ts';
+import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../rules/jobs/plan.ts';
+import { decideCleanUp, decideOffboarding, type OffboardingDecision } from './rules/decide.ts';
 import type { OffboardingSituation } from './rules/situation.ts';
 import { DatabaseDirectory } from '../../corosync/qnetd/nss.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { configChange, restoreAfterSeconds, restoreTimer } from '../steps/config-change.ts';
+import { configChange, restoreAfterSeconds, restoreTimer, type ConfigChange } from '../steps/config-change.ts';
 import { arbiterGone, clusterOf, type JobKind, type PlanRequest } from '../job-kind.ts';
 import { probeCluster } from '../probe-hosts.ts';
 import { planClearing } from '../plan-clearing.ts';
@@ -27,6 +27,7 @@ import { revokeAgents } from '../steps/revoke-agents.ts';
 import { setAsideDatabase } from './set-aside-database.ts';
 import { holdQdevice, stopQdevice } from '../steps/qdevice.ts';
 import { proveAcceptance, proveRefusal, trialOf } from '../steps/try-certificate.ts';
+import { isAlreadyRemoved, isRenamed } from './rules/rules.ts';
 
 const options = z.strictObject({
   removePackages: z.boolean().default(false).describe('Also purge the packages that the onboarding installed.'),
@@ -43,7 +44,8 @@ const options = z.strictObject({
 type Options = z.output<typeof options>;
 
 interface Decided {
-  readonly decision: OffboardingDecision;
+  /** null if corosync.conf has no device any more. */
+  readonly decision: OffboardingDecision | null;
   readonly present: readonly SeenNode[];
   readonly certificates: readonly Certificate[];
   /** The ids of the nodes that have an agent. */
@@ -72,8 +74,10 @@ export class Offboard implements JobKind<Options> {
     if (cluster.state === 'registered' && cluster.nodes.some((node) => node.leftovers !== null))
       return planClearing(request, cluster, this.clock);
     const situation = await this.gather(request, cluster);
-    const { decision, findings, quorum } = decideOffboarding(situation);
-    if (!decision) return { steps: [], findings, quorum };
+    const { decision, findings, quorum } = isAlreadyRemoved(situation)
+      ? decideCleanUp(situation)
+      : decideOffboarding(situation);
+    if (hasError(findings)) return refusal(findings, quorum);
     const certificates = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
     const agents = await this.agents.ofCluster(this.database.read, EVERYTHING, cluster.id);
     const withAgent = agents.map(({ nodeId }) => nodeId);
@@ -110,25 +114,18 @@ const stepsFor = (
 ): PlannedStep[] => {
   const { arbiter } = target;
   const restore = restoreTimer(jobId, present.length, { afterSeconds, device: 'starts' });
-  const change = configChange(cluster.kind, decision, present, restore);
+  const change = decision && configChange(cluster.kind, decision, present, restore);
   const trial = trialOf(target);
   const aside = `${DatabaseDirectory.qdevice}.umpire-aside-${jobId}`;
-  // A dead arbiter cannot refuse certificates, and cannot be tested.
-  const asked = isGone ? [] : present;
-  const left = leftoversOf(cluster, present, change.before.sha256, removePackages, withAgent);
+  // A dead arbiter cannot refuse certificates, and cannot be tested. Other tools delete the certificates with the device.
+  const asked = isGone || !change ? [] : present;
+  const left = leftoversOf(cluster, present, change?.before.sha256 ?? null, removePackages, withAgent);
   return inStages(
-    ...present.map((node) => [holdQdevice(node.address, node.id, { arbiterGone: isGone })]),
-    [guardConfig(cluster.name, change)],
-    writeConfig(change),
-    reloadConfig(change),
-    awaitConfig(change),
-    // The cluster now relies on the votes of its nodes only, so nothing else has to be confirmed.
-    ...keepConfig(change),
-    ...present.map((node) => [stopQdevice(node.address, node.id, { votes: decision.votesAfter })]),
+    ...(change ? removal(cluster.name, change, present, isGone) : []),
     asked.map((node) => proveAcceptance(node.address, node.id, trial)),
     isGone ? [] : [distrustCertificates(arbiter.name, arbiter.id, certificates)],
     asked.map((node) => proveRefusal(node.address, node.id, trial)),
-    present.map((node) => setAsideDatabase(node.address, node.id, { aside })),
+    change ? present.map((node) => setAsideDatabase(node.address, node.id, { aside })) : [],
     [
       recordOffboarding(cluster.name, {
         clusterId: cluster.id,
@@ -150,12 +147,23 @@ const stepsFor = (
   );
 };
 
+const removal = (name: string, change: ConfigChange, present: readonly SeenNode[], isGone: boolean): Stage[] => [
+  ...present.map((node) => [holdQdevice(node.address, node.id, { arbiterGone: isGone || isRenamed(node, name) })]),
+  [guardConfig(name, change)],
+  writeConfig(change),
+  reloadConfig(change),
+  awaitConfig(change),
+  // The cluster now relies on the votes of its nodes only, so nothing else has to be confirmed.
+  ...keepConfig(change),
+  ...present.map((node) => [stopQdevice(node.address, node.id, { votes: change.votesAfter })]),
+];
+
 const NOTHING = { configSha256: null, device: false, database: false, packages: [] };
 
 const leftoversOf = (
   cluster: ClusterWithNodes,
   present: readonly SeenNode[],
-  configSha256: string,
+  configSha256: string | null,
   removePackages: boolean,
   withAgent: readonly string[],
 ) =>
@@ -165,6 +173,12 @@ const leftoversOf = (
     const agent = withAgent.includes(id) ? { agent: true } : {};
     return {
       id,
-      leftovers: { configSha256: isThere ? null : configSha256, device: !isThere, database: true, packages, ...agent },
+      leftovers: {
+        configSha256: isThere ? null : configSha256,
+        device: !isThere || configSha256 === null,
+        database: true,
+        packages,
+        ...agent,
+      },
     };
   });

@@ -1,14 +1,14 @@
 import { textsOfChange, type ConfTexts } from '../../../corosync/conf/change.ts';
 import { removeDevice } from '../../../corosync/conf/edit.ts';
-import { succeed, warning, type Finding, type Result } from '../../../kernel/finding.ts';
+import { info, succeed, warning, type Finding, type Result } from '../../../kernel/finding.ts';
 import { CONFIG_GATES, type ReadConfig } from '../../rules/gates/config-gates.ts';
 import { decideConfig } from '../../rules/gates/decide-config.ts';
 import { withoutNulls } from '../../rules/gates/gate.ts';
 import { gateFindings } from '../../rules/gates/gates.ts';
-import { arbiterLeftBehind } from '../../rules/gates/gone-arbiter.ts';
+import { arbiterLeftBehind, notGone } from '../../rules/gates/gone-arbiter.ts';
 import type { QuorumForecast, Verdict } from '../../rules/jobs/plan.ts';
 import { figures, type Device } from '../../../votes/rules/arithmetic.ts';
-import { deviceFindings, nodeObstacle, OFFBOARDING_RULES, votesNeeded } from './rules.ts';
+import { deviceFindings, isBeingRenamed, nodeObstacle, OFFBOARDING_RULES, votesNeeded } from './rules.ts';
 import type { OffboardingSituation } from './situation.ts';
 
 export interface OffboardingDecision extends ConfTexts {
@@ -21,16 +21,35 @@ export interface OffboardingDecision extends ConfTexts {
 export const decideOffboarding = (situation: OffboardingSituation): Verdict<OffboardingDecision> =>
   decideConfig(situation, {
     obstacles: [
-      ...gateFindings(situation, (node) => withoutNulls([nodeObstacle(node)])),
+      ...gateFindings(
+        situation,
+        (node) => withoutNulls([nodeObstacle(node)]),
+        situation.cluster.onboarded && !isBeingRenamed(situation),
+      ),
       ...OFFBOARDING_RULES.flatMap((rule) => rule.check(situation)),
     ],
     check: (config) => [
-      ...CONFIG_GATES.flatMap((gate) => gate.check(config, situation)),
+      // A cluster of three or more nodes is renamed without its device, so the file may have the new name already.
+      ...CONFIG_GATES.flatMap((gate) => gate.check(config, situation)).filter(
+        ({ code }) => code !== 'cluster_name_differs',
+      ),
       ...deviceFindings(config, situation),
     ],
     forecast: () => forecastOf(situation),
     edit: (config) => edit(situation, config),
   });
+
+/** For a cluster whose device another tool has removed. corosync is not touched, so the state of the cluster does not matter. */
+export const decideCleanUp = ({ cluster: { name }, arbiter, nodes }: OffboardingSituation): Verdict<never> => {
+  const message = `Another tool has removed the device of "${name}". This job revokes its certificates and deletes what is left of it.`;
+  const unreachable = 'unreachable' in arbiter.found ? arbiter.found.unreachable : null;
+  const ofArbiter = arbiter.isGone ? (notGone(arbiter, nodes) ?? arbiterLeftBehind(arbiter)) : unreachable;
+  return {
+    decision: null,
+    findings: withoutNulls([ofArbiter, info('device_already_removed', name, message)]),
+    quorum: null,
+  };
+};
 
 const edit = (situation: OffboardingSituation, { conf, view }: ReadConfig): Result<OffboardingDecision> => {
   const removed = removeDevice(conf, situation.setAside ?? undefined);
