@@ -11,6 +11,8 @@ const tenClusters = (letter: string): string[] => Array.from({ length: 10 }, (_,
 /** In starting order: the longest come first, so that all end at about the same time. */
 export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   tour: { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh' },
+  walk: { clusters: ['plain:5', 'pve:5:pve', 'pcs:5'], arbiter: 'stock' },
+  reconcile: { clusters: ['life:4'], arbiter: 'stock' },
   restore: { clusters: [...tenClusters('r').slice(0, 8), 'pve:2:pve', 'quad:4'], arbiter: 'fresh' },
   rotation: { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
   situations: { clusters: ['duo:2', 'pair:2', 'twin:2'], arbiter: 'fresh' },
@@ -19,6 +21,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   rollover: { clusters: tenClusters('g'), arbiter: 'fresh' },
   offboarding: { clusters: ['duo:2', 'quad:4', 'trio:3', 'pve:2:pve', 'raw:2:bare'], arbiter: 'fresh' },
   years: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh' },
+  'hand-over': { clusters: ['duo:2'], arbiter: 'stock' },
   move: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh' },
   undo: { clusters: ['duo:2', 'trio:3', 'pve:2:pve', 'raw:2:bare'], arbiter: 'fresh' },
   'regained-trust': { clusters: ['duo:2'], arbiter: 'fresh:trixie' },
@@ -36,7 +39,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
 };
 
 /** Suites that wait for timeouts for minutes, and use almost no processor time. */
-export const PATIENT: readonly string[] = ['stranded', 'black-holes', 'revocation'];
+export const PATIENT: readonly string[] = ['stranded', 'black-holes', 'revocation', 'hand-over'];
 
 /**
  * What `npm test` runs, in this order. The tour has every capability once. The last suite needs the root file system of
