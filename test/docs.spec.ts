@@ -159,10 +159,14 @@ describe('the documents', () => {
   });
 
   it.each([
-    ['onboarding', 'onboard'],
-    ['offboarding', 'offboard'],
-  ])('the %s page has every step of the job', (page, job) => {
-    const kind = textOf(`src/changes/${job}/${job}.ts`);
+    [
+      ['onboarding', 'reconcile'],
+      ['onboard/onboard', 'reconcile/reconcile', 'reconcile/device-stages'],
+    ],
+    [['offboarding'], ['offboard/offboard']],
+  ])('the pages %j have every step of their jobs', (pages, planners) => {
+    const kind = planners.map((planner) => textOf(`src/changes/${planner}.ts`)).join('');
+    const manual = pages.map((page) => textOf(`docs/${page}.md`)).join('');
     const names = SOURCES.filter((path) => path.startsWith('src/changes/')).flatMap((path) =>
       all(textOf(path), /planned\(\s*'([a-z-]+)'/g),
     );
@@ -171,7 +175,7 @@ describe('the documents', () => {
     );
     const used = [...makers].filter(([maker]) => kind.includes(`${maker}(`)).map(([, name]) => name);
     expect(used.length).toBeGreaterThan(8);
-    expect(used.filter((name) => !textOf(`docs/${page}.md`).includes(`| \`${name}\` |`))).toEqual([]);
+    expect(used.filter((name) => !manual.includes(`| \`${name}\` |`))).toEqual([]);
   });
 });
 

@@ -5,7 +5,7 @@ import { section, type Sections } from '../corosync/facts/sections.ts';
 import { nodeGlance, type GlancedNode } from './rules/gates/step-gates.ts';
 import { placeOf, type InstanceIdentity } from '../corosync/qnetd/instance-place.ts';
 import { clientLines } from './rotate/rules/clients.ts';
-import type { ConnectedCluster } from './rotate/rules/restart.ts';
+import { allowsHandOver, type ConnectedCluster } from './rotate/rules/restart.ts';
 import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
@@ -19,6 +19,8 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { StepWork } from './step.ts';
+import type { GapNode } from './steps/device-gap.ts';
+import { trialOf, tryIfReached } from './steps/try-certificate.ts';
 
 type SessionOf = (hostId: string, subject: string) => HostSession;
 
@@ -102,6 +104,31 @@ export class ConnectedClients {
     if (!instance) throw new Error(`qnetd instance ${instanceId} no longer exists`);
     const served = await this.clusters.ofInstance(this.database.read, EVERYTHING, instanceId);
     return probeClients({ id: hostId ?? '', name: subject, instance }, served, hostOf, this.clock);
+  }
+
+  /** The nodes of these clusters, if the certificate of each would be accepted from a new device; otherwise none. */
+  async readyForHandOver(
+    { job, hostOf }: Pick<StepWork<unknown>, 'job' | 'hostOf'>,
+    instanceId: string,
+    connected: readonly ConnectedCluster[],
+  ): Promise<GapNode[]> {
+    const session = this.database.read;
+    const arbiter = await this.arbiters.find(session, EVERYTHING, job.arbiterId);
+    const instance = await this.arbiters.findInstance(session, instanceId);
+    if (!arbiter || !instance || !allowsHandOver(connected)) return [];
+    const served = await this.clusters.ofInstance(session, EVERYTHING, instanceId);
+    const tried = served
+      .filter((cluster) => connected.some(({ name }) => name === cluster.name))
+      .flatMap((cluster) =>
+        cluster.nodes.map(async ({ id: hostId }): Promise<GapNode | null> => {
+          const input = trialOf({ arbiter, instance, cluster, served });
+          const { verdict } = await tryIfReached({ host: () => hostOf(hostId), input });
+          const members = cluster.nodes.length;
+          return verdict === 'accepted' ? { hostId, members, votes: members, was: 'voting' } : null;
+        }),
+      );
+    const nodes = await Promise.all(tried);
+    return nodes.every((node) => node !== null) ? nodes : [];
   }
 
   /** The nodes that the instance will refuse at their next handshake. */

@@ -8,7 +8,7 @@ import { DEGRADED_DEVICES } from './degraded-worlds.ts';
 import { Inventory } from './inventory.ts';
 import { differences, refused, treesOf, type Answered } from './refusal.ts';
 import { Service } from './service.ts';
-import { quantile, formatGaps, voteGaps } from './vote-gaps.ts';
+import { voteGaps } from './vote-gaps.ts';
 import { codesOf, describeWorld, differencesSince, stepsOf, treesAt, watched, type World } from './world.ts';
 
 interface CertificateView {
@@ -112,23 +112,14 @@ describeWorld('Rotation', {}, (world) => {
     await expectRotated(world(), id, name);
   });
 
-  it.each(NAMES)(
-    'of %s by restarts costs each node its vote for a moment, and never two at a time (invariants 1, 4, 7)',
-    async (name) => {
-      const { client } = world();
-      const id = ids[name] ?? '';
-      const { result: job, record } = await watched(world(), NAMES, () => rotate(client, id, { proof: 'restart' }));
-      expect(job.state, stepsOf(job)).toBe('done');
-      const gaps = voteGaps(record, nodesOf(name));
-      process.stdout.write(`rotation of ${name}, without the device's vote: ${formatGaps(gaps)}\n`);
-      expect(gaps.overlapping).toBe(false);
-      // A quarter of a second on a quiet machine (npm run bench -- rotate); this one runs other suites beside it.
-      expect(quantile(gaps.perNodeMs, 0.5)).toBeLessThan(1_500);
-      for (const other of NAMES.filter((each) => each !== name))
-        expect(voteGaps(record, nodesOf(other)).gapsMs, other).toEqual([]);
-      await expectRotated(world(), id, name);
-    },
-  );
+  it.each(NAMES)('of %s by restarts costs no node its vote (invariants 1, 4, 7)', async (name) => {
+    const { client } = world();
+    const id = ids[name] ?? '';
+    const { result: job, record } = await watched(world(), NAMES, () => rotate(client, id, { proof: 'restart' }));
+    expect(job.state, stepsOf(job)).toBe('done');
+    expect(record.withoutDeviceVote()).toEqual([]);
+    await expectRotated(world(), id, name);
+  });
 
   it('by handshakes takes effect without restarting devices: all reconnect to a restarted qnetd that refuses their old certificates (invariant 1)', async () => {
     const { lab, client } = world();
@@ -222,7 +213,7 @@ describeWorld('Rotation', {}, (world) => {
     },
   );
 
-  it('of the arbiter’s own certificate brings every cluster back with its vote, none inquorate, and forgets no revocation (invariants 1, 5, 27)', async () => {
+  it('of the arbiter’s own certificate costs no cluster its vote, and forgets no revocation (invariants 1, 5, 27)', async () => {
     const { client, inventory, lab } = world();
     const node = lab.host('trio-1');
     // A revoked certificate whose key still exists.
@@ -239,9 +230,7 @@ describeWorld('Rotation', {}, (world) => {
     );
     expect(job.state, stepsOf(job)).toBe('done');
     for (const name of ['duo', 'quad']) {
-      process.stdout.write(
-        `server certificate, ${name} without the device's vote: ${formatGaps(voteGaps(record, nodesOf(name)))}\n`,
-      );
+      expect(voteGaps(record, nodesOf(name)).gapsMs, name).toEqual([]);
       // The job has seen the votes itself; the state follows with the nodes' next readings.
       const isOk = async () => (await client.vote(ids[name] ?? '')).state === 'ok';
       await until(`the vote of ${name} is not ok`, isOk, { withinMs: NODES_LOOK_MS });

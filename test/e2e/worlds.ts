@@ -38,14 +38,14 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare' },
 };
 
-/** Suites that wait for timeouts for minutes, and use almost no processor time. */
-export const PATIENT: readonly string[] = ['stranded', 'black-holes', 'revocation', 'hand-over'];
+/** Suites that mostly wait for timeouts, and use little processor time. */
+export const PATIENT: readonly string[] = ['stranded', 'black-holes', 'revocation', 'hand-over', 'reconcile'];
 
 /**
  * What `npm test` runs, in this order. The tour has every capability once. The last suite needs the root file system of
  * another Debian release, which a new machine makes meanwhile.
  */
-export const QUICK: readonly string[] = ['tour', 'situations', 'backup', 'sbd', 'regained-trust'];
+export const QUICK: readonly string[] = ['tour', 'reconcile', 'situations', 'backup', 'sbd', 'regained-trust'];
 
 /** How many nodes a suite's lab has. */
 export const nodesOf = (suite: string): number =>

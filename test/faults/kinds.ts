@@ -87,9 +87,9 @@ export const KINDS: readonly JobKindRow[] = [
     options: ({ shape }) => (shape.nodes % 2 === 1 ? { acceptOddNodeRisk: true } : {}),
   },
   { kind: 'move', on: 'cluster', from: 'onboarded', to: 'moved', givesVote: true, options: () => ({ to: 'own' }) },
+  // The way back, so that both kinds are covered: their steps on hosts are the same.
   {
-    kind: 'move-back',
-    asks: 'move',
+    kind: 'reconcile',
     on: 'cluster',
     from: 'moved',
     to: 'onboarded',

@@ -91,7 +91,15 @@ const replacing = (
   const { target, cluster, instance } = scene;
   const { stage, live } = place;
   const trial = { address: target.arbiter.address, port: instance.port, clusterName: cluster.name };
-  const nodes = start.map((node) => handed(node, certify.includes(node)));
+  const nodes = start.map((node): HandedNode => ({
+    hostId: node.id,
+    subject: node.address,
+    members: scene.nodes.length,
+    votes,
+    swaps: certify.includes(node),
+    // A device goes on voting when its database is deleted, but would not start again.
+    was: hasDatabase(node) ? deviceStateOf(node) : 'stopped',
+  }));
   return [
     certify.map(({ address, id }) => buildDatabase(address, id, place)),
     nodes.map(({ subject, hostId, swaps }) =>
@@ -100,9 +108,7 @@ const replacing = (
     ...stop.flatMap(({ address, id }) => [[holdQdevice(address, id, {})], [stopQdevice(address, id, { votes })]]),
     ...(change ? [[guardConfig(cluster.name, change)], ...beforeHandOver(change)] : []),
     moving(scene),
-    nodes.length > 0
-      ? [handOver(cluster.name, { nodes, members: scene.nodes.length, votes, change, stage, live })]
-      : [],
+    nodes.length > 0 ? [handOver(cluster.name, { nodes, change, stage, live })] : [],
   ];
 };
 
@@ -123,12 +129,6 @@ const moving = ({ cluster, target, instance }: Scene): Stage =>
           toInstanceId: instance.id,
         }),
       ];
-
-/** A device goes on voting when its database is deleted, but would not start again. */
-const handed = (node: SeenNode, swaps: boolean): HandedNode => {
-  const was = hasDatabase(node) ? deviceStateOf(node) : 'stopped';
-  return { hostId: node.id, subject: node.address, swaps, was };
-};
 
 const changeOf = ({ jobId, cluster, nodes, options }: Scene, edit: ConfigEdit, votesAfter: number): ConfigChange => {
   const restore = restoreTimer(jobId, nodes.length, {

@@ -7,6 +7,10 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { Script } from '../../platform/ssh/script.ts';
 import { ConnectedClients } from '../connected-clients.ts';
 import { planned, StepFailure, type Step, type StepWork } from '../step.ts';
+import { sha256 } from '../../platform/crypto/digest.ts';
+import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
+import { closeGap, onEach, openGap } from '../steps/device-gap.ts';
+import { startDevice } from '../steps/qdevice.ts';
 
 interface Input {
   readonly instanceId: string;
@@ -22,14 +26,15 @@ const TRIES = 3;
 const RECHECK_MS = 500;
 /** Matches no list of clients, so the host refuses unless qnetd has none. */
 const NOBODY_ASKED = 'none';
+const NO_CLIENTS = sha256('');
 
 export const replaceServerCertificate = (subject: string, hostId: string, input: Input) =>
   planned('replace-server-certificate', subject, hostId, input);
 
 /**
- * Swaps qnetd's database and restarts qnetd in one command. This is the only step of a rotation that costs votes, and it costs every
- * cluster its vote for seconds. So every node of every connected cluster is checked right before, and the host proceeds only if qnetd still
- * has exactly these clients, which see exactly these nodes (invariants 4 and 5).
+ * Swaps qnetd's database and restarts qnetd in one command. A few healthy clusters keep their votes, by a hand-over around the restart.
+ * Otherwise it costs every cluster its vote for seconds. So every node of every connected cluster is checked right before, and the host
+ * proceeds only if qnetd still has exactly these clients, which see exactly these nodes (invariants 4 and 5).
  */
 @Injectable()
 export class ReplaceServerCertificate implements Step<Input> {
@@ -51,8 +56,24 @@ export class ReplaceServerCertificate implements Step<Input> {
       await send(work, script, NOBODY_ASKED);
     } catch (thrown) {
       if (!hasClientsToLose(thrown)) throw thrown;
-      await this.whileAffordable(work, script);
+      if (!(await this.byHandOver(work, script))) await this.whileAffordable(work, script);
     }
+  }
+
+  /** @returns false if the clusters do not allow a hand-over, or if it had to be given up before the restart */
+  private async byHandOver(work: Work, script: Script): Promise<boolean> {
+    const { instanceId } = work.input;
+    const reading = await this.clients.read(work, instanceId);
+    const nodes =
+      reading.kind === 'known' ? await this.clients.readyForHandOver(work, instanceId, reading.value.connected) : [];
+    if (nodes.length === 0) return false;
+    const isDone = await succeeds(openGap(work, nodes, () => send(work, script, NO_CLIENTS)));
+    // `confirm-clients` decides what it means if a node does not come back.
+    if (isDone) await succeeds(closeGap(work, nodes));
+    // Only clusters that are connected again are checked before an ordinary restart.
+    else await succeeds(onEach(work, nodes, startDevice));
+    await succeeds(onEach(work, nodes, (host) => host.change(SCRIPTS.leave)));
+    return isDone;
   }
 
   private async whileAffordable(work: Work, script: Script): Promise<void> {
@@ -80,6 +101,16 @@ export class ReplaceServerCertificate implements Step<Input> {
     return { shut: first ? together(first, others) : null, digest: reading.value.digest };
   }
 }
+
+const succeeds = async (work: Promise<unknown>): Promise<boolean> => {
+  try {
+    await work;
+    return true;
+  } catch (thrown) {
+    if (thrown instanceof HostRefusal || thrown instanceof SshFailure) return false;
+    throw thrown;
+  }
+};
 
 /** qnetd has other clients than those that were checked, or does not list them. */
 const hasClientsToLose = (thrown: unknown): boolean =>

@@ -25,7 +25,7 @@ import type { RotateOptions } from './rotate-options.ts';
 
 type Request = PlanRequest<RotateOptions>;
 
-/** Plans a new certificate for an arbiter's qnetd, whose restart costs every connected cluster its vote for a few seconds. */
+/** Plans a new certificate for an arbiter's qnetd, which has to be restarted for it. */
 @Injectable()
 export class PlanServerRotation {
   constructor(

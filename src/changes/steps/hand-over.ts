@@ -1,27 +1,22 @@
 import { basename } from 'node:path';
 import { Injectable } from '@nestjs/common';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { HostRefusal, type HostSession } from '../../inventory/hosts/host-session.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 import type { ConfigChange, ConfigNode, ConfigText } from './config-change.ts';
 import { awaitRunning, configStateOf, hasSpread, reload, restoreConfig } from './corosync-config.ts';
 import type { NssPlace } from './host-certificate.ts';
 import { startDevice } from './qdevice.ts';
 import { arm, armAndWrite } from './restore-timer.ts';
+import { closeGap, GAP_S, mayStayDown, onEach, openGap, type GapNode } from './device-gap.ts';
 
-export interface HandedNode extends ConfigNode {
+export interface HandedNode extends ConfigNode, GapNode {
   /** Whether a new NSS database was built for it. */
   readonly swaps: boolean;
-  /** What its device did before, and so has to do again after an undo. */
-  readonly was: 'voting' | 'running' | 'stopped';
 }
 
 interface Input extends Pick<NssPlace, 'stage' | 'live'> {
   /** All nodes if the settings of the device change; otherwise those that need a repair. */
   readonly nodes: readonly HandedNode[];
-  /** How many nodes, and how many of their votes, must be online. */
-  readonly members: number;
-  readonly votes: number;
   /** Takes effect while no device runs. */
   readonly change: ConfigChange | null;
 }
@@ -34,9 +29,6 @@ interface Crossing {
   readonly database: 'next' | 'previous';
   readonly config: { readonly text: ConfigText; readonly load: () => Promise<unknown> } | null;
 }
-
-/** For each thing that happens while no device runs. If a node dies then, corosync on the others waits 30 s for theirs. */
-const GAP_S = 7;
 
 export const handOver = (subject: string, input: Input) => planned('hand-over', subject, null, input);
 
@@ -63,41 +55,32 @@ export class HandOver implements Step<Input> {
   }
 
   async undo(work: Work): Promise<void> {
-    const { nodes, change, votes, stage } = work.input;
+    const { nodes, change, stage } = work.input;
     const idle = nodes.filter(({ was }) => was === 'stopped');
     const others = nodes.filter(({ was }) => was !== 'stopped');
     const states = await onEach(work, nodes, configStateOf);
-    await onEach(work, idle, async (host) => {
+    await onEach(work, idle, async (host, { votes }) => {
       await host.change(SCRIPTS.finishHandOver);
       await host.change(SCRIPTS.stopQdevice, { args: [String(votes)] });
     });
     const isLoaded = change !== null && states.some((state) => hasSpread(change, state));
     const isSwapped = states.some(({ database }) => database === `link ${basename(stage)}`);
-    if (others.length === 0 || (!isLoaded && !isSwapped)) return carryOn(work, others);
+    if (others.length === 0 || (!isLoaded && !isSwapped)) return closeGap(work, others);
     const config = isLoaded ? { text: change.restored, load: () => restoreConfig({ ...work, input: change }) } : null;
     await cross(work, { nodes: others, database: 'previous', config });
   }
 }
 
 const cross = async (work: Work, { nodes, database, config }: Crossing): Promise<void> => {
-  const { members, votes, stage, live } = work.input;
-  try {
-    await onEach(work, nodes, (host) => host.change(SCRIPTS.prepareHandOver, { args: [String(members)] }));
-    const ending = { args: [String(votes), String(members)], timeoutMs: GAP_S * 1000 };
-    await onEach(work, nodes, (host) => host.change(SCRIPTS.endQdevice, ending));
-    if (config) await untilLoaded(work, nodes, config);
-  } catch (thrown) {
-    // If a node has just died, the others need their vote more than ever.
-    await carryOn(work, nodes).catch(() => undefined);
-    throw thrown;
-  }
+  const { stage, live } = work.input;
+  await openGap(work, nodes, async () => config && untilLoaded(work, nodes, config));
   // From here on no node waits for another one, which may have died.
   await onEach(work, nodes, async (host, { swaps, was }) => {
     const resume = async (): Promise<void> => {
       if (config) await awaitRunning(host, config.text, GAP_S);
       await host.change(SCRIPTS.resumeQdevice, { args: [swaps ? database : 'same', stage, live] });
     };
-    if (database === 'previous' && was !== 'voting') await resume().catch(ignoreRefusal);
+    if (database === 'previous' && was !== 'voting') await resume().catch(mayStayDown);
     else await resume().then(() => startDevice(host));
     await host.change(SCRIPTS.finishHandOver);
   });
@@ -123,28 +106,4 @@ const load = ({ hostOf }: Work, change: ConfigChange): Promise<unknown> => {
   if (!first) throw new Error('a change without nodes');
   const host = hostOf(first.hostId);
   return change.master ? armAndWrite(host, change, first) : reload(host, change, GAP_S * 1000);
-};
-
-/** Lets the devices go on with what they have, and starts those that were ended. */
-const carryOn = async (work: Work, nodes: readonly HandedNode[]): Promise<void> => {
-  await onEach(work, nodes, async (host, { was }) => {
-    if (was !== 'stopped') await host.change(SCRIPTS.reviveQdevice).catch(was === 'voting' ? undefined : ignoreRefusal);
-    await host.change(SCRIPTS.finishHandOver);
-  });
-};
-
-/** A device that was broken before may not start again. */
-const ignoreRefusal = (thrown: unknown): void => {
-  if (!(thrown instanceof HostRefusal && thrown.finding.code === 'qdevice_not_started')) throw thrown;
-};
-
-/** Waits for all nodes, even if one fails. */
-const onEach = async <T>(
-  { hostOf }: Work,
-  nodes: readonly HandedNode[],
-  action: (host: HostSession, node: HandedNode) => Promise<T>,
-): Promise<T[]> => {
-  const actions = nodes.map((node) => action(hostOf(node.hostId), node));
-  await Promise.allSettled(actions);
-  return Promise.all(actions);
 };

@@ -10,7 +10,7 @@ import { error } from '../../../src/kernel/finding.ts';
 import { plus } from '../../../src/kernel/time.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
-import { addressOf, ARBITER_ADDRESS } from '../fake-cluster.ts';
+import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
 import { startJobsApp, type JobsApp, type Wishes } from './jobs-app.ts';
 
 let app: JobsApp;
@@ -64,6 +64,22 @@ describe('a rotation of an arbiter’s server certificate', () => {
       expect((await instance())?.serverCertificateId).toBe(certificate?.id);
     },
   );
+
+  it('restarts qnetd while no device runs, and starts them all again', async () => {
+    await onboarded();
+    const running = () => app.hosts.cluster.nodes.filter(({ runsDevice }) => runsDevice).length;
+    const seen: number[] = [];
+    app.hosts.before('replace-qnetd-database.sh', () => void seen.push(running()));
+    expect(await app.ended(await app.rotateServer())).toMatchObject({ state: 'done' });
+    expect([seen.at(-1), running()]).toEqual([0, 2]);
+  });
+
+  it('ends no device if one of them would not be accepted again', async () => {
+    await onboarded();
+    app.hosts.before('try-certificate.sh', () => told('failed\nbad database\n'), addressOf(2));
+    expect(await app.ended(await app.rotateServer())).toMatchObject({ state: 'done' });
+    expect(app.hosts.changes.map(({ script }) => script)).not.toContain('end-qdevice.sh');
+  });
 
   it('replaces the first certificate with the second', async () => {
     await onboarded();

@@ -3,7 +3,7 @@ import { error, type Finding } from '../../../kernel/finding.ts';
 import type { QuorumStatus } from '../../../corosync/tools/quorumtool.ts';
 import { ownVotes } from '../../../votes/rules/opinion.ts';
 import { restartImpact, type RestartImpact } from '../../../votes/rules/restart-impact.ts';
-import type { GlancedNode } from '../../rules/gates/step-gates.ts';
+import { stepFindings, type GlancedNode } from '../../rules/gates/step-gates.ts';
 
 /** A cluster that is connected to qnetd, with the current state of its nodes. */
 export interface ConnectedCluster {
@@ -51,3 +51,14 @@ const clusterFindings = ({ name, nodes }: ConnectedCluster): readonly Finding[] 
 /** For each cluster that cannot afford a restart of qnetd now: why, and what to do. */
 export const restartFindings = (connected: readonly ConnectedCluster[]): Finding[] =>
   connected.flatMap(clusterFindings);
+
+/** All devices have to end and start within five seconds, and the slowest node decides. */
+const MAX_HANDED_NODES = 16;
+
+/** Whether the restart can happen within a hand-over: there are few nodes, and each sees all of its cluster and has the vote. */
+export const allowsHandOver = (connected: readonly ConnectedCluster[]): boolean =>
+  connected.flatMap(({ nodes }) => nodes ?? []).length <= MAX_HANDED_NODES &&
+  connected.every(({ nodes }) => nodes !== null && stepFindings(nodes).length === 0 && nodes.every(hasVote));
+
+const hasVote = ({ found }: GlancedNode): boolean =>
+  'facts' in found && found.facts.quorum.kind === 'known' && (found.facts.quorum.value.device?.votes ?? 0) > 0;

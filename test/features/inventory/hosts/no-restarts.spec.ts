@@ -11,8 +11,15 @@ describe('what the scripts do to daemons', () => {
     ...['replace-qnetd-database.sh', 'restore-qnetd-database.sh'],
     ...['put-firewall.sh', 'admit-nodes.sh', 'drop-firewall.sh', 'delete-instance.sh'],
   ];
-  /** Scripts that restart a device when quorum does not need its vote: to test a certificate, or to disconnect a revoked one. */
-  const RESTARTS = ['restart-qdevice.sh', 'end-connection.sh'];
+  /** Scripts that end a device when quorum does not need its vote, and how: in a hand-over, or to disconnect a revoked one. */
+  const ENDINGS = {
+    'restart-qdevice.sh': /^ *kill_qdevice$/m,
+    'end-qdevice.sh': /^ *kill_qdevice$/m,
+    'end-connection.sh': /^systemctl restart/m,
+  };
+  /** The last one follows end-qdevice.sh, and kills only a device that was started too early. */
+  const RESTARTS = [...Object.keys(ENDINGS), 'resume-qdevice.sh'];
+  const textOf = (script: string): string => Object.values(SCRIPTS).find(({ name }) => name === script)?.text ?? '';
   /** Units that our scripts may start and stop there: the device, and our own agent. */
   const UNITS = ['corosync-qdevice.service', 'umpire-agent.service'];
   const onNodes = Object.values(SCRIPTS).filter(({ name }) => ![...ON_THE_ARBITER, ...RESTARTS].includes(name));
@@ -28,16 +35,17 @@ describe('what the scripts do to daemons', () => {
     },
   );
 
-  it.each(RESTARTS)('%s restarts only the device, and only after counting the votes (invariant 4)', (script) => {
-    const { text } = Object.values(SCRIPTS).find(({ name }) => name === script) ?? { text: '' };
-    const restarts = [...text.matchAll(/\bsystemctl restart ([^\s;]+)/g)].filter(
-      ([, unit]) => unit !== 'corosync-qdevice',
-    );
-    expect(restarts.length).toBeGreaterThan(0);
-    expect(new Set(restarts.map(([, unit]) => unit))).toEqual(new Set(['"$unit"']));
-    expect(text).toContain('unit=corosync-qdevice.service');
-    expect(text.indexOf('demand_votes "$1"')).toBeGreaterThan(-1);
-    expect(text.indexOf('demand_votes "$1"')).toBeLessThan(restarts[0]?.index ?? 0);
+  it.each(RESTARTS)('%s ends only the device', (script) => {
+    const ended = [...textOf(script).matchAll(/(?<!')\bsystemctl (?:restart|stop|kill -s KILL) ([^\s;]+)/g)];
+    const units = ended.map(([, unit]) => unit).filter((unit) => unit !== 'umpire-hand-over.service');
+    expect(new Set(units)).toEqual(new Set(['"$unit"']));
+    expect(textOf(script)).toContain('unit=corosync-qdevice.service');
+  });
+
+  it.each(Object.entries(ENDINGS))('%s counts the votes first (invariant 4)', (script, ending) => {
+    const counted = textOf(script).indexOf('demand_votes "$1"');
+    expect(counted).toBeGreaterThan(-1);
+    expect(counted).toBeLessThan(textOf(script).search(ending));
   });
 
   it('this check covers the scripts that touch the device', () => {

@@ -17,7 +17,7 @@ const REPLACE = await script(
 );
 const RESTORE = await script('qnetd-instance', 'qnetd-settings', 'qnetd-clients', 'restore-qnetd-database');
 const DELETE_OLD = await script('delete-old-databases');
-const RESTART = await script('restart-qdevice');
+const RESTART = await script('kill-qdevice', 'restart-qdevice');
 
 let host: ScriptHost;
 /** Where the daemon looks for its database: a link to the one of an earlier job. */
@@ -76,7 +76,7 @@ describe('verification by restart', () => {
   beforeEach(() =>
     host.program(
       'systemctl',
-      `case "$*" in *MainPID*) cat ${host.directory}/main ;; restart*) echo "$*" >>${host.directory}/told; echo 2 >${host.directory}/main ;; esac`,
+      `case "$*" in *MainPID*) cat ${host.directory}/main ;; kill*) echo "$*" >>${host.directory}/told; echo 0 >${host.directory}/main ;; start*) echo 2 >${host.directory}/main ;; esac`,
     ),
   );
   const restarts = async (): Promise<string> => readFile(`${host.directory}/told`, 'utf8').catch(() => '');
@@ -85,7 +85,7 @@ describe('verification by restart', () => {
     await writeFile(`${host.directory}/main`, '1\n');
     for (let times = 0; times < 2; times += 1)
       expect(await run(RESTART, '2', stage, '40')).toMatchObject({ exitCode: 0 });
-    expect(await restarts()).toBe('restart corosync-qdevice.service\n');
+    expect(await restarts()).toBe('kill -s KILL corosync-qdevice.service\n');
     await run(RESTART, '2', `${stage}er`, '40');
     expect((await restarts()).split('\n')).toHaveLength(3);
   });
@@ -95,6 +95,32 @@ describe('verification by restart', () => {
     const { exitCode, stderr } = await run(RESTART, '2', stage, '40');
     expect({ exitCode, restarts: await restarts() }).toEqual({ exitCode: 70, restarts: '' });
     expect(stderr).toContain('umpire: votes_missing: ');
+  });
+});
+
+describe('the end of a device in a hand-over', () => {
+  const threeOfFour = 'Nodes: 3\nQuorate: Yes\nTotal votes: 4\nQuorum: 3\n0 1 Qdevice\n';
+
+  it('is refused unless every node is online, even if the others are quorate on their own (invariant 7)', async () => {
+    await host.program('systemctl', `echo 0; : >${host.directory}/asked`);
+    await host.prints(threeOfFour);
+    const end = await script('kill-qdevice', 'end-qdevice');
+    expect((await run(end, '3', '4')).stderr).toContain('umpire: votes_missing: ');
+    expect(await readdir(host.directory)).not.toContain('asked');
+    expect(await run(end, '3', '3')).toMatchObject({ exitCode: 0 });
+  });
+});
+
+describe('a reload that takes dead nodes off the list', () => {
+  it.each([
+    ['2', 'Yes', 70],
+    ['=2', 'Yes', 0],
+    ['=3', 'Yes', 70],
+    ['=10', 'Yes', 70],
+    ['=2', 'No', 70],
+  ])('counts two nodes of three against %s (quorate: %s)', async (votes, quorate, exitCode) => {
+    await host.prints(`Nodes: 2\nQuorate: ${quorate}\nTotal votes: 4\nQuorum: 3\n0 2 Qdevice\n`);
+    expect(await run('demand_votes "$1" 2', votes)).toMatchObject({ exitCode });
   });
 });
 

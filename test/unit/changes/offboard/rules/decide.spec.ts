@@ -101,8 +101,8 @@ describe('an offboarding is refused', () => {
       'device_differs',
     ],
     [
-      'a device that somebody added a key to',
-      withText((text) => text.replace('    model: net\n', '    model: net\n    timeout: 20000\n')),
+      'a device that no longer requires TLS',
+      withText((text) => text.replace('tls: required', 'tls: on')),
       'device_differs',
     ],
     [
