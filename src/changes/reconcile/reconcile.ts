@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../certificates/certificate.entity.ts';
-import type { SetAside } from '../../corosync/conf/edit.ts';
 import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
@@ -100,7 +99,8 @@ const recordStages = (
   unused: readonly Certificate[],
 ): Stage[] => {
   const { id: clusterId, state, setAside: kept } = clusterOf(target);
-  const setAside = [edit?.setAside, kept].find((one) => one?.nodeCount === found.nodes.length) ?? usualSetAside(found);
+  // An adopted cluster gets no two_node when it is off-boarded: only its administrator knows whether it has fencing.
+  const setAside = edit?.setAside ?? kept ?? { nodeCount: found.nodes.length, lines: [] };
   if (state !== 'onboarded')
     return [[recordOnboarding(found.name, { clusterId, device, setAside, nodes: found.nodes })]];
   return [
@@ -108,12 +108,6 @@ const recordStages = (
     certify.length > 0 ? [recordRotation(found.name, { replacedIds: [], instanceId: null })] : [],
   ];
 };
-
-/** What an off-boarding puts back if nobody saw this cluster without its device. pcs and crmsh give two nodes `two_node`, pvecm does not. */
-const usualSetAside = ({ kind, nodes }: FoundCluster): SetAside => ({
-  nodeCount: nodes.length,
-  lines: kind === 'corosync' && nodes.length === 2 ? [{ section: 0, index: 0, raw: '  two_node: 1\n' }] : [],
-});
 
 const revoking = (
   target: JobTarget,
