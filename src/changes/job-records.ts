@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { ApprovalsStore } from '../access/approvals/approvals.store.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Caller } from '../kernel/caller.ts';
@@ -29,6 +30,7 @@ export class JobRecords {
     private readonly database: Database,
     private readonly jobs: JobsStore,
     private readonly clusters: ClustersStore,
+    private readonly arbiters: ArbitersStore,
     private readonly approvals: ApprovalsStore,
   ) {}
 
@@ -56,7 +58,9 @@ export class JobRecords {
 
   private async ownHosts({ scope }: Caller, { clusterId }: Job): Promise<ReadonlySet<string>> {
     const cluster = clusterId === null ? null : await this.clusters.find(this.database.read, scope, clusterId);
-    return new Set(cluster?.nodes.map(({ address }) => address));
+    // Otherwise a customer could read an arbiter's output by giving a node its address.
+    const ofArbiters = await this.arbiters.addressesEver(this.database.read);
+    return new Set(cluster?.nodes.map(({ address }) => address).filter((address) => !ofArbiters.has(address)));
   }
 }
 

@@ -125,7 +125,7 @@ const notConfirmed = () => {
 
 const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers): Finding[] => {
   const findings = clusters.map((name) => {
-    const message = `Off-board the cluster "${name}", then delete it with DELETE /v1/clusters/{id}.`;
+    const message = `Off-board the cluster "${name}", then delete it with DELETE /v1/clusters/{id}. If it no longer exists, use POST /v1/clusters/{id}/forget.`;
     return error('cluster_still_there', name, message);
   });
   if (instances > 0) {

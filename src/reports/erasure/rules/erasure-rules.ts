@@ -31,8 +31,11 @@ const OWN_CLUSTERS = 'SELECT DISTINCT cluster_id AS id FROM jobs WHERE customer_
 /** Jobs that may contain data about the customer's clusters: all jobs on its arbiters since its first job. */
 const JOBS_BESIDE = `SELECT id FROM jobs WHERE arbiter_id IN (SELECT arbiter_id FROM jobs WHERE customer_id = ?)
   AND (ended_at IS NULL OR ended_at >= (SELECT MIN(created_at) FROM jobs WHERE customer_id = ?))`;
-/** qnetd lists the node addresses of every cluster that it serves, and jobs for an arbiter contact the nodes of all clusters. */
-const NAMING_ALL_CLUSTERS = `job_id = ? AND (host IN (SELECT address FROM arbiters)
+/**
+ * qnetd lists the node addresses of every cluster that it serves, and jobs for an arbiter contact the nodes of all clusters. Such a list is
+ * also recognised by its text, because the arbiter may since have been deleted or given another address.
+ */
+const NAMING_ALL_CLUSTERS = `job_id = ? AND (host IN (SELECT address FROM arbiters) OR stdout LIKE '%Client address:%'
   OR EXISTS (SELECT 1 FROM jobs WHERE id = transcript_entries.job_id AND customer_id IS NULL))`;
 const NOTED_CLIENTS = `job_id = ? AND name = 'note-clients'
   AND EXISTS (SELECT 1 FROM jobs WHERE id = job_steps.job_id AND state IN ('done', 'undone', 'cancelled'))`;
