@@ -5,6 +5,7 @@ import { AlertsModule } from './alerts/alerts.module.ts';
 import { ApprovalsModule } from './access/approvals/approvals.module.ts';
 import { ArbitersModule } from './inventory/arbiters/arbiters.module.ts';
 import { AuditModule } from './audit/audit.module.ts';
+import { RecordsModule } from './records/records.module.ts';
 import { AvailabilityModule } from './votes/availability/availability.module.ts';
 import { CampaignsModule } from './renewal/campaigns/campaigns.module.ts';
 import { CertificatesModule } from './certificates/certificates.module.ts';
@@ -41,6 +42,7 @@ const ROOMS = [
     ConformanceModule,
     NotificationsModule,
     AlertsModule,
+    RecordsModule,
     FleetModule,
     ReportsModule,
     ErasureModule,

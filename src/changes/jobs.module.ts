@@ -76,6 +76,6 @@ import { InspectCluster } from './reconcile/inspect-cluster.ts';
     RunJob,
     SweepJobs,
   ],
-  exports: [JobEnds, JobsStore, RequestJob],
+  exports: [JobEnds, JobsStore, Leases, RequestJob],
 })
 export class JobsModule {}

@@ -4,10 +4,10 @@ import type { Instant } from './time.ts';
 export const APPROVAL_TOPICS = ['campaigns', 'ca-rollover', 'offboard'] as const;
 export type ApprovalTopic = (typeof APPROVAL_TOPICS)[number];
 
-/** What can need approval: kinds of jobs, kinds of campaigns, and turning off approvals for a customer. */
+/** What can need approval: kinds of jobs, kinds of campaigns, forgetting a cluster or an arbiter, and turning off approvals for a customer. */
 export const APPROVED_KINDS = [
   ...(['offboard', 'retire-instance', 'trust-ca', 'distrust-ca'] as const),
-  ...(['rotation', 'ca-rollover', 'waive-approvals'] as const),
+  ...(['rotation', 'ca-rollover', 'forget', 'waive-approvals'] as const),
 ] as const;
 export type ApprovedKind = (typeof APPROVED_KINDS)[number];
 
@@ -21,6 +21,7 @@ export type OptionalKind = Exclude<ApprovedKind, 'waive-approvals'>;
 export const TOPIC_OF: Readonly<Record<OptionalKind, ApprovalTopic>> = {
   offboard: 'offboard',
   'retire-instance': 'offboard',
+  forget: 'offboard',
   'trust-ca': 'ca-rollover',
   'distrust-ca': 'ca-rollover',
   'ca-rollover': 'ca-rollover',

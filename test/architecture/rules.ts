@@ -42,6 +42,7 @@ const ORDER: readonly string[] = [
   'renewal',
   'conformance',
   'alerts',
+  'records',
   'reports',
 ];
 /** Reports on the process itself and uses platform alone. */

@@ -5,7 +5,12 @@ type Ca = { caId: string; instanceId: string; generation: number; sha256: string
 
 /** Events about arbiters, their qnetd instances and CAs. */
 export const ARBITER_EVENTS = [
-  events('arbiter.registered').with<{ arbiterId: string; name: string; address: string; credentialId: string }>(),
+  events('arbiter.registered', 'arbiter.changed', 'arbiter.deleted').with<{
+    arbiterId: string;
+    name: string;
+    address: string;
+    credentialId: string;
+  }>(),
   events('instance.prepared').with<Instance & { port: number; serverCertificateId: string }>(),
   events('instance.created', 'instance.deleted').with<Instance & { port: number }>(),
   events('instance.unprepared').with<Instance>(),

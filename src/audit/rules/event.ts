@@ -50,6 +50,28 @@ const EVENTS = [
     fingerprint: string;
     generated: boolean;
   }>(),
+  events(
+    'ssh-credential.changed',
+    'ssh-credential.deleted',
+    'ssh-credential.rotation-begun',
+    'ssh-credential.rotation-cancelled',
+    'ssh-credential.key-switched',
+    'ssh-credential.rotation-ended',
+  ).with<{ credentialId: string; name: string; user: string; fingerprint: string; otherFingerprint: string | null }>(),
+  events('ssh-credential.host-change-begun').with<{
+    credentialId: string;
+    hostId: string;
+    address: string;
+    action: string;
+    fingerprint: string;
+  }>(),
+  events('node.added', 'node.changed', 'node.deleted').with<{
+    clusterId: string;
+    nodeId: string;
+    address: string;
+    sshPort: number;
+    credentialId: string;
+  }>(),
   events('host-key.seen', 'host-key.confirmed').with<{
     hostKeyId: string;
     address: string;
@@ -65,7 +87,7 @@ const EVENTS = [
     left: number;
   }>(),
   events('cluster.registered').with<{ clusterId: string; arbiterId: string; name: string; nodes: readonly string[] }>(),
-  events('cluster.changed', 'cluster.deleted').with<Cluster>(),
+  events('cluster.changed', 'cluster.deleted', 'cluster.forgotten').with<Cluster>(),
   events('cluster.moved').with<Cluster & { fromInstanceId: string; toInstanceId: string }>(),
   events('cluster.followed').with<Cluster & { nodes: readonly string[]; nodesBefore: readonly string[] }>(),
   events('cluster.onboarded', 'cluster.reconciled').with<Cluster & { algorithm: string }>(),
