@@ -28,6 +28,7 @@ import { JobsByTime1764000033000 } from './1764000033000-jobs-by-time.ts';
 import { RefusedSubjects1764000034000 } from './1764000034000-refused-subjects.ts';
 import { WhoIsLetIn1764000035000 } from './1764000035000-who-is-let-in.ts';
 import { FoundRevocations1764000036000 } from './1764000036000-found-revocations.ts';
+import { KeyRotation1764000037000 } from './1764000037000-key-rotation.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -61,4 +62,5 @@ export const MIGRATIONS = [
   RefusedSubjects1764000034000,
   WhoIsLetIn1764000035000,
   FoundRevocations1764000036000,
+  KeyRotation1764000037000,
 ];

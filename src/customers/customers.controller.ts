@@ -22,7 +22,7 @@ import {
   type CustomerChange,
   type NewCustomer,
 } from './customers.schema.ts';
-import { CustomersStore } from './customers.store.ts';
+import { CustomersStore, type CustomerWithRefs } from './customers.store.ts';
 import { Customers } from './customers.ts';
 
 @ApiTags('customers')
@@ -44,7 +44,7 @@ export class CustomersController {
   ) {
     const customer = await this.customers.register(caller, body);
     response.setHeader('Location', `/v1/customers/${customer.id}`);
-    return withEtag(response, presentCustomer(customer));
+    return this.present(caller, response, customer);
   }
 
   @Get()
@@ -52,7 +52,8 @@ export class CustomersController {
   @Answers(200, 'The customers, newest first.', customerPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
     const page = await this.store.page(this.database.read, caller.scope, pageRequest(query));
-    return presentPage(mapPage(page, presentCustomer));
+    const findingsOf = await this.customers.duplicates(caller, page.items);
+    return presentPage(mapPage(page, (customer) => presentCustomer(customer, findingsOf(customer))));
   }
 
   @Get('by-ref/:system/:id')
@@ -65,7 +66,7 @@ export class CustomersController {
   ) {
     const customer = await this.store.findByRef(this.database.read, caller.scope, ref);
     if (!customer) throw notFound('customer');
-    return withEtag(response, presentCustomer(customer));
+    return this.present(caller, response, customer);
   }
 
   @Get(':id')
@@ -78,7 +79,7 @@ export class CustomersController {
   ) {
     const customer = await this.store.find(this.database.read, caller.scope, id);
     if (!customer) throw notFound('customer');
-    return withEtag(response, presentCustomer(customer));
+    return this.present(caller, response, customer);
   }
 
   @Patch(':id')
@@ -91,7 +92,7 @@ export class CustomersController {
     @Body({ schema: customerChange }) change: CustomerChange,
     @Res({ passthrough: true }) response: Response,
   ) {
-    return withEtag(response, presentCustomer(await this.customers.change(caller, id, ifMatch, change)));
+    return this.present(caller, response, await this.customers.change(caller, id, ifMatch, change));
   }
 
   @Delete(':id')
@@ -103,5 +104,10 @@ export class CustomersController {
     @Headers('if-match') ifMatch: string | undefined,
   ): Promise<void> {
     await this.customers.delete(caller, id, ifMatch);
+  }
+
+  private async present(caller: Caller, response: Response, customer: CustomerWithRefs) {
+    const findingsOf = await this.customers.duplicates(caller, [customer]);
+    return withEtag(response, presentCustomer(customer, findingsOf(customer)));
   }
 }

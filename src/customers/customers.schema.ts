@@ -1,7 +1,8 @@
 import { z } from 'zod';
+import type { Finding } from '../kernel/finding.ts';
 import { iso } from '../kernel/time.ts';
 import { pageOf } from '../platform/http/paging.ts';
-import { label, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
 import type { CustomerWithRefs } from './customers.store.ts';
 
 const externalRef = z.strictObject({
@@ -40,6 +41,7 @@ export const customerSchema = z.object({
   name: z.string(),
   externalRefs: z.array(z.object({ system: z.string(), id: z.string() })),
   requiresApproval,
+  findings: z.array(findingSchema).describe('Warnings about this entry, such as another customer with the same name.'),
   version: z.int(),
   createdAt: time,
   updatedAt: time,
@@ -49,8 +51,9 @@ export const customerPageSchema = pageOf(customerSchema);
 export type NewCustomer = z.output<typeof newCustomer>;
 export type CustomerChange = z.output<typeof customerChange>;
 
-export const presentCustomer = (customer: CustomerWithRefs) => ({
+export const presentCustomer = (customer: CustomerWithRefs, findings: readonly Finding[]) => ({
   ...customer,
+  findings,
   createdAt: iso(customer.createdAt),
   updatedAt: iso(customer.updatedAt),
 });

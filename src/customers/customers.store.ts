@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { In } from 'typeorm';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
 import { insertRows } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
@@ -34,6 +35,13 @@ export class CustomersStore {
     }
     const page = await findPage(session.manager, Customer, {}, request);
     return { items: await this.withRefs(session, page.items), next: page.next };
+  }
+
+  /** All customers with one of these names, ignoring case. A customer's scope contains no namesakes. */
+  async named(session: Session, scope: Scope, names: readonly string[]): Promise<Pick<Customer, 'id' | 'name'>[]> {
+    if (scope.kind === 'customer' || names.length === 0) return [];
+    const lowered = names.map(() => 'LOWER(?)').join(', ');
+    return plainRows(session, `SELECT id, name FROM customers WHERE LOWER(name) IN (${lowered}) ORDER BY id`, names);
   }
 
   /** The first of these references that another customer already has, or null. */

@@ -2,13 +2,14 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
-import { error } from '../kernel/finding.ts';
+import { error, warning, type Finding } from '../kernel/finding.ts';
 import { conflict, forbidden, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isForeignKeyViolation, isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
+import type { Customer } from './customer.entity.ts';
 import type { CustomerChange, NewCustomer } from './customers.schema.ts';
 import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
 import { demandApprovalsWaived } from './requires-approval.ts';
@@ -90,6 +91,20 @@ export class Customers {
         'This customer still has clusters, a qnetd instance, SSH credentials, tokens, webhooks, mail recipients or report schedules. Delete them first.',
       );
     });
+  }
+
+  /** @returns a warning for each of these customers that seems to have been created twice */
+  async duplicates({ scope }: Caller, customers: readonly Customer[]): Promise<(customer: Customer) => Finding[]> {
+    const names = customers.map(({ name }) => name);
+    const byName = Map.groupBy(await this.customers.named(this.database.read, scope, names), ({ name }) =>
+      name.toLowerCase(),
+    );
+    return ({ id, name }) => {
+      const customerId = byName.get(name.toLowerCase())?.find((other) => other.id !== id)?.id;
+      if (customerId === undefined) return [];
+      const message = `Customer ${customerId} has the same name. If they are the same customer, delete one entry. Otherwise rename one.`;
+      return [warning('customer_name_repeated', name, message, { customerId })];
+    };
   }
 
   private async demandFreeRefs(

@@ -1,4 +1,4 @@
-import { Body, Controller, Get, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
@@ -11,17 +11,26 @@ import { pageQuery, pageRequest, presentPage } from '../../platform/http/paging.
 import { notFound } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
-import { arbiterPageSchema, arbiterSchema, newArbiter, presentArbiter, type NewArbiter } from './arbiters.schema.ts';
+import {
+  arbiterChange,
+  arbiterPageSchema,
+  arbiterSchema,
+  changedArbiterSchema,
+  newArbiter,
+  presentArbiter,
+  type ArbiterChange,
+  type NewArbiter,
+} from './arbiters.schema.ts';
 import { ArbitersStore } from './arbiters.store.ts';
-import { RegisterArbiter } from './register-arbiter.ts';
+import { Arbiters } from './arbiters.ts';
 
 @ApiTags('arbiters')
 @Controller('v1/arbiters')
 export class ArbitersController {
   constructor(
     private readonly database: Database,
-    private readonly arbiters: ArbitersStore,
-    private readonly registerArbiter: RegisterArbiter,
+    private readonly store: ArbitersStore,
+    private readonly arbiters: Arbiters,
   ) {}
 
   @Post()
@@ -32,7 +41,7 @@ export class ArbitersController {
     @Body({ schema: newArbiter }) body: NewArbiter,
     @Res({ passthrough: true }) response: Response,
   ) {
-    const { arbiter, instances } = await this.registerArbiter.run(caller, body);
+    const { arbiter, instances } = await this.arbiters.register(caller, body);
     response.setHeader('Location', `/v1/arbiters/${arbiter.id}`);
     return withEtag(response, presentArbiter(arbiter, instances));
   }
@@ -41,10 +50,10 @@ export class ArbitersController {
   @Requires('read')
   @Answers(200, 'The arbiters, newest first.', arbiterPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    const page = await this.arbiters.page(this.database.read, scope, pageRequest(query));
+    const page = await this.store.page(this.database.read, scope, pageRequest(query));
     const items = await Promise.all(
       page.items.map(async (arbiter) =>
-        presentArbiter(arbiter, await this.arbiters.instancesOf(this.database.read, scope, arbiter.id)),
+        presentArbiter(arbiter, await this.store.instancesOf(this.database.read, scope, arbiter.id)),
       ),
     );
     return presentPage({ items, next: page.next });
@@ -58,8 +67,23 @@ export class ArbitersController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Res({ passthrough: true }) response: Response,
   ) {
-    const arbiter = await this.arbiters.find(this.database.read, scope, id);
+    const arbiter = await this.store.find(this.database.read, scope, id);
     if (!arbiter) throw notFound('arbiter');
-    return withEtag(response, presentArbiter(arbiter, await this.arbiters.instancesOf(this.database.read, scope, id)));
+    return withEtag(response, presentArbiter(arbiter, await this.store.instancesOf(this.database.read, scope, id)));
+  }
+
+  @Patch(':id')
+  @Requires('admin')
+  @Answers(200, 'The arbiter as it is now, and what is left to do. No host was changed.', changedArbiterSchema)
+  async change(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+    @Body({ schema: arbiterChange }) change: ArbiterChange,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    const { arbiter, findings } = await this.arbiters.change(caller, id, ifMatch, change);
+    const instances = await this.store.instancesOf(this.database.read, caller.scope, id);
+    return withEtag(response, { ...presentArbiter(arbiter, instances), findings });
   }
 }

@@ -3,12 +3,12 @@ import { HostsModule } from '../hosts/hosts.module.ts';
 import { ArbitersController } from './arbiters.controller.ts';
 import { ArbitersStore } from './arbiters.store.ts';
 import { EnsureInstance } from './ensure-instance.ts';
-import { RegisterArbiter } from './register-arbiter.ts';
+import { Arbiters } from './arbiters.ts';
 
 @Module({
   imports: [HostsModule],
   controllers: [ArbitersController],
-  providers: [ArbitersStore, EnsureInstance, RegisterArbiter],
+  providers: [ArbitersStore, EnsureInstance, Arbiters],
   exports: [ArbitersStore, EnsureInstance],
 })
 export class ArbitersModule {}

@@ -2,9 +2,9 @@ import { z } from 'zod';
 import { hostAddress } from '../../kernel/names.ts';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import { iso } from '../../kernel/time.ts';
-import { named, sshAccess } from '../hosts/hosts.schema.ts';
+import { hostChange, named, sshAccess } from '../hosts/hosts.schema.ts';
 import { pageOf } from '../../platform/http/paging.ts';
-import { label, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 
 export const newArbiter = z.strictObject({
@@ -17,6 +17,9 @@ export const newArbiter = z.strictObject({
     .describe('per-customer: each customer gets a qnetd process with its own port, CA and database.'),
 });
 export type NewArbiter = z.output<typeof newArbiter>;
+
+export const arbiterChange = hostChange.extend({ name: label.optional() });
+export type ArbiterChange = z.output<typeof arbiterChange>;
 
 const instanceSchema = z.object({
   id: uuid,
@@ -43,6 +46,7 @@ export const arbiterSchema = z.object({
   version: z.int(),
   createdAt: time,
 });
+export const changedArbiterSchema = arbiterSchema.extend({ findings: z.array(findingSchema) });
 export const arbiterPageSchema = pageOf(arbiterSchema);
 
 export const presentArbiter = (arbiter: Arbiter, instances: readonly QnetdInstance[]) => ({

@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull } from 'typeorm';
+import { In, IsNull } from 'typeorm';
+import { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import type { Scope } from '../../kernel/scope.ts';
+import { Cluster } from '../clusters/cluster.entity.ts';
 import { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 
 /** Arbiters belong to the MSP: a customer's scope contains none. */
@@ -19,6 +21,31 @@ export class ArbitersStore {
 
   insert(tx: Transaction, arbiter: Arbiter): Promise<void> {
     return insertRows(tx, Arbiter, arbiter);
+  }
+
+  /** @returns false when the row no longer has the version that the change was made on */
+  async update(tx: Transaction, { id, ...values }: Arbiter, expectedVersion: number): Promise<boolean> {
+    return (await tx.manager.update(Arbiter, { id, version: expectedVersion }, values)).affected === 1;
+  }
+
+  async delete(tx: Transaction, id: string): Promise<void> {
+    await tx.manager.delete(QnetdInstance, { arbiterId: id });
+    await tx.manager.delete(Arbiter, { id });
+  }
+
+  async onboardedClusterIds(session: Session, arbiterId: string): Promise<string[]> {
+    const rows = await session.manager.find(Cluster, {
+      select: { id: true },
+      where: { arbiterId, state: 'onboarded' },
+    });
+    return rows.map(({ id }) => id);
+  }
+
+  /** Every address that an arbiter has, or has had. */
+  async addressesEver(session: Session): Promise<Set<string>> {
+    const kind = In(['arbiter.registered', 'arbiter.changed']);
+    const events = await session.manager.findBy(AuditEventRow, { customerId: IsNull(), kind });
+    return new Set(events.map(({ data }) => String(data['address'])));
   }
 
   /** Locks the arbiter until this transaction ends. */

@@ -25,17 +25,37 @@ export class ClusterReferences {
 
   /** @throws a problem that names the first reference that does not exist for the caller */
   async check(caller: Caller, asked: NewCluster): Promise<Arbiter> {
-    const session = this.database.read;
-    if (!(await this.customers.find(session, caller.scope, asked.customerId))) throw missing('customerId', 'customer');
+    await this.demandCustomer(caller, asked.customerId);
     // A customer's token can use an arbiter that it cannot read: the provider tells the customer its id.
-    const arbiter = await this.arbiters.find(session, EVERYTHING, asked.arbiterId);
+    const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, asked.arbiterId);
     if (!arbiter) throw missing('arbiterId', 'arbiter');
-    for (const [index, node] of asked.nodes.entries()) {
-      const credential = await this.hosts.findCredential(session, caller.scope, node.credentialId);
-      const foreign = credential?.customerId !== null && credential?.customerId !== asked.customerId;
-      if (!credential || foreign) throw missing(`nodes.${index}.credentialId`, 'SSH credential of this customer');
-    }
     return arbiter;
+  }
+
+  async demandCustomer({ scope }: Caller, id: string): Promise<void> {
+    if (!(await this.customers.find(this.database.read, scope, id))) throw missing('customerId', 'customer');
+  }
+
+  /**
+   * The id of the credential for a customer's node: the named one, or else the customer's only one, or else the provider's only one. A
+   * customer's token never gets the provider's, which also opens the hosts of other customers.
+   */
+  async credential(
+    { scope }: Caller,
+    customerId: string,
+    named: string | undefined,
+    field = 'credentialId',
+  ): Promise<string> {
+    const own = await this.hosts.credentialsOf(this.database.read, scope, customerId);
+    const shared = await this.hosts.credentialsOf(this.database.read, scope, null);
+    if (named !== undefined) {
+      if ([...own, ...shared].some(({ id }) => id === named)) return named;
+      throw missing(field, 'SSH credential of this customer');
+    }
+    const [only, another] = own.length > 0 ? own : shared;
+    if (only && !another) return only.id;
+    const message = `${field}: ${only ? 'several SSH credentials fit. Name one' : 'there is no SSH credential for this customer. Create one'}.`;
+    throw invalid('credential_not_named', message, [error('credential_not_named', field, message)]);
   }
 
   /**

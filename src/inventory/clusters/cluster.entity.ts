@@ -87,6 +87,7 @@ export class Node {
   @Column(id({ name: 'credential_id' }))
   credentialId!: string;
 
+  @Index('nodes_host_key')
   @Column(id({ name: 'host_key_id' }))
   hostKeyId!: string;
 

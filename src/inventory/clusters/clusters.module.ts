@@ -8,11 +8,22 @@ import { ClustersController } from './clusters.controller.ts';
 import { ClustersStore } from './clusters.store.ts';
 import { Clusters } from './clusters.ts';
 import { DeleteUnusedInstance } from './delete-unused-instance.ts';
+import { DiscoverCluster } from './discover-cluster.ts';
+import { DuplicatesStore } from './duplicates.store.ts';
+import { Nodes } from './nodes.ts';
 
 @Module({
   imports: [AccessModule, HostsModule, CustomersModule, ArbitersModule],
   controllers: [ClustersController],
-  providers: [ClustersStore, ClusterReferences, Clusters, DeleteUnusedInstance],
-  exports: [ClustersStore, DeleteUnusedInstance],
+  providers: [
+    ClustersStore,
+    DuplicatesStore,
+    ClusterReferences,
+    Clusters,
+    Nodes,
+    DiscoverCluster,
+    DeleteUnusedInstance,
+  ],
+  exports: [ClustersStore, Clusters, Nodes, DeleteUnusedInstance],
 })
 export class ClustersModule {}

@@ -1,32 +1,65 @@
 import { z } from 'zod';
+import type { Finding } from '../../kernel/finding.ts';
 import { clusterName, hostAddress } from '../../kernel/names.ts';
-import { named, sshAccess } from '../hosts/hosts.schema.ts';
+import { fingerprintField, hostChange, hostKeySchema, named, sshAccess } from '../hosts/hosts.schema.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Node } from './cluster.entity.ts';
 import type { ClusterWithNodes } from './clusters.store.ts';
+import { MAX_NODES } from './rules/discovery.ts';
 
-const newNode = z.strictObject({
-  address: named(hostAddress, 'Where the service reaches the node by SSH.'),
+export const newNode = z.strictObject({
+  address: named(hostAddress, 'Where the service reaches the node by SSH.').toLowerCase(),
   ...sshAccess,
+  credentialId: uuid.optional().describe('Can be left out if only one credential fits.'),
 });
-
-/** Corosync allows 384 nodes (PROCESSOR_COUNT_MAX), but no clusters beyond 32 are known. */
-const MAX_NODES = 32;
+export type NewNode = z.output<typeof newNode>;
+export const nodeParams = z.strictObject({ id: z.uuid(), nodeId: z.uuid() });
 
 const distinct = (nodes: readonly { address: string; sshPort: number }[]): boolean =>
   new Set(nodes.map((node) => `${node.address.toLowerCase()} ${node.sshPort}`)).size === nodes.length;
 
 const name = named(clusterName, 'totem.cluster_name from its corosync.conf, exactly as written there.');
 
-export const newCluster = z.strictObject({
+const kind = z.enum(['pve', 'corosync']);
+
+export const newDiscovery = z.strictObject({
   customerId: uuid,
-  arbiterId: uuid,
-  name,
-  kind: z.enum(['pve', 'corosync']),
-  nodes: z.array(newNode).min(2, 'must list at least two nodes').max(MAX_NODES).refine(distinct, 'lists a node twice'),
+  address: newNode.shape.address.describe('The SSH address of any one node. The rest is read from that node.'),
+  sshPort: hostChange.shape.sshPort.describe('For all nodes; 22 by default.'),
+  credentialId: newNode.shape.credentialId,
+  hostKeys: z
+    .array(fingerprintField)
+    .max(MAX_NODES)
+    .optional()
+    .describe('The fingerprints that you compared on the nodes, in any order.'),
 });
+export type NewDiscovery = z.output<typeof newDiscovery>;
+
+const LISTED = ['name', 'kind', 'nodes'] as const;
+const DISCOVERED = ['sshPort', 'credentialId', 'hostKeys'] as const;
+
+export const newCluster = newDiscovery
+  .extend({
+    arbiterId: uuid,
+    name,
+    kind,
+    nodes: z
+      .array(newNode)
+      .min(2, 'must list at least two nodes')
+      .max(MAX_NODES)
+      .refine(distinct, 'lists a node twice'),
+  })
+  .partial({ address: true, name: true, kind: true, nodes: true })
+  .superRefine((body, context) => {
+    const has = (field: keyof typeof body) => body[field] !== undefined;
+    const wrong = has('address')
+      ? LISTED.filter(has)
+      : [...LISTED.filter((field) => !has(field)), ...DISCOVERED.filter(has)];
+    const message = 'give either name, kind and nodes, or the address of one node';
+    for (const field of wrong) context.addIssue({ code: 'custom', path: [field], message });
+  });
 export type NewCluster = z.output<typeof newCluster>;
 
 export const clusterChange = z.strictObject({ name: name.optional() });
@@ -39,7 +72,7 @@ export const clusterSchema = z.object({
   customerId: uuid,
   arbiterId: uuid,
   name: z.string(),
-  kind: z.enum(['pve', 'corosync']),
+  kind,
   state: z.enum(['registered', 'onboarded']),
   device: z.object({ algorithm: z.enum(['ffsplit', 'lms']), votes: z.int() }).nullable(),
   nodes: z.array(
@@ -65,16 +98,31 @@ export const clusterSchema = z.object({
         ),
     }),
   ),
+  findings: z
+    .array(findingSchema)
+    .describe('Warnings about this entry, such as a node that is also in another cluster.'),
   version: z.int(),
   createdAt: time,
   updatedAt: time,
 });
 export const clusterPageSchema = pageOf(clusterSchema);
 
+export const discoverySchema = z.object({
+  name: z.string(),
+  kind,
+  nodes: z.array(
+    clusterSchema.shape.nodes.element
+      .pick({ nodeId: true, name: true, address: true, sshPort: true, credentialId: true })
+      .extend({ hostKey: hostKeySchema.pick({ fingerprint: true, status: true }) }),
+  ),
+  findings: z.array(findingSchema),
+});
+
 const presentLeftovers = (leftovers: Node['leftovers']) =>
   leftovers && { ...leftovers, config: leftovers.configSha256 !== null, agent: leftovers.agent === true };
 
-export const presentCluster = (cluster: ClusterWithNodes) => ({
+export const presentCluster = (cluster: ClusterWithNodes, findings: readonly Finding[]) => ({
   ...withIsoTimes(cluster, 'createdAt', 'updatedAt'),
+  findings,
   nodes: cluster.nodes.map((node) => ({ ...node, leftovers: presentLeftovers(node.leftovers) })),
 });

@@ -1,5 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, Not } from 'typeorm';
+import { notFound } from '../../kernel/refusal.ts';
+import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow } from '../../platform/database/each-row.ts';
 import { entityRows, marks } from '../../platform/database/entity-rows.ts';
@@ -42,6 +44,13 @@ export class ClustersStore {
   async find(session: Session, scope: Scope, id: string): Promise<ClusterWithNodes | null> {
     const [cluster] = await this.findAll(session, scope, [id]);
     return cluster ?? null;
+  }
+
+  /** @throws a refusal: 404 */
+  async demand(session: Session, scope: Scope, id: string): Promise<ClusterWithNodes> {
+    const cluster = await this.find(session, scope, id);
+    if (!cluster) throw notFound('cluster');
+    return cluster;
   }
 
   async page(
@@ -135,6 +144,24 @@ export class ClustersStore {
 
   async release(tx: Transaction, id: string, jobId: string): Promise<void> {
     await tx.manager.update(Cluster, { id, jobId }, { jobId: null });
+  }
+
+  /** Counts a change of the cluster's nodes. @returns false when it was changed, or taken by a job, since it was read */
+  async touch(tx: Transaction, { id, version, jobId }: Cluster, updatedAt: Instant): Promise<boolean> {
+    const unchanged = { id, version, jobId: jobId ?? IsNull() };
+    return (await tx.manager.update(Cluster, unchanged, { version: version + 1, updatedAt })).affected === 1;
+  }
+
+  insertNode(tx: Transaction, node: Node): Promise<void> {
+    return insertRows(tx, Node, node);
+  }
+
+  async updateNodeAccess(tx: Transaction, { id, address, sshPort, credentialId }: Node): Promise<void> {
+    await tx.manager.update(Node, { id }, { address, sshPort, credentialId });
+  }
+
+  async deleteNode(tx: Transaction, id: string): Promise<void> {
+    await tx.manager.delete(Node, { id });
   }
 
   async updateNode(

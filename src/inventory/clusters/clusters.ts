@@ -1,24 +1,26 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
+import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
-import { error } from '../../kernel/finding.ts';
+import { error, type Finding } from '../../kernel/finding.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
-import { conflict, notFound } from '../../kernel/refusal.ts';
+import { conflict } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
-import type { HostKey } from '../hosts/host-key.entity.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
-import type { Cluster, Node } from './cluster.entity.ts';
+import type { Cluster } from './cluster.entity.ts';
 import { ClusterReferences } from './cluster-references.ts';
 import type { ClusterChange, NewCluster } from './clusters.schema.ts';
 import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
 import { DeleteUnusedInstance } from './delete-unused-instance.ts';
+import { DiscoverCluster, type ClusterDraft } from './discover-cluster.ts';
+import { demandNoJob, nodeRow, Nodes } from './nodes.ts';
 
 /** The entries of clusters. Nothing here touches a node: jobs do that. */
 @Injectable()
@@ -27,6 +29,8 @@ export class Clusters {
     private readonly database: Database,
     private readonly clusters: ClustersStore,
     private readonly references: ClusterReferences,
+    private readonly nodes: Nodes,
+    private readonly discovery: DiscoverCluster,
     private readonly hosts: HostsStore,
     private readonly hostKeys: HostKeys,
     private readonly agents: RevokeAgentTokens,
@@ -35,12 +39,14 @@ export class Clusters {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async register(caller: Caller, asked: NewCluster): Promise<ClusterWithNodes> {
-    const { customerId, name, kind } = asked;
+  /** @returns with the warnings of the discovery, if the request has only one node's address */
+  async register(
+    caller: Caller,
+    asked: NewCluster,
+  ): Promise<{ cluster: ClusterWithNodes; findings: readonly Finding[] }> {
+    const { customerId, arbiterId } = asked;
     const arbiter = await this.references.check(caller, asked);
-    const arbiterId = arbiter.id;
-    const hosts = asked.nodes.map((node) => ({ ...node, address: node.address.toLowerCase() }));
-    const hostKeys = await Promise.all(hosts.map((host) => this.hostKeys.prepare(customerId, host)));
+    const { name, kind, nodes: hosts, findings } = await this.draft(caller, asked);
     const registering = this.database.write(async (tx) => {
       const instance = await this.references.instanceFor(tx, caller.actor, arbiter, customerId);
       const now = this.clock.now();
@@ -60,12 +66,12 @@ export class Clusters {
         createdAt: now,
         updatedAt: now,
       };
-      const nodes = hosts.map((node, position) => nodeRow(cluster, node, position, hostKeys[position]));
-      for (const hostKey of hostKeys) await this.hostKeys.insert(tx, caller.actor, hostKey);
+      const nodes = hosts.map((node, position) => nodeRow(cluster, node, position));
+      for (const { hostKey } of hosts) await this.hostKeys.insert(tx, caller.actor, hostKey);
       await this.clusters.insert(tx, cluster, nodes);
       const data = { clusterId: cluster.id, arbiterId, name, nodes: nodes.map(({ address }) => address) };
       await this.audit.record(tx, caller.actor, customerId, { kind: 'cluster.registered', data });
-      return { ...cluster, nodes };
+      return { cluster: { ...cluster, nodes }, findings };
     });
     return registering.catch(explainTakenName(name));
   }
@@ -78,9 +84,13 @@ export class Clusters {
     { name }: ClusterChange,
   ): Promise<ClusterWithNodes> {
     const changing = this.database.write(async (tx) => {
-      const before = await this.find(tx, caller, id, ifMatch);
+      const before = await this.clusters.demand(tx, caller.scope, id);
+      demandMatch(ifMatch, before.version);
       if (name === undefined || name === before.name) return before;
-      demandIdle(before, 'Its name is part of its certificates. Off-board the cluster first.');
+      demandIdle(
+        before,
+        'Its name is part of its certificates. Rename it on its nodes and run a reconcile job, or off-board it first.',
+      );
       const foldedName = foldClusterName(name as ClusterName);
       const after = { ...before, name, foldedName, version: before.version + 1, updatedAt: this.clock.now() };
       demandWritten(await this.clusters.update(tx, after, before.version));
@@ -94,57 +104,50 @@ export class Clusters {
   /** Deletes a cluster without a quorum device. With one, the cluster would keep a vote that nobody watches. */
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
-      const cluster = await this.find(tx, caller, id, ifMatch);
-      demandIdle(cluster, 'Its nodes still have the quorum device. Off-board the cluster first.');
-      await this.agents.ofCluster(tx, caller.actor, id);
-      await this.clusters.delete(tx, id);
-      for (const node of cluster.nodes) await this.hosts.deleteHostKey(tx, node.hostKeyId);
-      await this.instances.run(tx, caller.actor, cluster.instanceId);
-      const data = { clusterId: id, name: cluster.name };
-      await this.audit.record(tx, caller.actor, cluster.customerId, { kind: 'cluster.deleted', data });
+      const cluster = await this.clusters.demand(tx, caller.scope, id);
+      demandMatch(ifMatch, cluster.version);
+      demandIdle(
+        cluster,
+        'Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, use POST /v1/clusters/{id}/forget.',
+      );
+      await this.remove(tx, caller.actor, cluster);
     });
   }
 
-  private async find(
+  /** Deletes the entry, whatever its state. */
+  async remove(
     tx: Transaction,
-    { scope }: Caller,
-    id: string,
-    ifMatch: string | undefined,
-  ): Promise<ClusterWithNodes> {
-    const cluster = await this.clusters.find(tx, scope, id);
-    if (!cluster) throw notFound('cluster');
-    demandMatch(ifMatch, cluster.version);
-    return cluster;
+    actor: Actor,
+    { id, name, customerId, instanceId, nodes }: ClusterWithNodes,
+  ): Promise<void> {
+    await this.agents.ofCluster(tx, actor, id);
+    await this.clusters.delete(tx, id);
+    for (const node of nodes) await this.hosts.deleteHostKey(tx, node.hostKeyId);
+    await this.instances.run(tx, actor, instanceId);
+    await this.audit.record(tx, actor, customerId, { kind: 'cluster.deleted', data: { clusterId: id, name } });
+  }
+
+  private async draft(
+    caller: Caller,
+    { name, kind, nodes, address = '', ...asked }: NewCluster,
+  ): Promise<ClusterDraft> {
+    if (!name || !kind || !nodes) return this.discovery.run(caller, { ...asked, address });
+    const { customerId } = asked;
+    const checked = [];
+    for (const [index, node] of nodes.entries()) {
+      const field = `nodes.${index}.credentialId`;
+      const credentialId = await this.references.credential(caller, customerId, node.credentialId, field);
+      checked.push({ ...node, credentialId });
+    }
+    const drafts = checked.map((node) => this.nodes.draft(customerId, node));
+    return { name, kind, nodes: await Promise.all(drafts), findings: [] };
   }
 }
 
-const demandIdle = ({ jobId, state }: Cluster, whyNotOnboarded: string): void => {
-  if (jobId !== null)
-    throw conflict('cluster_busy', `Job ${jobId} is changing this cluster. Wait for it to end, or cancel it.`);
-  if (state === 'onboarded') throw conflict('cluster_onboarded', whyNotOnboarded);
+const demandIdle = (cluster: Cluster, whyNotOnboarded: string): void => {
+  demandNoJob(cluster);
+  if (cluster.state === 'onboarded') throw conflict('cluster_onboarded', whyNotOnboarded);
 };
-
-const nodeRow = (
-  { id: clusterId, customerId }: Cluster,
-  { address, sshPort, credentialId }: NewCluster['nodes'][number],
-  position: number,
-  hostKey: HostKey | undefined,
-): Node => ({
-  id: randomUUIDv7(),
-  clusterId,
-  customerId,
-  position,
-  address,
-  sshPort,
-  credentialId,
-  hostKeyId: hostKey?.id ?? '',
-  nodeId: null,
-  name: null,
-  machineId: null,
-  brought: null,
-  leftovers: null,
-  wayIn: null,
-});
 
 /** The other cluster may belong to another customer, so the message says nothing else about it. */
 const explainTakenName =

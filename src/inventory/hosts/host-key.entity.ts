@@ -26,6 +26,7 @@ export class HostKey {
   status!: 'unconfirmed' | 'confirmed';
 
   /** In OpenSSH's format; null until the host was first reached. */
+  @Index('host_keys_fingerprint')
   @Column(word({ nullable: true }))
   fingerprint!: string | null;
 

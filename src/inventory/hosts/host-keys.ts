@@ -2,9 +2,11 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
+import { demandWritten } from '../../kernel/expected-version.ts';
 import { error } from '../../kernel/finding.ts';
 import type { HostAddress, HostKeyFingerprint } from '../../kernel/names.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
@@ -38,20 +40,49 @@ export class HostKeys {
    */
   async prepare(customerId: string | null, host: HostToRegister): Promise<HostKey> {
     const { address, sshPort: port, hostKeyFingerprint: fingerprint = null } = host;
-    const seen = fingerprint === null ? await this.read({ address, port }) : null;
     const now = this.clock.now();
-    return {
+    const hostKey: HostKey = {
       id: randomUUIDv7(),
       customerId,
       address,
       port,
       status: fingerprint === null ? 'unconfirmed' : 'confirmed',
-      fingerprint: fingerprint ?? seen,
-      seenAt: seen === null ? null : now,
+      fingerprint,
+      seenAt: null,
       confirmedAt: fingerprint === null ? null : now,
       version: 1,
       createdAt: now,
     };
+    return fingerprint === null ? this.withPresentedKey(hostKey) : hostKey;
+  }
+
+  /** Fills in the key that the host presents. It counts as confirmed if it is the one last confirmed for this customer and address. */
+  async withPresentedKey(hostKey: HostKey): Promise<HostKey> {
+    const fingerprint = await this.read(hostKey);
+    if (fingerprint === null) return hostKey;
+    const seen = { ...hostKey, fingerprint, seenAt: this.clock.now() };
+    const isKnown = fingerprint === (await this.hosts.lastConfirmed(this.database.read, hostKey));
+    return isKnown ? { ...seen, status: 'confirmed', confirmedAt: seen.seenAt } : seen;
+  }
+
+  /**
+   * Prepares the key of a host whose address changes. A confirmed key moves with its host, so another machine at the new address gets no
+   * login.
+   * @returns the row for `update`; null if nothing changes
+   */
+  async prepareChange(id: string, host: HostToRegister): Promise<HostKey | null> {
+    const known = await this.hosts.findHostKey(this.database.read, EVERYTHING, id);
+    if (!known) throw notFound('host key');
+    const { address, sshPort: port, hostKeyFingerprint: given } = host;
+    if (given === undefined && address === known.address && port === known.port) return null;
+    const isKept = given === undefined && known.status === 'confirmed';
+    const hostKey = isKept ? known : await this.prepare(known.customerId, host);
+    return { ...hostKey, id, address, port, version: known.version + 1 };
+  }
+
+  async update(tx: Transaction, actor: Actor, hostKey: HostKey): Promise<void> {
+    demandWritten(await this.hosts.updateHostKey(tx, hostKey, hostKey.version - 1));
+    if (hostKey.fingerprint !== null) await this.record(tx, actor, hostKey);
   }
 
   async insert(tx: Transaction, actor: Actor, hostKey: HostKey): Promise<void> {

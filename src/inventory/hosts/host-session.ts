@@ -2,6 +2,7 @@ import { error, type Finding } from '../../kernel/finding.ts';
 import { readSections, type Sections } from '../../corosync/facts/sections.ts';
 import { randomNonceText } from '../../platform/crypto/random.ts';
 import type { HostConnections } from '../../platform/ssh/host-connections.ts';
+import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import type { FinishedCommand } from '../../platform/ssh/ssh.ts';
 import type { Payload, Script } from '../../platform/ssh/script.ts';
 
@@ -112,4 +113,10 @@ export class HostSession {
 const refusalOf = ({ exitCode, stderr }: FinishedCommand, subject: string): Finding | null => {
   const match = exitCode === REFUSED ? REFUSAL.exec(stderr) : null;
   return match?.[1] && match[2] ? error(match[1], subject, `${subject}: ${match[2]}.`) : null;
+};
+
+/** The finding of work on a host that failed. Anything else is thrown again. */
+export const hostFailure = (thrown: unknown): Finding => {
+  if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return thrown.finding;
+  throw thrown;
 };

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { CustomersModule } from '../../customers/customers.module.ts';
-import { CreateCredential } from './create-credential.ts';
+import { SshCredentials } from './ssh-credentials.ts';
 import { HostKeysController } from './host-keys.controller.ts';
 import { HostsStore } from './hosts.store.ts';
 import { Installation } from './installation.ts';
@@ -12,7 +12,7 @@ import { SshCredentialsController } from './ssh-credentials.controller.ts';
 @Module({
   imports: [CustomersModule],
   controllers: [SshCredentialsController, HostKeysController],
-  providers: [HostsStore, Installation, CreateCredential, HostKeys, ReadHostKeys, ReachHosts],
-  exports: [HostsStore, Installation, HostKeys, ReachHosts, ReadHostKeys],
+  providers: [HostsStore, Installation, SshCredentials, HostKeys, ReadHostKeys, ReachHosts],
+  exports: [HostsStore, SshCredentials, Installation, HostKeys, ReachHosts, ReadHostKeys],
 })
 export class HostsModule {}

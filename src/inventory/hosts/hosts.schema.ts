@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { hostKeyFingerprint, userName } from '../../kernel/names.ts';
+import { hostAddress, hostKeyFingerprint, userName } from '../../kernel/names.ts';
 import type { Result } from '../../kernel/finding.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { label, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { HostKey } from './host-key.entity.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
@@ -17,16 +17,30 @@ export const named = <T>(make: (text: string) => Result<T>, description: string)
       if (!made.ok) context.addIssue({ code: 'custom', message: made.findings[0]?.message ?? 'is not allowed' });
     });
 
-const fingerprint = named(hostKeyFingerprint, 'In OpenSSH’s format: SHA256: and unpadded base64.');
+export const fingerprintField = named(hostKeyFingerprint, 'In OpenSSH’s format: SHA256: and unpadded base64.');
+
+const sshPort = z.int().min(1).max(65_535);
 
 /** How the service logs in to a new node or arbiter. */
 export const sshAccess = {
-  sshPort: z.int().min(1).max(65_535).default(22),
+  sshPort: sshPort.default(22),
   credentialId: uuid,
-  hostKeyFingerprint: fingerprint
+  hostKeyFingerprint: fingerprintField
     .optional()
     .describe('Without it, no command runs on the host until somebody confirms its key.'),
 };
+
+export const hostChange = z
+  .strictObject({
+    address: named(hostAddress, 'Where the service reaches the host.').toLowerCase(),
+    sshPort,
+    credentialId: uuid,
+    hostKeyFingerprint: fingerprintField.describe(
+      'Confirms this key. Without it, the host must present the same key as before.',
+    ),
+  })
+  .partial();
+export type HostChange = z.output<typeof hostChange>;
 
 export const newCredential = z
   .strictObject({
@@ -46,6 +60,21 @@ export const newCredential = z
   );
 export type NewCredential = z.output<typeof newCredential>;
 
+export const credentialChange = z
+  .strictObject({ name: label, user: newCredential.shape.user, privateKey: newCredential.shape.privateKey })
+  .partial();
+export type CredentialChange = z.output<typeof credentialChange>;
+
+const rotationSchema = z.object({
+  phase: z
+    .enum(['installing', 'removing', 'withdrawing'])
+    .describe('Installing the new key, removing the old one, or withdrawing the new one after a cancellation.'),
+  publicKey: z.string().describe('The key that is being installed or removed.'),
+  fingerprint: z.string(),
+  findings: z.array(findingSchema).describe('The hosts that it waits for, and why; at most 100.'),
+  nextAttemptAt: time,
+});
+
 export const credentialSchema = z.object({
   id: uuid,
   name: z.string(),
@@ -53,20 +82,28 @@ export const credentialSchema = z.object({
   user: z.string(),
   publicKey: z.string().describe('For the authorized_keys file of that user.'),
   fingerprint: z.string(),
+  rotation: rotationSchema.nullable().describe('null unless its key is being rotated.'),
   version: z.int(),
   createdAt: time,
 });
 export const credentialPageSchema = pageOf(credentialSchema);
 
-/** Leaves out the private key. */
-export const presentCredential = ({ sealedPrivateKey: _, ...credential }: SshCredential) =>
-  withIsoTimes(credential, 'createdAt');
+/** Leaves out the private keys. */
+export const presentCredential = ({
+  sealedPrivateKey: _,
+  sealedOtherKey: _other,
+  rotation,
+  ...credential
+}: SshCredential) => ({
+  ...withIsoTimes(credential, 'createdAt'),
+  rotation: rotation && withIsoTimes(rotation, 'nextAttemptAt'),
+});
 
 const status = z.enum(['unconfirmed', 'confirmed']);
 export const hostKeyQuery = pageQuery.extend({ status: status.optional() });
 export const confirmation = z
   .strictObject({
-    fingerprint: fingerprint
+    fingerprint: fingerprintField
       .optional()
       .describe('The fingerprint that you compared on the host. The request is refused if it differs.'),
   })

@@ -1,14 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, MoreThan } from 'typeorm';
+import { IsNull, MoreThan, Not } from 'typeorm';
+import { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { insertRows } from '../../platform/database/rows.ts';
+import { entityRows } from '../../platform/database/entity-rows.ts';
+import { insertRows, lockIfShared, updateRow } from '../../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { pageInScope } from '../../platform/database/filters.ts';
 import { HostKey } from './host-key.entity.ts';
 import { InstallationRow } from './installation.entity.ts';
 import { SshCredential } from './ssh-credential.entity.ts';
+
+type HostPlace = Pick<HostKey, 'customerId' | 'address' | 'port'>;
 
 /** SSH credentials and host keys, each within a scope, and the id by which hosts know this installation. */
 @Injectable()
@@ -24,6 +28,47 @@ export class HostsStore {
 
   async insertCredential(tx: Transaction, credential: SshCredential): Promise<void> {
     await insertRows(tx, SshCredential, credential);
+  }
+
+  /** Reads the credential and locks it until this transaction ends. */
+  holdCredential(tx: Transaction, scope: Scope, id: string): Promise<SshCredential | null> {
+    return tx.manager.findOne(SshCredential, { where: { id, ...ownedBy(scope) }, ...lockIfShared(tx) });
+  }
+
+  /** The credentials of one customer, or with null those of the MSP. */
+  async credentialsOf(session: Session, scope: Scope, customerId: string | null): Promise<SshCredential[]> {
+    return covers(scope, customerId)
+      ? session.manager.findBy(SshCredential, { customerId: customerId ?? IsNull() })
+      : [];
+  }
+
+  credentialsInRotation(session: Session): Promise<SshCredential[]> {
+    return session.manager.findBy(SshCredential, { sealedOtherKey: Not(IsNull()) });
+  }
+
+  /** @param held from `holdCredential` */
+  async changeCredential(tx: Transaction, held: SshCredential, change: Partial<SshCredential>): Promise<SshCredential> {
+    const values = { ...change, version: held.version + 1 };
+    await updateRow(tx, SshCredential, { id: held.id }, values);
+    return { ...held, ...values };
+  }
+
+  async deleteCredential(tx: Transaction, id: string): Promise<void> {
+    await tx.manager.delete(SshCredential, { id });
+  }
+
+  /** The key that was last confirmed for a customer's address. It comes from the audit log, which also remembers deleted hosts. */
+  async lastConfirmed(session: Session, { customerId, address, port }: HostPlace): Promise<string | null> {
+    const events = await entityRows(
+      session,
+      AuditEventRow,
+      `WHERE kind = 'host-key.confirmed' AND data LIKE ? AND customer_id ${customerId === null ? 'IS NULL' : '= ?'} ORDER BY seq DESC`,
+      [`%"${address}"%`, ...(customerId === null ? [] : [customerId])],
+    );
+    const fingerprint = events.find(({ data }) => data['address'] === address && data['port'] === port)?.data[
+      'fingerprint'
+    ];
+    return typeof fingerprint === 'string' ? fingerprint : null;
   }
 
   async findHostKey(session: Session, scope: Scope, id: string): Promise<HostKey | null> {
@@ -55,11 +100,11 @@ export class HostsStore {
 
   /** @returns false when the row no longer has the version that the change was made on */
   async updateHostKey(tx: Transaction, hostKey: HostKey, expectedVersion: number): Promise<boolean> {
-    const { id, status, fingerprint, seenAt, confirmedAt, version } = hostKey;
+    const { id, address, port, status, fingerprint, seenAt, confirmedAt, version } = hostKey;
     const result = await tx.manager.update(
       HostKey,
       { id, version: expectedVersion },
-      { status, fingerprint, seenAt, confirmedAt, version },
+      { address, port, status, fingerprint, seenAt, confirmedAt, version },
     );
     return result.affected === 1;
   }

@@ -4,6 +4,7 @@ import type { SshLogin } from '../../kernel/ssh-login.ts';
 import type { HostAddress, HostKeyFingerprint, UserName } from '../../kernel/names.ts';
 import { Keyring } from '../../platform/crypto/kek.ts';
 import { unseal } from '../../platform/crypto/sealing.ts';
+import { Secret } from '../../platform/crypto/secret.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { HostConnections } from '../../platform/ssh/host-connections.ts';
@@ -22,6 +23,8 @@ export interface HostRef {
   readonly hostKeyId: string;
   /** A key that a person has confirmed but that is not on record for this host yet. It replaces the recorded one. */
   readonly confirmedKey?: string;
+  /** Logs in with the second key of a credential that is being rotated. */
+  readonly withOtherKey?: boolean;
 }
 
 /** The place that a credential's sealed key is bound to. */
@@ -30,6 +33,8 @@ export const sealedKeyPlace = (credentialId: string) => ({
   column: 'sealed_private_key',
   id: credentialId,
 });
+
+export const otherKeyPlace = (id: string) => ({ table: 'ssh_credentials', column: 'sealed_other_key', id });
 
 const CONNECT_MS = 10_000;
 
@@ -70,7 +75,7 @@ export class ReachHosts {
       address: host.address as HostAddress,
       port: host.sshPort,
       user: credential.user as UserName,
-      privateKey: this.privateKey(credential),
+      privateKey: this.privateKey(credential, host.withOtherKey),
       hostKey: hostKey as HostKeyFingerprint,
     };
     return { target, login: { user: credential.user, credential: credential.fingerprint, hostKey: target.hostKey } };
@@ -82,8 +87,11 @@ export class ReachHosts {
     throw new HostRefusal(unconfirmed(host, hostKey?.fingerprint ?? null));
   }
 
-  private privateKey(credential: SshCredential) {
-    const opened = unseal(credential.sealedPrivateKey, sealedKeyPlace(credential.id), this.keyring);
+  /** @throws HostRefusal when the key cannot be decrypted */
+  privateKey(credential: SshCredential, isOther = false): Secret {
+    const opened = isOther
+      ? unseal(credential.sealedOtherKey ?? '', otherKeyPlace(credential.id), this.keyring)
+      : unseal(credential.sealedPrivateKey, sealedKeyPlace(credential.id), this.keyring);
     if (opened.ok) return opened.value;
     throw new HostRefusal(
       opened.findings[0] ??

@@ -1,7 +1,5 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { THE_SERVICE } from '../../kernel/actor.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { HostKey } from './host-key.entity.ts';
 import { HostKeys } from './host-keys.ts';
@@ -19,7 +17,6 @@ export class ReadHostKeys {
     private readonly database: Database,
     private readonly hosts: HostsStore,
     private readonly hostKeys: HostKeys,
-    @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   async run(): Promise<void> {
@@ -30,10 +27,9 @@ export class ReadHostKeys {
 
   private async readOne(hostKey: HostKey): Promise<void> {
     const { version } = hostKey;
-    const fingerprint = await this.hostKeys.read(hostKey);
-    if (fingerprint === null) return;
+    const seen = await this.hostKeys.withPresentedKey({ ...hostKey, version: version + 1 });
+    if (seen.fingerprint === null) return;
     await this.database.write(async (tx) => {
-      const seen = { ...hostKey, fingerprint, seenAt: this.clock.now(), version: version + 1 };
       if (await this.hosts.updateHostKey(tx, seen, version)) await this.hostKeys.record(tx, THE_SERVICE, seen);
     });
   }

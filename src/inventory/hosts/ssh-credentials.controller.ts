@@ -1,4 +1,4 @@
-import { Body, Controller, Get, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
@@ -12,8 +12,15 @@ import { pageQuery, pageRequest, presentPage } from '../../platform/http/paging.
 import { notFound } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
-import { CreateCredential } from './create-credential.ts';
-import { credentialPageSchema, credentialSchema, newCredential, presentCredential } from './hosts.schema.ts';
+import { SshCredentials } from './ssh-credentials.ts';
+import {
+  credentialChange,
+  credentialPageSchema,
+  credentialSchema,
+  newCredential,
+  presentCredential,
+  type CredentialChange,
+} from './hosts.schema.ts';
 import type { NewCredential } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
 
@@ -23,7 +30,7 @@ export class SshCredentialsController {
   constructor(
     private readonly database: Database,
     private readonly hosts: HostsStore,
-    private readonly createCredential: CreateCredential,
+    private readonly credentials: SshCredentials,
   ) {}
 
   @Post()
@@ -34,7 +41,7 @@ export class SshCredentialsController {
     @Body({ schema: newCredential }) body: NewCredential,
     @Res({ passthrough: true }) response: Response,
   ) {
-    const credential = await this.createCredential.run(caller, body);
+    const credential = await this.credentials.create(caller, body);
     response.setHeader('Location', `/v1/ssh-credentials/${credential.id}`);
     return withEtag(response, presentCredential(credential));
   }
@@ -58,5 +65,29 @@ export class SshCredentialsController {
     const credential = await this.hosts.findCredential(this.database.read, caller.scope, id);
     if (!credential) throw notFound('SSH credential');
     return withEtag(response, presentCredential(credential));
+  }
+
+  @Patch(':id')
+  @Requires('admin')
+  @Answers(200, 'The credential as it is now. No host was changed: POST …/rotation does that.', credentialSchema)
+  async change(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+    @Body({ schema: credentialChange }) change: CredentialChange,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return withEtag(response, presentCredential(await this.credentials.change(caller, id, ifMatch, change)));
+  }
+
+  @Delete(':id')
+  @Requires('admin')
+  @Answers(204, 'The credential and its private key were deleted.')
+  async remove(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+  ) {
+    await this.credentials.delete(caller, id, ifMatch);
   }
 }

@@ -18,6 +18,7 @@ onEachDatabase('customers', (start) => {
     expect(answer.body).toEqual({
       id: expect.stringMatching(/^[0-9a-f-]{36}$/) as string,
       name: 'Acme',
+      findings: [],
       externalRefs: refs,
       requiresApproval: false,
       version: 1,

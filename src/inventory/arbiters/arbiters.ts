@@ -1,0 +1,114 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { AuditStore } from '../../audit/audit.store.ts';
+import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
+import { error, warning, type Finding } from '../../kernel/finding.ts';
+import { QNETD_PORT } from '../../corosync/qnetd/nss.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { HostsStore } from '../hosts/hosts.store.ts';
+import { HostKeys } from '../hosts/host-keys.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import { isUniqueViolation } from '../../platform/database/constraint.ts';
+import { Database } from '../../platform/database/database.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import { conflict, forbidden, invalid, notFound } from '../../kernel/refusal.ts';
+import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
+import type { ArbiterChange, NewArbiter } from './arbiters.schema.ts';
+import { ArbitersStore } from './arbiters.store.ts';
+import { newInstance } from './ensure-instance.ts';
+
+@Injectable()
+export class Arbiters {
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly hosts: HostsStore,
+    private readonly hostKeys: HostKeys,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** Only adds the entry. A `prepare-arbiter` job sets up the host. */
+  async register(caller: Caller, asked: NewArbiter): Promise<{ arbiter: Arbiter; instances: QnetdInstance[] }> {
+    if (caller.scope.kind === 'customer')
+      throw forbidden(
+        'forbidden',
+        'Arbiters belong to the provider. Use a token that is not restricted to one customer.',
+      );
+    await this.demandCredential(caller, asked.credentialId);
+    const hostKey = await this.hostKeys.prepare(null, { ...asked, address: asked.address.toLowerCase() });
+    const { name, address, sshPort, credentialId, isolation } = asked;
+    const id = randomUUIDv7();
+    const arbiter = {
+      id,
+      name,
+      address: address.toLowerCase(),
+      sshPort,
+      credentialId,
+      hostKeyId: hostKey.id,
+      isolation,
+      version: 1,
+      createdAt: this.clock.now(),
+    };
+    // Each customer's own instance is created with their first cluster.
+    const instances = isolation === 'shared' ? [newInstance(id, { customerId: null, port: QNETD_PORT })] : [];
+    const registering = this.database.write(async (tx) => {
+      await this.hostKeys.insert(tx, caller.actor, hostKey);
+      await this.arbiters.insert(tx, arbiter);
+      for (const instance of instances) await this.arbiters.insertInstance(tx, instance);
+      await this.audit.record(tx, caller.actor, null, {
+        kind: 'arbiter.registered',
+        data: { arbiterId: id, name, address: arbiter.address, credentialId },
+      });
+    });
+    await registering.catch(explainTakenName(name));
+    return { arbiter, instances };
+  }
+
+  /** Changes only the entry. @returns with a finding for the clusters whose corosync.conf names the previous address */
+  async change(
+    caller: Caller,
+    id: string,
+    ifMatch: string | undefined,
+    { hostKeyFingerprint, ...change }: ArbiterChange,
+  ): Promise<{ arbiter: Arbiter; findings: Finding[] }> {
+    const before = await this.arbiters.find(this.database.read, caller.scope, id);
+    if (!before) throw notFound('arbiter');
+    demandMatch(ifMatch, before.version);
+    const arbiter = { ...before, ...change, version: before.version + 1 };
+    const { name, address, credentialId } = arbiter;
+    await this.demandCredential(caller, credentialId);
+    const hostKey = await this.hostKeys.prepareChange(before.hostKeyId, { ...arbiter, hostKeyFingerprint });
+    const changing = this.database.write(async (tx) => {
+      demandWritten(await this.arbiters.update(tx, arbiter, before.version));
+      if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
+      const data = { arbiterId: id, name, address, credentialId };
+      await this.audit.record(tx, caller.actor, null, { kind: 'arbiter.changed', data });
+      return address === before.address ? [] : this.arbiters.onboardedClusterIds(tx, id);
+    });
+    const clusterIds = await changing.catch(explainTakenName(name));
+    return { arbiter, findings: clusterIds.length > 0 ? [oldAddressInUse(before, clusterIds)] : [] };
+  }
+
+  private async demandCredential({ scope }: Caller, id: string): Promise<void> {
+    const credential = await this.hosts.findCredential(this.database.read, scope, id);
+    if (credential?.customerId !== null) throw wrongCredential();
+  }
+}
+
+const wrongCredential = () => {
+  const message = 'The provider has no such SSH credential. An arbiter cannot use a customer’s credential.';
+  return invalid('credential_not_found', message, [error('credential_not_found', 'credentialId', message)]);
+};
+
+const oldAddressInUse = ({ name, address }: Arbiter, clusterIds: readonly string[]): Finding => {
+  const message = `Onboarded clusters still connect to ${address}. Run a reconcile job for each, which rewrites "host:" in its corosync.conf. Keep the old address reachable until then.`;
+  return warning('clusters_use_old_address', name, message, { clusterIds });
+};
+
+const explainTakenName =
+  (name: string) =>
+  (thrown: unknown): never => {
+    if (!isUniqueViolation(thrown)) throw thrown;
+    throw conflict('name_taken', `An arbiter named "${name}" already exists.`);
+  };

@@ -1,0 +1,159 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
+import { AuditStore } from '../../audit/audit.store.ts';
+import type { Actor } from '../../kernel/actor.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
+import { conflict, notFound } from '../../kernel/refusal.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
+import type { HostKey } from '../hosts/host-key.entity.ts';
+import { HostKeys } from '../hosts/host-keys.ts';
+import type { HostChange } from '../hosts/hosts.schema.ts';
+import { HostsStore } from '../hosts/hosts.store.ts';
+import { ClusterReferences } from './cluster-references.ts';
+import type { Cluster, Node } from './cluster.entity.ts';
+import type { NewNode } from './clusters.schema.ts';
+import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
+import { MAX_NODES } from './rules/discovery.ts';
+
+/** A node that is not on record yet. */
+export interface NodeDraft extends Pick<Node, 'address' | 'sshPort' | 'credentialId' | 'nodeId' | 'name'> {
+  readonly hostKey: HostKey;
+}
+
+export interface NodePath {
+  /** Of the cluster. */
+  readonly id: string;
+  readonly nodeId: string;
+}
+
+/** The entries of nodes. They share the version of their cluster. Nothing here logs in to a node. */
+@Injectable()
+export class Nodes {
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly references: ClusterReferences,
+    private readonly hosts: HostsStore,
+    private readonly hostKeys: HostKeys,
+    private readonly agents: RevokeAgentTokens,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async add(caller: Caller, id: string, asked: NewNode): Promise<ClusterWithNodes> {
+    const cluster = await this.clusters.demand(this.database.read, caller.scope, id);
+    const { customerId, nodes } = cluster;
+    if (nodes.length >= MAX_NODES)
+      throw conflict('node_count_out_of_range', `A cluster has at most ${MAX_NODES} nodes.`);
+    demandFreeAddress(nodes, asked);
+    const [common, another] = new Set(nodes.map((node) => node.credentialId));
+    const named = asked.credentialId ?? (another ? undefined : common);
+    const credentialId = await this.references.credential(caller, customerId, named);
+    const draft = await this.draft(customerId, { ...asked, credentialId });
+    const node = nodeRow(cluster, draft, (nodes.at(-1)?.position ?? 0) + 1);
+    return this.database.write(async (tx) => {
+      await this.record(tx, caller.actor, 'added', cluster, node);
+      await this.hostKeys.insert(tx, caller.actor, draft.hostKey);
+      await this.clusters.insertNode(tx, node);
+      return this.clusters.demand(tx, caller.scope, id);
+    });
+  }
+
+  async change(
+    caller: Caller,
+    path: NodePath,
+    ifMatch: string | undefined,
+    { hostKeyFingerprint, ...change }: HostChange,
+  ): Promise<ClusterWithNodes> {
+    const { cluster, node: before } = await this.find(caller, path, ifMatch);
+    const node = { ...before, ...change };
+    demandFreeAddress(
+      cluster.nodes.filter((other) => other !== before),
+      node,
+    );
+    // Also if it stays the same: a customer's token must not point the provider's credential at another host.
+    await this.references.credential(caller, cluster.customerId, node.credentialId);
+    const hostKey = await this.hostKeys.prepareChange(node.hostKeyId, { ...node, hostKeyFingerprint });
+    return this.database.write(async (tx) => {
+      await this.record(tx, caller.actor, 'changed', cluster, node);
+      if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
+      await this.clusters.updateNodeAccess(tx, node);
+      return this.clusters.demand(tx, caller.scope, cluster.id);
+    });
+  }
+
+  async remove(tx: Transaction, actor: Actor, cluster: ClusterWithNodes, node: Node): Promise<void> {
+    if (cluster.nodes.length === 1)
+      throw conflict(
+        'node_count_out_of_range',
+        'This is the last node of its cluster. Delete or forget the cluster instead.',
+      );
+    await this.record(tx, actor, 'deleted', cluster, node);
+    await this.agents.ofNode(tx, actor, node.id);
+    await this.clusters.deleteNode(tx, node.id);
+    await this.hosts.deleteHostKey(tx, node.hostKeyId);
+  }
+
+  async draft(customerId: string, asked: NewNode & Pick<Node, 'credentialId'>): Promise<NodeDraft> {
+    const { address, sshPort, credentialId } = asked;
+    const hostKey = await this.hostKeys.prepare(customerId, asked);
+    return { address, sshPort, credentialId, nodeId: null, name: null, hostKey };
+  }
+
+  async find(caller: Caller, { id, nodeId }: NodePath, ifMatch: string | undefined) {
+    const cluster = await this.clusters.demand(this.database.read, caller.scope, id);
+    const node = cluster.nodes.find((candidate) => candidate.id === nodeId);
+    if (!node) throw notFound('node');
+    demandMatch(ifMatch, cluster.version);
+    return { cluster, node };
+  }
+
+  private async record(
+    tx: Transaction,
+    actor: Actor,
+    what: 'added' | 'changed' | 'deleted',
+    cluster: Cluster,
+    node: Node,
+  ): Promise<void> {
+    demandNoJob(cluster);
+    demandWritten(await this.clusters.touch(tx, cluster, this.clock.now()));
+    const { id: nodeId, clusterId, address, sshPort, credentialId } = node;
+    const data = { clusterId, nodeId, address, sshPort, credentialId };
+    await this.audit.record(tx, actor, cluster.customerId, { kind: `node.${what}`, data });
+  }
+}
+
+export const demandNoJob = ({ jobId }: Cluster): void => {
+  if (jobId === null) return;
+  const message = `Job ${jobId} is changing this cluster. Wait for it to end, or cancel it. If the job is frozen and the cluster no longer exists, use POST /v1/clusters/{id}/forget.`;
+  throw conflict('cluster_busy', message);
+};
+
+const demandFreeAddress = (others: readonly Node[], { address, sshPort }: NewNode): void => {
+  if (others.some((other) => other.address === address && other.sshPort === sshPort))
+    throw conflict(
+      'address_taken',
+      `Another node of this cluster already has the address ${address} and port ${sshPort}.`,
+    );
+};
+
+export const nodeRow = (
+  { id: clusterId, customerId }: Cluster,
+  { hostKey, ...draft }: NodeDraft,
+  position: number,
+): Node => ({
+  id: randomUUIDv7(),
+  clusterId,
+  customerId,
+  position,
+  ...draft,
+  hostKeyId: hostKey.id,
+  machineId: null,
+  brought: null,
+  leftovers: null,
+  wayIn: null,
+});
