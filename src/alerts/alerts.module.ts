@@ -44,6 +44,6 @@ import { WatchedStore } from './watched.store.ts';
     ...[VotesSource, InstancesSource, JobsSource, CertificatesSource, ConformanceSource, UnwatchedSource],
     ...[KeepAlerts, SendAlertNotice, EvaluateSubject, WatchAlerts],
   ],
-  exports: [AlertsStore],
+  exports: [AlertsStore, KeepAlerts],
 })
 export class AlertsModule {}

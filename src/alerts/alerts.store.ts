@@ -43,6 +43,11 @@ export class AlertsStore {
     return { open, pending };
   }
 
+  async ofSubject(session: Session, subjectId: string): Promise<Known> {
+    const open = await session.manager.findBy(Alert, { state: 'open', subjectId });
+    return { open, pending: await session.manager.findBy(PendingAlert, { subjectId }) };
+  }
+
   /** The subjects with an open or pending alert of one of these rules. */
   async withAlerts(session: Session, rules: readonly AlertRuleName[]): Promise<AlertSubject[]> {
     const select = { subjectKind: true, subjectId: true } as const;

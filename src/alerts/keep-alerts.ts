@@ -60,11 +60,22 @@ export class KeepAlerts {
         const changed =
           change.kind === 'update'
             ? updated(alert, decision, change, now)
-            : resolved(alert, decision, change.because, now);
+            : resolved(alert, decision.symptom, change.because, now);
         const after = { ...changed, updatedAt: now, version: alert.version + 1 };
         if (!(await this.alerts.update(tx, after, alert.version))) throw new Overtaken(dedupKey);
         if (change.kind === 'resolve' || change.notify) await this.sendNotice.run(tx, change.kind, after, now);
       }
+    }
+  }
+
+  /** Resolves the alerts of a subject that is about to be deleted, while the notices can still name it. */
+  async resolveAll(tx: Transaction, subjectId: string, now: Instant): Promise<void> {
+    const { open, pending } = await this.alerts.ofSubject(tx, subjectId);
+    for (const { dedupKey } of pending) await this.alerts.deletePending(tx, dedupKey);
+    for (const alert of open) {
+      const after = { ...resolved(alert, null, 'gone', now), updatedAt: now, version: alert.version + 1 };
+      // An alert that was changed at this very moment is resolved by its next evaluation.
+      if (await this.alerts.update(tx, after, alert.version)) await this.sendNotice.run(tx, 'resolve', after, now);
     }
   }
 }
@@ -119,7 +130,7 @@ const updated = (alert: Alert, { rule, symptom }: Decision, update: AlertUpdate,
 };
 
 /** Keeps the description of the problem, but takes the healthy data, which goes into the ticket that is closed. */
-const resolved = (alert: Alert, { symptom }: Decision, resolution: Alert['resolution'], now: Instant): Alert => ({
+const resolved = (alert: Alert, symptom: Symptom | null, resolution: Alert['resolution'], now: Instant): Alert => ({
   ...alert,
   state: 'resolved',
   openKey: null,

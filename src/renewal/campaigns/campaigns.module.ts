@@ -26,6 +26,6 @@ import { StartRollover } from './start-rollover.ts';
     ...[CampaignsStore, StartCampaign, RequestCampaign, ChangeCampaign, RolloversStore, StartRollover, AdvanceRollover],
     ...[FlightsStore, DecideMove, BeginMember, RecordOutcomes, DriveCampaigns],
   ],
-  exports: [RolloversStore, FlightsStore],
+  exports: [RolloversStore, FlightsStore, ChangeCampaign],
 })
 export class CampaignsModule {}

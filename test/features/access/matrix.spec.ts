@@ -9,7 +9,8 @@ import { ENTITIES } from '../../../src/entities.ts';
 import { InstallationRow } from '../../../src/inventory/hosts/installation.entity.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
-import { ROUTES, type Row } from './route-table.ts';
+import type { Row } from './route-row.ts';
+import { ROUTES } from './route-table.ts';
 import { SCOPES, startWorld, type HeldScope, type Things, type World } from './world.ts';
 
 interface Answer {

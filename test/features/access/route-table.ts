@@ -1,34 +1,6 @@
-import type { HeldScope, Things } from './world.ts';
-
-/** Who may use a route, and the expected result. There is one for each route in the OpenAPI document. */
-export interface Row {
-  /** The required scope; `open` for public routes, `agent` for node agents only. */
-  readonly needs: HeldScope | 'open' | 'agent';
-  /** It also answers without a token, with less detail. */
-  readonly alsoWithout?: true;
-  /** Its path for these resources. */
-  readonly at: (things: Things) => string;
-  readonly body?: (own: Things) => object;
-  /** Bodies that refer to a customer's resources; sent to the caller's own path. */
-  readonly naming?: (own: Things, named: Things) => readonly object[];
-  /** What a customer's token with the required scope gets for its own resources. */
-  readonly own: number;
-  /** What the MSP's token gets, if different; null if the request would affect other tests. */
-  readonly msp?: number;
-}
-
-type Make = (at: Row['at'] | string, more?: Partial<Row>) => Row;
-
-const path = (at: Row['at'] | string): Row['at'] => (typeof at === 'string' ? () => at : at);
-const made =
-  (needs: Row['needs'], own: number): Make =>
-  (at, more = {}) => ({ needs, own, at: path(at), ...more });
-
-const read = made('read', 200);
-const operate = made('operate', 200);
-const admin = made('admin', 200);
-const open = made('open', 200);
-const report = made('report', 200);
+import { RECORD_ROUTES } from './record-routes.ts';
+import { admin, open, operate, read, report, type Row } from './route-row.ts';
+import type { Things } from './world.ts';
 
 const NODE_KEY = `SHA256:${'A'.repeat(43)}`;
 const QUIET = { canaries: 1 };
@@ -311,6 +283,7 @@ const REST: Readonly<Record<string, Row>> = {
     ({ mailDeliveryId }) => mailDeliveryId,
   ),
 
+  ...RECORD_ROUTES,
   'get /v1/fleet/summary': read('/v1/fleet/summary'),
   'get /v1/audit/events': read('/v1/audit/events?limit=500'),
   'post /v1/reports': report('/v1/reports', {

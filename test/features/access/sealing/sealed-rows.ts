@@ -26,7 +26,17 @@ export const putKeys = (app: TestApp, ...keys: readonly { readonly line: string 
 /** Fills every sealed column, over the API where there is a route. */
 export const fillSealedColumns = async (app: TestApp): Promise<void> => {
   const credential = { name: 'c', user: 'root', generate: true };
-  await app.admin.post('/v1/ssh-credentials').set('Idempotency-Key', randomUUIDv7()).send(credential).expect(201);
+  const { body } = await app.admin
+    .post('/v1/ssh-credentials')
+    .set('Idempotency-Key', randomUUIDv7())
+    .send(credential)
+    .expect(201);
+  // A host that cannot be reached keeps the rotation from ending.
+  await app.admin
+    .post('/v1/arbiters')
+    .send({ name: body.id, address: 'away.example', credentialId: body.id })
+    .expect(201);
+  await app.admin.post(`/v1/ssh-credentials/${body.id}/rotation`).expect(202);
   const webhook = await app.admin
     .post('/v1/webhooks')
     .send({ name: 'w', url: 'http://127.0.0.1:65000/hook' })

@@ -1,0 +1,3 @@
+# shellcheck shell=sh
+# Shows that this login can run scripts as root. Changes nothing. Arguments: NONCE (see report.sh).
+section user id -u

@@ -1,0 +1,41 @@
+import { Injectable } from '@nestjs/common';
+import { Nodes, type NodePath } from '../../inventory/clusters/nodes.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import { conflict } from '../../kernel/refusal.ts';
+import { Database } from '../../platform/database/database.ts';
+import { ConnectedNodes } from '../../renewal/connected-nodes.ts';
+import type { RemovalReport } from './forget.schema.ts';
+import { ForgetStore } from './forget.store.ts';
+import { RefuseCertificates } from './refuse-certificates.ts';
+import { leftOnNode } from './rules/consequences.ts';
+
+/** Removes one node from the records, and revokes its certificates. */
+@Injectable()
+export class DeleteNode {
+  constructor(
+    private readonly database: Database,
+    private readonly nodes: Nodes,
+    private readonly store: ForgetStore,
+    private readonly connected: ConnectedNodes,
+    private readonly certificates: RefuseCertificates,
+  ) {}
+
+  /** @throws a refusal: 409 `still_voting` if its device is connected, because it would lose the vote at its next handshake */
+  async run(caller: Caller, path: NodePath, ifMatch: string | undefined): Promise<RemovalReport> {
+    const { cluster, node } = await this.nodes.find(caller, path, ifMatch);
+    if ((await this.connected.of(cluster)).get(node.id))
+      throw conflict(
+        'still_voting',
+        `${node.address} is still connected to the arbiter. Take it out of its cluster first. If only its address is wrong, correct that with PATCH.`,
+      );
+    const certificateIds = await this.database.write(async (tx) => {
+      await this.nodes.remove(tx, caller.actor, cluster, node);
+      await this.store.deleteOfHost(tx, node.id);
+      const certificates = await this.store.certificates(tx, { clusterId: cluster.id, nodeId: node.id });
+      for (const certificate of certificates) await this.certificates.order(tx, caller.actor, certificate);
+      return certificates.map(({ id }) => id);
+    });
+    void this.certificates.wake();
+    return { allowed: true, clusterIds: [], certificateIds, findings: [leftOnNode(cluster, node)] };
+  }
+}

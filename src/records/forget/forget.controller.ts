@@ -1,0 +1,90 @@
+import { Body, Controller, Delete, Headers, Inject, Param, Post, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { Response } from 'express';
+import { approvalSchema, presentApproval } from '../../access/approvals/approvals.schema.ts';
+import { nodeParams } from '../../inventory/clusters/clusters.schema.ts';
+import type { NodePath } from '../../inventory/clusters/nodes.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Answers, MayAlsoAnswer } from '../../platform/http/answers.ts';
+import { TheCaller } from '../../platform/http/caller.ts';
+import { Requires } from '../../platform/http/requires.ts';
+import { idParam } from '../../platform/http/schemas.ts';
+import { DeleteNode } from './delete-node.ts';
+import {
+  forgetArbiter,
+  forgetCluster,
+  removalSchema,
+  type ForgetOptions,
+  type ForgetRequest,
+} from './forget.schema.ts';
+import { Forget } from './forget.ts';
+
+@Controller('v1')
+export class ForgetController {
+  constructor(
+    private readonly forget: Forget,
+    private readonly deleteNode: DeleteNode,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  @Post('clusters/:id/forget')
+  @ApiTags('clusters')
+  @Requires('operate')
+  @Answers(200, 'The cluster was removed from the records, unless this is a dry run.', removalSchema)
+  @MayAlsoAnswer(201, 'A second person must approve; nothing was changed yet.', approvalSchema)
+  cluster(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: forgetCluster.optional() }) options: ForgetOptions | undefined,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return this.answer(caller, { ...options, about: 'cluster', id }, response);
+  }
+
+  @Post('arbiters/:id/forget')
+  @ApiTags('arbiters')
+  @Requires('admin')
+  @Answers(200, 'The arbiter was removed from the records, unless this is a dry run.', removalSchema)
+  @MayAlsoAnswer(201, 'A second person must approve; nothing was changed yet.', approvalSchema)
+  arbiter(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: forgetArbiter.optional() }) options: ForgetOptions | undefined,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return this.answer(caller, { ...options, about: 'arbiter', id }, response);
+  }
+
+  @Delete('arbiters/:id')
+  @ApiTags('arbiters')
+  @Requires('admin')
+  @Answers(204, 'The arbiter was deleted here. The host was not changed.')
+  async removeArbiter(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+  ) {
+    await this.forget.deleteArbiter(caller, id, ifMatch);
+  }
+
+  @Delete('clusters/:id/nodes/:nodeId')
+  @ApiTags('clusters')
+  @Requires('operate')
+  @Answers(200, 'The node was deleted here. No node was changed.', removalSchema)
+  removeNode(
+    @TheCaller() caller: Caller,
+    @Param({ schema: nodeParams }) path: NodePath,
+    @Headers('if-match') ifMatch: string | undefined,
+  ) {
+    return this.deleteNode.run(caller, path, ifMatch);
+  }
+
+  private async answer(caller: Caller, request: ForgetRequest, response: Response) {
+    const outcome = await this.forget.run(caller, request);
+    if ('allowed' in outcome) return outcome;
+    response.status(201).setHeader('Location', `/v1/approvals/${outcome.id}`);
+    return presentApproval(outcome, this.clock.now());
+  }
+}

@@ -1,0 +1,71 @@
+import { Injectable } from '@nestjs/common';
+import { In, MoreThan } from 'typeorm';
+import { Certificate } from '../../certificates/certificate.entity.ts';
+import { CertificateScan, SightedCertificate } from '../../certificates/sighted-certificate.entity.ts';
+import { Job } from '../../changes/job.entity.ts';
+import { ConformanceRow } from '../../conformance/conformance.entity.ts';
+import { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
+import type { Instant } from '../../kernel/time.ts';
+import type { Session, Transaction } from '../../platform/database/database.ts';
+import { entityRows } from '../../platform/database/entity-rows.ts';
+import { Renewal } from '../../renewal/renewal.entity.ts';
+import { RotationSchedule } from '../../renewal/rotation-schedule.entity.ts';
+import { InstanceStateRow, VoteStateRow } from '../../votes/vote.entity.ts';
+
+type Owner = { readonly clusterId: string } | { readonly arbiterId: string };
+
+const UNREVOKED = In(['reserved', 'issued', 'installed']);
+
+/** What other rooms keep about a node, a cluster or an arbiter. Callers have checked the scope of that owner. */
+@Injectable()
+export class ForgetStore {
+  /** Includes jobs that move a cluster to one of these instances. */
+  async openJobs(session: Session, id: string, instanceIds: readonly string[]): Promise<Job[]> {
+    const jobs = await session.manager.find(Job, {
+      where: { state: In(['queued', 'running', 'frozen']) },
+      order: { id: 'ASC' },
+    });
+    return jobs.filter(
+      (job) => [job.clusterId, job.arbiterId].includes(id) || instanceIds.includes(job.plan.toInstanceId ?? ''),
+    );
+  }
+
+  certificates(session: Session, owner: Owner & { readonly nodeId?: string }): Promise<Certificate[]> {
+    return session.manager.find(Certificate, { where: { ...owner, state: UNREVOKED }, order: { id: 'ASC' } });
+  }
+
+  /** Revoked certificates of deleted nodes, which their arbiter does not refuse yet. A job that holds their cluster may still undo that. */
+  awaitingRefusal(session: Session): Promise<Certificate[]> {
+    const where = `WHERE revoked_at > 0 AND state IN ('issued', 'installed') AND purpose = 'client'
+      AND NOT EXISTS (SELECT 1 FROM nodes WHERE nodes.id = certificates.node_id)
+      AND NOT EXISTS (SELECT 1 FROM clusters c WHERE c.id = certificates.cluster_id AND c.job_id IS NOT NULL)`;
+    return entityRows(session, Certificate, where, []);
+  }
+
+  /** Whether a qnetd of this arbiter had clients when it was last read. */
+  hasClients(session: Session, arbiterId: string): Promise<boolean> {
+    return session.manager.existsBy(InstanceStateRow, { arbiterId, clients: MoreThan(0) });
+  }
+
+  vote(session: Session, clusterId: string): Promise<VoteStateRow | null> {
+    return session.manager.findOneBy(VoteStateRow, { clusterId });
+  }
+
+  async deleteOfHost(tx: Transaction, hostId: string): Promise<void> {
+    await tx.manager.delete(SightedCertificate, { hostId });
+    await tx.manager.delete(CertificateScan, { hostId });
+  }
+
+  /** Maintenance windows that have begun stay, because reports on the past need them. */
+  async deleteOf(tx: Transaction, owner: Owner, now: Instant): Promise<void> {
+    await tx.manager.delete(RotationSchedule, owner);
+    await tx.manager.delete(MaintenanceWindowRow, { ...owner, from: MoreThan(now) });
+    await tx.manager.delete(ConformanceRow, { subjectId: 'clusterId' in owner ? owner.clusterId : owner.arbiterId });
+  }
+
+  /** @param id of a cluster or an instance */
+  async deleteWatches(tx: Transaction, id: string): Promise<void> {
+    await tx.manager.delete(Renewal, { id });
+    await tx.manager.delete(InstanceStateRow, { instanceId: id });
+  }
+}

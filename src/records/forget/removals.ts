@@ -1,0 +1,181 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { KeepAlerts } from '../../alerts/keep-alerts.ts';
+import { AuditStore } from '../../audit/audit.store.ts';
+import type { Certificate } from '../../certificates/certificate.entity.ts';
+import { Generations } from '../../certificates/generations.ts';
+import type { Job } from '../../changes/job.entity.ts';
+import { presentJob } from '../../changes/jobs.schema.ts';
+import { JobsStore } from '../../changes/jobs.store.ts';
+import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { Clusters } from '../../inventory/clusters/clusters.ts';
+import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
+import type { Actor } from '../../kernel/actor.ts';
+import { demandWritten } from '../../kernel/expected-version.ts';
+import { notFound } from '../../kernel/refusal.ts';
+import type { Scope } from '../../kernel/scope.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import type { Session, Transaction } from '../../platform/database/database.ts';
+import { ConnectedNodes } from '../../renewal/connected-nodes.ts';
+import { KeepStates } from '../../votes/keep-states.ts';
+import { isCurrent } from '../../votes/rules/state-now.ts';
+import { ForgetStore } from './forget.store.ts';
+import { RefuseCertificates } from './refuse-certificates.ts';
+import { abandoned, type Removal } from './rules/consequences.ts';
+
+export interface RemovalTarget {
+  readonly about: 'cluster' | 'arbiter';
+  readonly id: string;
+}
+
+export interface RemovedRows extends Removal {
+  readonly arbiter: Arbiter | null;
+  readonly instances: readonly QnetdInstance[];
+  readonly clusters: readonly ClusterWithNodes[];
+  readonly jobs: readonly Job[];
+  readonly certificates: readonly Certificate[];
+}
+
+/** Finds everything that is on record for a cluster or an arbiter, and removes it. History stays. */
+@Injectable()
+export class Removals {
+  constructor(
+    private readonly store: ForgetStore,
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
+    private readonly entries: Clusters,
+    private readonly hosts: HostsStore,
+    private readonly jobs: JobsStore,
+    private readonly certificates: RefuseCertificates,
+    private readonly generations: Generations,
+    private readonly votes: KeepStates,
+    private readonly alerts: KeepAlerts,
+    private readonly connected: ConnectedNodes,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async find(session: Session, scope: Scope, { about, id }: RemovalTarget): Promise<RemovedRows> {
+    return about === 'cluster' ? this.ofCluster(session, scope, id) : this.ofArbiter(session, scope, id);
+  }
+
+  /** @throws a refusal: 412 if a cluster was changed, or a job began or was resumed, since `find` */
+  async carryOut(tx: Transaction, actor: Actor, { id }: RemovalTarget, rows: RemovedRows): Promise<void> {
+    const { arbiter, instances, clusters } = rows;
+    const now = this.clock.now();
+    const instanceIds = instances.map((instance) => instance.id);
+    // Jobs take the same locks in this order, so none can begin from here on.
+    for (const instanceId of new Set([...instanceIds, ...clusters.map((cluster) => cluster.instanceId)]))
+      await this.arbiters.findForUse(tx, instanceId);
+    for (const cluster of clusters) demandWritten(await this.clusters.touch(tx, cluster, now));
+    for (const job of await this.store.openJobs(tx, id, instanceIds)) await this.abandon(tx, actor, job);
+    for (const certificate of await this.store.certificates(tx, arbiter ? { arbiterId: id } : { clusterId: id }))
+      await this.certificates.order(tx, actor, certificate, arbiter === null);
+    for (const cluster of clusters) {
+      await this.votes.forget(tx, [cluster.id]);
+      await this.stopWatching(tx, cluster.id);
+      await this.store.deleteOf(tx, { clusterId: cluster.id }, now);
+      for (const node of cluster.nodes) await this.store.deleteOfHost(tx, node.id);
+      const data = { clusterId: cluster.id, name: cluster.name };
+      await this.audit.record(tx, actor, cluster.customerId, { kind: 'cluster.forgotten', data });
+      await this.entries.remove(tx, actor, cluster);
+    }
+    if (arbiter) await this.removeArbiter(tx, actor, arbiter, instanceIds);
+  }
+
+  private async ofCluster(session: Session, scope: Scope, id: string): Promise<RemovedRows> {
+    const cluster = await this.clusters.demand(session, scope, id);
+    const instance = await this.arbiters.findInstance(session, cluster.instanceId);
+    const served = await this.clusters.namesAtInstance(session, scope, cluster.instanceId);
+    const connected = await this.connected.of(cluster);
+    return {
+      name: cluster.name,
+      arbiter: null,
+      instances: [],
+      clusters: [cluster],
+      jobs: await this.store.openJobs(session, id, []),
+      certificates: await this.store.certificates(session, { clusterId: id }),
+      isVoting: [...connected.values()].includes(true) || (await this.anyHasVote(session, [cluster])),
+      leavesInstance: instance?.state === 'prepared' && instance.customerId !== null && served.length === 1,
+    };
+  }
+
+  private async ofArbiter(session: Session, scope: Scope, id: string): Promise<RemovedRows> {
+    const arbiter = await this.arbiters.find(session, scope, id);
+    if (!arbiter) throw notFound('arbiter');
+    const instances = await this.arbiters.instancesOf(session, scope, id);
+    const instanceIds = instances.map((instance) => instance.id);
+    const clusters = (
+      await Promise.all(instanceIds.map((one) => this.clusters.ofInstance(session, scope, one)))
+    ).flat();
+    return {
+      name: arbiter.name,
+      arbiter,
+      instances,
+      clusters,
+      jobs: await this.store.openJobs(session, id, instanceIds),
+      certificates: await this.store.certificates(session, { arbiterId: id }),
+      isVoting: (await this.store.hasClients(session, id)) || (await this.anyHasVote(session, clusters)),
+      leavesInstance: false,
+    };
+  }
+
+  /** The nodes may report the vote even though the service cannot reach the arbiter. */
+  private async anyHasVote(session: Session, clusters: readonly ClusterWithNodes[]): Promise<boolean> {
+    for (const { id } of clusters) {
+      const vote = await this.store.vote(session, id);
+      if (vote && isCurrent(vote, this.clock.now()) && ['present', 'degraded'].includes(vote.presence)) return true;
+    }
+    return false;
+  }
+
+  /** A frozen job can be neither continued nor undone without its hosts. */
+  private async abandon(tx: Transaction, actor: Actor, frozen: Job): Promise<void> {
+    demandWritten(frozen.state === 'frozen');
+    const { id: jobId, kind: jobKind, clusterId, customerId, version } = frozen;
+    const at = this.clock.now();
+    const job: Job = {
+      ...frozen,
+      state: 'cancelled',
+      finding: abandoned(jobKind, jobId),
+      endedAt: at,
+      version: version + 1,
+    };
+    await this.jobs.updateJob(tx, job);
+    await this.jobs.appendEvent(tx, {
+      jobId,
+      at,
+      kind: 'job',
+      data: presentJob(job, await this.jobs.stepsOf(tx, jobId)),
+    });
+    if (clusterId !== null) await this.clusters.release(tx, clusterId, jobId);
+    await this.alerts.resolveAll(tx, jobId, at);
+    await this.audit.record(tx, actor, customerId, { kind: 'job.cancelled', data: { jobId, jobKind } });
+  }
+
+  private async removeArbiter(
+    tx: Transaction,
+    actor: Actor,
+    arbiter: Arbiter,
+    instanceIds: readonly string[],
+  ): Promise<void> {
+    const { id: arbiterId, name, address, credentialId, hostKeyId } = arbiter;
+    for (const id of [arbiterId, ...instanceIds]) await this.stopWatching(tx, id);
+    for (const id of instanceIds) await this.generations.retire(tx, id, actor);
+    await this.store.deleteOf(tx, { arbiterId }, this.clock.now());
+    await this.store.deleteOfHost(tx, arbiterId);
+    await this.arbiters.delete(tx, arbiterId);
+    await this.hosts.deleteHostKey(tx, hostKeyId);
+    await this.audit.record(tx, actor, null, {
+      kind: 'arbiter.deleted',
+      data: { arbiterId, name, address, credentialId },
+    });
+  }
+
+  private async stopWatching(tx: Transaction, id: string): Promise<void> {
+    await this.store.deleteWatches(tx, id);
+    await this.alerts.resolveAll(tx, id, this.clock.now());
+  }
+}

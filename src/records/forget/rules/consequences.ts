@@ -1,0 +1,96 @@
+import { error, info, warning, type Finding } from '../../../kernel/finding.ts';
+
+interface GoneNode {
+  readonly address: string;
+  readonly leftovers: object | null;
+}
+
+interface GoneCluster {
+  readonly name: string;
+  readonly state: string;
+  readonly jobId: string | null;
+  readonly nodes: readonly GoneNode[];
+}
+
+/** What would be removed from the records. */
+export interface Removal {
+  readonly name: string;
+  /** null if only a cluster is removed. */
+  readonly arbiter: { readonly address: string } | null;
+  readonly instances: readonly { readonly state: string; readonly port: number }[];
+  readonly clusters: readonly GoneCluster[];
+  readonly jobs: readonly { readonly id: string; readonly state: string }[];
+  /** Whether the latest readings show a vote that is being cast. */
+  readonly isVoting: boolean;
+  /** Whether the customer's own qnetd keeps running without any cluster. */
+  readonly leavesInstance: boolean;
+}
+
+/** Errors say why the removal is refused. The other findings say what it leaves behind. */
+export const consequencesOf = (
+  { name, arbiter, instances, clusters, jobs, isVoting, leavesInstance }: Removal,
+  { force = false, withClusters = false },
+): Finding[] => {
+  const ports = instances.filter(({ state }) => state === 'prepared').map(({ port }) => port);
+  return [
+    ...(isVoting ? [stillVoting(name, force)] : []),
+    ...(arbiter && clusters.length > 0 && !withClusters ? [hasClusters(name, clusters)] : []),
+    ...jobs.map(({ id, state }) => (state === 'frozen' ? abandoned(name, id) : underWay(name, id))),
+    ...clusters.flatMap((cluster) => cluster.nodes.map((node) => leftOnNode(cluster, node))),
+    ...(arbiter
+      ? [
+          leftOn(
+            arbiter.address,
+            ports.length > 0 && `qnetd with its keys and firewall rules (port ${ports.join(', ')})`,
+          ),
+        ]
+      : []),
+    ...(leavesInstance ? [unusedInstance(name)] : []),
+  ];
+};
+
+export const leftOnNode = ({ state, jobId }: GoneCluster, { address, leftovers }: GoneNode): Finding => {
+  const wasChanged = state === 'onboarded' || jobId !== null || leftovers !== null;
+  return leftOn(address, wasChanged && 'the device in corosync.conf, corosync-qdevice, its NSS database, any agent');
+};
+
+const leftOn = (address: string, installed: string | false): Finding => {
+  const message = `If ${address} still exists, it keeps ${installed ? `${installed}, and ` : ''}the SSH key of this service in authorized_keys.`;
+  return warning('left_on_host', address, message);
+};
+
+const stillVoting = (name: string, force: boolean): Finding =>
+  force
+    ? warning(
+        'still_voting',
+        name,
+        `The vote of "${name}" is still in use. It will end without an alert, which can cost a cluster its quorum.`,
+      )
+    : error(
+        'still_voting',
+        name,
+        `The vote of "${name}" is still in use. Off-board instead. If that is impossible, send "force": true.`,
+      );
+
+const hasClusters = (name: string, clusters: readonly GoneCluster[]): Finding => {
+  const message = `"${name}" still has clusters. Move them to another arbiter with reconcile jobs, or forget them too with "withClusters": true.`;
+  return error('arbiter_has_clusters', name, message, { clusters: clusters.map((cluster) => cluster.name) });
+};
+
+const underWay = (name: string, jobId: string): Finding =>
+  error('change_in_progress', name, `Job ${jobId} is under way. Wait for it to end, or cancel it.`, { jobId });
+
+export const abandoned = (name: string, jobId: string): Finding =>
+  warning(
+    'job_abandoned',
+    name,
+    `The frozen job ${jobId} ends as cancelled. What it has changed on hosts is not undone.`,
+    { jobId },
+  );
+
+const unusedInstance = (name: string): Finding =>
+  info(
+    'instance_still_there',
+    name,
+    'The customer’s own qnetd keeps running without a cluster. A retire-instance job removes it.',
+  );

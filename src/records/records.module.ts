@@ -1,0 +1,36 @@
+import { Module } from '@nestjs/common';
+import { ApprovalsModule } from '../access/approvals/approvals.module.ts';
+import { AlertsModule } from '../alerts/alerts.module.ts';
+import { CertificatesModule } from '../certificates/certificates.module.ts';
+import { FreezeModule } from '../changes/freeze/freeze.module.ts';
+import { JobsModule } from '../changes/jobs.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
+import { RenewalModule } from '../renewal/renewal.module.ts';
+import { VotesModule } from '../votes/votes.module.ts';
+import { DeleteNode } from './forget/delete-node.ts';
+import { ForgetController } from './forget/forget.controller.ts';
+import { ForgetStore } from './forget/forget.store.ts';
+import { Forget } from './forget/forget.ts';
+import { RefuseCertificates } from './forget/refuse-certificates.ts';
+import { Removals } from './forget/removals.ts';
+import { HostWork } from './host-work.ts';
+import { ExchangeKeys } from './ssh-keys/exchange-keys.ts';
+import { KeyRotationController } from './ssh-keys/key-rotation.controller.ts';
+import { KeyRotations } from './ssh-keys/key-rotations.ts';
+import { KeyUsersStore } from './ssh-keys/key-users.store.ts';
+
+@Module({
+  imports: [
+    ...[ApprovalsModule, HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule],
+    ...[FreezeModule, JobsModule, CampaignsModule, RenewalModule, AlertsModule],
+  ],
+  controllers: [ForgetController, KeyRotationController],
+  providers: [
+    ...[HostWork, KeyUsersStore, ExchangeKeys, KeyRotations],
+    ...[ForgetStore, RefuseCertificates, Removals, Forget, DeleteNode],
+  ],
+})
+export class RecordsModule {}

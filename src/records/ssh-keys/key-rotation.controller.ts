@@ -1,0 +1,46 @@
+import { Controller, Delete, Headers, Param, Post, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { Response } from 'express';
+import { credentialSchema, presentCredential } from '../../inventory/hosts/hosts.schema.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import { Answers } from '../../platform/http/answers.ts';
+import { TheCaller } from '../../platform/http/caller.ts';
+import { withEtag } from '../../platform/http/etag.ts';
+import { Requires } from '../../platform/http/requires.ts';
+import { idParam } from '../../platform/http/schemas.ts';
+import { KeyRotations } from './key-rotations.ts';
+
+@ApiTags('hosts')
+@Controller('v1/ssh-credentials/:id/rotation')
+export class KeyRotationController {
+  constructor(private readonly rotations: KeyRotations) {}
+
+  @Post()
+  @Requires('admin')
+  @Answers(
+    202,
+    'The key is being replaced on all hosts. That is done when the credential’s `rotation` is null.',
+    credentialSchema,
+  )
+  async begin(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    const credential = await this.rotations.begin(caller, id);
+    response.setHeader('Location', `/v1/ssh-credentials/${id}`);
+    return withEtag(response, presentCredential(credential));
+  }
+
+  @Delete()
+  @Requires('admin')
+  @Answers(202, 'The old key stays in use, and the new one is being removed from the hosts.', credentialSchema)
+  async cancel(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return withEtag(response, presentCredential(await this.rotations.cancel(caller, id, ifMatch)));
+  }
+}

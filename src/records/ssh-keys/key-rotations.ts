@@ -1,0 +1,171 @@
+import {
+  Inject,
+  Injectable,
+  type BeforeApplicationShutdown,
+  Logger,
+  type OnApplicationBootstrap,
+} from '@nestjs/common';
+import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
+import { refusedByFreeze } from '../../changes/freeze/service-frozen.ts';
+import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
+import { ReachHosts } from '../../inventory/hosts/reach-hosts.ts';
+import type { KeyRotation, SshCredential } from '../../inventory/hosts/ssh-credential.entity.ts';
+import { SshCredentials } from '../../inventory/hosts/ssh-credentials.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import { demandMatch } from '../../kernel/expected-version.ts';
+import { conflict } from '../../kernel/refusal.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import { MINUTE_MS, plus, SECOND_MS, type Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Repeat } from '../../platform/clock/repeat.ts';
+import { CONFIG, type Config } from '../../platform/config/config.ts';
+import { generateSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
+import { HostWork, type Visit } from '../host-work.ts';
+import { ExchangeKeys, type Rotating } from './exchange-keys.ts';
+import { KeyUsersStore } from './key-users.store.ts';
+
+const RETRY_MS = 5 * MINUTE_MS;
+const MAX_FINDINGS = 100;
+const AT_ONCE = 4;
+
+/**
+ * Replaces the key of an SSH credential on all its hosts. Both private keys are stored from before the first host is changed until after
+ * the last, so any process can continue at any time.
+ */
+@Injectable()
+export class KeyRotations implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  private readonly repeat = new Repeat({
+    everyMs: 10 * SECOND_MS,
+    what: 'rotating SSH keys',
+    log: new Logger('records'),
+    run: (signal) => this.continueAll(signal),
+  });
+
+  constructor(
+    private readonly database: Database,
+    private readonly hosts: HostsStore,
+    private readonly users: KeyUsersStore,
+    private readonly credentials: SshCredentials,
+    private readonly reach: ReachHosts,
+    private readonly work: HostWork,
+    private readonly exchange: ExchangeKeys,
+    private readonly freezes: FreezeStore,
+    @Inject(CONFIG) private readonly config: Config,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    if (this.config.role !== 'api') this.repeat.start();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.repeat.stop();
+  }
+
+  /** Does what is due now. A run that is already under way may have missed it, so a second one follows. Never rejects. */
+  async wake(): Promise<void> {
+    if (this.config.role !== 'api') await this.repeat.now().then(() => this.repeat.now());
+  }
+
+  /** Begins a rotation, or has the one that is under way try again now. */
+  async begin(caller: Caller, id: string): Promise<SshCredential> {
+    const pair = await generateSshKey(`umpire-${id}`);
+    const credential = await this.database.write(async (tx) => {
+      const before = await this.credentials.hold(tx, caller, id);
+      const freeze = await this.freezes.find(tx);
+      if (freeze.frozen) throw refusedByFreeze(freeze);
+      if (before.rotation)
+        return this.hosts.changeCredential(tx, before, {
+          rotation: { ...before.rotation, nextAttemptAt: this.clock.now() },
+        });
+      const after = await this.hosts.changeCredential(tx, before, this.otherKey(id, 'installing', pair));
+      await this.credentials.record(tx, caller.actor, 'rotation-begun', after);
+      return after;
+    });
+    void this.wake();
+    return credential;
+  }
+
+  /** Keeps the old key, and takes the new one off the hosts again. */
+  async cancel(caller: Caller, id: string, ifMatch: string | undefined): Promise<SshCredential> {
+    const credential = await this.database.write(async (tx) => {
+      const before = await this.credentials.hold(tx, caller, id);
+      demandMatch(ifMatch, before.version);
+      if (before.rotation?.phase !== 'installing')
+        throw conflict(
+          'key_rotation_not_cancellable',
+          'A rotation can be cancelled only while the new key is being installed.',
+        );
+      await this.credentials.record(tx, caller.actor, 'rotation-cancelled', before);
+      return this.hosts.changeCredential(tx, before, { rotation: this.entering('withdrawing', before.rotation) });
+    });
+    void this.wake();
+    return credential;
+  }
+
+  private async continueAll(stop: AbortSignal): Promise<void> {
+    const rotating = await this.hosts.credentialsInRotation(this.database.read);
+    const due = rotating.filter((credential) => this.isDue(credential));
+    await this.repeat.each(due, AT_ONCE, ({ id }) =>
+      this.work.run('credential', id, stop, async (visit) => {
+        while (await this.attempt(visit, id));
+      }),
+    );
+  }
+
+  private isDue(credential: SshCredential | null): credential is Rotating {
+    return (credential?.rotation?.nextAttemptAt ?? Infinity) <= this.clock.now();
+  }
+
+  /**
+   * While some hosts fail, only those are tried. A phase ends only after all hosts have succeeded in one attempt, because an older success
+   * may no longer hold.
+   * @returns false if nothing was due
+   */
+  private async attempt(visit: Visit, id: string): Promise<boolean> {
+    const credential = await this.hosts.findCredential(this.database.read, EVERYTHING, id);
+    if (!this.isDue(credential)) return false;
+    const { rotation } = credential;
+    const all = await this.users.of(this.database.read, id);
+    const failed = all.filter((host) => rotation.findings.some(({ params }) => params['hostId'] === host.id));
+    const tried = failed.length > 0 ? failed : all;
+    const findings = (await this.exchange.run(visit, credential, tried)).slice(0, MAX_FINDINGS);
+    await this.database.write(async (tx) => {
+      const held = await this.hosts.holdCredential(tx, EVERYTHING, id);
+      if (held?.rotation?.phase !== rotation.phase || held.rotation.fingerprint !== rotation.fingerprint) return;
+      const isComplete = findings.length === 0 && JSON.stringify(await this.users.of(tx, id)) === JSON.stringify(tried);
+      if (isComplete) return this.endPhase(tx, { ...held, rotation });
+      // A newer version may be a user's request to try again.
+      const waits = findings.length > 0 && held.version === credential.version;
+      const nextAttemptAt = plus(this.clock.now(), waits ? RETRY_MS : 0);
+      await this.hosts.changeCredential(tx, held, { rotation: { ...rotation, findings, nextAttemptAt } });
+    });
+    return true;
+  }
+
+  private async endPhase(tx: Transaction, held: Rotating): Promise<void> {
+    const { id, rotation } = held;
+    if (rotation.phase !== 'installing') {
+      await this.hosts.changeCredential(tx, held, { rotation: null, sealedOtherKey: null });
+      return this.credentials.record(tx, THE_SERVICE, 'rotation-ended', held);
+    }
+    const switched = await this.hosts.changeCredential(tx, held, {
+      ...this.credentials.keyColumns(id, { ...rotation, privateKey: this.reach.privateKey(held, true) }),
+      ...this.otherKey(id, 'removing', { ...held, privateKey: this.reach.privateKey(held) }),
+    });
+    await this.credentials.record(tx, THE_SERVICE, 'key-switched', switched);
+  }
+
+  private otherKey(id: string, phase: KeyRotation['phase'], pair: SshKeyPair) {
+    return { rotation: this.entering(phase, pair), sealedOtherKey: this.credentials.sealOther(id, pair) };
+  }
+
+  private entering(
+    phase: KeyRotation['phase'],
+    { publicKey, fingerprint }: Omit<SshKeyPair, 'privateKey'>,
+  ): KeyRotation {
+    return { phase, publicKey, fingerprint, findings: [], nextAttemptAt: this.clock.now() };
+  }
+}

@@ -1,0 +1,37 @@
+import { admin, operate, type Row } from './route-row.ts';
+import type { Things } from './world.ts';
+
+const nodePath = ({ clusterId, nodeId }: Things) => `/v1/clusters/${clusterId}/nodes/${nodeId}`;
+const credentialPath = ({ credentialId }: Things) => `/v1/ssh-credentials/${credentialId}`;
+const arbiterPath = ({ arbiterId }: Things) => `/v1/arbiters/${arbiterId}`;
+const dryRun = () => ({ dryRun: true });
+
+/** The rows of `route-table.ts` for correcting and removing records. */
+export const RECORD_ROUTES: Readonly<Record<string, Row>> = {
+  'patch /v1/ssh-credentials/{id}': admin(credentialPath, { body: () => ({ name: 'renamed' }) }),
+  'delete /v1/ssh-credentials/{id}': admin(credentialPath, { own: 409 }),
+  'post /v1/ssh-credentials/{id}/rotation': admin((things) => `${credentialPath(things)}/rotation`, { own: 202 }),
+  'delete /v1/ssh-credentials/{id}/rotation': admin((things) => `${credentialPath(things)}/rotation`, { own: 202 }),
+  'patch /v1/arbiters/{id}': admin(arbiterPath, { own: 404, msp: 200, body: () => ({ name: 'north' }) }),
+  'delete /v1/arbiters/{id}': admin(arbiterPath, { own: 404, msp: 409 }),
+  'post /v1/arbiters/{id}/forget': admin((things) => `${arbiterPath(things)}/forget`, { own: 404, body: dryRun }),
+  'post /v1/clusters/{id}/forget': operate(({ clusterId }) => `/v1/clusters/${clusterId}/forget`, { body: dryRun }),
+  'post /v1/clusters/discovery': operate('/v1/clusters/discovery', {
+    own: 409,
+    body: ({ customerId, credentialId }) => ({ customerId, credentialId, address: 'away.example' }),
+    naming: (own, { customerId, credentialId }) => [
+      { customerId, address: 'away.example' },
+      { customerId: own.customerId, credentialId, address: 'away.example' },
+    ],
+  }),
+  'post /v1/clusters/{id}/nodes': operate(({ clusterId }) => `/v1/clusters/${clusterId}/nodes`, {
+    own: 201,
+    body: () => ({ address: 'third.example' }),
+    naming: (_, { credentialId }) => [{ address: 'third.example', credentialId }],
+  }),
+  'patch /v1/clusters/{id}/nodes/{nodeId}': operate(nodePath, {
+    body: () => ({ sshPort: 2222 }),
+    naming: (_, { credentialId }) => [{ credentialId }],
+  }),
+  'delete /v1/clusters/{id}/nodes/{nodeId}': operate(nodePath),
+};
