@@ -38,6 +38,7 @@ import { WatchCertificates } from './watch-certificates.ts';
     ...[ListCertificates, RefusedClients],
   ],
   exports: [
+    SightingsStore,
     CertificatesStore,
     ListCertificates,
     IssueCertificate,

@@ -87,6 +87,11 @@ export class SightingsStore {
     await tx.manager.delete(SightedCertificate, { hostId, goneAt: LessThan(before) });
   }
 
+  async forgetHost(tx: Transaction, hostId: string): Promise<void> {
+    await tx.manager.delete(SightedCertificate, { hostId });
+    await tx.manager.delete(CertificateScan, { hostId });
+  }
+
   async keepScan(tx: Transaction, scan: CertificateScan): Promise<void> {
     await tx.manager.delete(CertificateScan, { hostId: scan.hostId });
     await insertRows(tx, CertificateScan, scan);

@@ -89,14 +89,14 @@ export class JobContext {
 
   async insert(
     caller: Caller,
-    kind: JobKind,
+    { kind, target }: { readonly kind: JobKind; readonly target: JobTarget },
     job: Job,
     steps: readonly JobStep[],
     transcript: (tx: Transaction) => Promise<void>,
   ): Promise<void> {
     await this.database.write(async (tx) => {
       await this.demandUnfrozen(tx);
-      if (kind.changes) await this.occupy(tx, caller.scope, job);
+      if (kind.changes) await this.occupy(tx, caller.scope, job, target);
       await this.jobs.insert(tx, job, steps);
       await transcript(tx);
       await this.jobs.appendEvent(tx, { jobId: job.id, at: job.createdAt, kind: 'job', data: presentJob(job, steps) });
@@ -108,9 +108,9 @@ export class JobContext {
   }
 
   /** Only one job may change a cluster at a time, and none while its qnetd instance is being changed, or vice versa. */
-  private async occupy(tx: Transaction, scope: Scope, job: Job): Promise<void> {
+  private async occupy(tx: Transaction, scope: Scope, job: Job, { cluster }: JobTarget): Promise<void> {
     const instanceId = job.instanceId ?? '';
-    if (job.clusterId === null) {
+    if (!cluster) {
       if (!(await this.arbiters.occupy(tx, instanceId, job.id))) demandFree(ANOTHER, 'this qnetd');
       // This check comes last. A job that takes a cluster locks the row of its instance first, so it is visible by the time this job has
       // that row.
@@ -124,7 +124,6 @@ export class JobContext {
       const inTheWay = instance ? instance.jobId : ANOTHER;
       demandFree(inTheWay !== null && scope.kind === 'customer' ? ANOTHER : inTheWay, 'its qnetd');
     }
-    const cluster = { id: job.clusterId, instanceId };
     if (!(await this.clusters.occupy(tx, cluster, job.id))) demandFree(ANOTHER, 'this cluster');
   }
 

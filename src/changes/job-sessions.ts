@@ -11,6 +11,8 @@ import type { Journal } from './journal.ts';
 import type { LeaseKeeper } from './lease-keeper.ts';
 import type { GatedNode } from './step-gates.ts';
 import { Transcriber } from './transcriber.ts';
+import type { HostRef } from '../inventory/hosts/reach-hosts.ts';
+import type { Plan } from './rules/jobs/plan.ts';
 
 /** The hosts of one running job. Disposing closes the connections. */
 export interface OpenSessions extends AsyncDisposable {
@@ -38,7 +40,7 @@ export class JobSessions {
 
   /** @param stop aborted when the service should stop */
   async open(journal: Journal, target: JobTarget, keeper: LeaseKeeper, stop: AbortSignal): Promise<OpenSessions> {
-    const nodes = journal.job.plan.nodes ?? target.cluster?.nodes ?? [];
+    const nodes = nodesOf(journal.job.plan, target.cluster?.nodes ?? []);
     const hosts = hostsOf(target, nodes);
     const installation = await this.installation.id();
     const observe = this.transcriber.live(journal.job.id, () => journal.currentStep);
@@ -74,3 +76,7 @@ export class JobSessions {
     };
   }
 }
+
+/** Once the job has recorded a node that its plan found, the record counts, because a person may have corrected it since. */
+const nodesOf = ({ nodes: found }: Plan, recorded: readonly HostRef[]): readonly HostRef[] =>
+  found?.map((node) => recorded.find(({ hostKeyId }) => hostKeyId === node.hostKeyId) ?? node) ?? recorded;

@@ -101,7 +101,7 @@ export class RequestJob {
       if (asked.dryRun || !isAllowed(plan)) return refusedFor(asked, plan);
       if (approved !== null && planDigest(asked, plan) !== approved) throw planChanged();
       const { job, steps } = this.rowsOf(draft, { plan, plannedAt, askedBy: caller.actor });
-      await this.stores.insert(caller, draft.kind, job, steps, (tx) => transcript.write(tx));
+      await this.stores.insert(caller, draft, job, steps, (tx) => transcript.write(tx));
       // If the plan found other nodes than the recorded ones, its connections lead to the wrong hosts.
       handedOn = plan.nodes === undefined;
       if (handedOn) this.shelf.put(job.id, connections);

@@ -33,6 +33,7 @@ export type Interference = (call: Call) => Promise<ToolOutput | void> | ToolOutp
 const LOOKS = [
   'gather-node.sh',
   'gather-arbiter.sh',
+  'discover-cluster.sh',
   'look-node.sh',
   'look-arbiter.sh',
   'config-state.sh',

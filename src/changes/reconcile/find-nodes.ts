@@ -10,20 +10,21 @@ import type { HostSession } from '../../inventory/hosts/host-session.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
 import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
-import { hostAddress } from '../../kernel/names.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
 import { gatherFacts } from '../gather-facts.ts';
-import type { PlanRequest } from '../job-kind.ts';
+import { clusterOf, type PlanRequest } from '../job-kind.ts';
 import type { ReadConfig } from '../rules/gates/config-gates.ts';
 import { configOf } from '../rules/gates/node-config.ts';
 import { corosyncDown } from '../rules/gates/node-gates.ts';
 import type { SeenNode } from '../rules/gates/situation.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
-import { isNamed, membershipFindings, membershipOf, namesOf } from './rules/membership.ts';
+import { isNamed, membershipFindings, membershipOf, namesOf, type Membership } from './rules/membership.ts';
+import type { Sections } from '../../corosync/facts/sections.ts';
+import { listedCluster } from '../../inventory/clusters/rules/discovery.ts';
 
 /** A node that was reached, with what its record should say. */
 export interface Member extends SeenNode {
@@ -47,10 +48,11 @@ type Visit = Reached | Finding;
 type Request = PlanRequest<ReconcileOptions>;
 
 const isReached = (visit: Visit): visit is Reached => 'facts' in visit;
+const isAboutKey = ({ code }: Finding): boolean => ['host_key_mismatch', 'host_key_unconfirmed'].includes(code);
 
 /**
- * Finds the nodes that a cluster has now: at their recorded addresses, at those in the request, and at those in corosync.conf. It logs in
- * only where a person has confirmed the host key, for this cluster or in this request.
+ * Finds the nodes that a cluster has now: at their recorded addresses, at those in the request, and at those that its nodes know. It logs
+ * in only where a person has confirmed the host key, earlier or in this request.
  */
 @Injectable()
 export class FindNodes {
@@ -81,7 +83,9 @@ export class FindNodes {
       (node) =>
         isNamed(deadNodes, namesOf(node)) || (membership.absent.includes(node) && deadIds.includes(node.nodeId)),
     );
-    const findings = [...(unreached.length > 0 ? failures : []), ...membershipFindings(membership, dead)];
+    // A node that has left fails too, but a key that waits for confirmation is the likelier cause.
+    const causes = failures.toSorted((a, b) => Number(isAboutKey(b)) - Number(isAboutKey(a)));
+    const findings = [...(unreached.length > 0 ? causes : []), ...membershipFindings(membership, dead)];
     if (findings.length > 0) return fail(...findings);
     return succeed({ config, members: withRecords(members, cluster.nodes, keys), dead });
   }
@@ -99,14 +103,23 @@ export class FindNodes {
       Promise.all(nodes.map((node) => this.visitRecorded(request, node, keys))),
     ]);
     const soFar = membershipOf([...given, ...recorded].filter(isReached), name);
-    const listed = (soFar?.unreached ?? []).flatMap(({ addresses }) => addresses.map(({ address }) => address));
-    const usable = listed.filter((address) => hostAddress(address).ok);
-    return [...given, ...recorded, ...(await follow(usable, soFar?.witness.host))];
+    const listed = soFar && soFar.unreached.length > 0 ? await this.addressesOfUnreached(soFar) : [];
+    return [...given, ...recorded, ...(await follow(listed, soFar?.witness.host))];
+  }
+
+  /** Where the cluster itself believes them to be. */
+  private async addressesOfUnreached({ witness, unreached }: Membership<Reached>): Promise<string[]> {
+    const read = (sections: Sections) => listedCluster(sections, witness.address);
+    const found = await gatherFacts(witness.session, SCRIPTS.discoverCluster, this.clock, read);
+    const listed = 'facts' in found && found.facts.ok ? found.facts.value.nodes : [];
+    return listed.flatMap(({ nodeId, candidates }) =>
+      unreached.some((node) => node.nodeId === nodeId) ? candidates : [],
+    );
   }
 
   private async visitRecorded(request: Request, node: Node, keys: KeysByNode): Promise<Visit> {
     const visit = await this.visit(node, request.openHost(node.id, node.address));
-    const hasOtherKey = !isReached(visit) && ['host_key_mismatch', 'host_key_unconfirmed'].includes(visit.code);
+    const hasOtherKey = !isReached(visit) && isAboutKey(visit);
     return hasOtherKey ? this.visitOther(request, node, keys) : visit;
   }
 
@@ -115,10 +128,12 @@ export class FindNodes {
     { address, sshPort, credentialId }: HostRef,
     keys: KeysByNode,
   ): Promise<Visit> {
-    const key = await this.hostKeys.read({ address, port: sshPort });
+    const { customerId } = clusterOf(request.target);
+    const { fingerprint: key, status } = await this.hostKeys.prepare(customerId, { address, sshPort });
     if (key === null) return noAnswer(address, sshPort);
     const owner = [...keys].find(([, known]) => known === key)?.[0];
-    if (!owner && !request.options.hostKeys.includes(key)) return keyUnconfirmed(address, key);
+    if (!owner && status !== 'confirmed' && !request.options.hostKeys.includes(key))
+      return keyUnconfirmed(address, key);
     // Otherwise a customer could have the provider's credential used on any host that accepts it.
     if (!owner && !(await this.hosts.findCredential(this.database.read, request.scope, credentialId)))
       return credentialNotOwn(address);

@@ -4,6 +4,7 @@ import type { FoundCluster } from '../../inventory/clusters/rules/found-cluster.
 import { theJob } from '../../kernel/actor.ts';
 import { Database } from '../../platform/database/database.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
+import { SightingsStore } from '../../certificates/sightings.store.ts';
 
 export const recordNodes = (found: FoundCluster) => planned('record-nodes', found.name, null, found);
 
@@ -17,11 +18,15 @@ export class RecordNodes implements Step<FoundCluster> {
   constructor(
     private readonly database: Database,
     private readonly follow: FollowCluster,
+    private readonly sightings: SightingsStore,
   ) {}
 
   async do({ job, input }: StepWork<FoundCluster>): Promise<void> {
     // Whoever asked for the job has confirmed the new host keys.
     const actor = job.askedBy ?? theJob(job.id);
-    await this.database.write((tx) => this.follow.run(tx, actor, job.clusterId ?? '', input));
+    await this.database.write(async (tx) => {
+      const left = await this.follow.run(tx, actor, job.clusterId ?? '', input);
+      for (const { id } of left) await this.sightings.forgetHost(tx, id);
+    });
   }
 }

@@ -132,13 +132,9 @@ export class ClustersStore {
     await tx.manager.increment(Cluster, { id }, 'version', 1);
   }
 
-  /** Marks the cluster as being changed by a job. @returns false when another job holds it, or has moved it since this one was planned */
-  async occupy(
-    tx: Transaction,
-    { id, instanceId }: Pick<Cluster, 'id' | 'instanceId'>,
-    jobId: string,
-  ): Promise<boolean> {
-    const result = await tx.manager.update(Cluster, { id, instanceId, jobId: IsNull() }, { jobId });
+  /** Marks the cluster as being changed by a job. @returns false when another job holds it, or it was changed since this one was planned */
+  async occupy(tx: Transaction, { id, version }: Pick<Cluster, 'id' | 'version'>, jobId: string): Promise<boolean> {
+    const result = await tx.manager.update(Cluster, { id, version, jobId: IsNull() }, { jobId });
     return result.affected === 1;
   }
 

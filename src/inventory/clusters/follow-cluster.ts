@@ -25,13 +25,14 @@ export class FollowCluster {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** The caller's job must hold the cluster. */
-  async run(tx: Transaction, actor: Actor, clusterId: string, found: FoundCluster): Promise<void> {
+  /** The caller's job must hold the cluster. @returns the nodes that have left */
+  async run(tx: Transaction, actor: Actor, clusterId: string, found: FoundCluster): Promise<Node[]> {
     const recorded = await this.clusters.find(tx, EVERYTHING, clusterId);
-    if (!recorded || recordChanges(recorded, found).length === 0) return;
+    if (!recorded || recordChanges(recorded, found).length === 0) return [];
     const { nodes: before, ...cluster } = recorded;
     const { name, kind, nodes } = found;
-    for (const { id } of before) if (!nodes.some((node) => node.id === id)) await this.agents.ofNode(tx, actor, id);
+    const left = before.filter(({ id }) => !nodes.some((node) => node.id === id));
+    for (const { id } of left) await this.agents.ofNode(tx, actor, id);
     for (const node of nodes) await this.keepHostKey(tx, actor, cluster.customerId, node);
     const foldedName = foldClusterName(name as ClusterName);
     const after = { ...cluster, name, foldedName, kind, version: cluster.version + 1, updatedAt: this.clock.now() };
@@ -46,6 +47,7 @@ export class FollowCluster {
       kind: 'cluster.followed',
       data: { clusterId, name, nodes: addressesOf(nodes), nodesBefore: addressesOf(before) },
     });
+    return left;
   }
 
   private async keepHostKey(tx: Transaction, actor: Actor, customerId: string, node: FoundNode): Promise<void> {

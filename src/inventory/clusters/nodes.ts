@@ -119,7 +119,8 @@ export class Nodes {
     cluster: Cluster,
     node: Node,
   ): Promise<void> {
-    demandNoJob(cluster);
+    // A job may be frozen just because a node's address has changed.
+    if (what !== 'changed') demandNoJob(cluster);
     demandWritten(await this.clusters.touch(tx, cluster, this.clock.now()));
     const { id: nodeId, clusterId, address, sshPort, credentialId } = node;
     const data = { clusterId, nodeId, address, sshPort, credentialId };

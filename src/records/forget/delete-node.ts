@@ -8,6 +8,7 @@ import type { RemovalReport } from './forget.schema.ts';
 import { ForgetStore } from './forget.store.ts';
 import { RefuseCertificates } from './refuse-certificates.ts';
 import { leftOnNode } from './rules/consequences.ts';
+import { SightingsStore } from '../../certificates/sightings.store.ts';
 
 /** Removes one node from the records, and revokes its certificates. */
 @Injectable()
@@ -16,6 +17,7 @@ export class DeleteNode {
     private readonly database: Database,
     private readonly nodes: Nodes,
     private readonly store: ForgetStore,
+    private readonly sightings: SightingsStore,
     private readonly connected: ConnectedNodes,
     private readonly certificates: RefuseCertificates,
   ) {}
@@ -30,7 +32,7 @@ export class DeleteNode {
       );
     const certificateIds = await this.database.write(async (tx) => {
       await this.nodes.remove(tx, caller.actor, cluster, node);
-      await this.store.deleteOfHost(tx, node.id);
+      await this.sightings.forgetHost(tx, node.id);
       const certificates = await this.store.certificates(tx, { clusterId: cluster.id, nodeId: node.id });
       for (const certificate of certificates) await this.certificates.order(tx, caller.actor, certificate);
       return certificates.map(({ id }) => id);

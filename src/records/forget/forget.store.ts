@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { In, MoreThan } from 'typeorm';
 import { Certificate } from '../../certificates/certificate.entity.ts';
-import { CertificateScan, SightedCertificate } from '../../certificates/sighted-certificate.entity.ts';
 import { Job } from '../../changes/job.entity.ts';
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
@@ -49,11 +48,6 @@ export class ForgetStore {
 
   vote(session: Session, clusterId: string): Promise<VoteStateRow | null> {
     return session.manager.findOneBy(VoteStateRow, { clusterId });
-  }
-
-  async deleteOfHost(tx: Transaction, hostId: string): Promise<void> {
-    await tx.manager.delete(SightedCertificate, { hostId });
-    await tx.manager.delete(CertificateScan, { hostId });
   }
 
   /** Maintenance windows that have begun stay, because reports on the past need them. */

@@ -24,6 +24,7 @@ import { isCurrent } from '../../votes/rules/state-now.ts';
 import { ForgetStore } from './forget.store.ts';
 import { RefuseCertificates } from './refuse-certificates.ts';
 import { abandoned, type Removal } from './rules/consequences.ts';
+import { SightingsStore } from '../../certificates/sightings.store.ts';
 
 export interface RemovalTarget {
   readonly about: 'cluster' | 'arbiter';
@@ -43,6 +44,7 @@ export interface RemovedRows extends Removal {
 export class Removals {
   constructor(
     private readonly store: ForgetStore,
+    private readonly sightings: SightingsStore,
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
     private readonly entries: Clusters,
@@ -77,7 +79,7 @@ export class Removals {
       await this.votes.forget(tx, [cluster.id]);
       await this.stopWatching(tx, cluster.id);
       await this.store.deleteOf(tx, { clusterId: cluster.id }, now);
-      for (const node of cluster.nodes) await this.store.deleteOfHost(tx, node.id);
+      for (const node of cluster.nodes) await this.sightings.forgetHost(tx, node.id);
       const data = { clusterId: cluster.id, name: cluster.name };
       await this.audit.record(tx, actor, cluster.customerId, { kind: 'cluster.forgotten', data });
       await this.entries.remove(tx, actor, cluster);
@@ -165,7 +167,7 @@ export class Removals {
     for (const id of [arbiterId, ...instanceIds]) await this.stopWatching(tx, id);
     for (const id of instanceIds) await this.generations.retire(tx, id, actor);
     await this.store.deleteOf(tx, { arbiterId }, this.clock.now());
-    await this.store.deleteOfHost(tx, arbiterId);
+    await this.sightings.forgetHost(tx, arbiterId);
     await this.arbiters.delete(tx, arbiterId);
     await this.hosts.deleteHostKey(tx, hostKeyId);
     await this.audit.record(tx, actor, null, {

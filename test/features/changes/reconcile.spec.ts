@@ -1,6 +1,6 @@
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from './jobs-app.ts';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
+import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf } from '../../unit/votes/rules/worlds.ts';
 import { onEachDatabase } from '../each-database.ts';

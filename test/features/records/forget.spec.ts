@@ -54,7 +54,7 @@ onEachDatabase('forgetting', (start) => {
     expect(app.hosts.cluster.distrusted.size).toBe(2);
   });
 
-  it('ends a frozen job, which blocks every other change of the records', async () => {
+  it('ends a frozen job, which allows only the access to a node to be corrected', async () => {
     const job = await begin(() => {
       app.hosts.before('reload.sh', ({ address }) => {
         app.hosts.cluster.node(address).config += '# by hand\n';
@@ -63,11 +63,8 @@ onEachDatabase('forgetting', (start) => {
     });
     expect(job.state).toBe('frozen');
     const node = `${cluster}/nodes/${(await shown(app.admin, cluster)).nodes[0].id}`;
-    for (const request of [
-      patch(app.admin, node, { sshPort: 23 }),
-      remove(app.admin, node),
-      app.admin.post(`${cluster}/nodes`).send({ address: 'c.example' }),
-    ])
+    expect((await patch(app.admin, node, { sshPort: 23 })).status).toBe(200);
+    for (const request of [remove(app.admin, node), app.admin.post(`${cluster}/nodes`).send({ address: 'c.example' })])
       expect((await request).body.code).toBe('cluster_busy');
     expect(codesIn((await forget(cluster).expect(200)).body)).toContain('job_abandoned');
     expect(await app.job(job.id)).toMatchObject({ state: 'cancelled', finding: { code: 'job_abandoned' } });

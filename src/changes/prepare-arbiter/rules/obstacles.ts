@@ -17,7 +17,7 @@ export const obstaclesOf = (facts: ArbiterFacts, { name, prepared }: ArbiterFoun
   }
   const clients = facts.status.kind === 'known' ? facts.status.value.connectedClients : 0;
   if (clients > 0 && !(prepared && servesOurs(facts))) {
-    const message = `${clients} clients are connected to qnetd on this host, which does not use certificates of this service. Preparing it would lock them out. Move those clusters first.`;
+    const message = `${clients} clients are connected to qnetd on this host, which does not use certificates of this service. Preparing it would lock them out. Give each customer a qnetd of its own (options: {"customerId": …}), and adopt their clusters with reconcile jobs (options: {"to": "own"}).`;
     findings.push(error('arbiter_in_use', name, message, { clients }));
   }
   return findings;
