@@ -6,10 +6,10 @@ import { unsignedNumber } from './number.ts';
 import { deviceSection, type NetDevice } from './net-device.ts';
 import { DEFAULT_PORT } from './read-device.ts';
 import { countNodes } from './read-nodes.ts';
-import { replaced, without, withValue } from './rewrite.ts';
-import { styleOf } from './style.ts';
+import { replaced, rewrite, without, withValue } from './rewrite.ts';
+import { item, styleOf } from './style.ts';
 import { isWithin, type CorosyncConf, type Entry, type Item, type Section } from './tree.ts';
-import { itemsOf } from './walk.ts';
+import { itemsOf, sectionsOf } from './walk.ts';
 
 /**
  * The two_node lines that were removed from a file for a device, with their positions. They are stored until the device is removed, and contain
@@ -92,17 +92,20 @@ export const withDevicePort = (conf: CorosyncConf, port: number): Result<Corosyn
 };
 
 /**
- * Replaces the effective config_version and keeps the rest of its line.
+ * Replaces the effective config_version and keeps the rest of its line. A file without one gets it at the top of `totem`.
  *
  * @param version higher than the present one: pmxcfs keeps the file with the higher version
  * (pmxcfs/dcdb.c:dcdb_sync_corosync_conf), so one that is not would never reach the nodes
  */
 export const withConfigVersion = (conf: CorosyncConf, version: number): Result<CorosyncConf> => {
   const line = itemsOf(conf).findLast(({ path, known }) => path === 'totem.config_version' && known === 'totem');
-  if (!line) return fail(configVersionMissing());
-  const present = unsignedNumber(line.entry.value) ?? 0n;
+  const present = unsignedNumber(line?.entry.value ?? '') ?? 0n;
   if (!Number.isSafeInteger(version) || version <= present) return fail(configVersionNotHigher(version));
-  return succeed(replaced(conf, line.entry, withValue(line.entry, String(version))));
+  if (line) return succeed(replaced(conf, line.entry, withValue(line.entry, String(version))));
+  const totem = sectionsOf(conf).find(({ path }) => path === 'totem')?.entry;
+  if (!totem) return fail(configVersionMissing());
+  const entries = [item('config_version', String(version), styleOf(totem)), ...totem.entries];
+  return succeed(rewrite(conf, (entry) => (entry === totem ? { ...totem, entries } : entry)));
 };
 
 const isQuorumSection = (entry: Entry): entry is Section => entry.kind === 'section' && entry.name === 'quorum';
@@ -138,9 +141,11 @@ const putBack = (conf: CorosyncConf, { lines }: SetAside): Result<CorosyncConf> 
   return succeed(
     changeQuorumSections(conf, (section, index) =>
       lines.reduce((changed, line, at) => {
-        const item = items[at];
+        const saved = items[at];
         const belongsHere = Math.min(line.section, sections.length - 1) === index;
-        return item && belongsHere ? { ...changed, entries: changed.entries.toSpliced(line.index, 0, item) } : changed;
+        return saved && belongsHere
+          ? { ...changed, entries: changed.entries.toSpliced(line.index, 0, saved) }
+          : changed;
       }, section),
     ),
   );
@@ -174,7 +179,11 @@ const setAsideNotUsable = (): Finding =>
     'The saved two_node lines no longer fit this file. Add two_node by hand if the cluster needs it.',
   );
 const configVersionMissing = (): Finding =>
-  error('config_version_missing', 'totem.config_version', 'The file has no config_version. Add one first.');
+  error(
+    'config_version_missing',
+    'totem.config_version',
+    'The file has no totem section to hold a config_version. Add one.',
+  );
 const configVersionNotHigher = (version: number): Finding =>
   error('config_version_not_higher', 'totem.config_version', 'The new config_version must be higher than the old.', {
     version,

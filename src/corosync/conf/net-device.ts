@@ -2,7 +2,7 @@ import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { HostAddress } from '../../kernel/names.ts';
 import { cmapOf } from './cmap.ts';
 import { DEFAULT_PORT, readDevice, type ConfDevice } from './read-device.ts';
-import type { Style } from './style.ts';
+import { item, type Style } from './style.ts';
 import type { Section } from './tree.ts';
 
 /**
@@ -58,13 +58,6 @@ const section = (name: string, { indent, lineEnd }: Style, entries: Section['ent
   opening: `${indent}${name} {${lineEnd}`,
   entries,
   closing: `${indent}}${lineEnd}`,
-});
-
-const item = (key: string, value: string, { indent, lineEnd }: Style): Section['entries'][number] => ({
-  kind: 'item',
-  raw: `${indent}${key}: ${value}${lineEnd}`,
-  key,
-  value,
 });
 
 /** Whether the device in a file is exactly the one that `deviceSection` writes, with no further settings. */

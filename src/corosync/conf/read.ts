@@ -9,6 +9,7 @@ import type { CorosyncConf } from './tree.ts';
 /** What a corosync.conf says about its cluster, as corosync interprets it. */
 export interface ConfView {
   readonly clusterName: ClusterName;
+  /** 0 if the file has none, as for corosync. Only Proxmox VE writes one. */
   readonly configVersion: number;
   /** In the file's order. */
   readonly nodes: readonly ConfNode[];
@@ -45,7 +46,8 @@ const readClusterName = (cmap: Cmap): Result<ClusterName> => {
 
 const readConfigVersion = (cmap: Cmap): Result<number> => {
   const stored = cmap.get('totem.config_version');
-  if (stored?.number === undefined || stored.number === null) return fail(configVersionMissing());
+  if (!stored) return succeed(0);
+  if (stored.number === null) return fail(configVersionMisplaced(stored.line));
   return stored.number <= BigInt(Number.MAX_SAFE_INTEGER)
     ? succeed(Number(stored.number))
     : fail(configVersionTooHigh(stored.line));
@@ -64,11 +66,12 @@ const clusterNameNotAllowed = (line: number): Finding =>
     'The cluster name must be 1 to 63 letters, digits, "-" or "_", because it is used in certificates. Rename the cluster.',
     { line },
   );
-const configVersionMissing = (): Finding =>
+const configVersionMisplaced = (line: number): Finding =>
   error(
     'config_version_missing',
     'totem.config_version',
-    'The file has no config_version, so different versions of it cannot be distinguished. Add totem.config_version.',
+    'Corosync ignores a config_version outside the totem section. Move it into that section.',
+    { line },
   );
 const configVersionTooHigh = (line: number): Finding =>
   error(

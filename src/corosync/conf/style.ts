@@ -1,4 +1,4 @@
-import type { Section } from './tree.ts';
+import type { Item, Section } from './tree.ts';
 
 /** How a file is laid out around the place where something is to be written. */
 export interface Style {
@@ -20,5 +20,13 @@ export const styleOf = (section: Section): Style => {
     lineEnd: section.opening.endsWith('\r\n') ? '\r\n' : '\n',
   };
 };
+
+/** A new line in the given style. */
+export const item = (key: string, value: string, { indent, lineEnd }: Style): Item => ({
+  kind: 'item',
+  raw: `${indent}${key}: ${value}${lineEnd}`,
+  key,
+  value,
+});
 
 const leadingBlanks = (raw: string): string => /^[ \t]*/.exec(raw)?.[0] ?? '';

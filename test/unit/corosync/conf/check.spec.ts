@@ -71,7 +71,6 @@ describe('obstacles to adding a quorum device (invariant 13)', () => {
   it('reports everything that the file lacks at once', () => {
     expect(codes('totem {\ntoken: 1\n}\n')).toEqual([
       'cluster_name_missing',
-      'config_version_missing',
       'nodelist_missing',
       'provider_not_votequorum',
       'quorum_section_missing',

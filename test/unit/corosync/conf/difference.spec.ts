@@ -25,6 +25,13 @@ describe('the only allowed difference (invariant 13)', () => {
     expect(one && other && onlyAllowedDifference(one, other)).toEqual([]);
   });
 
+  it('may be a first config_version, but not two, nor the loss of one', () => {
+    const totem = (versions: number) => `totem {\n${'config_version: 1\n'.repeat(versions)}}\n`;
+    expect(differs(totem(0), totem(1))).toEqual([]);
+    expect(differs(totem(0), totem(2))).toHaveLength(1);
+    expect(differs(totem(1), totem(0))).toHaveLength(1);
+  });
+
   it('may be none at all', () => {
     expect(differs(realFile('pve-3-nodes.conf'), realFile('pve-3-nodes.conf'))).toEqual([]);
   });

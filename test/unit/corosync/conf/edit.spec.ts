@@ -225,7 +225,13 @@ describe('a new config_version', () => {
     for (const version of [5, 4, 0, -1, 6.5, Number.NaN, 2 ** 53]) {
       expect(refusal(bumped(text, version))).toEqual(['config_version_not_higher']);
     }
-    expect(refusal(bumped('totem {\n}\n', 1))).toEqual(['config_version_missing']);
+  });
+
+  it('is added to a totem section that has none, in its style', () => {
+    const text = 'totem {\r\n\tversion: 2\r\n}\r\n';
+    expect(print(valueOf(bumped(text, 1)))).toBe('totem {\r\n\tconfig_version: 1\r\n\tversion: 2\r\n}\r\n');
+    expect(refusal(bumped(text, 0))).toEqual(['config_version_not_higher']);
+    expect(refusal(bumped('quorum {\n}\n', 1))).toEqual(['config_version_missing']);
   });
 
   it('is read back whatever the old value was, and is an allowed difference', () => {

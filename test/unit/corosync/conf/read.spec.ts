@@ -50,8 +50,9 @@ describe('the view of a corosync.conf', () => {
     expect(view(realFile('crmsh-2-nodes.conf')).quorum).toMatchObject({ twoNode: true, expectedVotes: 2 });
   });
 
-  it('finds that the file of a fresh Debian package has no config_version', () => {
-    expect(codes(realFile('debian-default.conf'))).toEqual(['config_version_missing']);
+  it('counts a missing config_version as 0, but refuses one that corosync would store as text', () => {
+    expect(view(realFile('debian-default.conf')).configVersion).toBe(0);
+    expect(codes(`${TOTEM}${NODES}totem.config_version: 4\n`)).toEqual(['config_version_missing']);
   });
 
   it('takes the last of two values, as corosync does', () => {
@@ -70,7 +71,7 @@ describe('the view of a corosync.conf', () => {
   });
 
   it('names everything that is missing at once', () => {
-    expect(codes('quorum {\n}\n')).toEqual(['cluster_name_missing', 'config_version_missing', 'nodelist_missing']);
+    expect(codes('quorum {\n}\n')).toEqual(['cluster_name_missing', 'nodelist_missing']);
   });
 
   it.each([

@@ -380,7 +380,11 @@ const CONFIGS: readonly Row[] = [
     breaks: onNodes({ runningVersion: '6' }),
     code: 'config_not_running',
   },
-  { what: 'a file without a version', breaks: replaced('  config_version: 7\n', ''), code: 'config_version_missing' },
+  {
+    what: 'a file that has lost its version',
+    breaks: replaced('  config_version: 7\n', ''),
+    code: 'config_not_running',
+  },
   {
     what: 'a version that cannot be incremented',
     breaks: (situation) =>
