@@ -5,12 +5,15 @@ import {
   type QnetdStatus,
 } from '../../corosync/tools/qnetd-tool.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
+import { hardwareIdsOf } from '../../corosync/facts/guests.ts';
 import { hostFacts, type HostFacts } from '../../corosync/facts/host-facts.ts';
-import { answer, section, type Sections } from '../../corosync/facts/sections.ts';
+import { answer, base64Answer, section, type Sections } from '../../corosync/facts/sections.ts';
 import { instant } from '../../kernel/time.ts';
 
 /** The output of look-conformance-instance.sh. */
 export interface InstanceProbe extends Pick<HostFacts, 'machineId' | 'addresses' | 'packages'> {
+  /** The MAC addresses and the machine UUID of the host. */
+  readonly hardwareIds: readonly string[];
   readonly pid: number | null;
   /** Its command line; null if it could not be read. */
   readonly words: readonly string[] | null;
@@ -31,8 +34,9 @@ export const instanceProbe = (sections: Sections, subject: string): InstanceProb
   const userIds = /^Uid:\s+(\d+)\s+(\d+)\s+(\d+)\s+(\d+)$/m.exec(identity);
   return {
     ...hostFacts(sections, instant(0)),
+    hardwareIds: hardwareIdsOf(sections),
     pid: pidOf(answer(sections, 'pid')),
-    words: wordsOf(answer(sections, 'arguments')),
+    words: wordsOf(base64Answer(sections, 'arguments')),
     isPkixDisabled: isPkixDisabled(answer(sections, 'environment')),
     userIds: userIds ? userIds.slice(1).map(Number) : null,
     capabilities: /^CapEff:\s+([0-9a-f]{16})$/m.exec(identity)?.[1] ?? null,
@@ -53,7 +57,7 @@ const isPkixDisabled = (text: string | null): boolean | null => {
 
 /** Each word of a command line ends with a NUL (proc(5)); otherwise the line is incomplete. */
 const wordsOf = (base64: string | null): readonly string[] | null => {
-  if (base64 === null || !/^[A-Za-z0-9+/]+={0,2}$/.test(base64) || base64.length % 4 !== 0) return null;
+  if (base64 === null) return null;
   const text = atob(base64);
   const words = text.split('\0');
   return text.endsWith('\0') && words.length <= MAX_WORDS ? words.slice(0, -1) : null;

@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import { arbiterAmong } from '../../corosync/facts/guests.ts';
 import { Nickname } from '../../corosync/qnetd/nss.ts';
 import { deviceFor } from '../../votes/rules/arithmetic.ts';
 import { plainAddress } from '../../votes/rules/addresses.ts';
@@ -8,6 +9,7 @@ import { noForeignCa, ownCertificate, type CertificateDatabase } from './certifi
 import { failed, met, metIf, unknown, unreached, type Check, type Verdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
 import { commands } from './fixes.ts';
+import type { InstanceProbe } from './instance-probe.ts';
 import type { NodeProbe } from './node-probe.ts';
 
 /** The input of the checks of a node. */
@@ -18,9 +20,7 @@ export interface NodeSeen {
   /** The address and port that the device must use. */
   readonly instance: { readonly host: string; readonly port: number };
   /** The identity of the arbiter's host, or why it could not be read. */
-  readonly arbiter:
-    | { readonly addresses: readonly string[]; readonly machineId: string | null }
-    | { readonly unreachable: Finding };
+  readonly arbiter: Pick<InstanceProbe, 'addresses' | 'machineId' | 'hardwareIds'> | { readonly unreachable: Finding };
   /** The API request for new certificates. */
   readonly rotation: string;
   readonly now: Instant;
@@ -28,19 +28,19 @@ export interface NodeSeen {
 
 const NO_CONFIG = { why: 'corosync.conf could not be read' };
 const NOT_RUNNING = { why: 'the running configuration of corosync could not be read' };
-const RECONFIGURE =
-  'Edit corosync.conf, increase its config_version, and copy it to every node (on Proxmox VE, edit only /etc/pve/corosync.conf). Reload it with corosync-cfgtool -R. Then restart corosync-qdevice on one node after another while all nodes are online.';
+const RECONCILE = 'Run a reconcile job, which corrects this.';
+const RELOAD = 'If corosync.conf is right, reload it with corosync-cfgtool -R. Then run a reconcile job.';
 
 const tlsInFile = ({ probe: { config } }: NodeSeen): Verdict => {
   if (config === null) return unknown(NO_CONFIG);
   const tls = config.quorum.device?.net?.tls ?? null;
-  return metIf(tls === 'required', `Set quorum.device.net.tls to required. ${RECONFIGURE}`, { tls });
+  return metIf(tls === 'required', `quorum.device.net.tls must be required. ${RECONCILE}`, { tls });
 };
 
 const tlsRunning = ({ probe: { running } }: NodeSeen): Verdict => {
   if (running === null) return unknown(NOT_RUNNING);
   const tls = running.get('quorum.device.net.tls') ?? null;
-  const fix = `The running corosync does not have quorum.device.net.tls set to required. ${RECONFIGURE}`;
+  const fix = `The running corosync does not have quorum.device.net.tls set to required. ${RELOAD}`;
   return metIf(tls === 'required', fix, { tls });
 };
 
@@ -53,7 +53,11 @@ const pointsAtInstance = ({ probe: { config, running }, instance }: NodeSeen): V
     wanted: `${instance.host} port ${instance.port}`,
   };
   const holds = evidence.file === evidence.wanted && evidence.running === evidence.wanted;
-  return metIf(holds, `Set quorum.device.net.host and port to ${evidence.wanted}. ${RECONFIGURE}`, evidence);
+  return metIf(
+    holds,
+    `The device must use ${evidence.wanted}. ${evidence.file === evidence.wanted ? RELOAD : RECONCILE}`,
+    evidence,
+  );
 };
 
 const isAsCounted = ({ probe: { config } }: NodeSeen): Verdict => {
@@ -66,7 +70,7 @@ const isAsCounted = ({ probe: { config } }: NodeSeen): Verdict => {
   const has = device && { algorithm: device.net?.algorithm ?? null, votes: device.votes ?? nodes - 1 };
   return metIf(
     has?.algorithm === wanted.algorithm && has.votes === wanted.votes,
-    `With ${nodes} nodes, the device must use ${wanted.algorithm} with ${wanted.votes} votes. Off-board the cluster and onboard it again.`,
+    `With ${nodes} nodes, the device must use ${wanted.algorithm} with ${wanted.votes} votes. ${RECONCILE}`,
     {
       nodes,
       algorithm: has?.algorithm ?? null,
@@ -91,13 +95,18 @@ const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): Verd
 
 const isNotTheArbiter = ({ probe, arbiter, instance }: NodeSeen): Verdict => {
   if ('unreachable' in arbiter) return unreached(arbiter.unreachable);
+  const inside = arbiterAmong(probe.guests ?? [], arbiter.hardwareIds);
+  if (inside) return failed(inside.message, { guest: inside.guest });
   if (arbiter.machineId === null || probe.machineId === null || probe.addresses.length === 0)
     return unknown({ why: 'the machine id or the addresses of the node or the arbiter could not be read' });
   const own = new Set([instance.host, ...arbiter.addresses].map(plainAddress));
   const shared = probe.addresses.map(plainAddress).filter((address) => own.has(address));
+  const isApart = shared.length === 0 && probe.machineId !== arbiter.machineId;
+  if (isApart && (probe.guests === null || (probe.guests.length > 0 && arbiter.hardwareIds.length === 0)))
+    return unknown({ why: 'the guests of the cluster or the MAC addresses of the arbiter could not be read' });
   return metIf(
-    shared.length === 0 && probe.machineId !== arbiter.machineId,
-    'The arbiter runs on this node, so both fail together. Register another host as arbiter, off-board this cluster and onboard it there. If the machines are in fact different and one is a copy of the other, give it a new machine id (systemd-machine-id-setup).',
+    isApart,
+    'The arbiter runs on this node, so both fail together. Run a reconcile job with the option "to" and an arbiter outside the cluster. If the machines are in fact different and one is a copy of the other, give it a new machine id (systemd-machine-id-setup).',
     { sharedAddresses: shared, sameMachineId: probe.machineId === arbiter.machineId },
   );
 };
@@ -171,7 +180,7 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
   },
   {
     code: 'arbiter_apart',
-    title: 'The arbiter is not one of the nodes',
+    title: 'The arbiter is neither a node nor a guest of the cluster',
     // Otherwise both fail together.
     check: isNotTheArbiter,
   },

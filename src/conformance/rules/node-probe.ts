@@ -1,7 +1,9 @@
 import { parse } from '../../corosync/conf/parse.ts';
 import { readConf, type ConfView } from '../../corosync/conf/read.ts';
+import { guestsOf, type Guest } from '../../corosync/facts/guests.ts';
 import { hostFacts, type HostFacts } from '../../corosync/facts/host-facts.ts';
-import { answer, type Sections } from '../../corosync/facts/sections.ts';
+import { runningNodesOf } from '../../corosync/facts/running-nodes.ts';
+import { answer, base64Answer, listing, type Sections } from '../../corosync/facts/sections.ts';
 import { sbdFacts, type SbdFacts } from '../../corosync/sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
 
@@ -11,6 +13,8 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly config: ConfView | null;
   /** The running values of `quorum.device.…`, by key; null if they could not be read. */
   readonly running: ReadonlyMap<string, string> | null;
+  /** The guests of the whole Proxmox VE cluster; null if they could not be read. */
+  readonly guests: readonly Guest[] | null;
   /** Octal mode of the private key's file. */
   readonly keyMode: string | null;
   /** null if no sbd can reset the node when it loses quorum. */
@@ -20,18 +24,20 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
 export const nodeProbe = (sections: Sections, askedAt: Instant): NodeProbe => {
   return {
     ...hostFacts(sections, askedAt),
-    config: configOf(answer(sections, 'config')),
+    config: configOf(sections),
+    guests: guestsOf(sections),
     running: cmapOf(answer(sections, 'cmap')),
     keyMode: /^([0-7]{3,4}) \S*\/key4\.db$/m.exec(answer(sections, 'modes') ?? '')?.[1] ?? null,
     sbd: sbdFacts(sections),
   };
 };
 
-const configOf = (base64: string | null): ConfView | null => {
-  if (base64 === null || !/^[A-Za-z0-9+/]+={0,2}$/.test(base64) || base64.length % 4 !== 0) return null;
+const configOf = (sections: Sections): ConfView | null => {
+  const base64 = base64Answer(sections, 'config');
+  if (base64 === null) return null;
   // atob returns a byte string, which `parse` needs.
   const conf = parse(atob(base64));
-  const view = conf.ok ? readConf(conf.value) : conf;
+  const view = conf.ok ? readConf(conf.value, runningNodesOf(listing(sections, 'cmap'))) : conf;
   return view.ok ? view.value : null;
 };
 

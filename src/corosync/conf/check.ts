@@ -1,6 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import { cmapOf } from './cmap.ts';
 import type { NetDevice } from './net-device.ts';
+import { errorAt } from './parse-faults.ts';
 import { readConf } from './read.ts';
 import { nodeVotes } from './read-nodes.ts';
 import { readQuorumOptions, type QuorumOptions } from './read-quorum.ts';
@@ -38,15 +39,23 @@ const RULES: readonly Rule[] = [
     subject: 'quorum.device',
     forbids: ({ conf }) => hasDevice(conf),
     because: 'The cluster already has a quorum device.',
-    instead: 'Remove it first, with the tool that set it up.',
+    instead: 'Run a reconcile job, which adopts it.',
     source: 'pcs quorum.py:add_device and pvecm.pm:setup_qdevice refuse it as well',
+  },
+  {
+    code: 'quorum_section_missing',
+    subject: 'quorum',
+    forbids: ({ conf }) => !hasQuorumSection(conf),
+    because: 'The file has no quorum section, so corosync counts no votes.',
+    instead: 'Add one with "provider: corosync_votequorum" and restart corosync on every node.',
+    source: 'corosync.conf(5)',
   },
   {
     code: 'provider_not_votequorum',
     subject: 'quorum.provider',
-    forbids: ({ options }) => options.provider !== 'corosync_votequorum',
+    forbids: ({ conf, options }) => hasQuorumSection(conf) && options.provider !== 'corosync_votequorum',
     because: 'Only the provider corosync_votequorum counts votes.',
-    instead: 'Set quorum.provider to corosync_votequorum.',
+    instead: 'Set quorum.provider to corosync_votequorum and restart corosync on every node.',
     source: 'vsf_quorum.c:quorum_exec_init_fn',
   },
   {
@@ -85,8 +94,9 @@ const RULES: readonly Rule[] = [
   {
     code: 'expected_votes_set',
     subject: 'quorum.expected_votes',
-    forbids: ({ options }) => options.expectedVotes !== null,
-    because: 'quorum.expected_votes overrides the sum of the votes, so the device would not be counted correctly.',
+    // Other values are set aside. This one could cost the cluster its quorum when it is restored while a node is absent.
+    forbids: ({ options, votes }) => Math.floor((options.expectedVotes ?? 0) / 2) > Math.floor(votes.length / 2),
+    because: 'quorum.expected_votes is so high that quorum needs more than a majority of the listed nodes.',
     instead: 'Remove expected_votes; corosync counts the nodelist.',
     source: 'votequorum.c:votequorum_readconfig',
   },
@@ -116,14 +126,6 @@ const RULES: readonly Rule[] = [
     instead: 'Choose lms, or leave the cluster without a device.',
     source: 'corosync-qdevice(8): ffsplit "makes sense only for clusters with an even number of nodes"',
   },
-  {
-    code: 'quorum_section_missing',
-    subject: 'quorum',
-    forbids: ({ conf }) => !sectionsOf(conf).some(({ path }) => path === 'quorum'),
-    because: 'The file has no quorum section.',
-    instead: 'Add a quorum section with the provider corosync_votequorum.',
-    source: 'corosync.conf(5)',
-  },
 ];
 
 /**
@@ -136,12 +138,17 @@ export const deviceObstacles = (conf: CorosyncConf, intent: Intent = {}): readon
   const cmap = cmapOf(conf);
   const candidate: Candidate = { ...intent, conf, options: readQuorumOptions(cmap), votes: nodeVotes(cmap) };
   return [
-    ...readConf(conf).findings,
-    ...RULES.filter((rule) => rule.forbids(candidate)).map(({ code, subject, because, instead, source }) =>
-      error(code, subject, `${because} ${instead}`, { source }),
-    ),
+    // Whether an id that is not written is known depends on the running corosync, not on the file.
+    ...readConf(conf).findings.filter(({ code }) => code !== 'node_id_missing'),
+    ...RULES.filter((rule) => rule.forbids(candidate)).map(({ code, subject, because, instead, source }) => {
+      const line = cmap.get(subject)?.line;
+      const message = `${because} ${instead}`;
+      return line ? errorAt(code, subject, line, message, { source }) : error(code, subject, message, { source });
+    }),
   ];
 };
+
+const hasQuorumSection = (conf: CorosyncConf): boolean => sectionsOf(conf).some(({ path }) => path === 'quorum');
 
 /** An empty `device` section counts as well, because another person may be editing it. */
 export const hasDevice = (conf: CorosyncConf): boolean =>

@@ -5,7 +5,7 @@ import { isWithin, type CorosyncConf, type Item } from './tree.ts';
 import { itemsOf } from './walk.ts';
 
 /**
- * Proves that a change touched nothing but `quorum.device`, `quorum.two_node` and the value of
+ * Proves that a change touched nothing but `quorum.device`, `quorum.two_node`, `quorum.expected_votes` and the value of
  * `totem.config_version` (invariant 13): with these taken out, both files must be the same, line for line and byte
  * for byte. A file without a config_version may gain one.
  *
@@ -26,7 +26,7 @@ const versionIn = (conf: CorosyncConf): Item | undefined =>
 
 const linesThatMustStay = (conf: CorosyncConf): readonly string[] => {
   const rest = rewrite(conf, (entry, path) => {
-    if (path === 'quorum.two_node' || isWithin(path, 'quorum.device')) return [];
+    if (path === 'quorum.two_node' || path === 'quorum.expected_votes' || isWithin(path, 'quorum.device')) return [];
     return entry.kind === 'item' && path === 'totem.config_version' ? withValue(entry, '') : entry;
   });
   return rawLines(rest.entries);
@@ -36,6 +36,6 @@ const forbiddenDifference = (line: number): Finding =>
   error(
     'forbidden_difference',
     'corosync.conf',
-    'The file contains changes other than to quorum.device, two_node and config_version. Another person or program has edited it. Compare both versions and start again.',
+    'The file contains changes other than to quorum.device, two_node, expected_votes and config_version. Another person or program has edited it. Compare both versions and start again.',
     { line },
   );

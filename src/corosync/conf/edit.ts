@@ -12,11 +12,11 @@ import { isWithin, type CorosyncConf, type Entry, type Item, type Section } from
 import { itemsOf, sectionsOf } from './walk.ts';
 
 /**
- * The two_node lines that were removed from a file for a device, with their positions. They are stored until the device is removed, and contain
+ * The two_node and expected_votes lines that were removed from a file for a device, with their positions. They are stored until the device is removed, and contain
  * nothing else from the file, so no secrets.
  */
 export interface SetAside {
-  /** How many nodes the cluster had; two_node is only right for the same number again. */
+  /** How many nodes the cluster had; the lines are only right for the same number again. */
   readonly nodeCount: number;
   readonly lines: readonly {
     /** Which of the file's `quorum` sections, counted from 0. */
@@ -27,13 +27,14 @@ export interface SetAside {
   }[];
 }
 
-const TWO_NODE = 'quorum.two_node';
+const SET_ASIDE_KEYS = ['two_node', 'expected_votes'];
+const VERSION_KEY = 'config_version';
 const DEVICE_PORT = 'quorum.device.net.port';
 const DEVICE_HOST = 'quorum.device.net.host';
 
 /**
- * Adds the device at the end of the quorum section, in the section's own style, and takes two_node out: "two_node and
- * quorum device cannot be configured at the same time" (votequorum.c:votequorum_readconfig). config_version stays;
+ * Adds the device at the end of the quorum section, in the section's own style, and takes out two_node and expected_votes,
+ * with which corosync would not start again beside a device (votequorum.c:votequorum_readconfig). config_version stays;
  * see `withConfigVersion`.
  *
  * @returns the new tree and what was set aside for `removeDevice`, or every obstacle (see `deviceObstacles`); so a
@@ -47,10 +48,10 @@ export const addDevice = (
   if (obstacles.length > 0) return fail(...obstacles);
   const last = quorumSections(conf).length - 1;
   const changed = changeQuorumSections(conf, (section, index) => {
-    const kept = section.entries.filter((entry) => !isTwoNode(entry));
+    const kept = section.entries.filter((entry) => !yieldsToDevice(entry));
     return { ...section, entries: index === last ? [...kept, deviceSection(device, styleOf(section))] : kept };
   });
-  return succeed({ conf: changed, setAside: twoNodeLines(conf) });
+  return succeed({ conf: changed, setAside: linesToSetAside(conf) });
 };
 
 /**
@@ -59,16 +60,29 @@ export const addDevice = (
  *
  * @param setAside leave it out for a device that we did not add: two_node is then not ours to write
  * @returns the new tree; with a warning, and without the lines, if the number of nodes has changed or
- * two_node is back already. Fails when there is no device.
+ * they are back already. Fails when there is no device.
  */
 export const removeDevice = (conf: CorosyncConf, setAside?: SetAside): Result<CorosyncConf> => {
   if (!hasDevice(conf)) return fail(deviceNotThere());
   const cleared = without(conf, (path) => isWithin(path, 'quorum.device'));
-  if (!setAside || setAside.lines.length === 0) return succeed(cleared);
-  if (twoNodeLines(cleared).lines.length > 0) return succeed(cleared, [twoNodeIsBack()]);
-  const nodeCount = countNodes(cmapOf(cleared));
-  if (nodeCount !== setAside.nodeCount) return succeed(cleared, [nodeCountChanged(setAside.nodeCount, nodeCount)]);
-  return putBack(cleared, setAside);
+  if (!setAside) return succeed(cleared);
+  const present = linesToSetAside(cleared);
+  const back = keysOf(setAside.lines).filter((key) => keysOf(present.lines).includes(key));
+  const lines = setAside.lines.filter(({ raw }) => !back.includes(savedItem(raw)?.key ?? ''));
+  const warnings = back.map(alreadyBack);
+  if (lines.length === 0) return succeed(cleared, warnings);
+  if (present.nodeCount !== setAside.nodeCount) {
+    const leftOut = keysOf(lines).map((key) => nodeCountChanged(key, setAside.nodeCount, present.nodeCount));
+    return succeed(cleared, [...warnings, ...leftOut]);
+  }
+  const restored = putBack(cleared, lines);
+  return restored.ok ? succeed(restored.value, warnings) : restored;
+};
+
+/** Whether restoring these lines turns two_node on. crmsh also writes `two_node: 0`. */
+export const restoresTwoNode = (setAside: SetAside | null): boolean => {
+  const last = setAside?.lines.map(({ raw }) => savedItem(raw)).findLast((saved) => saved?.key === 'two_node');
+  return Number(last?.value ?? 0) !== 0;
 };
 
 /**
@@ -104,7 +118,7 @@ export const withConfigVersion = (conf: CorosyncConf, version: number): Result<C
   if (line) return succeed(replaced(conf, line.entry, withValue(line.entry, String(version))));
   const totem = sectionsOf(conf).find(({ path }) => path === 'totem')?.entry;
   if (!totem) return fail(configVersionMissing());
-  const entries = [item('config_version', String(version), styleOf(totem)), ...totem.entries];
+  const entries = [item(VERSION_KEY, String(version), styleOf(totem)), ...totem.entries];
   return succeed(rewrite(conf, (entry) => (entry === totem ? { ...totem, entries } : entry)));
 };
 
@@ -124,19 +138,19 @@ const changeQuorumSections = (
 };
 
 /** Outside the quorum section a two_node is text that votequorum does not see; such a line stays where it is. */
-const isTwoNode = (entry: Entry): entry is Item => entry.kind === 'item' && entry.key === 'two_node';
+const yieldsToDevice = (entry: Entry): entry is Item => entry.kind === 'item' && SET_ASIDE_KEYS.includes(entry.key);
 
-const twoNodeLines = (conf: CorosyncConf): SetAside => ({
+const linesToSetAside = (conf: CorosyncConf): SetAside => ({
   nodeCount: countNodes(cmapOf(conf)),
   lines: quorumSections(conf).flatMap(({ entries }, section) =>
-    entries.flatMap((entry, index) => (isTwoNode(entry) ? [{ section, index, raw: entry.raw }] : [])),
+    entries.flatMap((entry, index) => (yieldsToDevice(entry) ? [{ section, index, raw: entry.raw }] : [])),
   ),
 });
 
 /** Restores the lines in their original order, because each index counts the lines before it. */
-const putBack = (conf: CorosyncConf, { lines }: SetAside): Result<CorosyncConf> => {
+const putBack = (conf: CorosyncConf, lines: SetAside['lines']): Result<CorosyncConf> => {
   const sections = quorumSections(conf);
-  const items = lines.map(({ raw }) => twoNodeItem(raw));
+  const items = lines.map(({ raw }) => savedItem(raw));
   if (sections.length === 0 || items.includes(null)) return fail(setAsideNotUsable());
   return succeed(
     changeQuorumSections(conf, (section, index) =>
@@ -151,11 +165,14 @@ const putBack = (conf: CorosyncConf, { lines }: SetAside): Result<CorosyncConf> 
   );
 };
 
-const twoNodeItem = (raw: string): Item | null => {
+const savedItem = (raw: string): Item | null => {
   const meaning = meaningOf(raw);
   const isOneLine = raw.indexOf('\n') === raw.length - 1;
-  return isOneLine && meaning.kind === 'item' && meaning.key === 'two_node' ? { ...meaning, raw } : null;
+  return isOneLine && meaning.kind === 'item' && SET_ASIDE_KEYS.includes(meaning.key) ? { ...meaning, raw } : null;
 };
+
+const keysOf = (lines: SetAside['lines']): readonly string[] =>
+  SET_ASIDE_KEYS.filter((key) => lines.some(({ raw }) => savedItem(raw)?.key === key));
 
 const deviceNotThere = (): Finding =>
   error(
@@ -163,19 +180,19 @@ const deviceNotThere = (): Finding =>
     'quorum.device',
     'The file contains no quorum device, so there is nothing to remove or change.',
   );
-const twoNodeIsBack = (): Finding =>
-  warning('two_node_already_back', TWO_NODE, 'two_node is already in the file and was not changed.');
-const nodeCountChanged = (before: number, now: number): Finding =>
+const alreadyBack = (key: string): Finding =>
+  warning('two_node_already_back', `quorum.${key}`, `${key} is already in the file and was not changed.`);
+const nodeCountChanged = (key: string, before: number, now: number): Finding =>
   warning(
     'two_node_left_out',
-    TWO_NODE,
-    `two_node was not restored, because the cluster had ${before} nodes then and has ${now} now.`,
+    `quorum.${key}`,
+    `${key} was not restored, because the cluster had ${before} nodes then and has ${now} now.`,
     { before, now },
   );
 const setAsideNotUsable = (): Finding =>
   error(
     'set_aside_not_usable',
-    TWO_NODE,
+    'quorum.two_node',
     'The saved two_node lines no longer fit this file. Add two_node by hand if the cluster needs it.',
   );
 const configVersionMissing = (): Finding =>

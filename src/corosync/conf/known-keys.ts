@@ -50,7 +50,7 @@ const TOTEM_UINT32 = [
 
 const INTERFACE_UINT32 = ['knet_ping_interval', 'knet_ping_timeout', 'knet_ping_precision', 'knet_pong_count'];
 
-const QUORUM_FLAGS = [
+export const QUORUM_FLAGS = [
   ...['two_node', 'expected_votes_tracking', 'allow_downscale', 'wait_for_all', 'auto_tie_breaker'],
   'last_man_standing',
 ];

@@ -1,4 +1,5 @@
-import { error, type Finding } from '../../kernel/finding.ts';
+import { error, type Finding, type Params } from '../../kernel/finding.ts';
+import { invisibleIn, slipIn } from './slips.ts';
 
 const NAME_CHARACTERS = 'Letters, digits, ".", "_", "-", "/" and ":" are allowed, three characters at least.';
 
@@ -9,7 +10,8 @@ const WORDS = {
   too_many_lines:
     'The file has more than 3000 lines, which is too long for a corosync.conf. Check that it is the right file.',
   sections_too_deep: 'Sections are nested more than ten levels deep; corosync uses at most four. Remove them.',
-  nul_byte: 'The file contains a NUL byte, and corosync ignores everything after it. Remove it.',
+  nul_byte:
+    'The file contains a NUL byte, and corosync ignores everything after it. Remove it. If the file was saved as UTF-16, save it as UTF-8.',
   not_a_byte_string: 'The text contains characters above U+00FF, so it was decoded. Read the file as bytes.',
   closing_brace_missing: 'A section is not closed before the end of the file. Add the missing "}".',
   closing_brace_unexpected: 'There is a closing brace, but no section is open. Remove it.',
@@ -33,6 +35,26 @@ const WORDS = {
 /** Why a file is refused. */
 export type Fault = keyof typeof WORDS;
 
-/** @param line counted from 1 @returns the finding for a file that is refused at this line */
-export const explain = (fault: Fault, line: number): Finding =>
-  error(fault, `corosync.conf:${line}`, WORDS[fault], { line });
+/** An error about one line of corosync.conf, counted from 1. */
+export const errorAt = (code: string, subject: string, line: number, message: string, params: Params = {}): Finding =>
+  error(code, subject, `Line ${line} of corosync.conf: ${message}`, { ...params, line });
+
+/** The finding for a file that is refused at this line. */
+export const explain = (fault: Fault, line: number, words: string = WORDS[fault]): Finding =>
+  errorAt(fault, `corosync.conf:${line}`, line, words);
+
+const LONE_CARRIAGE_RETURN =
+  'There is an invisible carriage return without a line feed. Save the file with Unix line ends.';
+const BRACE_ON_NEXT_LINE =
+  'The opening brace must be on the same line as the name of its section. Move "{" up to this line.';
+
+/** Like `explain`, but names the slip behind the fault if the text shows one. */
+export const explainLine = (fault: Fault, lines: readonly string[], index: number): Finding => {
+  const [raw = '', ...rest] = lines.slice(index);
+  // A file whose lines end in carriage returns alone is one long line.
+  if (/\r[^\n]/.test(raw)) return explain(fault, index + 1, LONE_CARRIAGE_RETURN);
+  if (fault === 'line_too_long') return explain(fault, index + 1);
+  const next = rest.find((line) => !/^\s*(#|$)/.test(line))?.trim();
+  const brace = fault === 'line_not_understood' && next?.startsWith('{') ? BRACE_ON_NEXT_LINE : undefined;
+  return explain(invisibleIn(raw) === '\u00a0' ? 'no_break_space' : fault, index + 1, slipIn(raw) ?? brace);
+};

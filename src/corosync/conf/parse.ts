@@ -2,7 +2,8 @@ import { fail, succeed, type Result } from '../../kernel/finding.ts';
 import { faultOfEnd, faultOfItem, faultOfSection, pathIsTooLong } from './acceptance.ts';
 import { knownSection } from './known-keys.ts';
 import { meaningOf } from './line.ts';
-import { explain, type Fault } from './parse-faults.ts';
+import { explain, explainLine, type Fault } from './parse-faults.ts';
+import { invisibleIn } from './slips.ts';
 import { joinPath, type CorosyncConf, type Entry } from './tree.ts';
 
 /*
@@ -33,13 +34,14 @@ interface OpenSection {
  */
 export const parse = (text: string): Result<CorosyncConf> => {
   const unfit = faultOfFile(text);
-  if (unfit) return fail(explain(unfit, 1));
+  if (unfit)
+    return fail(explain(unfit, unfit === 'nul_byte' ? text.slice(0, text.indexOf('\0')).split('\n').length : 1));
   const open: OpenSection[] = [{ name: '', path: '', known: null, opening: '', entries: [] }];
   const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
   if (lines.length > MAX_FILE_LINES) return fail(explain('too_many_lines', MAX_FILE_LINES + 1));
   for (const [index, raw] of lines.entries()) {
     const fault = takeLine(open, raw);
-    if (fault) return fail(explain(fault, index + 1));
+    if (fault) return fail(explainLine(fault, lines, index));
   }
   const [file, ...unclosed] = open;
   return file && unclosed.length === 0
@@ -82,6 +84,8 @@ const takeItem = (section: OpenSection, raw: string, key: string, value: string)
 
 const openSection = (open: OpenSection[], around: OpenSection, opening: string, name: string): Fault | null => {
   if (pathIsTooLong(around.path, name)) return 'path_too_long';
+  // Corosync would stop only at the first key of this section, where nothing is wrong.
+  if (invisibleIn(name) !== undefined) return 'key_name_not_allowed';
   // The file itself is the outermost of those that are open.
   if (open.length > MAX_DEPTH) return 'sections_too_deep';
   const path = joinPath(around.path, name);

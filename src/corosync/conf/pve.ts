@@ -1,4 +1,5 @@
-import { error, type Finding } from '../../kernel/finding.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import { errorAt } from './parse-faults.ts';
 import type { CorosyncConf, Item, Section, Visit } from './tree.ts';
 import { itemsOf, sectionsOf } from './walk.ts';
 
@@ -32,20 +33,18 @@ const isRepeated = ({ entry, path }: Visit<Section>, index: number, all: readonl
   !LISTS.includes(entry.name) && all.findIndex((other) => other.path === path) !== index;
 
 const valueNotOneWord = ({ path, line }: Visit<Item>): Finding =>
-  error(
+  errorAt(
     'pve_value_not_one_word',
     path,
+    line,
     'Proxmox VE requires "key: value", with a space after the colon and a value that is a single word without "#". For a command with arguments, use a wrapper script.',
-    { line },
   );
 const braceNotApart = ({ path, line }: Visit<Section>): Finding =>
-  error(
+  errorAt(
     'pve_brace_not_apart',
     path,
+    line,
     'Proxmox VE requires that a section begins with one word without "#", a space and "{". Correct the line.',
-    {
-      line,
-    },
   );
 const sectionRepeated = ({ path, line }: Visit<Section>): Finding =>
-  error('pve_section_repeated', path, 'Proxmox VE only reads one section of this name. Merge the sections.', { line });
+  errorAt('pve_section_repeated', path, line, 'Proxmox VE only reads one section of this name. Merge the sections.');

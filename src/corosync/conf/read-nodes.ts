@@ -1,6 +1,8 @@
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
-import { nodeId, type NodeId } from '../../kernel/names.ts';
+import { ipAddress } from '../../kernel/ip-address.ts';
+import { hostAddress, nodeId, type NodeId } from '../../kernel/names.ts';
 import { numberAt, type Cmap, type StoredValue } from './cmap.ts';
+import { errorAt } from './parse-faults.ts';
 
 /** A node as `nodelist` names it. */
 export interface ConfNode {
@@ -13,6 +15,14 @@ export interface ConfNode {
   readonly quorumVotes: number;
 }
 
+/** A node in the nodelist of the running corosync. */
+export interface RunningNode {
+  /** Its ring0_addr. */
+  readonly address: string;
+  readonly nodeId: number | null;
+  readonly isLocal: boolean;
+}
+
 /** The keys of one node, by their name inside the node's section. */
 type NodeKeys = ReadonlyMap<string, StoredValue>;
 
@@ -21,10 +31,10 @@ type NodeKeys = ReadonlyMap<string, StoredValue>;
  * two nodes with the same id. knet needs explicit ids (totemconfig.c: "Knet requires an explicit nodeid"), corosync-qdevice
  * needs the list.
  */
-export const readNodes = (cmap: Cmap): Result<readonly ConfNode[]> => {
+export const readNodes = (cmap: Cmap, running: readonly RunningNode[] = []): Result<readonly ConfNode[]> => {
   const entries = nodeEntries(cmap);
   if (entries.length === 0) return fail(nodelistMissing());
-  const read = entries.map(readNode);
+  const read = entries.map((keys, index) => readNode(keys, index, readId(keys, index, cmap, running)));
   const nodes = read.flatMap((node) => (node.ok ? [node.value] : []));
   const findings = [...read.flatMap((node) => node.findings), ...repeatedIds(nodes)];
   return findings.length === 0 ? succeed(nodes) : fail(...findings);
@@ -51,20 +61,43 @@ const nodeEntries = (cmap: Cmap): readonly NodeKeys[] => {
 
 const votesOf = (keys: NodeKeys): number => numberAt(keys, 'quorum_votes') ?? 1;
 
-const readNode = (keys: NodeKeys, index: number): Result<ConfNode> => {
-  const id = readId(keys, index);
+const firstLineOf = (keys: NodeKeys): number => Math.min(...[...keys.values()].map(({ line }) => line));
+
+const readNode = (keys: NodeKeys, index: number, id: Result<NodeId>): Result<ConfNode> => {
   const addresses = readAddresses(keys);
-  const findings = [...id.findings, ...(addresses.length === 0 ? [addressMissing(index)] : [])];
-  return id.ok && addresses.length > 0
+  if (addresses.length === 0) return fail(addressMissing(index, firstLineOf(keys)));
+  const wrong = [...keys].filter(([key, { text }]) => /^ring[0-7]_addr$/.test(key) && text && !mayResolve(text));
+  if (wrong.length > 0)
+    return fail(...wrong.map(([key, { line }]) => addressNotAllowed(`${nodeName(index)}.${key}`, line)));
+  return id.ok
     ? succeed({ nodeId: id.value, name: keys.get('name')?.text ?? null, addresses, quorumVotes: votesOf(keys) })
-    : fail(...findings);
+    : id;
 };
 
-const readId = (keys: NodeKeys, index: number): Result<NodeId> => {
-  const written = numberAt(keys, 'nodeid');
-  if (written === null) return fail(idMissing(index));
-  const id = nodeId(written);
-  return id === null ? fail(idNotAllowed(index)) : succeed(id);
+/** Corosync asks getaddrinfo(3), which also accepts an IPv6 zone, a final dot, and underscores in /etc/hosts. */
+const mayResolve = (text: string): boolean =>
+  ipAddress(text) !== null || hostAddress(text.replace(/%[\w.-]+$|\.$/, '').replaceAll('_', 'x')).ok;
+
+const readId = (keys: NodeKeys, index: number, cmap: Cmap, running: readonly RunningNode[]): Result<NodeId> => {
+  const address = keys.get('ring0_addr')?.text ?? '';
+  const runningId = running.find((node) => node.address === address)?.nodeId ?? null;
+  const number = numberAt(keys, 'nodeid') ?? generatedId(address, cmap, runningId);
+  const line = keys.get('nodeid')?.line ?? firstLineOf(keys);
+  if (number === null) return fail(idMissing(index, line, runningId));
+  const id = nodeId(number);
+  return id === null ? fail(idNotAllowed(index, line)) : succeed(id);
+};
+
+/**
+ * With udp and udpu, the IPv4 address serves as the id (totemconfig.c:generate_nodeid; the device does the same). Only the node
+ * can resolve a host name, so then the running id counts.
+ */
+const generatedId = (address: string, cmap: Cmap, runningId: number | null): number | null => {
+  if (!/^udpu?$/.test(cmap.get('totem.transport')?.text ?? '')) return null;
+  const ip = ipAddress(address);
+  if (ip === null) return runningId;
+  const bits = cmap.get('totem.clear_node_high_bit')?.text === 'yes' ? 31 : 32;
+  return ip.family === 4 ? Number(BigInt.asUintN(bits, ip.value)) : null;
 };
 
 const readAddresses = (keys: NodeKeys): ConfNode['addresses'] =>
@@ -81,14 +114,17 @@ const repeatedIds = (nodes: readonly ConfNode[]): readonly Finding[] => {
 
 const nodelistMissing = (): Finding =>
   error('nodelist_missing', 'nodelist', 'The file has no nodelist, which corosync-qdevice requires. Add one.');
-const idMissing = (index: number): Finding =>
-  error('node_id_missing', nodeName(index), `Node ${index + 1} of the nodelist has no nodeid. Give it one.`, { index });
-const idNotAllowed = (index: number): Finding =>
-  error('node_id_not_allowed', nodeName(index), 'The nodeid must be from 1 to 4294967295. Give the node another one.', {
-    index,
-  });
-const addressMissing = (index: number): Finding =>
-  error('node_address_missing', nodeName(index), 'The node has no address. Add ring0_addr (to ring7_addr).', { index });
+const idMissing = (index: number, line: number, runningId: number | null): Finding => {
+  const id = runningId ?? 'the "Node ID" that corosync-quorumtool shows there';
+  const message = `This node has no nodeid. Give it the one that it runs with, ${id}; any other needs a restart of corosync.`;
+  return errorAt('node_id_missing', nodeName(index), line, message, { index });
+};
+const idNotAllowed = (index: number, line: number): Finding =>
+  errorAt('node_id_not_allowed', nodeName(index), line, 'Give this node a nodeid from 1 to 4294967295.', { index });
+const addressMissing = (index: number, line: number): Finding =>
+  errorAt('node_address_missing', nodeName(index), line, 'This node has no address. Add ring0_addr.', { index });
+const addressNotAllowed = (path: string, line: number): Finding =>
+  errorAt('node_address_not_allowed', path, line, 'Write one host name or IP address here, and nothing else.');
 const idRepeated = (id: NodeId): Finding =>
   error('node_id_repeated', 'nodelist.node.nodeid', `The nodeid ${id} is used twice. Give each node its own.`, { id });
 

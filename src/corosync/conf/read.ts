@@ -1,9 +1,11 @@
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { clusterName, type ClusterName } from '../../kernel/names.ts';
 import { cmapOf, type Cmap } from './cmap.ts';
+import { errorAt } from './parse-faults.ts';
 import { readDevice, type ConfDevice } from './read-device.ts';
-import { readNodes, type ConfNode } from './read-nodes.ts';
+import { readNodes, type ConfNode, type RunningNode } from './read-nodes.ts';
 import { readQuorumOptions, type QuorumOptions } from './read-quorum.ts';
+import { slipIn } from './slips.ts';
 import type { CorosyncConf } from './tree.ts';
 
 /** What a corosync.conf says about its cluster, as corosync interprets it. */
@@ -19,13 +21,16 @@ export interface ConfView {
 /**
  * Reads the tree as corosync does: the last duplicate key wins, and sections of the same name are merged.
  *
+ * @param running supplies the ids of nodes that the file lists by host name and without an id
  * @returns the view, or an error finding for each thing that is missing or malformed
  */
-export const readConf = (conf: CorosyncConf): Result<ConfView> => {
+export const readConf = (conf: CorosyncConf, running: readonly RunningNode[] = []): Result<ConfView> => {
   const cmap = cmapOf(conf);
+  const slips = slipsIn(cmap);
+  if (slips.length > 0) return fail(...slips);
   const name = readClusterName(cmap);
   const version = readConfigVersion(cmap);
-  const nodes = readNodes(cmap);
+  const nodes = readNodes(cmap, running);
   const device = readDevice(cmap);
   return name.ok && version.ok && nodes.ok && device.ok
     ? succeed({
@@ -36,6 +41,23 @@ export const readConf = (conf: CorosyncConf): Result<ConfView> => {
       })
     : fail(...[name, version, nodes, device].flatMap((part) => part.findings));
 };
+
+/** Keys that take one word. The parser accepts any text for them; it fails later, at a reload or at the next start. */
+const ONE_WORD = [
+  { keys: /^totem\.cluster_name$/, code: 'cluster_name_not_allowed' },
+  { keys: /^totem\.(transport|link_mode|crypto_(cipher|hash|model))$/, code: 'value_not_allowed' },
+  { keys: /^nodelist\.node\.\d+\.ring[0-7]_addr$/, code: 'node_address_not_allowed' },
+  { keys: /^quorum\.provider$/, code: 'provider_not_votequorum' },
+  { keys: /^quorum\.device\.(model|heuristics\.mode|net\.\w+)$/, code: 'device_value_not_allowed' },
+];
+
+const slipsIn = (cmap: Cmap): readonly Finding[] =>
+  [...cmap].flatMap(([path, { text, line }]) => {
+    if (/^[\w.:-]*$/.test(text)) return [];
+    const code = ONE_WORD.find(({ keys }) => keys.test(path))?.code;
+    const slip = code && slipIn(`${path}: ${text}`);
+    return code && slip ? [errorAt(code, path, line, slip)] : [];
+  });
 
 const readClusterName = (cmap: Cmap): Result<ClusterName> => {
   const stored = cmap.get('totem.cluster_name');
@@ -60,23 +82,23 @@ const clusterNameMissing = (): Finding =>
     'The file has no cluster name, which corosync-qdevice requires. Add totem.cluster_name.',
   );
 const clusterNameNotAllowed = (line: number): Finding =>
-  error(
+  errorAt(
     'cluster_name_not_allowed',
     'totem.cluster_name',
-    'The cluster name must be 1 to 63 letters, digits, "-" or "_", because it is used in certificates. Rename the cluster.',
-    { line },
+    line,
+    'The cluster name must be 1 to 63 letters, digits, "-" or "_", because it is used in certificates. Change it on every node, then stop corosync on all nodes and start it again.',
   );
 const configVersionMisplaced = (line: number): Finding =>
-  error(
+  errorAt(
     'config_version_missing',
     'totem.config_version',
+    line,
     'Corosync ignores a config_version outside the totem section. Move it into that section.',
-    { line },
   );
 const configVersionTooHigh = (line: number): Finding =>
-  error(
+  errorAt(
     'config_version_too_high',
     'totem.config_version',
+    line,
     'The config_version is above 2^53, so it cannot be increased reliably. Set a smaller one on every node.',
-    { line },
   );

@@ -1,6 +1,7 @@
 import { qnetdListTool, qnetdStatusTool, type QnetdCluster, type QnetdStatus } from '../tools/qnetd-tool.ts';
 import type { ToolReading } from '../tools/tool.ts';
 import type { Instant } from '../../kernel/time.ts';
+import { hardwareIdsOf } from './guests.ts';
 import { hostFacts, type HostFacts } from './host-facts.ts';
 import { answer, section, type Sections } from './sections.ts';
 
@@ -10,6 +11,8 @@ export interface ArbiterFacts extends HostFacts {
   readonly database: string;
   /** The open file limit of qnetd's unit; each client needs one. Null if unknown or unlimited. */
   readonly openFiles: number | null;
+  /** The MAC addresses and the machine UUID of the host. */
+  readonly hardwareIds: readonly string[];
   readonly status: ToolReading<QnetdStatus>;
   readonly clusters: ToolReading<readonly QnetdCluster[]>;
 }
@@ -23,6 +26,7 @@ export const arbiterFacts = (sections: Sections, askedAt: Instant, subject: stri
   ...hostFacts(sections, askedAt, { status: 'qnetd', clients: 'qnetd' }),
   database: answer(sections, 'database') ?? 'unknown',
   openFiles: openFilesIn(sections),
+  hardwareIds: hardwareIdsOf(sections),
   status: qnetdStatusTool.parse(section(sections, 'status'), subject),
   clusters: qnetdListTool.parse(section(sections, 'clients'), subject),
 });

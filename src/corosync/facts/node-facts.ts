@@ -1,10 +1,13 @@
+import type { RunningNode } from '../conf/read-nodes.ts';
 import { qdeviceTool, type QdeviceStatus } from '../tools/qdevice-tool.ts';
 import { quorumtool, type QuorumStatus } from '../tools/quorumtool.ts';
 import type { ToolReading } from '../tools/tool.ts';
 import { sbdFacts, type SbdFacts } from '../sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
+import { guestsOf, type Guest } from './guests.ts';
 import { hostFacts, type HostFacts } from './host-facts.ts';
-import { answer, listing, section, type Sections } from './sections.ts';
+import { runningNodesOf } from './running-nodes.ts';
+import { answer, base64Answer, listing, section, type Sections } from './sections.ts';
 
 /** What the service must know about a node before it changes it. */
 export interface NodeFacts extends HostFacts {
@@ -14,6 +17,10 @@ export interface NodeFacts extends HostFacts {
   readonly runningVersion: string | null;
   /** The name under which corosync runs, which only a restart changes; null if unknown. */
   readonly runningName: string | null;
+  /** The nodelist of the running corosync; empty if unknown. */
+  readonly runningNodes: readonly RunningNode[];
+  /** The guests of the whole Proxmox VE cluster; null if they could not be read. */
+  readonly guests: readonly Guest[] | null;
   readonly quorum: ToolReading<QuorumStatus>;
   readonly device: ToolReading<QdeviceStatus>;
   /** Which of the relevant files exist. */
@@ -30,9 +37,11 @@ export interface NodeFacts extends HostFacts {
 
 export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string): NodeFacts => ({
   ...hostFacts(sections, askedAt, { quorum: 'corosync', runningVersion: 'corosync', device: 'qdevice' }),
-  config: answer(sections, 'config'),
+  config: base64Answer(sections, 'config'),
   runningVersion: runningVersionOf(answer(sections, 'runningVersion')),
   runningName: runningNameOf(answer(sections, 'runningVersion')),
+  runningNodes: runningNodesOf(listing(sections, 'runningVersion')),
+  guests: guestsOf(sections),
   quorum: quorumtool.parse(section(sections, 'quorum'), subject),
   device: qdeviceTool.parse(section(sections, 'device'), subject),
   files: answer(sections, 'files') === null ? [] : listing(sections, 'files').split('\n').filter(Boolean),
@@ -44,9 +53,10 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
     : null,
 });
 
-/** `totem.config_version (u64) = 3`. A corosync that reports its name but no version runs a file without one, which counts as 0. */
+/** `totem.config_version (u64) = 3`, followed only by other keys. A corosync that reports its name but no version runs a file without one, which counts as 0. */
 const runningVersionOf = (text: string | null): string | null =>
-  /^totem\.config_version \(\w+\) = (\d+)$/m.exec(text ?? '')?.[1] ?? (runningNameOf(text) === null ? null : '0');
+  /^totem\.config_version \(\w+\) = (\d+)$(?!\n(?!totem\.|nodelist\.))/m.exec(text ?? '')?.[1] ??
+  (runningNameOf(text) === null || text?.includes('totem.config_version') ? null : '0');
 
 const runningNameOf = (text: string | null): string | null =>
   /^totem\.cluster_name \(str\) = (.+)$/m.exec(text ?? '')?.[1] ?? null;

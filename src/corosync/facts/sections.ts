@@ -75,6 +75,12 @@ export const answer = (sections: Sections, name: string): string | null => {
   return exitCode === 0 ? stdout.trim() : null;
 };
 
+/** Like `answer`, but also null if the output is not base64, on which `atob` would throw. */
+export const base64Answer = (sections: Sections, name: string): string | null => {
+  const text = answer(sections, name);
+  return text !== null && /^[A-Za-z0-9+/]*={0,2}$/.test(text) && text.length % 4 === 0 ? text : null;
+};
+
 /** Many times more lines than any real host has addresses, packages, units, files or file systems. */
 const MAX_LINES = 4_000;
 

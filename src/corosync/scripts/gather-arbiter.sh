@@ -10,6 +10,7 @@ units() {
 section user id -u
 section clock date +%s%3N
 section machine machine
+section hardware cat /sys/class/net/*/address /sys/class/dmi/id/product_uuid
 section addresses ip -o addr show scope global
 section packages packages corosync corosync-qnetd libnss3-tools nftables
 section units units

@@ -21,7 +21,7 @@ section addresses ip -o addr show scope global
 section packages packages corosync corosync-qdevice corosync-qnetd libnss3-tools curl
 section units units
 section config base64 -w0 /etc/corosync/corosync.conf
-section runningVersion corosync-cmapctl totem.config_version totem.cluster_name
+section runningVersion corosync-cmapctl totem.config_version totem.cluster_name nodelist.
 section quorum corosync-quorumtool -s
 # A device that qnetd refuses sleeps for up to 4.5 s before each new attempt, and does not answer meanwhile (qdevice-model-net.c).
 # The watchdog would take that for a hang, and so block the rotation that repairs it.
@@ -35,3 +35,4 @@ if [ -e /etc/pve/corosync.conf ]; then
   section pveConfig base64 -w0 /etc/pve/corosync.conf
   section pveWritable test -w /etc/pve/corosync.conf
 fi
+if [ -d /etc/pve/nodes ]; then section guests guests; fi

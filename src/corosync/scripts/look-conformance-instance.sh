@@ -11,6 +11,7 @@ environment() {
   printf '%s\n' "$variables" | grep -x 'NSS_DISABLE_PKIX_VERIFY=.*' || echo absent
 }
 section machine machine
+section hardware cat /sys/class/net/*/address /sys/class/dmi/id/product_uuid
 section addresses ip -o addr show scope global
 section pid echo "$pid"
 section identity identity

@@ -8,6 +8,7 @@ section machine machine
 section addresses ip -o addr show scope global
 section packages packages corosync corosync-qdevice
 section config base64 -w0 /etc/corosync/corosync.conf
-section cmap corosync-cmapctl quorum.device.
+section cmap corosync-cmapctl quorum.device. nodelist.
 section modes modes
 section sbd sbd_state
+if [ -d /etc/pve/nodes ]; then section guests guests; fi

@@ -123,6 +123,15 @@ export const readQuorumStatus = (lines: LineReader, exitCode: number): QuorumSta
 export const corosyncIsDown = ({ exitCode, stderr }: ToolOutput): boolean =>
   exitCode === 1 && stderr.split('\n').some((line) => CANNOT_CONNECT.includes(line));
 
+const causeOf = ({ stdout, stderr }: ToolOutput): string | null => {
+  // Up to 2.3, the ring id is a bare number.
+  if (/^Ring ID: {10}\d+\n/m.test(stdout) && stdout.includes('corosync_votequorum'))
+    return 'corosync on this node is older than 2.4, so it cannot have a quorum device. Upgrade corosync.';
+  return stdout === '' && stderr.includes('CS_ERR_BAD_HANDLE')
+    ? 'corosync on this node was started without a quorum provider, so it counts no votes. Set quorum.provider to corosync_votequorum and restart corosync; a reload is not enough.'
+    : null;
+};
+
 /**
  * A node's view of its cluster's quorum. Exit codes: 0 quorate, 2 not quorate, 1 error (up to corosync 3.0.1: 1 quorate, 0 not quorate, 255
  * error). Also parses the output of `-siH`.
@@ -135,6 +144,7 @@ export const quorumtool: Tool<QuorumStatus> = strictTool({
   daemon: 'corosync',
   hungCode: 'corosync_hung',
   saysDown: (output) => output.stdout === '' && corosyncIsDown(output),
+  causeOf,
   exitCodes: [0, 1, 2],
   read: readQuorumStatus,
 });

@@ -24,6 +24,8 @@ interface StrictTool<T> {
   readonly hungCode: string;
   /** True only if the tool explicitly reports that the daemon does not run. */
   saysDown(output: ToolOutput): boolean;
+  /** Explains an output that cannot be parsed, if its cause is a known one. */
+  causeOf?(output: ToolOutput): string | null;
   /** The exit codes of a valid output. */
   readonly exitCodes: readonly number[];
   /** `MOST` when left out. */
@@ -96,5 +98,5 @@ const unreadable = <T>(tool: StrictTool<T>, output: ToolOutput, fault: Unreadabl
     `The output of "${tool.command.join(' ')}" could not be parsed: expected ${fault.expected}${where}${seen}.` +
     (stderr === '' ? '' : ` It printed this error: "${stderr}".`) +
     ' The output is ignored. Check the version and the state of the program.';
-  return error(`${tool.code}_unreadable`, subject, message, params);
+  return error(`${tool.code}_unreadable`, subject, tool.causeOf?.(output) ?? message, params);
 };

@@ -38,6 +38,7 @@ const KEYS = [
   'nodeid',
   'ring0_addr',
   'two_node',
+  'expected_votes',
   'provider',
   'model',
   'votes',
@@ -115,6 +116,12 @@ const survivesTheDevice = (conf: CorosyncConf): boolean => {
   );
 };
 
+/** Whether an id is the number of an IPv4 address, with or without its highest bit. */
+const isMadeOf = (id: number, address = ''): boolean => {
+  const number = address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+  return id === number || id === number % 2 ** 31;
+};
+
 const judgeView = (text: string, { clusterName, configVersion, nodes, quorum }: ConfView): string | null => {
   const values = valuesIn(text);
   const device = (key: string): string | undefined => values.get(`quorum.device.${key}`);
@@ -131,7 +138,8 @@ const judgeView = (text: string, { clusterName, configVersion, nodes, quorum }: 
       () =>
         nodes.every(
           ({ nodeId, addresses }) =>
-            text.includes(String(nodeId)) && addresses.every(({ address }) => text.includes(address)),
+            (text.includes(String(nodeId)) || isMadeOf(nodeId, addresses[0]?.address)) &&
+            addresses.every(({ address }) => text.includes(address)),
         ),
     ],
     [

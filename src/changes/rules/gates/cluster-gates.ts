@@ -1,6 +1,7 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
 import { NO_FINDINGS, type Gate } from './gate.ts';
+import { guestArbiterFindings } from './guest-arbiter.ts';
 import { seenArbiter, seenNodes, type ClusterSituation } from './situation.ts';
 
 /** Conditions for changing a cluster, about the cluster as a whole and its arbiter. */
@@ -82,6 +83,10 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
       const message = `The arbiter is ${inside.address}, a node of this cluster. It must be a host of its own.`;
       return [error('arbiter_is_a_node', arbiter.name, message)];
     },
+  },
+  {
+    because: 'a guest fails together with its node, just when its vote is needed',
+    check: guestArbiterFindings,
   },
   {
     because: 'while qnetd keeps restarting, votes are not confirmed, and the change would be undone',

@@ -1,16 +1,12 @@
 import { cmapOf } from '../../../corosync/conf/cmap.ts';
 import { pveObstacles } from '../../../corosync/conf/pve.ts';
-import type { ConfView } from '../../../corosync/conf/read.ts';
-import type { CorosyncConf } from '../../../corosync/conf/tree.ts';
 import { error } from '../../../kernel/finding.ts';
-import { NO_FINDINGS, type Gate } from './gate.ts';
+import { NO_FINDINGS, withoutNulls, type Gate } from './gate.ts';
+import type { ReadConfig } from './node-config.ts';
+import { nodeIdFinding, pendingChange } from './running-config.ts';
 import { seenNodes, type ClusterSituation } from './situation.ts';
 
-/** A corosync.conf as text and as corosync understands it. */
-export interface ReadConfig {
-  readonly conf: CorosyncConf;
-  readonly view: ConfView;
-}
+export type { ReadConfig };
 
 /** Conditions for corosync.conf. The cluster's gates make sure that it is the same on every node. */
 export type ConfigGate = Gate<[config: ReadConfig, situation: ClusterSituation]>;
@@ -33,7 +29,7 @@ export const CONFIG_GATES: readonly ConfigGate[] = [
     because: 'qnetd and the certificates use the name from corosync.conf',
     check: ({ view: { clusterName: actual } }, { cluster: { name } }) => {
       if (actual === name) return NO_FINDINGS;
-      const message = `The name in corosync.conf is "${actual}", not "${name}". Rename the cluster here: register it under its own name, letter for letter.`;
+      const message = `The name in corosync.conf is "${actual}", not "${name}". Run a reconcile job, which takes the name from the cluster.`;
       return [error('cluster_name_differs', name, message, { actual })];
     },
   },
@@ -43,17 +39,20 @@ export const CONFIG_GATES: readonly ConfigGate[] = [
       const configured = view.nodes.length;
       const registered = nodes.length + absent.length;
       if (configured === registered) return NO_FINDINGS;
-      const message = `corosync.conf lists ${configured} nodes, but ${registered} are registered. Register all nodes of the cluster.`;
+      const message = `corosync.conf lists ${configured} nodes, but ${registered} are registered. Run a reconcile job, which takes the nodes from the cluster.`;
       return [error('node_set_differs', cluster.name, message, { configured, registered })];
     },
   },
   {
     because: 'a reload would also apply any other pending change in the file',
-    check: ({ view }, { cluster, nodes }) => {
-      const running = seenNodes(nodes)[0]?.facts.runningVersion ?? null;
-      if (running === null || running === String(view.configVersion)) return NO_FINDINGS;
-      const message = `corosync runs version ${running} of its configuration, but the file has version ${view.configVersion}: reload or repair it first.`;
-      return [error('config_not_running', cluster.name, message)];
+    check: (config, { cluster, nodes }) => {
+      const [first] = seenNodes(nodes);
+      const message = first && pendingChange(config, first);
+      return message ? [error('config_not_running', cluster.name, message)] : NO_FINDINGS;
     },
+  },
+  {
+    because: 'qnetd gives no vote to a node whose id is not in the list that its device reports',
+    check: (config, { nodes }) => withoutNulls(seenNodes(nodes).map((node) => nodeIdFinding(config, node))),
   },
 ];

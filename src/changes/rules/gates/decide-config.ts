@@ -12,15 +12,42 @@ interface ConfigChangeRules<Decision> {
   readonly edit: (config: ReadConfig) => Result<Decision>;
 }
 
+/** Consequences of a file that corosync cannot read. Their advice is of no use until it is corrected. */
+const AFTER_A_BROKEN_FILE = [
+  'corosync_down',
+  'quorumtool_down',
+  'config_unreadable',
+  'configs_differ',
+  'versions_differ',
+];
+
+const onlyOn = (address: string, cause: Finding): Finding => ({
+  ...cause,
+  message: `${cause.message} This is the file on ${address}.`,
+});
+
+/** Each node has the same file, so each reports the same about it. */
+const distinct = (findings: readonly Finding[]): Finding[] => [
+  ...new Map(findings.map((finding) => [JSON.stringify(finding), finding])).values(),
+];
+
 /** Decides a change of corosync.conf: what to write, or why it is refused. */
 export const decideConfig = <Decision>(
   { nodes }: ClusterSituation,
   { obstacles, check, forecast, edit }: ConfigChangeRules<Decision>,
 ): Verdict<Decision> => {
-  const first = seenNodes(nodes)[0];
-  const config = first ? configOf(first) : null;
-  if (!config?.ok) return { decision: null, findings: [...obstacles, ...(config?.findings ?? [])], quorum: null };
-  const findings = [...obstacles, ...check(config.value)];
+  const files = seenNodes(nodes).map((node) => ({ address: node.address, config: configOf(node) }));
+  const broken = files.filter(({ config }) => config?.ok === false);
+  if (broken.length > 0) {
+    const causes = broken.flatMap(({ address, config }) =>
+      (config?.findings ?? []).map((cause) => (broken.length < files.length ? onlyOn(address, cause) : cause)),
+    );
+    const others = obstacles.filter(({ code }) => !AFTER_A_BROKEN_FILE.includes(code));
+    return { decision: null, findings: [...distinct(causes), ...others], quorum: null };
+  }
+  const config = files[0]?.config;
+  if (!config?.ok) return { decision: null, findings: obstacles, quorum: null };
+  const findings = distinct([...obstacles, ...check(config.value)]);
   const quorum = forecast(config.value);
   if (hasError(findings)) return { decision: null, findings, quorum };
   const edited = edit(config.value);

@@ -2,6 +2,7 @@ import { error, type Finding } from '../../../kernel/finding.ts';
 import type { QuorumStatus } from '../../../corosync/tools/quorumtool.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
 import type { Gate } from './gate.ts';
+import { whyNoVotes } from './node-config.ts';
 import type { ClusterSituation, SeenNode } from './situation.ts';
 
 /** Conditions for each node of a cluster that will be changed. */
@@ -31,7 +32,7 @@ export const NODE_GATES: readonly NodeGate[] = [
     check: (node) =>
       node.facts.quorum.kind === 'known' || isHung(node, 'corosync')
         ? null
-        : { ...node.facts.quorum.finding, subject: node.address },
+        : (whyNoVotes(node) ?? { ...node.facts.quorum.finding, subject: node.address }),
   },
   {
     because: 'a cluster without quorum must not be changed',
@@ -64,8 +65,16 @@ export const NODE_GATES: readonly NodeGate[] = [
     check: ({ address, facts }, { cluster }) => {
       if ((cluster.kind === 'pve') === (facts.pve !== null)) return null;
       return facts.pve === null
-        ? error('not_pve', address, `${address} has no /etc/pve/corosync.conf, but its cluster is registered as "pve".`)
-        : error('is_pve', address, `${address} has /etc/pve/corosync.conf: register its cluster as "pve".`);
+        ? error(
+            'not_pve',
+            address,
+            `${address} has no /etc/pve/corosync.conf, but its cluster is registered as "pve". Run a reconcile job, which corrects that.`,
+          )
+        : error(
+            'is_pve',
+            address,
+            `${address} has /etc/pve/corosync.conf, but its cluster is not registered as "pve". Run a reconcile job, which corrects that.`,
+          );
     },
   },
   {
@@ -101,8 +110,8 @@ export const membershipFinding = (status: QuorumStatus, address: string, registe
   if (members === registered) return null;
   const message =
     members < registered
-      ? `${address} sees ${members} of ${registered} nodes. Bring all nodes online first.`
-      : `${address} sees ${members} nodes, but ${registered} are registered. Register all nodes of the cluster.`;
+      ? `${address} sees ${members} of ${registered} nodes. Bring all nodes online first. If one has left or is permanently dead, run a reconcile job.`
+      : `${address} sees ${members} nodes, but ${registered} are registered. Run a reconcile job, which takes the nodes from the cluster.`;
   return error('membership_differs', address, message, { members, registered });
 };
 

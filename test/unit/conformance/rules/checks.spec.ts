@@ -324,6 +324,8 @@ describe('a node', () => {
       ['failed arbiter_apart'],
       { addresses: output('2: eth0 inet 10.77.0.2/16 scope global') },
     ],
+    ['the arbiter is a guest', ['failed arbiter_apart'], { guests: output('b/lxc/101.conf bc:24:11:00:00:01\nend') }],
+    ['the list of guests is cut short', ['unknown arbiter_apart'], { guests: output('b/lxc/101.conf bc:24') }],
     ['no address is reported', ['unknown arbiter_apart'], { addresses: FAILS }],
     ['sbd has its default timeout', ['failed sbd_outlasts_device'], { sbd: output('ActiveState=active\n') }],
     ['corosync reports nothing', ['unknown tls_in_corosync', 'unknown device_points_at_instance'], { cmap: FAILS }],

@@ -185,7 +185,7 @@ export const nodeSeen = (change: SectionsOf = {}, more: Partial<NodeSeen> = {}):
   rotation: 'POST /v1/jobs {}',
   instance: { host: '10.77.0.2', port: 5403 },
   probe: nodeProbe(sections(NODE_SECTIONS, change), NOW),
-  arbiter: { addresses: ['10.77.0.2'], machineId: 'a'.repeat(32) },
+  arbiter: { addresses: ['10.77.0.2'], machineId: 'a'.repeat(32), hardwareIds: ['bc:24:11:00:00:01'] },
   database: {
     host: '10.77.1.1',
     path: '/db',

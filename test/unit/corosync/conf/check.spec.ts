@@ -41,13 +41,13 @@ describe('obstacles to adding a quorum device (invariant 13)', () => {
     ['last_man_standing_set', ['last_man_standing: 1']],
     ['allow_downscale_set', ['allow_downscale: 1']],
     ['expected_votes_tracking_set', ['expected_votes_tracking: 1']],
-    ['expected_votes_set', ['expected_votes: 2']],
+    ['expected_votes_set', ['expected_votes: 4']],
     ['provider_not_votequorum', ['provider: corosync_quorum_ykd']],
   ])('refuses %s', (code, quorum) => {
     expect(codes(clusterText({ quorum }))).toEqual([code]);
   });
 
-  it.each(['auto_tie_breaker', 'last_man_standing', 'allow_downscale', 'expected_votes'])(
+  it.each(['auto_tie_breaker', 'last_man_standing', 'allow_downscale'])(
     'allows %s set to 0, which votequorum treats as off',
     (key) => {
       expect(codes(clusterText({ quorum: [`${key}: 0`] }))).toEqual([]);
@@ -72,11 +72,10 @@ describe('obstacles to adding a quorum device (invariant 13)', () => {
     expect(codes('totem {\ntoken: 1\n}\n')).toEqual([
       'cluster_name_missing',
       'nodelist_missing',
-      'provider_not_votequorum',
       'quorum_section_missing',
     ]);
     expect(
-      codes(clusterText({ quorum: ['auto_tie_breaker: 1', 'last_man_standing: 1', 'expected_votes: 3'], votes: 4 })),
+      codes(clusterText({ quorum: ['auto_tie_breaker: 1', 'last_man_standing: 1', 'expected_votes: 4'], votes: 4 })),
     ).toEqual(['auto_tie_breaker_set', 'last_man_standing_set', 'expected_votes_set', 'node_votes_not_one']);
   });
 
@@ -88,8 +87,13 @@ describe('obstacles to adding a quorum device (invariant 13)', () => {
     ]);
   });
 
-  it('finds only expected_votes in the file of crmsh', () => {
-    expect(codes(realFile('crmsh-2-nodes.conf'))).toEqual(['expected_votes_set']);
+  it.each([0, 1, 2, 3])('allows expected_votes: %i for two nodes, because it does not raise the quorum', (votes) => {
+    expect(codes(clusterText({ quorum: ['expected_votes: 9', `expected_votes: ${votes}`] }))).toEqual([]);
+  });
+
+  it.each(['pcs-0.11', 'crmsh-4.4'])('finds none in what %s writes, except for its own device', (tool) => {
+    expect(codes(realFile(`${tool}.conf`))).toEqual([]);
+    expect(codes(realFile(`${tool}-with-device.conf`))).toEqual(['device_already_there']);
   });
 
   it('says what was seen, what to do, and where the rule comes from', () => {

@@ -68,7 +68,7 @@ describe('the only allowed difference (invariant 13)', () => {
     expect(JSON.stringify(findings)).not.toMatch(/topsecret|other"/);
   });
 
-  it('misses no byte: any change outside the three is found', () => {
+  it('misses no byte: any change outside these is found', () => {
     const withDevice = fc.constantFrom('', ...'abcxyz#: \t\u00e9');
     fc.assert(
       fc.property(clusterFile, fc.nat(), withDevice, (text, position, inserted) => {
@@ -78,7 +78,7 @@ describe('the only allowed difference (invariant 13)', () => {
         if (damaged === text || !before.ok || !after.ok) return;
         const lineStart = text.lastIndexOf('\n', at - 1) + 1;
         const touched = text.slice(lineStart, text.indexOf('\n', at) + 1 || undefined);
-        fc.pre(!/two_node|config_version/.test(touched) && text[at] !== '\n');
+        fc.pre(!/two_node|expected_votes|config_version/.test(touched) && text[at] !== '\n');
         expect(onlyAllowedDifference(before.value, after.value)).toHaveLength(1);
       }),
       { numRuns: repeats(1000) },

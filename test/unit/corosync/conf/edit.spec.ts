@@ -4,6 +4,7 @@ import { onlyAllowedDifference } from '../../../../src/corosync/conf/difference.
 import {
   addDevice,
   removeDevice,
+  restoresTwoNode,
   withConfigVersion,
   withDevicePort,
   type SetAside,
@@ -65,7 +66,7 @@ describe('adding a device', () => {
         const { quorum: quorumBefore, ...restBefore } = valueOf(readConf(before));
         expect(quorum.device).toMatchObject({ votes: device.votes, net: { host, port, tls, algorithm } });
         expect(rest).toEqual(restBefore);
-        expect({ ...quorum, device: null }).toEqual({ ...quorumBefore, twoNode: false });
+        expect({ ...quorum, device: null }).toEqual({ ...quorumBefore, twoNode: false, expectedVotes: null });
         expect(onlyAllowedDifference(before, after)).toEqual([]);
       }),
       { numRuns: repeats(300) },
@@ -119,7 +120,7 @@ describe('removing a device', () => {
     );
   });
 
-  it.each(['pve-2-nodes.conf', 'pcs-2-nodes.conf', 'multi-link-4-nodes.conf'])(
+  it.each(['pve-2-nodes.conf', 'pcs-2-nodes.conf', 'crmsh-2-nodes.conf', 'multi-link-4-nodes.conf'])(
     'restores %s byte for byte, except for config_version (invariant 9)',
     (name) => {
       const text = realFile(name);
@@ -181,6 +182,22 @@ describe('removing a device', () => {
     expect(result.findings).toMatchObject([
       { code: 'two_node_left_out', severity: 'warning', params: { before: 2, now: 3 } },
     ]);
+  });
+
+  it('restores two_node even if expected_votes is back already', () => {
+    const { conf, setAside } = add(clusterText({ quorum: ['expected_votes: 2', 'two_node: 1'] }));
+    const result = removeDevice(parsed(print(conf).replace('  device {', '  expected_votes: 3\n  device {')), setAside);
+    expect(print(valueOf(result))).toBe(clusterText({ quorum: ['expected_votes: 3', 'two_node: 1'] }));
+    expect(result.findings).toMatchObject([{ subject: 'quorum.expected_votes' }]);
+  });
+
+  it('knows beforehand whether two_node will be on', () => {
+    fc.assert(
+      fc.property(clusterFile, (text) => {
+        expect(restoresTwoNode(add(text).setAside)).toBe(valueOf(readConf(parsed(text))).quorum.twoNode);
+      }),
+      { numRuns: repeats(300) },
+    );
   });
 
   it('does not duplicate a two_node that was already restored', () => {

@@ -56,9 +56,12 @@ const dress: fc.Arbitrary<Dress> = fc.record({
   end: lineEnd,
 });
 
-const twoNodeLines = fc.array(fc.constantFrom('two_node: 1', 'two_node:1', 'two_node :  0', 'two_node: +1'), {
-  maxLength: 2,
-});
+const twoNodeLines = fc.array(
+  fc.constantFrom('two_node: 1', 'two_node:1', 'two_node :  0', 'two_node: +1', 'expected_votes: 2'),
+  {
+    maxLength: 2,
+  },
+);
 
 const quorumSections = fc
   .tuple(twoNodeLines, fc.nat(2), fc.option(twoNodeLines, { nil: undefined }))

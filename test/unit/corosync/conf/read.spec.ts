@@ -84,6 +84,24 @@ describe('the view of a corosync.conf', () => {
     expect(codes(`${TOTEM}nodelist {\n${nodes}}\n`)).toEqual([code]);
   });
 
+  it.each([
+    ['transport: udpu', '10.77.1.1', 172_818_689],
+    ['transport: udp', '192.168.0.1', 3_232_235_521],
+    ['transport: udpu\nclear_node_high_bit: yes', '192.168.0.1', 1_084_751_873],
+    ['transport: udpu', 'alpha', 167_772_161],
+    ['transport: udpu', 'beta', null],
+    ['transport: udpu', 'fd00::1', null],
+    ['transport: knet', '10.77.1.1', null],
+  ])('with %j, gives the node %s without a nodeid the id %s', (totem, address, id) => {
+    const conf = parsed(`${TOTEM}totem {\n${totem}\n}\nnodelist {\n${node(`ring0_addr: ${address}`)}}\n`);
+    const read = readConf(conf, [{ address: 'alpha', nodeId: 167_772_161, isLocal: true }]);
+    expect(read.ok ? read.value.nodes[0]?.nodeId : read.findings[0]?.code).toBe(id ?? 'node_id_missing');
+  });
+
+  it.each(['fe80::1%eth0', 'node_1', 'Alpha.example.'])('accepts the address %s', (address) => {
+    expect(codes(`${TOTEM}nodelist {\n${node('nodeid: 1', `ring0_addr: ${address}`)}}\n`)).toEqual([]);
+  });
+
   it.each(['a.b', '*', 'two words', '-a', 'x'.repeat(64)])('does not allow the cluster name %j', (name) => {
     const text = `totem {\ncluster_name: ${name}\nconfig_version: 1\n}\n${NODES}`;
     expect(codes(text)).toEqual(['cluster_name_not_allowed']);

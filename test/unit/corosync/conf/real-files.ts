@@ -4,7 +4,10 @@ import type { CorosyncConf } from '../../../../src/corosync/conf/tree.ts';
 
 const directory = new URL('../../../fixtures/corosync-conf/', import.meta.url);
 
-/** Files as Debian, Proxmox VE, pcs, crmsh and administrators write them. */
+/**
+ * Files as Debian, Proxmox VE, pcs, crmsh and administrators write them. Those with a version in their name were written by Debian 12's
+ * packages: by `pcs cluster setup` and `pcs quorum device add`, and by the functions behind `crm cluster init`, `join` and `init qdevice`.
+ */
 export const realFiles: readonly string[] = readdirSync(directory).toSorted();
 
 export const realFile = (name: string): string => readFileSync(new URL(name, directory), 'latin1');

@@ -65,9 +65,16 @@ describe('the facts of a node', () => {
     ['totem.config_version (str) = 7', '7'],
     ['totem.config_version (u64) = ', null],
     ['totem.config_version (u64) = 7\nmore', null],
+    ['totem.config_version (u64) = 7\ntotem.cluster_name (str) = duo', '7'],
+    ['totem.cluster_name (str) = duo\nnodelist.local_node_pos (u32) = 0', '0'],
+    ['totem.config_version (u64) = x\ntotem.cluster_name (str) = duo', null],
     ['nodelist.local_node_pos (u32) = 0', null],
   ])('read the running version from %j', (text, version) => {
     expect(factsOf({ runningVersion: told(text) }).runningVersion).toBe(version);
+  });
+
+  it('have no configuration if it is not base64', () => {
+    expect(factsOf({ config: told('a!b') }).config).toBeNull();
   });
 
   it('name each file that is in the way', () => {

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { arbiterProbe } from '../../../../src/conformance/rules/arbiter-probe.ts';
 import { instanceProbe } from '../../../../src/conformance/rules/instance-probe.ts';
@@ -158,6 +158,28 @@ describe('inspecting an instance', () => {
 });
 
 describe('inspecting a node', () => {
+  it('lists the current MAC addresses and UUIDs of the guests on all nodes, and nothing else from their files', async () => {
+    const uuid = '5b1c7a52-93e4-4f0a-8d21-0c6f3e9ab7d4';
+    const files = {
+      'a/qemu-server/100.conf': `#net0: secret BC:24:11:00:00:09\ncipassword: secret\nnet0: virtio=BC:24:11:00:00:01,bridge=secret\nnet12: model=e1000,macaddr=bc:24:11:00:00:02\nsmbios1: serial=secret,uuid=${uuid.toUpperCase()}\n\n[before]\nnet0: virtio=BC:24:11:00:00:03\n`,
+      'a/qemu-server/900.conf': 'net0: virtio=BC:24:11:00:00:04\ntemplate: 1\n',
+      'b/lxc/101.conf':
+        'net0: name=eth0,hwaddr=BC:24:11:00:00:05,ip6=fd:11:22:33:44:55::1/64\nlxc.net.1.hwaddr: BC:24:11:00:00:06',
+    };
+    const nodes = join(host.directory, 'nodes');
+    for (const [path, text] of Object.entries(files)) {
+      await mkdir(dirname(join(nodes, path)), { recursive: true });
+      await writeFile(join(nodes, path), text);
+    }
+    await host.program('corosync-cmapctl', 'true');
+    const printed = await sections(SCRIPTS.lookConformanceNode, [], { '/etc/pve/nodes': nodes });
+    expect(nodeProbe(printed, instant(0)).guests).toEqual([
+      { name: 'VM 100 on a', hardwareIds: ['bc:24:11:00:00:01', 'bc:24:11:00:00:02', uuid] },
+      { name: 'container 101 on b', hardwareIds: ['bc:24:11:00:00:05', 'bc:24:11:00:00:06'] },
+    ]);
+    expect(JSON.stringify([...printed])).not.toContain('secret');
+  });
+
   it('reads the file, what corosync runs, and the mode of the key behind the link', async () => {
     const database = join(host.directory, 'nssdb');
     await mkdir(database);

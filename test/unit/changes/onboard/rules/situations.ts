@@ -7,6 +7,7 @@ import type { QuorumStatus } from '../../../../../src/corosync/tools/quorumtool.
 import { addressOf, known, withStatus, world } from '../../../votes/rules/worlds.ts';
 
 export const NAME = 'office';
+export const ARBITER_MAC = 'bc:24:11:00:00:01';
 export const ARBITER = { id: 'arbiter', name: 'north', address: '10.77.0.2', port: 5403, place: STOCK_INSTANCE };
 
 /** What makes one healthy situation differ from another. */
@@ -62,6 +63,8 @@ const nodeFacts = (id: number, { nodeCount, kind, config }: Required<Wish>): Nod
     config: text,
     runningVersion: '7',
     runningName: null,
+    runningNodes: [],
+    guests: [],
     quorum: quorumOf(nodeCount, id, kind === 'corosync' && nodeCount === 2),
     device: {
       kind: 'down',
@@ -84,6 +87,7 @@ const arbiterFacts = (): ArbiterFacts => {
     units: new Map([['corosync-qnetd.service', { active: 'active', enabled: 'enabled' }]]),
     database: 'link nssdb.umpire-1',
     openFiles: 1024,
+    hardwareIds: [ARBITER_MAC],
     status: arbiter.status,
     clusters: arbiter.reading,
   };

@@ -1,0 +1,41 @@
+import { cmapOf } from '../../../corosync/conf/cmap.ts';
+import { errorAt } from '../../../corosync/conf/parse-faults.ts';
+import { error, type Finding } from '../../../kernel/finding.ts';
+import { isAmong } from '../../../kernel/ip-address.ts';
+import type { ReadConfig } from './node-config.ts';
+import type { SeenNode } from './situation.ts';
+
+/** A reload puts a new id into corosync's map, but the node keeps its old one until corosync restarts. */
+export const nodeIdFinding = ({ conf, view }: ReadConfig, { address, facts }: SeenNode): Finding | null => {
+  if (facts.quorum.kind !== 'known') return null;
+  const running = facts.quorum.value.nodeId;
+  const listedAs = facts.runningNodes.find(({ isLocal }) => isLocal)?.address;
+  const own = view.nodes.filter(({ addresses }) =>
+    addresses.some((link) => link.address === listedAs || isAmong(link.address, facts.addresses)),
+  );
+  const configured = own[0]?.nodeId;
+  if (configured === undefined || own.some(({ nodeId }) => nodeId === running)) return null;
+  const written = [...cmapOf(conf)].find(
+    ([path, { number }]) => /^nodelist.*nodeid$/.test(path) && number === BigInt(configured),
+  );
+  const message = `corosync on ${address} runs as node ${running}, but the file makes it node ${configured}. Write "nodeid: ${running}" and reload, or restart corosync on all nodes.`;
+  const params = { running, configured };
+  return written
+    ? errorAt('node_id_differs', address, written[1].line, message, params)
+    : error('node_id_differs', address, message, params);
+};
+
+/** What corosync does not run yet, and how to apply it; null if nothing is known to differ. */
+export const pendingChange = ({ view }: ReadConfig, { facts }: SeenNode): string | null => {
+  const { runningVersion, runningName, runningNodes } = facts;
+  if (runningVersion !== null && runningVersion !== String(view.configVersion))
+    return `corosync runs version ${runningVersion} of its configuration, but the file has version ${view.configVersion}: reload or repair it first.`;
+  // Many files have no version that would show an edit. The rest must not keep a cluster from repairing the device that it has.
+  if (view.quorum.device !== null) return null;
+  if (runningName !== null && runningName !== view.clusterName)
+    return 'corosync still runs under another cluster name than the file has, and a device would use that name. Stop corosync on all nodes and start it again.';
+  const listed = view.nodes.flatMap(({ addresses }) => addresses.filter(({ ring }) => ring === 0));
+  return runningNodes.every(({ address }) => listed.some((link) => link.address === address))
+    ? null
+    : 'corosync runs with a node address that is no longer in the file. Undo that edit, or apply it first: a reload removes a node, but a new address needs a restart of corosync.';
+};

@@ -1,0 +1,45 @@
+import { answer, listing, type Sections } from './sections.ts';
+
+/** A virtual machine or container of a Proxmox VE cluster. */
+export interface Guest {
+  /** Such as `VM 100 on pve1`. */
+  readonly name: string;
+  readonly hardwareIds: readonly string[];
+}
+
+const MAC_OR_UUID = /^(?:[0-9a-f]{2}(?::[0-9a-f]{2}){5}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/;
+/** The loopback interface and firmware without a UUID have the same value everywhere. */
+const PLACEHOLDER = /^(?:[0:-]+|[f:-]+)$/;
+const GUEST = /^([\w.-]{1,64})\/(qemu-server|lxc)\/(\d{1,9})\.conf (.+)$/gm;
+
+const idsIn = (text: string): readonly string[] =>
+  text
+    .toLowerCase()
+    .split(/\s+/)
+    .filter((word) => MAC_OR_UUID.test(word) && !PLACEHOLDER.test(word));
+
+/** A host's own MAC addresses and machine UUID, in lower case. Many hosts have no UUID, so the exit code does not count. */
+export const hardwareIdsOf = (sections: Sections): readonly string[] => idsIn(listing(sections, 'hardware'));
+
+/** The output of guests.sh; null if it is incomplete. Only nodes of Proxmox VE have guests. */
+export const guestsOf = (sections: Sections): readonly Guest[] | null => {
+  if (!sections.has('guests')) return [];
+  const text = answer(sections, 'guests');
+  if (text === null || !/(^|\n)end$/.test(text)) return null;
+  return Array.from(text.matchAll(GUEST), ([, node, kind, id, ids = '']) => ({
+    name: `${kind === 'lxc' ? 'container' : 'VM'} ${id} on ${node}`,
+    hardwareIds: idsIn(ids),
+  }));
+};
+
+/** The guest that has a MAC address or the UUID of the arbiter, and what to do about it; null if there is none. */
+export const arbiterAmong = (
+  guests: readonly Guest[],
+  arbiterIds: readonly string[],
+): { readonly guest: string; readonly message: string } | null => {
+  const own = new Set(arbiterIds);
+  const guest = guests.find(({ hardwareIds }) => hardwareIds.some((id) => own.has(id)))?.name;
+  if (guest === undefined) return null;
+  const message = `The arbiter has the MAC address or UUID of ${guest}, a guest of this cluster, so it fails together with that node. Run a reconcile job with the option "to" and an arbiter outside the cluster. If that guest is only an old copy of the arbiter, delete it or give it new MAC addresses and a new UUID.`;
+  return { guest, message };
+};

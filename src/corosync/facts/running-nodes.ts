@@ -1,0 +1,13 @@
+import type { RunningNode } from '../conf/read-nodes.ts';
+
+/** Reads the output of `corosync-cmapctl nodelist.`. Since corosync 3.1.5, it includes ids that the file does not give. */
+export const runningNodesOf = (text: string): readonly RunningNode[] => {
+  const lines = text.matchAll(/^nodelist\.(\S+) \(\w+\) = (.+)$/gm);
+  const values = new Map(Array.from(lines, ([, key = '', value = '']) => [key, value]));
+  return [...values].flatMap(([key, address]) => {
+    const position = /^node\.(\d+)\.ring0_addr$/.exec(key)?.[1];
+    if (position === undefined) return [];
+    const nodeId = Number(values.get(`node.${position}.nodeid`)) || null;
+    return [{ address, nodeId, isLocal: values.get('local_node_pos') === position }];
+  });
+};
