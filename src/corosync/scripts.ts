@@ -43,7 +43,7 @@ export const AGENT = load('agent');
 
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {
-  gatherNode: gathering('gather-node', 'sbd-state'),
+  gatherNode: gathering('gather-node', 'guests', 'sbd-state'),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
   lookNode: reading('look-node'),
   lookArbiter: readingQnetd('look-arbiter'),
@@ -55,7 +55,7 @@ export const SCRIPTS = {
   gatherCertificates: reading('gather-certificates'),
   lookConformanceArbiter: reading('look-conformance-arbiter', 'service-address'),
   lookConformanceInstance: readingQnetd('look-conformance-instance'),
-  lookConformanceNode: reading('look-conformance-node', 'sbd-state'),
+  lookConformanceNode: reading('look-conformance-node', 'guests', 'sbd-state'),
   configState: reading('config-state'),
   awaitConfig: load('await-config'),
   leave: changing('leave'),

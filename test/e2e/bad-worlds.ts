@@ -155,7 +155,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
   {
     reason: 'one node is not registered',
     codes: ['node_set_differs', 'membership_differs'],
-    says: /Register all nodes/,
+    says: /Run a reconcile job/,
     cluster: 'trio',
     options: ACCEPTED,
     registration: ({ lab, inventory }) => ({
@@ -168,7 +168,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
   {
     reason: 'corosync.conf lists one more node than is registered',
     codes: ['node_set_differs'],
-    says: /Register all nodes/,
+    says: /Run a reconcile job/,
     spoil: (world) => rewrite(duo(world), addLine('nodelist', 'node {\n nodeid: 3\n ring0_addr: 10.77.1.3\n }')),
     mend: (world) => rewrite(duo(world), removeLine('node {\n nodeid: 3\n ring0_addr: 10.77.1.3\n }')),
   },
@@ -239,7 +239,12 @@ export const BAD_WORLDS: readonly BadWorld[] = [
   excluded('auto_tie_breaker: 1', 'auto_tie_breaker_set'),
   excluded('last_man_standing: 1', 'last_man_standing_set'),
   excluded('allow_downscale: 1', 'allow_downscale_set'),
-  excluded('expected_votes: 2', 'expected_votes_set'),
+  {
+    ...excluded('expected_votes: 4', 'expected_votes_set'),
+    // Not reloaded, so that the running cluster keeps its expected votes.
+    spoil: (world) => rewrite(duo(world), addLine('quorum', 'expected_votes: 4')),
+    mend: (world) => rewrite(duo(world), removeLine('expected_votes: 4')),
+  },
   {
     reason: 'a node has two votes',
     codes: ['node_votes_not_one'],
@@ -306,13 +311,13 @@ export const BAD_WORLDS: readonly BadWorld[] = [
   {
     reason: 'the cluster has another name',
     codes: ['cluster_name_differs'],
-    says: /register it under its own name/,
+    says: /Run a reconcile job/,
     registration: () => ({ name: 'duet' }),
   },
   {
     reason: 'the cluster’s name differs in case',
     codes: ['cluster_name_differs'],
-    says: /letter for letter/,
+    says: /Run a reconcile job/,
     registration: () => ({ name: 'Duo' }),
   },
   {
@@ -350,7 +355,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
   {
     reason: 'a Proxmox VE cluster is registered as a plain one',
     codes: ['is_pve'],
-    says: /register its cluster as "pve"/,
+    says: /Run a reconcile job/,
     spoil: (world) => onEach(duo(world), (node) => node.run(`mkdir /etc/pve && cp ${CONF} /etc/pve`)),
     mend: (world) => onEach(duo(world), (node) => node.run('rm -r /etc/pve')),
   },

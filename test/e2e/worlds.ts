@@ -31,6 +31,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   backup: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh' },
   isolation: { clusters: ['ant:2', 'ape:2', 'bee:2', 'bat:2'], arbiter: 'fresh' },
   onboarding: { clusters: ['duo:2', 'quad:4', 'trio:3', 'pve:2:pve'], arbiter: 'fresh' },
+  'real-files': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh' },
   sbd: { clusters: ['duo:2:sbd'], arbiter: 'fresh' },
   records: { clusters: ['pve:2:pve'], arbiter: 'fresh' },
   agent: { clusters: ['duo:2'], arbiter: 'fresh' },

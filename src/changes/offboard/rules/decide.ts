@@ -1,5 +1,5 @@
 import { textsOfChange, type ConfTexts } from '../../../corosync/conf/change.ts';
-import { removeDevice } from '../../../corosync/conf/edit.ts';
+import { removeDevice, restoresTwoNode } from '../../../corosync/conf/edit.ts';
 import { info, succeed, warning, type Finding, type Result } from '../../../kernel/finding.ts';
 import { CONFIG_GATES, type ReadConfig } from '../../rules/gates/config-gates.ts';
 import { decideConfig } from '../../rules/gates/decide-config.ts';
@@ -69,7 +69,7 @@ const edit = (situation: OffboardingSituation, { conf, view }: ReadConfig): Resu
 const forecastOf = ({ nodes, absent, device, setAside }: OffboardingSituation): QuorumForecast | null => {
   const nodeCount = nodes.length + absent.length;
   if (device === null || nodeCount === 0) return null;
-  const twoNode = (setAside?.lines.length ?? 0) > 0;
+  const twoNode = restoresTwoNode(setAside);
   const shape = (had: Device | null) => ({ nodeCount, device: had, twoNode: had === null && twoNode });
   const after = figures({ ...shape(null), arbiter: 'down' });
   return { now: figures({ ...shape(device), arbiter: 'up' }), after, afterWithoutQdevice: after };

@@ -120,7 +120,11 @@ describe('an offboarding is refused', () => {
       onEach(() => ({ device: { kind: 'down', finding: error('qdevice_down', '', 'It is down.') } }), 1),
       'qdevice_down',
     ],
-    ['a node with another file', onEach(({ config }) => ({ config: `${config}` + btoa('#\n') }), 2), 'configs_differ'],
+    [
+      'a node with another file',
+      onEach(({ config }) => ({ config: btoa(`${atob(config ?? '')}#\n`) }), 2),
+      'configs_differ',
+    ],
     ['a node that runs another version', onEach(() => ({ runningVersion: '7' }), 2), 'versions_differ'],
     [
       'a file that is being edited',
