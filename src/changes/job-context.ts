@@ -80,7 +80,9 @@ export class JobContext {
     const arbiter = await this.arbiters.find(session, EVERYTHING, job.arbiterId);
     const instance = await this.arbiters.findInstance(session, job.instanceId ?? '');
     if (!arbiter || !instance || (job.clusterId !== null && !cluster)) return null;
-    return { arbiter, instance, cluster, served: await this.servedBy(cluster, instance) };
+    const { toArbiterId } = job.plan;
+    const nextArbiter = toArbiterId ? await this.arbiters.find(session, EVERYTHING, toArbiterId) : null;
+    return { arbiter, nextArbiter, instance, cluster, served: await this.servedBy(cluster, instance) };
   }
 
   private servedBy(cluster: ClusterWithNodes | null, { id }: QnetdInstance): Promise<ClusterWithNodes[]> {
@@ -114,7 +116,7 @@ export class JobContext {
       if (!(await this.arbiters.occupy(tx, instanceId, job.id))) demandFree(ANOTHER, 'this qnetd');
       // This check comes last. A job that takes a cluster locks the row of its instance first, so it is visible by the time this job has
       // that row.
-      const others = await this.jobs.holdingClustersOf(tx, job.arbiterId);
+      const others = await this.jobs.holdingClusters(tx);
       const needing = others.find((other) => instancesOf(other).includes(instanceId));
       demandFree(needing?.id ?? null, 'a cluster of this qnetd');
       return;

@@ -13,7 +13,12 @@ export interface JobTarget {
   readonly cluster: ClusterWithNodes | null;
   /** For a job about an arbiter: the clusters that its instance serves, whose nodes the job may have to check. */
   readonly served: readonly ClusterWithNodes[];
+  /** For a running job that moves its cluster to another arbiter. */
+  readonly nextArbiter?: Arbiter | null;
 }
+
+/** The qnetd that is to serve a cluster. */
+export type Destination = Pick<JobTarget, 'arbiter' | 'instance'>;
 
 export interface PlanRequest<Options> {
   /** Assigned before the job exists, so that names derived from it are the same on every attempt. */
@@ -52,6 +57,6 @@ export const clusterOf = ({ cluster }: JobTarget): ClusterWithNodes => {
 
 /** Every host that the job may need. */
 export const hostsOf = (
-  { arbiter, cluster, served }: JobTarget,
+  { arbiter, nextArbiter, cluster, served }: JobTarget,
   nodes: readonly HostRef[] = cluster?.nodes ?? [],
-): HostRef[] => [arbiter, ...nodes, ...served.flatMap((other) => other.nodes)];
+): HostRef[] => [arbiter, ...(nextArbiter ? [nextArbiter] : []), ...nodes, ...served.flatMap((other) => other.nodes)];

@@ -37,7 +37,7 @@ export const newJob = z
       .record(z.string(), z.unknown())
       .default({})
       .describe(
-        'Depends on the kind. onboard: acceptOddNodeRisk; reconcile: deadNodes, addresses, hostKeys, nodesWillChange, to, keepStockQnetd, acceptOddNodeRisk; offboard: removePackages, absentNodes, arbiterGone; move: to; rotate: proof; install-agent: reportTo; revoke: certificateId or nodeId, reason, now; trust-ca and distrust-ca: caId; firewall: on, admit; retire-instance: arbiterGone. Jobs about an arbiter also take customerId.',
+        'Depends on the kind. onboard: acceptOddNodeRisk; reconcile: deadNodes, addresses, hostKeys, nodesWillChange, to, toArbiterId, keepStockQnetd, acceptOddNodeRisk; offboard: removePackages, absentNodes, arbiterGone; move: to; rotate: proof; install-agent: reportTo; revoke: certificateId or nodeId, reason, now; trust-ca and distrust-ca: caId; firewall: on, admit; retire-instance: arbiterGone. Jobs about an arbiter also take customerId.',
       ),
     dryRun: z.boolean().default(false).describe('Answer with the plan (200), and change nothing.'),
   })

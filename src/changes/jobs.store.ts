@@ -40,10 +40,9 @@ export class JobsStore {
     });
   }
 
-  /** The jobs that hold a cluster of this arbiter. A frozen job holds its cluster as well. */
-  holdingClustersOf(session: Session, arbiterId: string): Promise<Job[]> {
-    const held = 'WHERE arbiter_id = ? AND id IN (SELECT job_id FROM clusters WHERE job_id IS NOT NULL)';
-    return entityRows(session, Job, held, [arbiterId]);
+  /** The jobs that hold a cluster. A frozen job holds its cluster as well. */
+  holdingClusters(session: Session): Promise<Job[]> {
+    return entityRows(session, Job, 'WHERE id IN (SELECT job_id FROM clusters WHERE job_id IS NOT NULL)', []);
   }
 
   async insert(tx: Transaction, job: Job, steps: readonly JobStep[]): Promise<void> {

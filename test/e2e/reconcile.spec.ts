@@ -6,7 +6,7 @@ import { prepareStockArbiter } from '../lab/stock-flow.ts';
 import type { JobView } from './client.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { Operator } from './life/operator.ts';
-import { OWN } from './two-qnetds.ts';
+import { clientsOf, OWN } from './two-qnetds.ts';
 import { describeWorld, stepsOf } from './world.ts';
 
 describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) => {
@@ -39,7 +39,7 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
       before
         .replace('tls: on', 'tls: required')
         .replace(/ *tie_breaker/, `      port: ${OWN}\n$&`)
-        .replace('version: 5', 'version: 6'),
+        .replace('version: 4', 'version: 5'),
     );
     expect((await arbiter.run('systemctl is-active corosync-qnetd; find /etc/corosync/qnetd -type f')).stdout).toBe(
       'inactive\n',
@@ -126,7 +126,28 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
     await operator.reconcile();
   });
 
+  it('moves to another arbiter without losing its vote (invariants 1, 26)', async () => {
+    const { client, inventory, lab } = world();
+    const { address, fingerprint: hostKeyFingerprint } = lab.spareArbiter;
+    const { credentialId, customerId } = inventory;
+    const { id: arbiterId } = await client.post('/v1/arbiters', {
+      name: 'spare',
+      address,
+      credentialId,
+      hostKeyFingerprint,
+    });
+    expect(await operator.refusal('reconcile', { toArbiterId: arbiterId })).toMatchObject([
+      { code: 'instance_not_there' },
+    ]);
+    await client.run({ kind: 'prepare-arbiter', arbiterId, options: { customerId } });
+    await operator.reconcile({ toArbiterId: arbiterId });
+    expect(await clientsOf(lab.arbiter, OWN)).toEqual([]);
+    expect(await clientsOf(lab.spareArbiter, OWN)).toHaveLength(2);
+    expect(await client.get(`/v1/clusters/${operator.id}`)).toMatchObject({ arbiterId });
+  });
+
   it('survives a short random walk', async () => {
+    await prepareStockArbiter(world().lab);
     await walk(operator, 3, 2);
   });
 });

@@ -4,6 +4,7 @@ import type { ArbiterKind } from '../lab/plan.ts';
 export interface WorldPlan {
   readonly clusters: readonly string[];
   readonly arbiter: ArbiterKind;
+  readonly spareArbiter?: boolean;
 }
 
 const tenClusters = (letter: string): string[] => Array.from({ length: 10 }, (_, index) => `${letter}${index + 1}:2`);
@@ -12,7 +13,7 @@ const tenClusters = (letter: string): string[] => Array.from({ length: 10 }, (_,
 export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   tour: { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh' },
   walk: { clusters: ['plain:5', 'pve:5:pve', 'pcs:5'], arbiter: 'stock' },
-  reconcile: { clusters: ['life:4'], arbiter: 'stock' },
+  reconcile: { clusters: ['life:3'], arbiter: 'stock', spareArbiter: true },
   restore: { clusters: [...tenClusters('r').slice(0, 8), 'pve:2:pve', 'quad:4'], arbiter: 'fresh' },
   rotation: { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
   situations: { clusters: ['duo:2', 'pair:2', 'twin:2'], arbiter: 'fresh' },

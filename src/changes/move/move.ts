@@ -86,7 +86,7 @@ const stepsFor = (
   const device = cluster.device ?? deviceFor(nodes.length);
   return inStages(
     ...deviceStages(
-      { ...request, cluster, nodes, instance: to },
+      { ...request, cluster, nodes, to: { arbiter, instance: to } },
       {
         device,
         votes,

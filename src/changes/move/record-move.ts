@@ -7,6 +7,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
+import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -24,6 +25,7 @@ export class RecordMove implements Step<Input> {
   constructor(
     private readonly database: Database,
     private readonly clusters: ClustersStore,
+    private readonly arbiters: ArbitersStore,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -41,7 +43,8 @@ export class RecordMove implements Step<Input> {
       const cluster = await this.clusters.find(tx, EVERYTHING, clusterId);
       if (!cluster || cluster.instanceId === instanceId) return;
       const { name, customerId, instanceId: fromInstanceId } = cluster;
-      await this.clusters.moveTo(tx, { id: clusterId, instanceId, updatedAt: this.clock.now() });
+      const { arbiterId } = (await this.arbiters.findInstance(tx, instanceId)) ?? cluster;
+      await this.clusters.moveTo(tx, { id: clusterId, arbiterId, instanceId, updatedAt: this.clock.now() });
       await this.audit.record(tx, theJob(job.id), customerId, {
         kind: 'cluster.moved',
         data: { clusterId, name, fromInstanceId, toInstanceId: instanceId },

@@ -63,7 +63,7 @@ const stepsFor = (
   return inStages(
     hasNewIds ? [recordNodes({ name, kind, nodes: found })] : [],
     ...deviceStages(
-      { ...request, cluster, nodes, instance: request.target.instance },
+      { ...request, cluster, nodes, to: request.target },
       { device, votes, edit: { ...decision, how: 'add' }, certify: nodes, start: nodes, stop: [] },
       [recordOnboarding(name, { clusterId, device, setAside, nodes: found })],
     ),

@@ -1,6 +1,5 @@
-import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
-import type { PlanRequest } from '../job-kind.ts';
+import type { Destination, PlanRequest } from '../job-kind.ts';
 import { recordMove } from '../move/record-move.ts';
 import { nodePlace } from '../nss-places.ts';
 import type { SeenNode } from '../rules/gates/situation.ts';
@@ -29,7 +28,7 @@ export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: numb
   /** As the records will have it. */
   readonly cluster: Pick<Cluster, 'id' | 'name' | 'kind'>;
   readonly nodes: readonly SeenNode[];
-  readonly instance: QnetdInstance;
+  readonly to: Destination;
 }
 
 /**
@@ -38,12 +37,18 @@ export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: numb
  * @param records the job's own stages, which follow once the vote is confirmed
  */
 export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonly Stage[]): Stage[] => {
-  const { jobId, target, cluster, nodes, instance } = scene;
+  const { jobId, cluster, nodes } = scene;
+  const { arbiter, instance } = scene.to;
   const { certify, start, edit, device } = work;
   const place = nodePlace(jobId, cluster.name);
   const record = `/var/lib/umpire/packages-${jobId}`;
   const lacking = start.filter((node) => missingOn(node).length > 0);
-  const order = { purpose: 'client', instanceId: instance.id, commonName: cluster.name } as const;
+  const order = {
+    purpose: 'client',
+    arbiterId: arbiter.id,
+    instanceId: instance.id,
+    commonName: cluster.name,
+  } as const;
   const change = edit && changeOf(scene, edit, work.votes);
   // In the middle of a rename, one node has no device.
   const isComplete = nodes.every(({ facts }) => (facts.runningName ?? cluster.name) === cluster.name);
@@ -51,7 +56,7 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
     lacking.map((node) => installPackages(node.address, node.id, { packages: missingOn(node), record })),
     certify.map(({ address, id }) => requestKey(address, id, place)),
     certify.map(({ address, id }) => issueCertificate(address, id, order)),
-    admitNodes(target.arbiter, instance, nodes),
+    admitNodes(arbiter, instance, nodes),
     ...(change && edit.how === 'add' ? adding(scene, work, change, place) : replacing(scene, work, change, place)),
     isComplete ? [confirmVote(cluster.name, { clusterId: cluster.id, device })] : [],
     ...(change ? keepConfig(change) : []),
@@ -88,9 +93,9 @@ const replacing = (
   change: ConfigChange | null,
   place: NssPlace,
 ): Stage[] => {
-  const { target, cluster, instance } = scene;
+  const { cluster, to } = scene;
   const { stage, live } = place;
-  const trial = { address: target.arbiter.address, port: instance.port, clusterName: cluster.name };
+  const trial = { address: to.arbiter.address, port: to.instance.port, clusterName: cluster.name };
   const nodes = start.map((node): HandedNode => ({
     hostId: node.id,
     subject: node.address,
@@ -119,7 +124,7 @@ const beforeHandOver = (change: ConfigChange): Stage[] => {
 };
 
 /** This must happen before the first device connects, or the cluster would be reported as an imposter. */
-const moving = ({ cluster, target, instance }: Scene): Stage =>
+const moving = ({ cluster, target, to: { instance } }: Scene): Stage =>
   instance.id === target.instance.id
     ? []
     : [

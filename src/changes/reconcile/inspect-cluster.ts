@@ -5,17 +5,16 @@ import { seenCertificates } from '../../certificates/seen-certificates.ts';
 import type { Sections } from '../../corosync/facts/sections.ts';
 import { DatabaseDirectory, Nickname } from '../../corosync/qnetd/nss.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import type { FoundCluster } from '../../inventory/clusters/rules/found-cluster.ts';
-import { succeed, type Result } from '../../kernel/finding.ts';
+import { fail, succeed, type Result } from '../../kernel/finding.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { gatherFacts } from '../gather-facts.ts';
-import { clusterOf, type PlanRequest } from '../job-kind.ts';
+import { clusterOf, type Destination, type PlanRequest } from '../job-kind.ts';
 import { probeArbiter } from '../probe-hosts.ts';
 import { databaseObstacle } from '../rotate/rules/rules.ts';
 import { seenArbiter, type ArbiterFound } from '../rules/gates/situation.ts';
@@ -23,6 +22,7 @@ import { FindNodes, type Member } from './find-nodes.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { nameOf } from './rules/membership.ts';
 import type { ReconcilingSituation } from './rules/situation.ts';
+import type { ReadConfig } from '../rules/gates/node-config.ts';
 
 export interface Inspection {
   readonly situation: ReconcilingSituation;
@@ -44,9 +44,9 @@ export class InspectCluster {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @param instance the one that is to serve the cluster */
-  async run(request: PlanRequest<ReconcileOptions>, instance: QnetdInstance): Promise<Result<Inspection>> {
-    const { target, options, openHost } = request;
+  async run(request: PlanRequest<ReconcileOptions>, to: Destination): Promise<Result<Inspection>> {
+    const { target, options, openOther } = request;
+    const { instance } = to;
     const cluster = clusterOf(target);
     const census = await this.nodes.run(request, cluster);
     if (!census.ok) return census;
@@ -55,14 +55,14 @@ export class InspectCluster {
     const kind = members[0]?.facts.pve ? 'pve' : 'corosync';
     const onboarded = cluster.state === 'onboarded';
     const isNewThere = !onboarded || instance.id !== cluster.instanceId;
-    const port = config.view.quorum.device?.net?.port ?? instance.port;
-    const former = port === target.instance.port ? target.instance : { ...instance, customerId: null, port };
     const [arbiter, before, certificates, there] = await Promise.all([
-      probeArbiter(target.arbiter, instance, openHost, this.clock),
-      port === instance.port ? null : probeArbiter(target.arbiter, former, openHost, this.clock),
+      probeArbiter(to.arbiter, instance, () => openOther(to.arbiter), this.clock),
+      this.probeFormer(request, to, config),
       this.certificatesOf(cluster, isNewThere ? [] : members, name),
       this.clusters.namesAtInstance(this.database.read, EVERYTHING, instance.id),
     ]);
+    // It has to refuse the old certificates.
+    if (onboarded && before && 'unreachable' in before.found) return fail(before.found.unreachable);
     const connected = clientsOf(before ?? arbiter, name);
     const situation: ReconcilingSituation = {
       ...options,
@@ -80,6 +80,22 @@ export class InspectCluster {
     const usesStockQnetd = before !== null && seenArbiter(before)?.database === 'database' && connected.length > 0;
     const found: FoundCluster = { name, kind, nodes: members.map(({ record }) => record) };
     return succeed({ situation, found, certificates, usesStockQnetd });
+  }
+
+  /** The qnetd on the recorded arbiter that the cluster is leaving; null if it stays where it is. Any unknown port may be the stock one. */
+  private async probeFormer(
+    { target: { arbiter, instance }, openHost }: PlanRequest<unknown>,
+    to: Destination,
+    { view }: ReadConfig,
+  ): Promise<ArbiterFound | null> {
+    const port = view.quorum.device?.net?.port ?? instance.port;
+    if (to.instance.id === instance.id && port === instance.port) return null;
+    return probeArbiter(
+      arbiter,
+      port === instance.port ? instance : { ...instance, customerId: null, port },
+      openHost,
+      this.clock,
+    );
   }
 
   private async certificatesOf(

@@ -36,6 +36,10 @@ export const reconcileOptions = z.strictObject({
     .enum(['own', 'shared'])
     .optional()
     .describe('Also moves the cluster to the customer’s own qnetd instance, or to the shared one.'),
+  toArbiterId: z
+    .uuid()
+    .optional()
+    .describe('Also moves the cluster to this arbiter: to the customer’s own instance there, if it has one.'),
   keepStockQnetd: z
     .boolean()
     .default(false)

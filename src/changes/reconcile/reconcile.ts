@@ -1,14 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../certificates/certificate.entity.ts';
-import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
 import { recordChanges, type FoundCluster } from '../../inventory/clusters/rules/found-cluster.ts';
-import { hasError } from '../../kernel/finding.ts';
+import { fail, hasError, succeed, type Result } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { adviceFor } from '../../votes/rules/advice.ts';
-import { clusterOf, type JobKind, type JobTarget, type PlanRequest } from '../job-kind.ts';
+import { clusterOf, type Destination, type JobKind, type JobTarget, type PlanRequest } from '../job-kind.ts';
 import { recordOnboarding } from '../onboard/record-onboarding.ts';
 import { gateFindings } from '../rules/gates/gates.ts';
 import { seenNodes } from '../rules/gates/situation.ts';
@@ -25,6 +24,8 @@ import { decideReconciliation } from './rules/decide.ts';
 import { noInstance, stillConnected } from './rules/rules.ts';
 import type { DeviceWork } from './rules/situation.ts';
 import { awaitsReplacement, nodeLeft, nothingToDo, summaryOf } from './rules/summary.ts';
+import { notFound } from '../../kernel/refusal.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
 
 /** Gives the cluster, as it is now, the device that it should have, and does only what that takes. */
 @Injectable()
@@ -41,29 +42,37 @@ export class Reconcile implements JobKind<ReconcileOptions> {
   ) {}
 
   async plan(request: PlanRequest<ReconcileOptions>): Promise<Plan> {
-    const {
-      target,
-      options: { to },
-    } = request;
-    const owner = to === 'own' ? clusterOf(target).customerId : null;
-    const instance = to
-      ? await this.arbiters.instanceFor(this.database.read, target.arbiter.id, owner)
-      : target.instance;
-    if (!instance) return refusal([noInstance(target.arbiter.name, owner)]);
-    const inspected = await this.inspect.run(request, instance);
+    const to = await this.destination(request);
+    if (!to.ok) return refusal(to.findings);
+    const inspected = await this.inspect.run(request, to.value);
     if (!inspected.ok) return refusal(inspected.findings);
     const { situation } = inspected.value;
-    if (situation.nodes.length === 1) return planForSurvivor(target, inspected.value);
+    if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value);
     const { decision, findings, quorum } = decideReconciliation(situation);
     if (!decision) return refusal(findings, quorum);
-    const plan = planWork(request, instance, inspected.value, decision);
+    const plan = planWork(request, to.value, inspected.value, decision);
     return { ...plan, findings: [...plan.findings, ...findings], quorum };
+  }
+
+  private async destination({
+    target,
+    options: { to, toArbiterId = target.arbiter.id },
+  }: PlanRequest<ReconcileOptions>): Promise<Result<Destination>> {
+    if (to === undefined && toArbiterId === target.arbiter.id) return succeed(target);
+    // As in a registration, a customer's token can use an arbiter that it cannot read.
+    const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, toArbiterId);
+    if (!arbiter) throw notFound('arbiter');
+    const instanceOf = (customerId: string | null) =>
+      this.arbiters.instanceFor(this.database.read, arbiter.id, customerId);
+    const owner = to === 'shared' ? null : clusterOf(target).customerId;
+    const instance = (await instanceOf(owner)) ?? (to === undefined ? await instanceOf(null) : null);
+    return instance ? succeed({ arbiter, instance }) : fail(noInstance(arbiter.name, owner));
   }
 }
 
 const planWork = (
   request: PlanRequest<ReconcileOptions>,
-  instance: QnetdInstance,
+  to: Destination,
   { situation, found, certificates, usesStockQnetd }: Inspection,
   work: DeviceWork,
 ): Omit<Plan, 'quorum'> => {
@@ -78,7 +87,7 @@ const planWork = (
     [records, unused, work.start, work.stop].every(({ length }) => length === 0);
   if (isRight) return { steps: [], findings: [nothingToDo(found.name)] };
   const nodes = seenNodes(situation.nodes);
-  const scene = { ...request, cluster: { ...cluster, ...found }, nodes, instance };
+  const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to };
   const left = cluster.nodes.filter(({ id }) => !nodes.some((node) => node.id === id));
   return {
     steps: inStages(
@@ -87,7 +96,8 @@ const planWork = (
       usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter)] : [],
     ),
     findings: [...summaryOf(situation, work, records), ...left.map(({ address }) => nodeLeft(address))],
-    toInstanceId: instance.id === cluster.instanceId ? undefined : instance.id,
+    toInstanceId: to.instance.id === cluster.instanceId ? undefined : to.instance.id,
+    toArbiterId: to.arbiter.id === cluster.arbiterId ? undefined : to.arbiter.id,
     nodes: records.length > 0 ? found.nodes : undefined,
   };
 };

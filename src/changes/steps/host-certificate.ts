@@ -50,6 +50,8 @@ export class RequestKey implements Step<NssPlace, Requested> {
 
 interface IssueInput {
   readonly purpose: 'server' | 'client';
+  /** Defaults to the job's. */
+  readonly arbiterId?: string;
   readonly instanceId: string;
   readonly commonName: string;
 }
@@ -71,7 +73,7 @@ export class IssueHostCertificate implements Step<IssueInput, Issued> {
   async do({ job, hostId, subject, input, outputOf }: StepWork<IssueInput, Issued>): Promise<Issued> {
     const { request } = outputOf('request-key', hostId) as Requested;
     const { id: jobId, customerId, clusterId, arbiterId } = job;
-    const order = { ...input, jobId, customerId, clusterId, arbiterId, hostId, subject };
+    const order = { jobId, customerId, clusterId, arbiterId, hostId, subject, ...input };
     return { certificateId: await this.certificates.issue(order, request) };
   }
 

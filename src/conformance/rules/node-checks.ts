@@ -106,7 +106,7 @@ const isNotTheArbiter = ({ probe, arbiter, instance }: NodeSeen): Verdict => {
     return unknown({ why: 'the guests of the cluster or the MAC addresses of the arbiter could not be read' });
   return metIf(
     isApart,
-    'The arbiter runs on this node, so both fail together. Run a reconcile job with the option "to" and an arbiter outside the cluster. If the machines are in fact different and one is a copy of the other, give it a new machine id (systemd-machine-id-setup).',
+    'The arbiter runs on this node, so both fail together. Run a reconcile job with the option "toArbiterId" and an arbiter outside the cluster. If the machines are in fact different and one is a copy of the other, give it a new machine id (systemd-machine-id-setup).',
     { sharedAddresses: shared, sameMachineId: probe.machineId === arbiter.machineId },
   );
 };

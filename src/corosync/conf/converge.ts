@@ -1,8 +1,8 @@
 import type { NetDevice } from './net-device.ts';
 import { DEFAULT_PORT, type ConfDevice } from './read-device.ts';
 import { replaced, rewrite, without, withValue } from './rewrite.ts';
-import { styleOf } from './style.ts';
-import { joinPath, type CorosyncConf, type Entry, type Item, type Section } from './tree.ts';
+import { item, styleOf } from './style.ts';
+import { joinPath, type CorosyncConf, type Entry, type Section } from './tree.ts';
 import { itemsOf, sectionsOf } from './walk.ts';
 
 /** Whether a device has the settings that this service is responsible for. Heuristics, tie breaker and timeouts are the administrator's. */
@@ -45,9 +45,14 @@ const withSetting = (conf: CorosyncConf, [section, key, value]: Setting): Corosy
 
 /** Keeps the alphabetical order in which Proxmox VE writes keys. */
 const withItem = (section: Section, key: string, value: string): Section => {
-  const { indent, lineEnd } = styleOf(section);
-  const item: Item = { kind: 'item', key, value, raw: `${indent}${key}: ${value}${lineEnd}` };
   const comesEarlier = (entry: Entry): boolean =>
     entry.kind !== 'remark' && (entry.kind === 'item' ? entry.key : entry.name) < key;
-  return { ...section, entries: section.entries.toSpliced(section.entries.findLastIndex(comesEarlier) + 1, 0, item) };
+  return {
+    ...section,
+    entries: section.entries.toSpliced(
+      section.entries.findLastIndex(comesEarlier) + 1,
+      0,
+      item(key, value, styleOf(section)),
+    ),
+  };
 };

@@ -1,7 +1,6 @@
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { HostAddress } from '../../kernel/names.ts';
-import { cmapOf } from './cmap.ts';
-import { DEFAULT_PORT, readDevice, type ConfDevice } from './read-device.ts';
+import { DEFAULT_PORT } from './read-device.ts';
 import { item, type Style } from './style.ts';
 import type { Section } from './tree.ts';
 
@@ -59,10 +58,3 @@ const section = (name: string, { indent, lineEnd }: Style, entries: Section['ent
   entries,
   closing: `${indent}}${lineEnd}`,
 });
-
-/** Whether the device in a file is exactly the one that `deviceSection` writes, with no further settings. */
-export const isSameDevice = (read: ConfDevice, ours: NetDevice): boolean => {
-  const flat: Style = { indent: '', unit: '', lineEnd: '\n' };
-  const written = readDevice(cmapOf({ entries: [section('quorum', flat, [deviceSection(ours, flat)])] }));
-  return written.ok && JSON.stringify(written.value) === JSON.stringify(read);
-};

@@ -126,9 +126,9 @@ export class ClustersStore {
     return result.affected === 1;
   }
 
-  /** Assigns the cluster to another instance of its arbiter. */
-  async moveTo(tx: Transaction, { id, instanceId, updatedAt }: Pick<Cluster, 'id' | 'instanceId' | 'updatedAt'>) {
-    await tx.manager.update(Cluster, { id }, { instanceId, updatedAt });
+  /** Assigns the cluster to another instance. */
+  async moveTo(tx: Transaction, { id, ...to }: Pick<Cluster, 'id' | 'arbiterId' | 'instanceId' | 'updatedAt'>) {
+    await tx.manager.update(Cluster, { id }, to);
     await tx.manager.increment(Cluster, { id }, 'version', 1);
   }
 

@@ -8,16 +8,17 @@ import type { Operator } from './operator.ts';
 
 /** Something that happens to a cluster, with what its operator does about it. It ends with a healthy cluster. */
 export interface LifeEvent {
-  /** The numbers of nodes with which it can happen. */
-  readonly sizes: readonly number[];
+  readonly fits: (cluster: LivingCluster) => boolean;
   /** @param machine the node to which it happens */
   readonly happen: (operator: Operator, machine: Machine) => Promise<unknown>;
 }
 
-const ANY = [2, 3, 4, 5];
+const always = (): boolean => true;
+const hasSpare = ({ nodes, machines }: LivingCluster): boolean => nodes.length < machines.length;
+const canShrink = ({ nodes }: LivingCluster): boolean => nodes.length > 2;
 
 const join: LifeEvent = {
-  sizes: [2, 3, 4],
+  fits: hasSpare,
   happen: async (operator) => {
     await operator.cluster.add(operator.cluster.spare);
     return operator.reconcile();
@@ -25,7 +26,7 @@ const join: LifeEvent = {
 };
 
 const leave: LifeEvent = {
-  sizes: [3, 4, 5],
+  fits: canShrink,
   happen: async (operator, machine) => {
     await operator.cluster.stop(machine);
     await operator.cluster.remove(machine);
@@ -34,7 +35,7 @@ const leave: LifeEvent = {
 };
 
 const changeAddress: LifeEvent = {
-  sizes: ANY,
+  fits: always,
   happen: async (operator, machine) => {
     const { cluster } = operator;
     await cluster.stop(machine);
@@ -45,8 +46,8 @@ const changeAddress: LifeEvent = {
   },
 };
 
-const planned = ({ sizes, happen }: LifeEvent): LifeEvent => ({
-  sizes,
+const planned = ({ fits, happen }: LifeEvent): LifeEvent => ({
+  fits,
   happen: async (operator, machine) => {
     await operator.reconcile({ nodesWillChange: true });
     expect(await operator.cluster.config()).toContain('algorithm: ffsplit');
@@ -94,7 +95,7 @@ const runAdvised = async (cluster: LivingCluster, findings: readonly Finding[]):
 };
 
 const rename: LifeEvent = {
-  sizes: ANY,
+  fits: always,
   happen: async (operator) => {
     const { cluster } = operator;
     cluster.name = cluster.name === cluster.labCluster.name ? `${cluster.name}_2` : cluster.labCluster.name;
@@ -120,7 +121,7 @@ export const EVENTS = {
   'change address, planned': planned(changeAddress),
   rename,
   die: {
-    sizes: [3, 4, 5],
+    fits: canShrink,
     happen: async (operator, machine) => {
       await operator.cluster.powerOff(machine);
       await operator.reconcile();
@@ -128,7 +129,7 @@ export const EVENTS = {
     },
   },
   replace: {
-    sizes: [2, 3, 4],
+    fits: hasSpare,
     happen: async (operator, machine) => {
       const { cluster } = operator;
       const { spare } = cluster;
@@ -141,7 +142,7 @@ export const EVENTS = {
     },
   },
   reinstall: {
-    sizes: ANY,
+    fits: always,
     happen: async (operator, machine) => {
       await operator.cluster.powerOff(machine);
       await operator.cluster.reinstall(machine);
@@ -150,14 +151,14 @@ export const EVENTS = {
     },
   },
   'remove by hand': {
-    sizes: ANY,
+    fits: always,
     happen: async (operator) => {
       await removeDevice(operator.cluster);
       return operator.reconcile();
     },
   },
   adopt: {
-    sizes: ANY,
+    fits: always,
     happen: async (operator) => {
       await removeDevice(operator.cluster);
       await setUpStockDevice(operator.cluster);
@@ -165,7 +166,7 @@ export const EVENTS = {
     },
   },
   partition: {
-    sizes: ANY,
+    fits: always,
     happen: async (operator, machine) => {
       await operator.cluster.partition(machine);
       return operator.reconcile();

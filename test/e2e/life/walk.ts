@@ -10,7 +10,7 @@ const STANDBY_MS = 25_000;
 
 /** The service is killed at any moment of a hand-over, and comes back. */
 const killing = (chance: Chance): LifeEvent => ({
-  sizes: [2, 3, 4, 5],
+  fits: () => true,
   happen: async (operator) => {
     const { service } = operator.world;
     await operator.cluster.edit((text) => text.replace('tls: required', 'tls: on'));
@@ -36,7 +36,7 @@ export const walk = async (operator: Operator, seed: number, length: number): Pr
   const chance = seeded(seed);
   const events = Object.entries<LifeEvent>({ ...EVENTS, 'kill -9': killing(chance) });
   for (let count = 1; count <= length; count += 1) {
-    const [title, { happen }] = chance.of(events.filter(([, { sizes }]) => sizes.includes(cluster.nodes.length)));
+    const [title, { happen }] = chance.of(events.filter(([, { fits }]) => fits(cluster)));
     const machine = chance.of(cluster.nodes);
     await passage[title === 'kill -9' ? 'alone' : 'together'](async () => {
       console.log(`${name}, event ${count}: ${title} (${machine.host.name} of ${cluster.nodes.length} nodes)`);

@@ -34,7 +34,7 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
 
   it('is shown with every check if it is the customer’s own, but only the MSP sees the fixes', async () => {
     const own = await takeOwnForPrepared(app, app.arbiterId, app.customerId);
-    const moved = { id: app.clusterId, instanceId: own.id, updatedAt: app.clock.now() };
+    const moved = { id: app.clusterId, arbiterId: app.arbiterId, instanceId: own.id, updatedAt: app.clock.now() };
     await app.database.write((tx) => app.umpire.app.get(ClustersStore, { strict: false }).moveTo(tx, moved));
     // This one has not been checked yet.
     expect(await app.shown('clusters', customer)).toMatchObject({ state: 'unknown', qnetd: { checkedAt: null } });

@@ -10,6 +10,7 @@ import { quorumOf } from '../../../votes/rules/arithmetic.ts';
 import type { OffboardingSituation } from './situation.ts';
 import { hasSettingsOf } from '../../../corosync/conf/converge.ts';
 import { configOf } from '../../rules/gates/node-config.ts';
+import { deviceStateOf } from '../../reconcile/rules/situation.ts';
 
 /** Node votes needed for quorum with and without the device. The change always needs the greater of the two. */
 export const votesNeeded = ({ nodes, absent, device }: OffboardingSituation) => {
@@ -98,7 +99,9 @@ export const isAlreadyRemoved = ({ nodes, cluster }: OffboardingSituation): bool
   const without = seenNodes(nodes).filter((node) => {
     const config = configOf(node);
     const view = config?.ok ? config.value.view : null;
-    return view?.quorum.device === null && node.facts.runningVersion === String(view.configVersion);
+    // pcs and crmsh do not raise the version, so a device that still votes may be the only sign of a missing reload.
+    const isRunning = node.facts.runningVersion === String(view?.configVersion) && deviceStateOf(node) !== 'voting';
+    return view?.quorum.device === null && isRunning;
   });
   return cluster.onboarded && nodes.length > 0 && without.length === nodes.length;
 };

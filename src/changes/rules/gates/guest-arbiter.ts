@@ -4,23 +4,20 @@ import { NO_FINDINGS } from './gate.ts';
 import { configOf } from './node-config.ts';
 import { seenArbiter, seenNodes, type ClusterSituation } from './situation.ts';
 
-/**
- * Reports an arbiter that is a guest of the cluster.
- * @param isInUse whether the cluster already depends on it. Then this is only a warning, so that it can still renew its certificates, or leave
- */
-export const guestArbiterFindings = (situation: ClusterSituation, isInUse?: boolean): readonly Finding[] => {
+/** Reports an arbiter that is a guest of the cluster. If the cluster already uses it, only as a warning, so that it can still renew or leave. */
+export const guestArbiterFindings = (situation: ClusterSituation): readonly Finding[] => {
   const { nodes, arbiter } = situation;
   const guests = seenNodes(nodes).flatMap(({ facts }) => facts.guests ?? []);
   const inside = arbiterAmong(guests, seenArbiter(arbiter)?.hardwareIds ?? []);
   if (!inside) return NO_FINDINGS;
-  const report = (isInUse ?? usesArbiter(situation)) ? warning : error;
+  const report = usesArbiter(situation) ? warning : error;
   return [report('arbiter_is_a_guest', arbiter.name, inside.message, { guest: inside.guest })];
 };
 
-const usesArbiter = ({ cluster, nodes, arbiter }: ClusterSituation): boolean => {
+const usesArbiter = ({ nodes, arbiter }: ClusterSituation): boolean => {
   const own = [arbiter.address, ...(seenArbiter(arbiter)?.addresses ?? [])];
   const hosts = seenNodes(nodes)
     .map(configOf)
     .map((config) => config?.ok && config.value.view.quorum.device?.net?.host);
-  return cluster.onboarded || hosts.some((host) => host && own.includes(host.toLowerCase()));
+  return hosts.some((host) => host && own.includes(host.toLowerCase()));
 };

@@ -33,7 +33,7 @@ export const pendingChange = ({ view }: ReadConfig, { facts }: SeenNode): string
   // Many files have no version that would show an edit. The rest must not keep a cluster from repairing the device that it has.
   if (view.quorum.device !== null) return null;
   if (runningName !== null && runningName !== view.clusterName)
-    return 'corosync still runs under another cluster name than the file has, and a device would use that name. Stop corosync on all nodes and start it again.';
+    return 'corosync still runs under another cluster name than the file has, and a device would use that name. Restart corosync on one node at a time.';
   const listed = view.nodes.flatMap(({ addresses }) => addresses.filter(({ ring }) => ring === 0));
   return runningNodes.every(({ address }) => listed.some((link) => link.address === address))
     ? null

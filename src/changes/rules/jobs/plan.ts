@@ -39,6 +39,8 @@ export interface Plan {
   readonly quorum: QuorumForecast | null;
   /** The instance that a move leads to. Until the job ends, no other job may change this one or the current one. */
   readonly toInstanceId?: string;
+  /** The arbiter of that instance, if it is another one. */
+  readonly toArbiterId?: string;
   /** The nodes that the job works on, if they are not the recorded ones. */
   readonly nodes?: readonly FoundNode[];
 }

@@ -2,12 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deviceObstacles } from '../../../../src/corosync/conf/check.ts';
 import { addDevice } from '../../../../src/corosync/conf/edit.ts';
-import { isSameDevice, type NetDevice } from '../../../../src/corosync/conf/net-device.ts';
+import type { NetDevice } from '../../../../src/corosync/conf/net-device.ts';
 import { readConf } from '../../../../src/corosync/conf/read.ts';
 import type { CorosyncConf } from '../../../../src/corosync/conf/tree.ts';
 import { clusterText, ffsplit, lms } from './clusters.ts';
 import { clusterFile } from './generated-files.ts';
 import { parsed, realFile, valueOf } from './real-files.ts';
+import { hasSettingsOf } from '../../../../src/corosync/conf/converge.ts';
 
 const codes = (text: string, intent: Parameters<typeof deviceObstacles>[1] = {}) =>
   deviceObstacles(parsed(text), intent).map(({ code }) => code);
@@ -111,7 +112,7 @@ describe('a device that the service wrote', () => {
   const withOurs = (device = ffsplit()) => valueOf(addDevice(parsed(clusterText()), device)).conf;
   const matches = (conf: CorosyncConf, ours: NetDevice): boolean | null => {
     const { device } = valueOf(readConf(conf)).quorum;
-    return device && isSameDevice(device, ours);
+    return device && hasSettingsOf(device, ours);
   };
 
   it('is recognised', () => {
