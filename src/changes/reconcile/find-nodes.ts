@@ -85,7 +85,10 @@ export class FindNodes {
     );
     // A node that has left fails too, but a key that waits for confirmation is the likelier cause.
     const causes = failures.toSorted((a, b) => Number(isAboutKey(b)) - Number(isAboutKey(a)));
-    const findings = [...(unreached.length > 0 ? causes : []), ...membershipFindings(membership, dead)];
+    const findings = [
+      ...(unreached.every((node) => dead.includes(node)) ? [] : causes),
+      ...membershipFindings(membership, dead),
+    ];
     if (findings.length > 0) return fail(...findings);
     return succeed({ config, members: withRecords(members, cluster.nodes, keys), dead });
   }

@@ -69,7 +69,7 @@ export class InspectCluster {
       cluster: { name, kind, onboarded },
       nodes: members.map(({ id, address, facts }) => ({ id, address, found: { facts } })),
       absent: dead.map((node) => ({ id: '', address: nameOf(node), nodeId: node.nodeId })),
-      arbiter,
+      arbiter: { ...arbiter, isNext: arbiter.id !== cluster.arbiterId },
       config,
       dead,
       certified: certificates.flatMap(({ holder }) => holder ?? []),

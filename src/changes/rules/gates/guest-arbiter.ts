@@ -14,10 +14,10 @@ export const guestArbiterFindings = (situation: ClusterSituation): readonly Find
   return [report('arbiter_is_a_guest', arbiter.name, inside.message, { guest: inside.guest })];
 };
 
-const usesArbiter = ({ nodes, arbiter }: ClusterSituation): boolean => {
+const usesArbiter = ({ cluster, nodes, arbiter }: ClusterSituation): boolean => {
   const own = [arbiter.address, ...(seenArbiter(arbiter)?.addresses ?? [])];
   const hosts = seenNodes(nodes)
     .map(configOf)
     .map((config) => config?.ok && config.value.view.quorum.device?.net?.host);
-  return hosts.some((host) => host && own.includes(host.toLowerCase()));
+  return (cluster.onboarded && !arbiter.isNext) || hosts.some((host) => host && own.includes(host.toLowerCase()));
 };

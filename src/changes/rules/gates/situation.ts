@@ -25,6 +25,8 @@ export interface ArbiterFound {
   readonly found: Found<ArbiterFacts>;
   /** The request says that the arbiter is permanently dead, so it does not have to be reachable. */
   readonly isGone?: boolean;
+  /** The cluster is on record for another arbiter, and is to move to this one. */
+  readonly isNext?: boolean;
 }
 
 export interface AbsentNode {

@@ -127,14 +127,16 @@ describe('a device that the service wrote', () => {
     expect(matches(withOurs(), lms())).toBe(false);
   });
 
-  it.each(['tie_breaker: highest', 'connect_timeout: 5000', 'tls: on', 'port: 5404'])(
-    'is no longer recognised after "%s" was added to it',
-    (line) => {
-      const quorum = ['device {', 'model: net', 'votes: 1', 'net {', 'host: 192.0.2.250', 'algorithm: ffsplit'];
-      const own = clusterText({ quorum: [...quorum, 'tls: required', '}', '}'] });
-      const touched = clusterText({ quorum: [...quorum, 'tls: required', line, '}', '}'] });
-      expect(matches(parsed(own), ffsplit())).toBe(true);
-      expect(matches(parsed(touched), ffsplit())).toBe(false);
-    },
-  );
+  it.each([
+    ['tie_breaker: highest', true],
+    ['connect_timeout: 5000', true],
+    ['tls: on', false],
+    ['port: 5404', false],
+  ])('with "%s" added to it is still recognised: %s', (line, isOurs) => {
+    const quorum = ['device {', 'model: net', 'votes: 1', 'net {', 'host: 192.0.2.250', 'algorithm: ffsplit'];
+    const own = clusterText({ quorum: [...quorum, 'tls: required', '}', '}'] });
+    const touched = clusterText({ quorum: [...quorum, 'tls: required', line, '}', '}'] });
+    expect(matches(parsed(own), ffsplit())).toBe(true);
+    expect(matches(parsed(touched), ffsplit())).toBe(isOurs);
+  });
 });
