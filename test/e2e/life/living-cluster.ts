@@ -9,6 +9,9 @@ import type { Lab, LabCluster } from '../../lab/lab.ts';
 const LOCAL = '/etc/corosync/corosync.conf';
 const MASTER = '/etc/pve/corosync.conf';
 
+/** corosync spins while it waits for its device. With real-time priority, a few nodes on shared cores leave the device no time to answer. */
+const WITHOUT_REAL_TIME = 'system {\n  priority: 0\n  sched_rr: no\n}\n\n';
+
 /** A host of the lab, whose address and SSH key may change. */
 export interface Machine {
   readonly host: LabHost;
@@ -57,7 +60,9 @@ export class LivingCluster {
     const all = this.labCluster.nodes;
     const listed = this.machines.slice(size).reduce(withoutNode, await this.config());
     // A dead node is noticed sooner than by default.
-    const quick = listed.replace('  version: 2\n', '  token: 2000\n  token_coefficient: 0\n$&');
+    const quick = listed
+      .replace('totem {', `${WITHOUT_REAL_TIME}$&`)
+      .replace('  version: 2\n', '  token: 2000\n  token_coefficient: 0\n$&');
     const text = this.name === 'pcs' ? quick.replaceAll(/^ *(config_version|quorum_votes):.*\n/gm, '') : quick;
     if (this.labCluster.pve) await this.first.run(`cat >${MASTER}.new && mv ${MASTER}.new ${MASTER}`, { input: text });
     await onAll(all, 'systemctl stop corosync');
