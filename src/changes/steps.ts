@@ -39,6 +39,7 @@ import { RecordNodes } from './reconcile/record-nodes.ts';
 import { RecordReconciliation } from './reconcile/record-reconciliation.ts';
 import { RetireStockQnetd } from './reconcile/retire-stock-qnetd.ts';
 import { HandOver } from './steps/hand-over.ts';
+import { WATCHDOG_STEPS } from './watchdogs/watchdogs.ts';
 
 export const STEP_PROVIDERS = [
   InstallPackages,
@@ -99,6 +100,7 @@ export const STEP_PROVIDERS = [
   DropFirewall,
   AdmitNodes,
   RecordFirewall,
+  ...WATCHDOG_STEPS,
 ] as const;
 
 /** The steps by the names that plans and the journal use for them. */

@@ -3,6 +3,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Lab, labObstacle } from '../lab/lab.ts';
+import { unpackOn } from '../lab/packages.ts';
 import { spokenProgress } from '../lab/progress.ts';
 import { failedOnlyForLateness } from '../runner/lateness.ts';
 import { sideBySide, type Room } from '../runner/side-by-side.ts';
@@ -48,6 +49,8 @@ const runSuite = async (suite: string, number: number, isAlone: boolean): Promis
   const begun = performance.now();
   const lab = await Lab.up({ name, ...world, progress: spokenProgress() });
   try {
+    const nodes = world.clusters.flatMap((cluster) => lab.cluster(cluster.replace(/:.*/, '')).nodes);
+    if (world.extraPackage) await unpackOn(nodes, world.extraPackage);
     const cli = new URL('../lab/cli.ts', import.meta.url).pathname;
     const vitest = new URL('../../node_modules/vitest/vitest.mjs', import.meta.url).pathname;
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];

@@ -5,6 +5,8 @@ export interface WorldPlan {
   readonly clusters: readonly string[];
   readonly arbiter: ArbiterKind;
   readonly spareArbiter?: boolean;
+  /** A Debian package that the nodes get on top of their layers. */
+  readonly extraPackage?: string;
 }
 
 const tenClusters = (letter: string): string[] => Array.from({ length: 10 }, (_, index) => `${letter}${index + 1}:2`);
@@ -24,6 +26,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   years: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh' },
   'hand-over': { clusters: ['duo:2'], arbiter: 'stock' },
   move: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh' },
+  watchdogs: { clusters: ['duo:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
   undo: { clusters: ['duo:2', 'trio:3', 'pve:2:pve', 'raw:2:bare'], arbiter: 'fresh' },
   'regained-trust': { clusters: ['duo:2'], arbiter: 'fresh:trixie' },
   conformance: { clusters: ['duo:2'], arbiter: 'fresh' },
@@ -35,6 +38,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'real-files': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh' },
   sbd: { clusters: ['duo:2:sbd'], arbiter: 'fresh' },
   records: { clusters: ['pve:2:pve'], arbiter: 'fresh' },
+  'proxmox-ha': { clusters: ['pve:2:pve'], arbiter: 'fresh' },
   agent: { clusters: ['duo:2'], arbiter: 'fresh' },
   stranded: { clusters: ['duo:2'], arbiter: 'fresh' },
   freeze: { clusters: ['duo:2'], arbiter: 'fresh' },

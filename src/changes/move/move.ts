@@ -21,6 +21,7 @@ import { recordRotation } from '../steps/record-rotation.ts';
 import { deviceFor } from '../../votes/rules/arithmetic.ts';
 import { deviceStages } from '../reconcile/device-stages.ts';
 import { noInstance } from '../reconcile/rules/rules.ts';
+import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../watchdogs/watchdogs.ts';
 
 const options = z.strictObject({
   to: z
@@ -28,6 +29,7 @@ const options = z.strictObject({
     .default('own')
     .describe('The customer’s own qnetd instance, or the shared one, on the same arbiter.'),
   restoreAfterSeconds,
+  disarmHa: watchdogOptions.disarmHa,
 });
 type Options = z.output<typeof options>;
 
@@ -36,6 +38,7 @@ interface Decided {
   readonly nodes: readonly SeenNode[];
   readonly to: QnetdInstance;
   readonly certificates: readonly Certificate[];
+  readonly watchdogs: WatchdogPlan;
 }
 
 /** Moves a cluster to another qnetd instance of the same arbiter, under another CA. */
@@ -71,22 +74,29 @@ export class Move implements JobKind<Options> {
     const { decision, findings, quorum } = decideMove({ ...situation, to: next, namesThere });
     if (!decision) return { steps: [], findings, quorum };
     const certificates = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
-    const decided = { decision, nodes: seenNodes(situation.nodes), to, certificates };
-    return { steps: stepsFor(request, cluster, decided), findings, quorum, toInstanceId: to.id };
+    const nodes = seenNodes(situation.nodes);
+    const watchdogs = watchdogsWithDevice({ ...request, cluster: cluster.name, nodes, changesConfig: true });
+    const decided = { decision, nodes, to, certificates, watchdogs };
+    return {
+      steps: stepsFor(request, cluster, decided),
+      findings: [...findings, ...watchdogs.findings],
+      quorum,
+      toInstanceId: to.id,
+    };
   }
 }
 
 const stepsFor = (
   request: PlanRequest<Options>,
   cluster: ClusterWithNodes,
-  { decision, nodes, to, certificates }: Decided,
+  { decision, nodes, to, certificates, watchdogs }: Decided,
 ): PlannedStep[] => {
   const { arbiter } = request.target;
   const { votes } = decision;
   const device = cluster.device ?? deviceFor(nodes.length);
   return inStages(
     ...deviceStages(
-      { ...request, cluster, nodes, to: { arbiter, instance: to } },
+      { ...request, cluster, nodes, watchdogs, to: { arbiter, instance: to } },
       {
         device,
         votes,

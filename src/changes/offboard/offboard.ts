@@ -28,6 +28,7 @@ import { setAsideDatabase } from './set-aside-database.ts';
 import { holdQdevice, stopQdevice } from '../steps/qdevice.ts';
 import { proveAcceptance, proveRefusal, trialOf } from '../steps/try-certificate.ts';
 import { isAlreadyRemoved, isRenamed } from './rules/rules.ts';
+import { watchdogOptions, watchdogsWithoutDevice } from '../watchdogs/watchdogs.ts';
 
 const options = z.strictObject({
   removePackages: z.boolean().default(false).describe('Also purge the packages that the onboarding installed.'),
@@ -40,6 +41,7 @@ const options = z.strictObject({
     ),
   arbiterGone,
   restoreAfterSeconds,
+  disarmHa: watchdogOptions.disarmHa,
 });
 type Options = z.output<typeof options>;
 
@@ -50,6 +52,7 @@ interface Decided {
   readonly certificates: readonly Certificate[];
   /** The ids of the nodes that have an agent. */
   readonly withAgent: readonly string[];
+  readonly watchdogs: ReturnType<typeof watchdogsWithoutDevice>;
 }
 
 /** Removes a cluster's device. The nodes are then as they were before the onboarding, and the arbiter refuses their certificates. */
@@ -78,11 +81,19 @@ export class Offboard implements JobKind<Options> {
       ? decideCleanUp(situation)
       : decideOffboarding(situation);
     if (hasError(findings)) return refusal(findings, quorum);
+    const present = seenNodes(situation.nodes);
+    const changesConfig = decision !== null;
+    const restoresTwoNode = changesConfig && cluster.nodes.length === 2 && Boolean(cluster.setAside?.lines.length);
+    const watchdogs = watchdogsWithoutDevice(
+      { ...request, cluster: cluster.name, nodes: present, changesConfig },
+      restoresTwoNode,
+    );
+    if (hasError(watchdogs.findings)) return refusal(watchdogs.findings, quorum);
     const certificates = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
     const agents = await this.agents.ofCluster(this.database.read, EVERYTHING, cluster.id);
     const withAgent = agents.map(({ nodeId }) => nodeId);
-    const decided = { decision, present: seenNodes(situation.nodes), certificates, withAgent };
-    return { steps: stepsFor(request, cluster, decided), findings, quorum };
+    const decided = { decision, present, certificates, withAgent, watchdogs };
+    return { steps: stepsFor(request, cluster, decided), findings: [...findings, ...watchdogs.findings], quorum };
   }
 
   private async gather(request: PlanRequest<Options>, cluster: ClusterWithNodes): Promise<OffboardingSituation> {
@@ -110,7 +121,7 @@ const stepsFor = (
     options: { removePackages, arbiterGone: isGone, restoreAfterSeconds: afterSeconds },
   }: PlanRequest<Options>,
   cluster: ClusterWithNodes,
-  { decision, present, certificates, withAgent }: Decided,
+  { decision, present, certificates, withAgent, watchdogs }: Decided,
 ): PlannedStep[] => {
   const { arbiter } = target;
   const restore = restoreTimer(jobId, present.length, { afterSeconds, device: 'starts' });
@@ -121,7 +132,9 @@ const stepsFor = (
   const asked = isGone || !change ? [] : present;
   const left = leftoversOf(cluster, present, change?.before.sha256 ?? null, removePackages, withAgent);
   return inStages(
+    ...watchdogs.before,
     ...(change ? removal(cluster.name, change, present, isGone) : []),
+    ...watchdogs.after,
     asked.map((node) => proveAcceptance(node.address, node.id, trial)),
     isGone ? [] : [distrustCertificates(arbiter.name, arbiter.id, certificates)],
     asked.map((node) => proveRefusal(node.address, node.id, trial)),
@@ -144,6 +157,7 @@ const stepsFor = (
         config: null,
       }),
     ),
+    ...watchdogs.last,
   );
 };
 

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
-import { error, type Finding } from '../../kernel/finding.ts';
+import { error, hasError, type Finding } from '../../kernel/finding.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../rules/jobs/plan.ts';
 import { decideOnboarding, type OnboardingDecision } from './rules/decide.ts';
 import { seenNodes, type SeenNode } from '../rules/gates/situation.ts';
@@ -15,8 +15,9 @@ import { deviceStages } from '../reconcile/device-stages.ts';
 import { recordOf } from '../reconcile/find-nodes.ts';
 import { acceptOddNodeRisk } from '../reconcile/reconcile-options.ts';
 import { recordNodes } from '../reconcile/record-nodes.ts';
+import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../watchdogs/watchdogs.ts';
 
-const options = z.strictObject({ acceptOddNodeRisk, restoreAfterSeconds });
+const options = z.strictObject({ acceptOddNodeRisk, restoreAfterSeconds, ...watchdogOptions });
 type Options = z.output<typeof options>;
 
 /** Sets up a cluster's device: certificates on each node, corosync.conf, and a vote that is confirmed on every node and at qnetd. */
@@ -35,8 +36,11 @@ export class Onboard implements JobKind<Options> {
     if (cluster.state === 'onboarded') return refusal([alreadyOnboarded(cluster)]);
     const situation = { ...(await probeCluster(request, cluster, this.clock)), ...request.options };
     const { decision, findings, quorum } = decideOnboarding(situation);
-    const steps = decision ? stepsFor(request, cluster, decision, seenNodes(situation.nodes)) : [];
-    return { steps, findings, quorum };
+    if (!decision) return refusal(findings, quorum);
+    const nodes = seenNodes(situation.nodes);
+    const watchdogs = watchdogsWithDevice({ ...request, cluster: cluster.name, nodes, changesConfig: true });
+    const steps = hasError(watchdogs.findings) ? [] : stepsFor(request, cluster, decision, nodes, watchdogs);
+    return { steps, findings: [...findings, ...watchdogs.findings], quorum };
   }
 }
 
@@ -52,6 +56,7 @@ const stepsFor = (
   cluster: ClusterWithNodes,
   decision: OnboardingDecision,
   nodes: readonly SeenNode[],
+  watchdogs: WatchdogPlan,
 ): PlannedStep[] => {
   const { id: clusterId, name, kind } = cluster;
   const { device, setAside, votesAfter: votes } = decision;
@@ -63,7 +68,7 @@ const stepsFor = (
   return inStages(
     hasNewIds ? [recordNodes({ name, kind, nodes: found })] : [],
     ...deviceStages(
-      { ...request, cluster, nodes, to: request.target },
+      { ...request, cluster, nodes, watchdogs, to: request.target },
       { device, votes, edit: { ...decision, how: 'add' }, certify: nodes, start: nodes, stop: [] },
       [recordOnboarding(name, { clusterId, device, setAside, nodes: found })],
     ),

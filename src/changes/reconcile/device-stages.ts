@@ -22,6 +22,7 @@ import { holdQdevice, startQdevice, stopQdevice } from '../steps/qdevice.ts';
 import { keepConfig } from '../steps/restore-timer.ts';
 import { proveHandshake } from '../steps/try-certificate.ts';
 import { deviceStateOf, type ConfigEdit, type DeviceWork } from './rules/situation.ts';
+import type { WatchdogPlan } from '../watchdogs/watchdogs.ts';
 
 /** The cluster and the instance that is to serve it. */
 export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: number }> {
@@ -29,6 +30,7 @@ export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: numb
   readonly cluster: Pick<Cluster, 'id' | 'name' | 'kind'>;
   readonly nodes: readonly SeenNode[];
   readonly to: Destination;
+  readonly watchdogs: WatchdogPlan;
 }
 
 /**
@@ -57,9 +59,11 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
     certify.map(({ address, id }) => requestKey(address, id, place)),
     certify.map(({ address, id }) => issueCertificate(address, id, order)),
     admitNodes(arbiter, instance, nodes),
+    ...scene.watchdogs.before,
     ...(change && edit.how === 'add' ? adding(scene, work, change, place) : replacing(scene, work, change, place)),
     isComplete ? [confirmVote(cluster.name, { clusterId: cluster.id, device })] : [],
     ...(change ? keepConfig(change) : []),
+    ...scene.watchdogs.after,
     lacking.map(({ address, id }) => forgetPackages(address, id, { record })),
     ...records,
     // There is no way back from here.

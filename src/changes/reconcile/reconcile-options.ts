@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { named } from '../../inventory/hosts/hosts.schema.ts';
 import { hostAddress, hostKeyFingerprint } from '../../kernel/names.ts';
 import { restoreAfterSeconds } from '../steps/config-change.ts';
+import { watchdogOptions } from '../watchdogs/watchdogs.ts';
 
 const MAX_NODES = 32;
 
@@ -46,5 +47,6 @@ export const reconcileOptions = z.strictObject({
     .describe('Keeps the stock qnetd and its CA on the arbiter, even if this cluster was its last client.'),
   acceptOddNodeRisk,
   restoreAfterSeconds,
+  ...watchdogOptions,
 });
 export type ReconcileOptions = z.output<typeof reconcileOptions>;

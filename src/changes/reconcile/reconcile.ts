@@ -26,6 +26,7 @@ import type { DeviceWork } from './rules/situation.ts';
 import { awaitsReplacement, nodeLeft, nothingToDo, summaryOf } from './rules/summary.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
+import { watchdogsWithDevice } from '../watchdogs/watchdogs.ts';
 
 /** Gives the cluster, as it is now, the device that it should have, and does only what that takes. */
 @Injectable()
@@ -82,12 +83,16 @@ const planWork = (
   const unused = certificates
     .filter(({ holder }) => holder === null || work.certify.some(({ id }) => id === holder))
     .map(({ certificate }) => certificate);
+  const nodes = seenNodes(situation.nodes);
+  const watchdogs = watchdogsWithDevice({ ...request, cluster: found.name, nodes, changesConfig: work.edit !== null });
+  if (hasError(watchdogs.findings)) return refusal(watchdogs.findings);
   const isRight =
     isDeepStrictEqual(cluster.device, work.device) &&
-    [records, unused, work.start, work.stop].every(({ length }) => length === 0);
+    [records, unused, work.start, work.stop, watchdogs.before, watchdogs.after.flat()].every(
+      ({ length }) => length === 0,
+    );
   if (isRight) return { steps: [], findings: [nothingToDo(found.name)] };
-  const nodes = seenNodes(situation.nodes);
-  const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to };
+  const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to, watchdogs };
   const left = cluster.nodes.filter(({ id }) => !nodes.some((node) => node.id === id));
   return {
     steps: inStages(
@@ -95,7 +100,11 @@ const planWork = (
       ...deviceStages(scene, work, ...recordStages(target, found, work, unused)),
       usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter)] : [],
     ),
-    findings: [...summaryOf(situation, work, records), ...left.map(({ address }) => nodeLeft(address))],
+    findings: [
+      ...summaryOf(situation, work, records),
+      ...left.map(({ address }) => nodeLeft(address)),
+      ...watchdogs.findings,
+    ],
     toInstanceId: to.instance.id === cluster.instanceId ? undefined : to.instance.id,
     toArbiterId: to.arbiter.id === cluster.arbiterId ? undefined : to.arbiter.id,
     nodes: records.length > 0 ? found.nodes : undefined,

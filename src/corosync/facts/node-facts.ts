@@ -2,9 +2,10 @@ import type { RunningNode } from '../conf/read-nodes.ts';
 import { qdeviceTool, type QdeviceStatus } from '../tools/qdevice-tool.ts';
 import { quorumtool, type QuorumStatus } from '../tools/quorumtool.ts';
 import type { ToolReading } from '../tools/tool.ts';
-import { sbdFacts, type SbdFacts } from '../sbd/sbd-facts.ts';
+import { sbdFacts, sbdSetup, type SbdFacts, type SbdSetup } from '../sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { guestsOf, type Guest } from './guests.ts';
+import { haState, type HaState } from './ha-state.ts';
 import { hostFacts, type HostFacts } from './host-facts.ts';
 import { runningNodesOf } from './running-nodes.ts';
 import { answer, base64Answer, listing, section, type Sections } from './sections.ts';
@@ -31,6 +32,8 @@ export interface NodeFacts extends HostFacts {
   readonly canTry: boolean;
   /** null if no sbd can reset the node when it loses quorum. */
   readonly sbd: SbdFacts | null;
+  readonly sbdSetup: SbdSetup | null;
+  readonly ha: HaState | null;
   /** Proxmox VE's master copy of corosync.conf; null if there is none. */
   readonly pve: { readonly config: string | null; readonly writable: boolean } | null;
 }
@@ -48,6 +51,8 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   database: answer(sections, 'database') ?? 'unknown',
   canTry: section(sections, 'means').exitCode === 0,
   sbd: sbdFacts(sections),
+  sbdSetup: sbdSetup(sections),
+  ha: haState(sections),
   pve: sections.has('pveConfig')
     ? { config: answer(sections, 'pveConfig'), writable: section(sections, 'pveWritable').exitCode === 0 }
     : null,

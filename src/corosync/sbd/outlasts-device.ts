@@ -10,7 +10,8 @@ export interface SbdTimeouts {
   readonly sync: number;
   /** If false, sbd does not trust a quorum that includes the device, and resets the node (sbd-cluster.c). */
   readonly outlasts: boolean;
-  /** A setting with a sufficient timeout. */
+  /** A sufficient timeout, and the setting for it. */
+  readonly sufficient: number;
   readonly setting: string;
 }
 
@@ -20,5 +21,6 @@ export const sbdTimeouts = (
   device: Pick<ConfDevice, 'syncTimeoutMs'> | null,
 ): SbdTimeouts => {
   const sync = Math.floor((device?.syncTimeoutMs ?? DEFAULT_SYNC_TIMEOUT_MS) / 1_000);
-  return { watchdog, sync, outlasts: watchdog >= sync, setting: `SBD_WATCHDOG_TIMEOUT=${sync + MARGIN_SECONDS}` };
+  const sufficient = sync + MARGIN_SECONDS;
+  return { watchdog, sync, outlasts: watchdog >= sync, sufficient, setting: `SBD_WATCHDOG_TIMEOUT=${sufficient}` };
 };

@@ -1,6 +1,7 @@
-import { section, type Sections } from '../facts/sections.ts';
+import { listing, section, type Sections } from '../facts/sections.ts';
 import { environmentFile } from './environment-file.ts';
-import { watchdogTimeout } from './watchdog-timeout.ts';
+import type { Properties } from './fencing-timeouts.ts';
+import { usesDisk, watchdogTimeout } from './watchdog-timeout.ts';
 
 /** An sbd that resets its node when it no longer trusts the cluster's quorum. */
 export interface SbdFacts {
@@ -15,9 +16,7 @@ export interface SbdFacts {
  * @returns null if there is no sbd, or if it does not depend on quorum
  */
 export const sbdFacts = (sections: Sections): SbdFacts | null => {
-  const { stdout } = section(sections, 'sbd');
-  const lines = stdout.split('\n', MAX_LINES).map((line) => /^(\w+)=(.*)$/.exec(line));
-  const values = new Map(lines.flatMap((line) => (line?.[1] ? [[line[1], line[2] ?? ''] as const] : [])));
+  const values = valuesOf(sections);
   // If systemd does not report a state, an installed sbd may be running.
   const runs = values.size > 0 && !STOPPED.includes(values.get('ActiveState') ?? '');
   if (!runs && values.get('UnitFileState') !== 'enabled') return null;
@@ -25,6 +24,52 @@ export const sbdFacts = (sections: Sections): SbdFacts | null => {
   if (watchdogSeconds === null) return null;
   const isChangedSinceStart = runs && Number(values.get('Changed')) > Number(values.get('Started'));
   return { watchdogSeconds, isChangedSinceStart };
+};
+
+/** What must be known to change the timeout of an sbd. */
+export interface SbdSetup {
+  /** /etc/default/sbd, one character for each byte. */
+  readonly settings: string;
+  readonly isActive: boolean;
+  /** Pacemaker's timeouts; null if it does not answer. */
+  readonly properties: Properties | null;
+  /** Why a job cannot change the timeout safely, as part of a sentence. */
+  readonly obstacle: string | null;
+}
+
+/** @returns null if sbd is not installed */
+export const sbdSetup = (sections: Sections): SbdSetup | null => {
+  const values = valuesOf(sections);
+  if (values.size === 0) return null;
+  const settings = textOf(values.get('Settings') ?? '');
+  const state = values.get('ActiveState') ?? '';
+  const lines = listing(sections, 'pacemaker').split('\n');
+  const pairs = lines.flatMap((line) => {
+    const [name, value] = [/ name="([a-z-]{1,40})"/, / value="([^"]{1,100})"/].map((part) => part.exec(line)?.[1]);
+    return name && value ? [[name, value] as const] : [];
+  });
+  const properties = section(sections, 'pacemaker').exitCode === 0 ? Object.fromEntries(pairs) : null;
+  const obstacles = [
+    settings === '' && '/etc/default/sbd is missing or empty',
+    usesDisk(environmentFile(settings)) && 'the timeout is stored on a disk',
+    values.get('UnitFileState') !== 'enabled' && 'sbd is not enabled',
+    !properties && !STOPPED.includes(state) && 'Pacemaker does not answer, or pacemaker-cli-utils is not installed',
+    new Map(pairs).size < pairs.length && 'Pacemaker has several values for one fencing timeout',
+    lines.includes('remote-nodes') && 'a restart of Pacemaker could reset its remote nodes',
+    lines.includes('nowayout') && 'the watchdog cannot be stopped (nowayout)',
+  ];
+  return {
+    settings,
+    isActive: state === 'active',
+    properties,
+    obstacle: obstacles.find((one) => one !== false) ?? null,
+  };
+};
+
+const valuesOf = (sections: Sections): ReadonlyMap<string, string> => {
+  const { stdout } = section(sections, 'sbd');
+  const lines = stdout.split('\n', MAX_LINES).map((line) => /^(\w+)=(.*)$/.exec(line));
+  return new Map(lines.flatMap((line) => (line?.[1] ? [[line[1], line[2] ?? ''] as const] : [])));
 };
 
 const MAX_LINES = 20;

@@ -35,11 +35,15 @@ const MILLISECONDS: readonly (readonly [unit: RegExp, factor: number])[] = [
 ];
 
 /** A duration as Pacemaker's library reads it for sbd, in whole seconds; 0 for what it does not understand. */
-const secondsOf = (text: string): number => {
+export const secondsOf = (text: string): number => {
   const [, whole, unit = ''] = /^\s*(\d{1,9})[\d.]*\s*(.*)$/s.exec(text) ?? [];
   const factor = MILLISECONDS.find(([pattern]) => pattern.test(unit))?.[1];
   return whole === undefined || factor === undefined ? 0 : Math.floor((Number(whole) * factor) / 1_000);
 };
+
+export const usesDisk = (settings: ReadonlyMap<string, string>): boolean =>
+  (settings.get('SBD_DEVICE') ?? '').trim() !== '' ||
+  optionsOf(settings.get('SBD_OPTS') ?? '').some(([letter]) => letter === 'd');
 
 /**
  * The watchdog timeout with which sbd follows the cluster's quorum, in seconds.
@@ -49,9 +53,7 @@ const secondsOf = (text: string): number => {
  */
 export const watchdogTimeout = (settings: ReadonlyMap<string, string>): number | null => {
   const options = optionsOf(settings.get('SBD_OPTS') ?? '');
-  const has = (letter: string): boolean => options.some(([one]) => one === letter);
-  const isDiskless = (settings.get('SBD_DEVICE') ?? '').trim() === '' && !has('d');
-  if (!isDiskless && !has('z')) return null;
+  if (usesDisk(settings) && !options.some(([letter]) => letter === 'z')) return null;
   const option = options.findLast(([letter]) => letter === '1');
   if (option) return secondsOf(option[1]);
   const set = settings.get('SBD_WATCHDOG_TIMEOUT') ?? '';

@@ -30,8 +30,10 @@ section files files
 section database nss_database /etc/corosync/qdevice/net/nssdb
 section means means
 section sbd sbd_state
+section pacemaker pacemaker_state
 section space df -P -k /etc/corosync /var/lib
 if [ -e /etc/pve/corosync.conf ]; then
+  section ha ha_state
   section pveConfig base64 -w0 /etc/pve/corosync.conf
   section pveWritable test -w /etc/pve/corosync.conf
 fi

@@ -1,5 +1,7 @@
 # shellcheck shell=sh
-# A function for scripts that look at a node: the state of sbd where it is installed, when it was started, its settings and when these
+# Functions for scripts that look at the watchdogs of a node.
+
+# The state of sbd where it is installed, when it was started, its settings and when these
 # were last changed. The running process does not reveal its timeout: its title overwrites its arguments and environment.
 sbd_state() {
   [ -x /usr/sbin/sbd ] || return 0
@@ -9,4 +11,20 @@ sbd_state() {
     echo "Changed=$(stat -c %Z /etc/default/sbd)"
     echo "Settings=$(base64 -w0 /etc/default/sbd)"
   fi
+}
+
+# What a restart of sbd depends on. Fails if Pacemaker does not answer.
+pacemaker_state() {
+  [ -x /usr/sbin/sbd ] || return 1
+  cib=$(timeout -s KILL 3 cibadmin --query --scope configuration) || return 1
+  # Nothing else of the configuration leaves the node, because it may contain passwords.
+  printf '%s\n' "$cib" | sed -n '/<crm_config/,/<\/crm_config/p' | grep -E ' name="(stonith|fencing)-(watchdog-)?timeout"'
+  case $cib in *' type="remote"'*) echo remote-nodes ;; esac
+  if grep -qsx 1 /sys/class/watchdog/*/nowayout; then echo nowayout; fi
+}
+
+# The state of Proxmox VE's HA manager, without its resources.
+ha_state() {
+  command -v ha-manager >/dev/null || return 0
+  { timeout -s KILL 5 ha-manager status || echo unreadable; } | grep -v '^service '
 }

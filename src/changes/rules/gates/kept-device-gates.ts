@@ -1,27 +1,30 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { sbdTimeouts } from '../../../corosync/sbd/outlasts-device.ts';
 import type { ConfigGate, ReadConfig } from './config-gates.ts';
-import { withoutNulls } from './gate.ts';
+import { NO_FINDINGS, withoutNulls } from './gate.ts';
 import { seenNodes, type SeenNode } from './situation.ts';
 
 /** Conditions for a change that adds or keeps a device, but not for one that removes it. */
 export const KEPT_DEVICE_GATES: readonly ConfigGate[] = [
   {
     because: 'if the device may answer later than the watchdog of sbd waits, sbd resets every node',
-    check: (config, { nodes }) => withoutNulls(seenNodes(nodes).map((node) => sbdFinding(node, config))),
+    check: (config, { nodes, adjustSbd }) =>
+      adjustSbd ? NO_FINDINGS : withoutNulls(seenNodes(nodes).map((node) => sbdFinding(node, config))),
   },
 ];
+
+const ADVICE = 'Request an onboard or reconcile job with "adjustSbd": true';
 
 const sbdFinding = ({ address, facts: { sbd } }: SeenNode, { view }: ReadConfig): Finding | null => {
   if (sbd === null) return null;
   const { watchdog, sync, outlasts, setting } = sbdTimeouts(sbd, view.quorum.device);
   const params = { watchdogSeconds: watchdog, syncSeconds: sync };
   if (!outlasts) {
-    const message = `The watchdog timeout of sbd on ${address} is ${watchdog} s, shorter than the device's sync_timeout of ${sync} s. With a device, sbd would reset the node within seconds. Set ${setting} in /etc/default/sbd on every node, then run "systemctl restart corosync" on one node after the other, which also restarts sbd and Pacemaker.`;
+    const message = `The watchdog timeout of sbd on ${address} is ${watchdog} s, shorter than the device's sync_timeout of ${sync} s. With a device, sbd would reset the node within seconds. ${ADVICE}: it sets ${setting} on every node while resources keep running.`;
     return error('sbd_timeout_too_short', address, message, params);
   }
   // If there already is a device, the running sbd has proved that it tolerates one.
   if (!sbd.isChangedSinceStart || view.quorum.device !== null) return null;
-  const message = `/etc/default/sbd on ${address} was changed after sbd started, so sbd may still use a watchdog timeout that is shorter than the device's sync_timeout of ${sync} s. Run "systemctl restart corosync" there, which also restarts sbd and Pacemaker.`;
+  const message = `/etc/default/sbd on ${address} was changed after sbd started, so sbd may still use a watchdog timeout that is shorter than the device's sync_timeout of ${sync} s. ${ADVICE}: it restarts sbd while resources keep running.`;
   return error('sbd_settings_not_applied', address, message, params);
 };

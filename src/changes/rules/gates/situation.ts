@@ -43,6 +43,8 @@ export interface ClusterSituation {
   /** Registered nodes that are known to be dead. They are not contacted, and not among `nodes`. */
   readonly absent?: readonly AbsentNode[];
   readonly arbiter: ArbiterFound;
+  /** The job will raise timeouts of sbd that are too short, so they are no obstacle. */
+  readonly adjustSbd?: boolean;
 }
 
 /** A node that was reached. */

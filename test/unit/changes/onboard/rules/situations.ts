@@ -74,6 +74,8 @@ const nodeFacts = (id: number, { nodeCount, kind, config }: Required<Wish>): Nod
     database: 'absent',
     canTry: true,
     sbd: null,
+    sbdSetup: null,
+    ha: null,
     pve: kind === 'pve' ? { config: text, writable: true } : null,
   };
 };

@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest';
+import { seenNodes, type ClusterSituation, type SeenNode } from '../../../../src/changes/rules/gates/situation.ts';
+import {
+  watchdogsWithDevice,
+  watchdogsWithoutDevice,
+  type WatchdogPlan,
+} from '../../../../src/changes/watchdogs/watchdogs.ts';
+import { nodeFacts } from '../../../../src/corosync/facts/node-facts.ts';
+import { readSections } from '../../../../src/corosync/facts/sections.ts';
+import { raisedSettings } from '../../../../src/corosync/sbd/raised-settings.ts';
+import type { Instant } from '../../../../src/kernel/time.ts';
+import { NONCE, report, told } from '../../corosync/facts/frames.ts';
+import { onboarded } from '../offboard/rules/situations.ts';
+import { healthy } from '../onboard/rules/situations.ts';
+
+type Printed = Parameters<typeof report>[0];
+
+const SHORT = 'SBD_WATCHDOG_TIMEOUT=5\n';
+const LONG = 'SBD_WATCHDOG_TIMEOUT=35\n';
+const WAIT = 'stonith-watchdog-timeout';
+const waits = (value: string): string => `<nvpair id="a" name="${WAIT}" value="${value}"/>\n`;
+
+const sbd = (settings = SHORT, pacemaker: string | null = waits('10'), state = ''): Printed => ({
+  sbd: told(`ActiveState=active\nUnitFileState=enabled\nStarted=2\nSettings=${btoa(settings)}\n${state}`),
+  ...(pacemaker === null ? {} : { pacemaker: told(pacemaker) }),
+});
+const stopped = sbd(SHORT, null, 'ActiveState=failed');
+
+const configIn = ({ nodes }: ClusterSituation): Printed => {
+  const facts = seenNodes(nodes)[0]?.facts;
+  return {
+    config: told(facts?.config ?? ''),
+    runningVersion: told(`totem.config_version (u64) = ${facts?.runningVersion}`),
+  };
+};
+const nodeOf = (printed: Printed, at: number): SeenNode => ({
+  id: `id${at}`,
+  address: `n${at}`,
+  facts: nodeFacts(readSections(report({ ...configIn(healthy()), ...printed }), NONCE), 0 as Instant, `n${at}`),
+});
+const changeOf = (...nodes: Printed[]) => ({
+  cluster: 'duo',
+  nodes: nodes.map(nodeOf),
+  options: { adjustSbd: true },
+  jobId: 'job',
+  changesConfig: true,
+});
+const adding = (...nodes: Printed[]) => watchdogsWithDevice(changeOf(...nodes));
+const removing = (...nodes: Printed[]) => watchdogsWithoutDevice(changeOf(...nodes), true);
+const names = (stages: WatchdogPlan['before']) =>
+  stages.flatMap((steps) => (steps[0] ? `${steps[0].name} ${steps.map(({ subject }) => subject).join()}` : []));
+const codes = ({ findings }: WatchdogPlan) => findings.map(({ code }) => code);
+const files = ({ before }: WatchdogPlan) =>
+  before.flat().flatMap(({ name, input }) => (name === 'set-sbd-timeout' ? input : []));
+
+describe('adjustSbd', () => {
+  it('raises Pacemaker’s timeouts first, then sbd’s on one node at a time (invariant 31)', () => {
+    const plan = adding(sbd(), sbd());
+    expect(names(plan.before)).toEqual([
+      'pause-pacemaker n0,n1',
+      'set-fencing-timeout n0',
+      'set-fencing-timeout n0',
+      'set-sbd-timeout n0',
+      'set-sbd-timeout n1',
+      'resume-pacemaker n0,n1',
+    ]);
+    expect(names(plan.after)).toEqual(['refresh-sbd n0,n1']);
+    expect(plan.findings[0]?.message).toMatch(/from 5 to 35.* from unset to 84.* from 10 to 70/);
+  });
+
+  it('restarts nothing unasked, or where the timeout is long enough', () => {
+    expect(watchdogsWithDevice({ ...changeOf(sbd()), options: {} }).before).toEqual([]);
+    expect(adding(sbd(LONG)).before).toEqual([]);
+  });
+
+  it('gives a stopped node the longest timeout of the others, and starts nothing there', () => {
+    expect(files(adding(sbd('SBD_WATCHDOG_TIMEOUT=40', waits('80')), stopped))).toMatchObject([
+      { to: { seconds: 40 }, nodes: 0 },
+    ]);
+  });
+
+  it('is not undone if the previous values would reset nodes', () => {
+    expect(files(adding(sbd()))).toMatchObject([{ isReversible: true }]);
+    expect(files(adding(sbd(LONG, waits('10'), 'Changed=3')))).toMatchObject([{ isReversible: false }]);
+    expect(files(adding({ ...sbd(), ...configIn(onboarded()) }))).toMatchObject([{ isReversible: false }]);
+  });
+
+  it.each([
+    ['SBD_OPTS', sbd('SBD_OPTS="-1 5"')],
+    ['on a disk', sbd('SBD_DEVICE=/dev/sdb\nSBD_OPTS=-z')],
+    ['missing', sbd('')],
+    ['does not answer', sbd(SHORT, null)],
+    ['not enabled', sbd(SHORT, '', 'UnitFileState=disabled')],
+    ['several values', sbd(SHORT, waits('10') + waits('20'))],
+    ['remote nodes', sbd(SHORT, 'remote-nodes')],
+    ['nowayout', sbd(SHORT, 'nowayout')],
+    ['on no node', stopped],
+  ])('is refused with the reason: %s', (reason, node) => {
+    const plan = adding(node);
+    expect(plan).toMatchObject({ before: [], findings: [{ code: 'sbd_not_adjustable', severity: 'error' }] });
+    expect(plan.findings[0]?.message).toContain(reason);
+  });
+});
+
+describe('removing the device', () => {
+  const text = raisedSettings(SHORT, 35, [{ name: WAIT, from: '10', to: '70' }]);
+  const raised = sbd(text, waits('70'));
+
+  it('lowers sbd’s timeouts before Pacemaker’s, once no undo can bring the device back', () => {
+    const { last } = removing(raised, raised);
+    expect(names(last).slice(1, -1)).toEqual(['set-sbd-timeout n0', 'set-sbd-timeout n1', 'set-fencing-timeout n0']);
+    expect(last.flat().every(({ lasting }) => lasting)).toBe(true);
+  });
+
+  it('leaves timeouts alone that it did not raise', () => {
+    expect(removing(sbd(LONG), sbd(LONG))).toMatchObject({ last: [], findings: [] });
+  });
+
+  it.each([
+    ['a node is absent', [raised]],
+    ['a file was edited', [raised, sbd(text.replace('=35', '=40'))]],
+    ['a property was edited', [sbd(text, waits('90')), raised]],
+    ['Pacemaker would wait less than another node’s watchdog', [raised, sbd(LONG)]],
+  ])('keeps all timeouts if %s', (_, nodes) => {
+    expect(removing(...nodes).last).toEqual([]);
+    expect(codes(removing(...nodes))).toContain('sbd_timeout_kept');
+  });
+
+  it('is refused if two_node would reset the only node that runs sbd (invariant 31)', () => {
+    expect(codes(removing(sbd(LONG), stopped))).toEqual(['sbd_needs_both_nodes']);
+    expect(codes(removing(sbd(LONG)))).toEqual(['sbd_needs_both_nodes']);
+    expect(codes(removing(stopped, stopped))).toEqual([]);
+  });
+});
+
+describe('HA on Proxmox VE', () => {
+  const OLD = 'quorum OK\nmaster n0 (active, Mon May  4 10:00:00 2026)\n';
+  const ARMED = `${OLD}fencing armed (CRM watchdog active)\n`;
+
+  it('is disarmed around a change of corosync.conf, unless the request forbids it', () => {
+    const change = changeOf({ ha: told(ARMED) });
+    const { before, after } = watchdogsWithDevice(change);
+    expect([names(before), names(after)]).toEqual([['disarm-ha duo'], ['arm-ha duo']]);
+    expect(watchdogsWithDevice({ ...change, changesConfig: false })).toMatchObject({ before: [], findings: [] });
+    expect(codes(watchdogsWithDevice({ ...change, options: { disarmHa: false } }))).toEqual(['ha_stays_armed']);
+  });
+
+  it.each([
+    ['it is idle', ['quorum OK\nfencing standby (CRM watchdog standby)'], []],
+    ['one node is too old', [ARMED, OLD], ['ha_stays_armed']],
+    ['its state is unknown', ['unreadable'], ['ha_stays_armed']],
+    ['an administrator disarms it', [`${OLD}fencing disarming, resource mode: ignore`], ['ha_already_disarmed']],
+  ])('is left alone if %s', (_, statuses, expected) => {
+    const plan = adding(...statuses.map((status) => ({ ha: told(status) })));
+    expect(codes(plan)).toEqual(expected);
+    expect(names([...plan.before, ...plan.after])).toEqual([]);
+  });
+});
