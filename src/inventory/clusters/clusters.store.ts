@@ -113,6 +113,11 @@ export class ClustersStore {
     return rows.map((row) => row.id);
   }
 
+  /** Whether any cluster of this arbiter is not onboarded. */
+  hasRegistered(session: Session, scope: Scope, arbiterId: string): Promise<boolean> {
+    return session.manager.existsBy(Cluster, { arbiterId, state: 'registered', ...ownedBy(scope) });
+  }
+
   async insert(tx: Transaction, cluster: Cluster, nodes: readonly Node[]): Promise<void> {
     await insertRows(tx, Cluster, cluster);
     await insertRows(tx, Node, ...nodes);
