@@ -14,7 +14,8 @@ import { EventLoopYielder } from './event-loop-yielder.ts';
 import type { NewestView } from './newest-view.ts';
 import { NewestViews } from './newest-views.ts';
 import type { NodeSight } from './raw-reading.ts';
-import { nodeSource, type InstanceSource, type NodeSource, type Source } from './source.ts';
+import { withForeignDevice } from './rules/foreign-device.ts';
+import { nodeSource, stockSource, type InstanceSource, type NodeSource, type Source } from './source.ts';
 
 /** The vote state of a cluster at one moment. */
 export interface Judgement {
@@ -65,6 +66,12 @@ export class JudgeVotes {
       .filter(({ source, view }) => view && this.isFresh(source, view.lastAt, at))
       .map(({ source }) => source);
     return { cluster, vote: voteState(evidence), evidence, at, sources, freshUntil: freshUntil(evidence) };
+  }
+
+  /** The evidence about a cluster that is not onboarded. Older views than its record may show a device that was removed since. */
+  async asFound(cluster: ClusterWithNodes): Promise<VoteEvidence> {
+    const { evidence } = await this.judge({ ...cluster, instanceId: stockSource(cluster.arbiterId).instanceId });
+    return withForeignDevice({ ...evidence, nodes: evidence.nodes.filter(({ at }) => at >= cluster.updatedAt) });
   }
 
   /** Whether a view taken at `viewAt` is still fresh at `at`. */

@@ -4,7 +4,12 @@ import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { ToolOutput } from '../kernel/tool-output.ts';
 import { section, type Sections } from '../corosync/facts/sections.ts';
-import { placeOf, type InstanceIdentity, type InstancePlace } from '../corosync/qnetd/instance-place.ts';
+import {
+  placeOf,
+  STOCK_INSTANCE,
+  type InstanceIdentity,
+  type InstancePlace,
+} from '../corosync/qnetd/instance-place.ts';
 import type { Device } from './rules/arithmetic.ts';
 import type { VoteState } from './rules/vote-state.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
@@ -17,7 +22,7 @@ import { JudgeVotes } from './judge-votes.ts';
 import { JudgedClusters } from './judged-clusters.ts';
 import { KeepReadings } from './keep-readings.ts';
 import type { RawReading } from './raw-reading.ts';
-import { nodeSource, type InstanceSource, type NewReading } from './source.ts';
+import { nodeSource, stockSource, type InstanceSource, type NewReading } from './source.ts';
 
 /**
  * A healthy arbiter answers within tenths of a second, one whose qnetd hangs within three seconds (`look-arbiter.sh`). One that takes longer
@@ -63,6 +68,13 @@ export class ReadVotes {
       wasReached: readings.some(wasReached),
       unsettled: instances.flatMap(({ id }) => this.judged.claimChecksOf(id)),
     };
+  }
+
+  /** Reads the stock qnetd of an arbiter. @returns whether it runs */
+  async ofStockQnetd(arbiterId: string, session: HostSession): Promise<boolean> {
+    const readings = await this.probeInstances([{ source: stockSource(arbiterId), key: STOCK_INSTANCE.key }], session);
+    await this.readings.run(readings);
+    return readings.some(({ raw }) => 'tools' in raw && raw.tools['status']?.exitCode === 0);
   }
 
   /**

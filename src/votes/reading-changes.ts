@@ -1,7 +1,7 @@
 import type { AnySight } from './newest-view.ts';
 import type { InstanceSight } from './rules/instance-state.ts';
 import { changedClusters } from './rules/changed-clusters.ts';
-import type { InstanceSource, Source } from './source.ts';
+import { isStock, type InstanceSource, type Source } from './source.ts';
 
 /** An instance that was read again. */
 export interface ReadInstance {
@@ -23,8 +23,9 @@ export class ReadingChanges {
     this.clusterIds = new Set(clusterIds);
   }
 
+  /** Leaves out a stock qnetd, which has neither a stored state nor alerts. */
   get instances(): readonly ReadInstance[] {
-    return [...this.byInstance.values()];
+    return [...this.byInstance.values()].filter(({ source }) => !isStock(source));
   }
 
   addUnchanged(source: Source): void {

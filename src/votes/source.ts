@@ -36,3 +36,12 @@ export const nodeSource = (node: NodeAtAddress, kind: NodeSource['kind'] = 'node
   const { id: nodeId, clusterId, customerId, address } = node;
   return { kind, nodeId, clusterId, customerId, address };
 };
+
+/** A qnetd that the stock tools have set up has no record, so its readings are filed under the id of its arbiter. */
+export const stockSource = (arbiterId: string): InstanceSource => ({
+  kind: 'arbiter',
+  instanceId: arbiterId,
+  arbiterId,
+});
+
+export const isStock = ({ instanceId, arbiterId }: InstanceSource): boolean => instanceId === arbiterId;

@@ -15,6 +15,7 @@ import { idParam } from '../platform/http/schemas.ts';
 import { JudgeVotes } from './judge-votes.ts';
 import { historyQuery, historySchema, presentTransition, presentVote, voteSchema } from './votes.schema.ts';
 import { VotesStore } from './votes.store.ts';
+import { WatchVotes } from './watch-votes.ts';
 
 @ApiTags('votes')
 @Controller('v1/clusters/:id')
@@ -24,6 +25,7 @@ export class VotesController {
     private readonly clusters: ClustersStore,
     private readonly votes: VotesStore,
     private readonly judge: JudgeVotes,
+    private readonly watch: WatchVotes,
   ) {}
 
   @Get('vote')
@@ -35,6 +37,7 @@ export class VotesController {
   )
   async now(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const cluster = await this.demand(caller, id);
+    if (cluster.state !== 'onboarded') return presentVote(await this.watch.onRequest(cluster), null);
     const { vote } = await this.judge.judge(cluster);
     const known = await this.votes.findState(this.database.read, caller.scope, id);
     // Views may have expired since the last judgement, so the state may differ from the stored one.

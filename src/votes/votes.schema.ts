@@ -10,7 +10,7 @@ const votes = z.int().nullable();
 
 export const voteSchema = z.object({
   state,
-  since: time.nullable().describe('null until the cluster has first been read.'),
+  since: time.nullable().describe('null until the cluster is onboarded and has been read.'),
   findings: z.array(findingSchema),
   votes: z
     .object({ expected: votes, total: votes, quorum: votes, qdevice: votes })

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
-import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { ReachHosts, type HostRef } from '../inventory/hosts/reach-hosts.ts';
 import { HostSession } from '../inventory/hosts/host-session.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
@@ -11,11 +11,16 @@ import { WorkQueue, type WorkContext, type WorkOutcome } from '../platform/queue
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { ConnectionPool } from './connection-pool.ts';
+import { JudgeVotes } from './judge-votes.ts';
 import { ReadVotes } from './read-votes.ts';
+import { voteState } from './rules/judge-vote.ts';
+import { isFresh } from './rules/views.ts';
+import type { VoteState } from './rules/vote-state.ts';
 import { UnreachableHosts } from './unreachable-hosts.ts';
 
 const LOOK_AT_ARBITER = 'look-at-arbiter';
 const LOOK_AT_NODES = 'look-at-nodes';
+const LOOK_AT_STOCK_QNETD = 'look-at-stock-qnetd';
 
 /**
  * Reading a host is mostly waiting, and one that drops packets takes ten seconds. The limits are high enough that healthy hosts never
@@ -43,6 +48,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     private readonly clusters: ClustersStore,
     reach: ReachHosts,
     private readonly votes: ReadVotes,
+    private readonly judge: JudgeVotes,
     private readonly queue: WorkQueue,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) clock: Clock,
@@ -60,6 +66,11 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
       name: LOOK_AT_NODES,
       concurrency: NODES_AT_ONCE,
       process: (id, context) => this.readNodes(id, context),
+    });
+    this.queue.register({
+      name: LOOK_AT_STOCK_QNETD,
+      concurrency: ARBITERS_AT_ONCE,
+      process: (id) => this.readStockQnetd(id),
     });
   }
 
@@ -99,6 +110,14 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     await this.queue.wake(LOOK_AT_NODES, clusterId);
   }
 
+  /** The vote of a cluster that is not onboarded, as last read. If that was long ago, it is read in the background. */
+  async onRequest(cluster: ClusterWithNodes): Promise<VoteState> {
+    const evidence = await this.judge.asFound(cluster);
+    const isRecent = evidence.nodes.some((view) => isFresh(view, evidence.at, this.config.cadence.nodesEveryMs));
+    if (!isRecent) void this.nodesNow(cluster.id);
+    return voteState(evidence);
+  }
+
   async onApplicationShutdown(): Promise<void> {
     this.stopping.abort();
     await this.connections.closeAll();
@@ -122,6 +141,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
 
   private async readNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
+    if (cluster?.state === 'registered' && !beat) return this.readRegistered(cluster);
     if (cluster?.state !== 'onboarded') {
       await this.queue.cancel(LOOK_AT_NODES, clusterId);
       return 'done';
@@ -131,6 +151,26 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     for (const [nodeId, wasReached] of reached) this.unreachable.record(nodeId, wasReached);
     await Promise.all(nodes.map((node) => this.connections.release(node)));
     return 'done';
+  }
+
+  /** Goes on for as long as the nodes show a device. One that a job is just setting up is not foreign. */
+  private async readRegistered(cluster: ClusterWithNodes): Promise<WorkOutcome> {
+    if (cluster.jobId !== null) return 'done';
+    await this.votes.ofNodes(cluster, cluster.nodes, (node) => this.session(node));
+    await Promise.all(cluster.nodes.map((node) => this.connections.release(node)));
+    const { inventory, arbiter } = await this.judge.asFound(cluster);
+    if (!inventory.isForeign) return 'done';
+    // The delay merges the requests of an arbiter's clusters.
+    if (!arbiter) await this.queue.wake(LOOK_AT_STOCK_QNETD, cluster.arbiterId, { delayMs: SOON_MS });
+    return { againInMs: this.config.cadence.nodesEveryMs };
+  }
+
+  /** Goes on for as long as it runs and a cluster may need it. */
+  private async readStockQnetd(arbiterId: string): Promise<WorkOutcome> {
+    const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
+    if (!arbiter || !(await this.clusters.hasRegistered(this.database.read, EVERYTHING, arbiterId))) return 'done';
+    const isRunning = await this.votes.ofStockQnetd(arbiterId, this.session(arbiter));
+    return isRunning ? { againInMs: this.config.cadence.arbiterEveryMs } : 'done';
   }
 
   private session(host: HostRef): HostSession {

@@ -1,3 +1,4 @@
+import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { opinionOf } from './opinion.ts';
 import { valueOf } from './evidence.ts';
 import { allIdsAreKnown, inventoryIds, sameIds, type ClusterRule } from './rule.ts';
@@ -30,7 +31,7 @@ export const membersAreOurs: ClusterRule = (world) => {
   return voteWarning(
     'unexpected_member',
     world.inventory.clusterName,
-    `The cluster has members that are not registered here (${inOrder(strangers.map((member) => member.nodeId))}). Register them; until then the figures for this cluster are wrong.`,
+    `Nodes have joined the cluster that are not registered here (${inOrder(strangers.map((member) => member.nodeId))}). Run a reconcile job, which registers them and gives them the device. Until then the figures for this cluster are wrong.`,
     { nodeIds: strangers.map((member) => member.nodeId).toSorted((a, b) => a - b) },
   );
 };
@@ -70,7 +71,7 @@ export const configuredNodesAreOurs: ClusterRule = (world) => {
   return voteWarning(
     'configured_nodes_differ',
     world.inventory.clusterName,
-    `The nodelist in corosync.conf does not match the registered nodes (${inOrder(ids)}). Correct the nodelist on all nodes, or the registration.`,
+    `The nodelist in corosync.conf does not match the registered nodes (${inOrder(ids)}), because nodes were added or removed. Run a reconcile job.`,
     { nodelists: bySource(deviating, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
   );
 };
@@ -88,7 +89,7 @@ export const parityFitsTheDevice: ClusterRule = (world) => {
   return voteError(
     'parity_flipped',
     clusterName,
-    `The cluster was onboarded with ${nodes.length} nodes and ${device.algorithm}, but now has ${nodes.length % 2 === 0 ? 'an odd' : 'an even'} number of nodes, so the quorum device no longer fits. Off-board the cluster, register its nodes, and onboard it again.`,
+    `The cluster is registered with ${nodes.length} nodes and ${device.algorithm}, but now has ${nodes.length % 2 === 0 ? 'an odd' : 'an even'} number of nodes, so the quorum device no longer fits. Run a reconcile job, which replaces it.`,
     { nodelists: bySource(flipped, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
   );
 };
@@ -109,13 +110,19 @@ export const configVersionsAgree: ClusterRule = (world) => {
   );
 };
 
-/** At most one partition is quorate. After a network split, two were for 2.7 s (measured on Debian 12). */
+const sees = ({ members }: QuorumStatus, other: QuorumStatus): boolean =>
+  members.some(({ nodeId }) => nodeId === other.nodeId);
+
+/**
+ * At most one partition is quorate. After a network split, two were for 2.7 s (measured on Debian 12). A view that still lists the other
+ * side dates from before the split, and its node may be dead by now; `membershipsAgree` reports that.
+ */
 export const onePartitionIsQuorate: ClusterRule = (world) => {
   const quorate = world.nodes
     .map((node) => valueOf(node.quorum))
     .filter((status) => status !== null)
     .filter((status) => opinionOf(status) === 'quorate');
-  const apart = quorate.find((a) => quorate.some((b) => !b.members.some((member) => member.nodeId === a.nodeId)));
+  const apart = quorate.find((a) => quorate.some((b) => !sees(a, b) && !sees(b, a)));
   if (!apart) return null;
   return voteError(
     'two_quorate_partitions',

@@ -1,7 +1,7 @@
 import type { QuorumFlag } from '../../corosync/tools/quorumtool.ts';
 import { valueOf } from './evidence.ts';
 import { countsDeviceVotes, isConnected, opinionOf, ownRow, rowVote } from './opinion.ts';
-import { called, capitalised, expectedQuorum, type NodeRule } from './rule.ts';
+import { called, capitalised, START_DEVICE, expectedQuorum, type NodeRule } from './rule.ts';
 import { voteError, voteWarning } from './vote-finding.ts';
 
 /** The three quorum values that a node prints agree. */
@@ -24,7 +24,7 @@ export const isOnline: NodeRule = ({ reference }, node) =>
     : voteError(
         'node_offline',
         node.address,
-        `${capitalised(called(node))} is offline: node ${reference.nodeId} does not list it as a member of the cluster. Check whether the node and its corosync run, and its network.`,
+        `${capitalised(called(node))} is offline: node ${reference.nodeId} does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run a reconcile job with "deadNodes": ["${node.address}"].`,
         {
           seenBy: reference.nodeId,
           members: reference.members.map((member) => member.nodeId).toSorted((a, b) => a - b),
@@ -56,7 +56,7 @@ export const hasTheQuorumOfItsShape: NodeRule = (world, node) => {
     ? voteWarning(
         'quorum_differs',
         node.address,
-        `${capitalised(called(node))} requires ${status.quorum} votes for quorum, but the registered cluster should require ${expected}. Compare nodelist, quorum_votes and quorum.device in its corosync.conf with the registration.`,
+        `${capitalised(called(node))} requires ${status.quorum} votes for quorum, but the registered cluster should require ${expected}. Its nodes or its device have changed. Run a reconcile job.`,
         { seen: status.quorum, expected },
       )
     : null;
@@ -82,7 +82,7 @@ export const deviceIsConfigured: NodeRule = (_world, node) =>
     ? voteError(
         'device_not_configured',
         node.address,
-        `The quorum device is missing from corosync.conf on ${called(node)}, so the arbiter's vote does not count there. Find out who removed it, and restore it. Do not change the other quorum options until then: without the device, two nodes need two_node.`,
+        `The quorum device is missing from corosync.conf on ${called(node)}, so the arbiter's vote does not count there. Another tool has removed it. Run a reconcile job to restore it, or an offboard job to do without it. Do not change the other quorum options until then: without the device, two nodes need two_node.`,
       )
     : null;
 
@@ -96,14 +96,14 @@ export const castsTheVote: NodeRule = ({ inventory: { device } }, node) => {
     return voteError(
       'device_not_registered',
       node.address,
-      `No quorum device is registered on ${name} (NR). Start and enable corosync-qdevice there. If it stops again, check its journal.`,
+      `No quorum device is registered on ${name} (NR). ${START_DEVICE}`,
     );
   }
   if (row.device !== null && row.device !== 'not-registered' && !row.device.alive) {
     return voteError(
       'device_not_alive',
       node.address,
-      `corosync-qdevice on ${name} is registered but does not answer in time (NA). Check whether it hangs, and restart it while the other nodes have quorum.`,
+      `corosync-qdevice on ${name} is registered but does not answer in time (NA). It hangs. While all nodes are online, run "systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice" there.`,
     );
   }
   return countsDeviceVotes(status, device)
@@ -123,7 +123,7 @@ export const deviceIsConnected: NodeRule = ({ inventory }, node) => {
     ? voteError(
         'device_not_connected',
         node.address,
-        `corosync-qdevice on ${called(node)} is not connected to ${daemon.net.host}:${daemon.net.port} (${daemon.net.state}). Check the network to the arbiter, and check in qnetd's journal whether it refuses the certificate.`,
+        `corosync-qdevice on ${called(node)} is not connected to ${daemon.net.host}:${daemon.net.port} (${daemon.net.state}). Check that qnetd runs, and the network to it. If both are fine, run a reconcile job, which corrects the certificate and the address.`,
         { state: daemon.net.state, host: daemon.net.host, port: daemon.net.port },
       )
     : null;
@@ -137,7 +137,7 @@ export const deviceUsesTls: NodeRule = ({ inventory }, node) => {
     ? voteWarning(
         'device_without_tls',
         node.address,
-        `corosync-qdevice on ${called(node)} is connected to the arbiter without TLS or without a certificate. Set quorum.device.net.tls to required.`,
+        `corosync-qdevice on ${called(node)} is connected to the arbiter without TLS or without a certificate. Run a reconcile job, which sets quorum.device.net.tls to required.`,
       )
     : null;
 };
@@ -149,7 +149,7 @@ export const deviceIsAsExpected: NodeRule = ({ inventory: { device } }, node) =>
     ? voteWarning(
         'device_differs',
         node.address,
-        `corosync-qdevice on ${called(node)} uses the algorithm ${daemon.net.algorithm}, but this cluster was onboarded with ${device.algorithm}. Find out who changed corosync.conf.`,
+        `corosync-qdevice on ${called(node)} uses the algorithm ${daemon.net.algorithm}, but this cluster was onboarded with ${device.algorithm}. Its corosync.conf was edited. Run a reconcile job.`,
         { seen: daemon.net.algorithm, expected: device.algorithm },
       )
     : null;

@@ -3,7 +3,7 @@ import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { valueOf, type NodeEvidence, type World } from './evidence.ts';
 import { countsDeviceVotes, opinionOf, rowVote } from './opinion.ts';
 import { shapeOf, type ClusterRule } from './rule.ts';
-import { voteError, voteWarning } from './vote-finding.ts';
+import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
 
 export type DeviceVoteOfNode = 'cast' | 'not-cast' | 'not-registered' | 'unknown';
 
@@ -89,12 +89,12 @@ export const survivesOneMoreFailure: ClusterRule = (world) => {
 };
 
 /**
- * A cluster that is not yet onboarded is never `ok`, because it has no external vote. How much that matters depends on its shape, so the
+ * A cluster without a device is never `ok`, because it has no external vote. How much that matters depends on its shape, so the
  * message contains the figures.
  */
 export const hasADevice: ClusterRule = (world) => {
-  const { inventory } = world;
-  if (inventory.device !== null) return null;
+  const { inventory, reference } = world;
+  if (inventory.device !== null || reference === null || reference.device) return null;
   const shape = shapeOf(world);
   const plain = figures({ ...shape, arbiter: 'down' });
   const fence = shape.twoNode
@@ -108,15 +108,13 @@ export const hasADevice: ClusterRule = (world) => {
   );
 };
 
-/** A cluster that is not onboarded has no device. */
-export const hasNoUnexpectedDevice: ClusterRule = (world) => {
-  const { inventory, reference } = world;
-  return inventory.device === null && reference?.device
-    ? voteWarning(
+/** A cluster that is not onboarded has no device. One that the other rules can judge is no fault in itself. */
+export const hasNoUnexpectedDevice: ClusterRule = ({ inventory: { clusterName, device, isForeign }, reference }) =>
+  isForeign || (device === null && reference?.device)
+    ? (isForeign ? voteInfo : voteWarning)(
         'unexpected_device',
-        inventory.clusterName,
-        'This cluster already has a quorum device, although it was never onboarded here. Find out who set it up (for example with pvecm, pcs or crmsh) before you onboard the cluster.',
-        { name: reference.device.name },
+        clusterName,
+        'Another tool, such as pvecm, pcs or crmsh, gave this cluster its quorum device. Run a reconcile job to adopt it. Until then its vote raises no alerts and has no history.',
+        { name: reference?.device?.name ?? 'Qdevice' },
       )
     : null;
-};

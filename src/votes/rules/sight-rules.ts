@@ -1,5 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
-import { ownCluster, called, capitalised, type ClusterRule, type NodeRule } from './rule.ts';
+import { ownCluster, called, capitalised, START_DEVICE, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 
 /** These only mean that a view is missing, expired or unreadable. They prove nothing about the cluster. */
@@ -43,7 +43,9 @@ export const arbiterIsSeen: ClusterRule = ({ clusters, inventory }) => {
       return voteWarning(
         'arbiter_not_read',
         ARBITER,
-        'The arbiter has not been read yet, so it does not confirm the vote. Check that the service can reach the arbiter over SSH.',
+        inventory.isForeign
+          ? 'The stock qnetd on the registered arbiter has not confirmed the vote. The device may use another host. Run a reconcile job to give the cluster the vote of this arbiter.'
+          : 'The arbiter has not been read yet, so it does not confirm the vote. Check that the service can reach the arbiter over SSH.',
       );
     case 'stale':
       return voteWarning(
@@ -97,7 +99,7 @@ export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
       return voteWarning(
         'node_unreachable',
         node.address,
-        `${name} cannot be reached: ${node.quorum.finding.message} Check the node and the network to it.`,
+        `${name} cannot be reached: ${node.quorum.finding.message} Check the node and the network to it. If it was reinstalled or has a new address, run a reconcile job.`,
         { reason: node.quorum.finding.code },
       );
     case 'unreadable':
@@ -111,14 +113,14 @@ export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
       return voteError(
         'node_is_another',
         node.address,
-        `A different machine answers at the address of ${called(node)} of cluster ${inventory.clusterName}: it reports ${node.quorum.found}. Its view is ignored. Correct the address or the registration.`,
+        `A different machine answers at the address of ${called(node)} of cluster ${inventory.clusterName}: it reports ${node.quorum.found}. Its view is ignored. The node was replaced or renumbered, or the cluster was renamed. Run a reconcile job.`,
         { found: node.quorum.found },
       );
     case 'down':
       return voteError(
         'corosync_down',
         node.address,
-        `Neither corosync nor corosync-qdevice answers on ${called(node)}. Start corosync there, and then corosync-qdevice, which does not start by itself.`,
+        `Neither corosync nor corosync-qdevice answers on ${called(node)}. Run "systemctl start corosync${inventory.device ? ' corosync-qdevice' : ''}" there. If the node has left the cluster, run a reconcile job instead.`,
         { reason: node.quorum.finding.code },
       );
   }
@@ -131,7 +133,7 @@ export const deviceDaemonIsSeen: NodeRule = ({ inventory }, node) => {
     return voteError(
       'qdevice_down',
       node.address,
-      `corosync-qdevice is not running on ${called(node)}, so the node gets no vote from the arbiter. Start corosync-qdevice there.`,
+      `corosync-qdevice is not running on ${called(node)}, so the node gets no vote from the arbiter. ${START_DEVICE}`,
       { reason: node.device.finding.code },
     );
   }

@@ -94,6 +94,9 @@ const UNPROVEN_CODES: readonly VoteFindingCode[] = ['no_fresh_node_view', 'quoru
 export const isUnproven = (codes: readonly VoteFindingCode[]): boolean =>
   codes.some((code) => UNPROVEN_CODES.includes(code));
 
+const READ_ON_REQUEST =
+  'It is not onboarded, so it is read only on request: ask again in a few seconds. If this lasts, check';
+
 /** A fresh view of one of its nodes proves that the cluster is quorate. */
 export const isProvenQuorate: ClusterRule = (world) => {
   const { clusterName } = world.inventory;
@@ -112,7 +115,7 @@ export const isProvenQuorate: ClusterRule = (world) => {
     ? voteWarning(
         'no_fresh_node_view',
         clusterName,
-        'No node of this cluster was read recently, so it is unknown whether the cluster is quorate. The view of the arbiter is no proof. Check that the service can reach the nodes over SSH.',
+        `No node of this cluster was read recently, so it is unknown whether the cluster is quorate. ${world.inventory.device === null ? READ_ON_REQUEST : 'The view of the arbiter is no proof. Check'} that the service can reach the nodes over SSH.`,
       )
     : voteWarning(
         'quorum_unproven',

@@ -23,6 +23,8 @@ export interface Inventory {
   readonly nodes: readonly InventoryNode[];
   /** The device that the cluster should have; null until it is onboarded. */
   readonly device: Device | null;
+  /** The cluster is not onboarded, and `device` is the one that another tool gave it. */
+  readonly isForeign?: boolean;
 }
 
 /** The result of reading an arbiter. */

@@ -1,4 +1,5 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { WorkQueue } from '../../../src/platform/queue/queue.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 
@@ -27,6 +28,18 @@ describe('the vote of a cluster that was never read', () => {
       votes: { expected: null, total: null, quorum: null, qdevice: null },
       arbiter: { vote: 'unknown' },
     });
+  });
+
+  it('is read in the background once it was asked for, and not again at each request', async () => {
+    await expect.poll(() => voteOf(app)).toMatchObject({ state: 'at-risk', findings: [{ code: 'no_device' }] });
+    const wake = vi.spyOn(app.umpire.app.get(WorkQueue), 'wake');
+    await voteOf(app);
+    expect(wake).not.toHaveBeenCalled();
+    app.clock.advance(2 * MINUTE_MS);
+    // Not even a queue that hangs delays the answer.
+    wake.mockReturnValueOnce(new Promise(() => undefined));
+    await voteOf(app);
+    expect(wake).toHaveBeenCalledWith('look-at-nodes', app.clusterId);
   });
 
   it('has no history', async () => {

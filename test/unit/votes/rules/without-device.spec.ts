@@ -2,7 +2,19 @@ import { describe, expect, it } from 'vitest';
 import type { VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
 import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
 import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
-import { addressOf, withInventory, withoutArbiter, world } from './worlds.ts';
+import { withForeignDevice } from '../../../../src/votes/rules/foreign-device.ts';
+import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import {
+  addressOf,
+  faults,
+  readingOfNode,
+  staleArbiter,
+  staleNode,
+  withClients,
+  withInventory,
+  withoutArbiter,
+  world,
+} from './worlds.ts';
 
 const codes = ({ findings }: VoteState): string[] => findings.map((finding) => finding.code);
 const found = (state: VoteState, code: string): VoteFinding =>
@@ -50,6 +62,14 @@ describe('a cluster that is not onboarded', () => {
     expect(codes(state)).toContain('two_quorate_partitions');
   });
 
+  it('the last view of a node that has died since is no split brain', () => {
+    const shape = { nodeCount: 2, twoNode: true, device: null };
+    const after = world({ ...shape, down: [2] });
+    const state = voteState({ ...after, nodes: [...after.nodes.slice(0, 1), ...world(shape).nodes.slice(1)] });
+    expect(codes(state)).toContain('memberships_differ');
+    expect(codes(state)).not.toContain('two_quorate_partitions');
+  });
+
   it('two_node with one node dead: the survivor continues, and its quorum of 1 is correct', () => {
     const state = voteState(world({ nodeCount: 2, twoNode: true, device: null, down: [2] }));
     expect(codes(state)).toEqual(['one_failure_from_loss', 'no_device', 'node_unreachable', 'node_offline']);
@@ -66,5 +86,50 @@ describe('a cluster that is not onboarded', () => {
     const state = voteState(foreign);
     expect(state.state).toBe('at-risk');
     expect(codes(state)).toContain('unexpected_device');
+  });
+});
+
+describe('a registered cluster with a device from another tool', () => {
+  const registered = withInventory((inventory) => ({
+    ...inventory,
+    device: null,
+    nodes: inventory.nodes.map((node) => ({ ...node, nodeId: null })),
+  }));
+  const asFound = (evidence: VoteEvidence): VoteState => voteState(withForeignDevice(registered(evidence)));
+
+  it.each([2, 3, 4, 5])('has the state and the figures of an onboarded one: %i nodes', (nodeCount) => {
+    const state = asFound(world({ nodeCount }));
+    expect(codes(state)).toEqual(['unexpected_device']);
+    expect({ ...state, findings: [] }).toEqual(voteState(world({ nodeCount })));
+  });
+
+  it.each([
+    ['was not read', withoutArbiter],
+    ['was read long ago', staleArbiter],
+    ['serves another cluster of that name', withClients((all) => all.map((one) => ({ ...one, address: '10.9.9.9' })))],
+  ])('is unknown if the stock qnetd %s (invariant 21)', (_, fault) => {
+    const state = asFound(fault(world({ nodeCount: 2 })));
+    expect(state).toMatchObject({ state: 'unknown', votes: { qdevice: 1 }, lossesSurvived: { withArbiter: 1 } });
+    expect(codes(state)).toEqual(['unexpected_device', 'arbiter_not_read']);
+  });
+
+  it.each([2, 3, 4, 5])('is at risk if one of %i nodes is down, although its id was never read', (nodeCount) => {
+    expect(asFound(world({ nodeCount, down: [2] })).state).toBe('at-risk');
+  });
+
+  it('is at risk if the device runs nowhere', () => {
+    const down = faults(
+      readingOfNode(1, 'device', 'down'),
+      readingOfNode(2, 'device', 'down'),
+    )(world({ nodeCount: 2 }));
+    const state = asFound({ ...down, nodes: down.nodes.map((view) => ({ ...view, deviceIsConfigured: true })) });
+    expect(state.state).toBe('at-risk');
+    expect(codes(state)).toContain('qdevice_down');
+  });
+
+  it('is not said to have no device before a node has shown that', () => {
+    const state = asFound(faults(staleNode(1), staleNode(2))(world({ nodeCount: 2 })));
+    expect(codes(state)).toEqual(['no_fresh_node_view', 'node_view_stale', 'node_view_stale']);
+    expect(codes(asFound(world({ nodeCount: 2, device: null })))).toEqual(['no_device']);
   });
 });
