@@ -16,6 +16,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   tour: { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh' },
   walk: { clusters: ['plain:5', 'pve:5:pve', 'pcs:5'], arbiter: 'stock' },
   reconcile: { clusters: ['life:3'], arbiter: 'stock', spareArbiter: true },
+  advice: { clusters: ['life:3'], arbiter: 'stock' },
   restore: { clusters: [...tenClusters('r').slice(0, 8), 'pve:2:pve', 'quad:4'], arbiter: 'fresh' },
   rotation: { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
   situations: { clusters: ['duo:2', 'pair:2', 'twin:2'], arbiter: 'fresh' },
