@@ -47,14 +47,14 @@ export const OF_THE_ARBITER: readonly Situation[] = [
       await host.writeFile(withoutRestart, '[Service]\nRestart=no\n');
       await host.run('systemctl daemon-reload && systemctl kill --signal=KILL corosync-qnetd');
     },
-    heal: (scene) =>
-      comeBack(
-        scene,
-        `rm -r ${withoutRestart.replace(/\/[^/]*$/, '')} && systemctl daemon-reload && systemctl restart corosync-qnetd`,
+    heal: ({ arbiter: host }) =>
+      host.run(
+        `rm -r ${withoutRestart.replace(/\/[^/]*$/, '')} && systemctl daemon-reload && systemctl start corosync-qnetd`,
       ),
     states: ['at-risk'],
     findings: ['qnetd_down'],
     ofArbiter: ['qnetd_down'],
+    advice: { qnetd_down: /Start it; the nodes need no restart/ },
     alerts: ['vote_absent', 'arbiter_degraded@arbiter'],
     withinS: SOON,
   },

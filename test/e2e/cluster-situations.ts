@@ -16,6 +16,7 @@ import {
   type Situation,
 } from './situation.ts';
 
+const NETWORK = /check the network between the nodes/i;
 const NODE_TWO = /Node ID 2:/;
 const isAlone = lists(/Membership node list:\t[12]\n/);
 
@@ -101,6 +102,11 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     fact: lacks(NODE_TWO),
     states: ['at-risk'],
     findings: ['client_absent@two'],
+    advice: {
+      client_absent: /the network between them/,
+      vote_not_cast: /the network to it/,
+      one_failure_from_loss: /Repair the cluster/,
+    },
     alerts: ['vote_at_risk', 'next_failure_fatal'],
     withinS: SOON,
     alertsWithinS: CUT_OFF,
@@ -112,6 +118,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     fact: lacks(NODE_TWO),
     states: ['at-risk'],
     findings: ['client_absent@two'],
+    advice: { qdevice_down: /Run "systemctl start/ },
     alerts: ['vote_at_risk', 'next_failure_fatal'],
     withinS: SOON,
     alertsWithinS: CUT_OFF,
@@ -123,6 +130,12 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     fact: lists(/NACK/),
     states: ['at-risk'],
     findings: ['client_vote_refused@two', 'memberships_differ'],
+    advice: {
+      client_vote_refused: NETWORK,
+      memberships_differ: NETWORK,
+      ring_ids_differ: NETWORK,
+      node_inquorate: NETWORK,
+    },
     alerts: ['vote_at_risk', 'next_failure_fatal'],
     withinS: SOON,
   },
@@ -133,6 +146,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     fact: lacks(NODE_TWO),
     states: ['at-risk'],
     findings: ['client_absent@two'],
+    advice: { device_not_alive: /While all nodes are online, run "/ },
     alerts: ['vote_at_risk', 'next_failure_fatal'],
     withinS: SOON,
     alertsWithinS: CUT_OFF,
@@ -255,6 +269,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     fact: lacks(NODE_TWO),
     states: ['at-risk'],
     findings: ['client_absent@two'],
+    advice: { corosync_down: /Run "systemctl start/ },
     alerts: ['vote_at_risk', 'next_failure_fatal'],
     withinS: SOON,
   },
@@ -272,6 +287,7 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     fact: async (scene) => /Quorate:\s+No/.test(await stdoutOf(scene.two, 'corosync-quorumtool -s')),
     states: ['lost'],
     findings: ['quorum_lost', 'cluster_absent_at_arbiter'],
+    advice: { quorum_lost: /Bring back whichever/, cluster_absent_at_arbiter: NETWORK },
     alerts: ['vote_lost'],
     withinS: SILENT,
   },

@@ -1,5 +1,6 @@
 import type { LabCluster, Lab } from '../lab/lab.ts';
 import type { LabHost } from '../lab/host.ts';
+import type { Advice } from './advice.ts';
 import type { VoteView } from './client.ts';
 import type { Imposter } from './imposter.ts';
 
@@ -28,6 +29,8 @@ export interface Situation {
   readonly states: readonly VoteView['state'][];
   /** All of these, as `code` or `code@host`; `a|b` is either, where one follows the other as more views come in. */
   readonly findings: readonly string[];
+  /** What the vote advises. `heal` does exactly that, unless the first finding quotes a command: then that is run instead. */
+  readonly advice?: Advice;
   /** Codes that must not appear, because following their advice would make things worse. */
   readonly never?: readonly string[];
   /** The expected finding codes of the arbiter's instance, about this cluster or about itself. */

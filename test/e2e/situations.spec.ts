@@ -2,6 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { until } from '../lab/waiting.ts';
+import { quotedIn, runQuoted, untilAdvised } from './advice.ts';
 import { OF_THE_ARBITER } from './arbiter-situations.ts';
 import type { Finding, VoteView } from './client.ts';
 import { OF_A_CLUSTER } from './cluster-situations.ts';
@@ -146,7 +147,8 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
 
   const meet = async (situation: Situation, name: string): Promise<void> => {
     const scene = sceneOf(world(), name);
-    const { fact } = situation;
+    const { fact, advice } = situation;
+    let { heal } = situation;
     const withinS = situation.withinS * PATIENCE;
     const alertsWithinS = (situation.alertsWithinS ?? situation.withinS) * PATIENCE;
     let seen: Omit<Measured, 'healedS'> | undefined;
@@ -176,8 +178,10 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
       expect(stateS, inWords(last)).toBeLessThanOrEqual(withinS);
       expect(alertS, inWords(last)).toBeLessThanOrEqual(alertsWithinS);
       expect(noticeS, inWords(last)).toBeLessThanOrEqual(alertsWithinS + NOTICE_S);
+      const finding = advice && (await untilAdvised(async () => (await said(name)).vote.findings, advice));
+      if (finding && quotedIn(finding)) heal = ({ lab }) => runQuoted(lab, finding);
     } finally {
-      await situation.heal(scene);
+      await heal(scene);
       const healing = performance.now();
       await Promise.all(CLUSTERS.filter((one) => one === name || OF_THE_ARBITER.includes(situation)).map(untilWell));
       if (seen) measured.push({ ...seen, healedS: secondsFrom(healing) });

@@ -1,0 +1,35 @@
+import { expect } from 'vitest';
+import type { Lab } from '../lab/lab.ts';
+import type { Finding } from './client.ts';
+
+/** Finding codes, each with the words of its message that a test acts on. */
+export type Advice = Readonly<Record<string, RegExp>>;
+
+export const RECONCILE = /run a reconcile job/i;
+
+/** Asks until all of this advice is given at once. @returns the finding for its first code */
+export const untilAdvised = async (ask: () => Promise<readonly Finding[]>, advice: Advice): Promise<Finding> => {
+  let findings: readonly Finding[] = [];
+  const found = (wanted?: string) => findings.find(({ code }) => code === wanted);
+  const missing = async (): Promise<string> => {
+    findings = await ask();
+    const lacking = Object.entries(advice).filter(([code, words]) => !words.test(found(code)?.message ?? ''));
+    return lacking.length === 0 ? '' : `${lacking.join('; ')} in ${JSON.stringify(findings)}`;
+  };
+  await expect.poll(missing, { timeout: 90_000, interval: 1_000 }).toBe('');
+  return found(Object.keys(advice)[0]) ?? expect.fail('no advice was expected');
+};
+
+export const quotedIn = ({ message }: Finding): string | undefined => /run "(.+?)"/i.exec(message)?.[1];
+
+/** Runs the command that a finding quotes, on the host that it is about. */
+export const runQuoted = (lab: Lab, finding: Finding): Promise<unknown> => {
+  const { subject, message } = finding;
+  const command = quotedIn(finding);
+  const host = lab.allHosts.find(({ name, address }) => [name, address].includes(subject));
+  return host && command ? host.run(command) : expect.fail(`nothing to run on ${subject}: ${message}`);
+};
+
+/** The options that a finding spells out, such as `with "deadNodes": ["10.0.0.2"]`. */
+export const optionsIn = ({ message }: Finding): Record<string, unknown> =>
+  JSON.parse(`{${/with ("\w+": \[.*?\])/.exec(message)?.[1] ?? ''}}`) as Record<string, unknown>;

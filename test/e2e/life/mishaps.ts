@@ -1,0 +1,200 @@
+import { expect } from 'vitest';
+import { optionsIn, RECONCILE, runQuoted, type Advice } from '../advice.ts';
+import type { Finding, JobView } from '../client.ts';
+import { addLine, removeLine } from '../hand-edits.ts';
+import { stepsOf } from '../world.ts';
+import { removeDevice } from './events.ts';
+import { onAll } from './living-cluster.ts';
+import type { Operator } from './operator.ts';
+
+/** Something that goes wrong with an onboarded cluster, the advice that its operator gets, and how they follow it. */
+export interface Mishap {
+  readonly name: string;
+  readonly cause?: (operator: Operator) => Promise<unknown>;
+  /** Where the advice comes from; by default from the vote. */
+  readonly ask?: (operator: Operator) => Promise<readonly Finding[]>;
+  readonly advice: Advice;
+  /** @param finding the first one of `advice` */
+  readonly follow: (operator: Operator, finding: Finding) => Promise<unknown>;
+}
+
+const planOf =
+  (kind: string, options: Record<string, unknown> = {}) =>
+  async ({ world, id }: Operator): Promise<readonly Finding[]> =>
+    (await world.client.post<JobView>('/v1/jobs', { kind, clusterId: id, options, dryRun: true })).findings;
+
+const reconcile: Mishap['follow'] = (operator, finding) =>
+  operator.watch(() => operator.run('reconcile', optionsIn(finding)));
+
+const restartDevices = async ({ cluster }: Operator): Promise<void> => {
+  for (const host of cluster.hosts) await host.run('systemctl reset-failed; systemctl restart corosync-qdevice');
+};
+
+const MANAGEMENT = '10.77.1.200';
+const SHORT_TIMEOUT = 'timeout: 5000';
+
+/** They happen in this order to one cluster, which begins with two nodes. */
+export const MISHAPS: readonly Mishap[] = [
+  {
+    name: 'another tool removed the device',
+    cause: ({ cluster }) => removeDevice(cluster),
+    advice: { device_not_configured: /Run a reconcile job to restore it/ },
+    follow: reconcile,
+  },
+  {
+    name: 'it was off-boarded',
+    cause: (operator) => operator.run('offboard'),
+    ask: async (operator) => [
+      ...(await operator.world.client.vote(operator.id)).findings,
+      ...(await planOf('verify')(operator)),
+    ],
+    advice: { no_device: /Onboard it/, not_onboarded: /onboard it first/ },
+    follow: (operator) => operator.watch(() => operator.run('onboard')),
+  },
+  {
+    name: 'a node lost its certificate',
+    cause: ({ cluster }) => cluster.last.host.run('systemctl stop corosync-qdevice && rm -r /etc/corosync/qdevice'),
+    advice: { qdevice_down: /If it stops again, run a reconcile job/, device_not_registered: RECONCILE },
+    follow: async (operator, finding) => {
+      await expect(runQuoted(operator.world.lab, finding)).rejects.toThrow(/corosync-qdevice/);
+      await reconcile(operator, finding);
+    },
+  },
+  {
+    name: 'the algorithm was edited',
+    cause: async (operator) => {
+      await onAll(operator.cluster.hosts, 'systemctl stop corosync-qdevice');
+      await operator.cluster.edit((text) => text.replace('ffsplit', 'lms').replace(/^ *votes: 1\n/m, ''));
+      await restartDevices(operator);
+    },
+    advice: { device_differs: RECONCILE, arbiter_device_differs: RECONCILE },
+    follow: reconcile,
+  },
+  {
+    name: 'the port was edited',
+    cause: async (operator) => {
+      await operator.cluster.edit((text) => text.replace(/port: \d+/, 'port: 5999'));
+      await restartDevices(operator);
+    },
+    advice: { device_not_connected: /If both are fine, run a reconcile job/ },
+    follow: reconcile,
+  },
+  {
+    name: 'a device hangs',
+    cause: ({ cluster }) => cluster.last.host.pause('corosync-qdevice'),
+    ask: planOf('rotate'),
+    advice: { qdevice_hung: RECONCILE },
+    follow: reconcile,
+  },
+  {
+    name: 'the device has too short a timeout for a hand-over',
+    cause: async (operator) => {
+      await operator.cluster.edit((text) => addLine('device', SHORT_TIMEOUT)(text).replace('tls: required', 'tls: on'));
+      await restartDevices(operator);
+    },
+    ask: planOf('reconcile'),
+    advice: { device_timeout_too_short: /Remove quorum.device.timeout .* reload it, and restart corosync-qdevice/ },
+    follow: async (operator, finding) => {
+      await operator.cluster.edit(removeLine(SHORT_TIMEOUT));
+      await restartDevices(operator);
+      await reconcile(operator, finding);
+    },
+  },
+  {
+    name: 'the service reaches no node',
+    cause: ({ cluster: { lab, hosts } }) => Promise.all(hosts.map(({ name }) => lab.refuse(name, 22))),
+    advice: { no_fresh_node_view: /Check that the service can reach the nodes over SSH/ },
+    follow: ({ world }) => world.lab.heal(),
+  },
+  {
+    name: 'jobs were requested while a node was away',
+    cause: ({ cluster }) => cluster.last.host.run('systemctl stop corosync'),
+    ask: async (operator) => {
+      const { client, inventory } = operator.world;
+      const { arbiterId, customerId } = inventory;
+      const rotation = { kind: 'rotate', arbiterId, options: { customerId }, dryRun: true };
+      return [
+        ...(await planOf('reconcile')(operator)),
+        ...(await planOf('offboard')(operator)),
+        ...(await client.post<JobView>('/v1/jobs', rotation)).findings,
+      ];
+    },
+    advice: {
+      node_absent: /Bring it back/,
+      membership_differs: /Bring all nodes online/,
+      restart_loses_quorum: /Bring its nodes back/,
+    },
+    follow: ({ cluster }) => cluster.last.host.run('systemctl reset-failed; systemctl start corosync corosync-qdevice'),
+  },
+  {
+    name: 'a living node is called dead',
+    ask: planOf('reconcile', { deadNodes: [2] }),
+    advice: { dead_node_online: /Remove it from the list/ },
+    follow: reconcile,
+  },
+  {
+    name: 'a living arbiter is called gone',
+    ask: planOf('offboard', { arbiterGone: true }),
+    advice: { arbiter_not_gone: /Leave arbiterGone out/ },
+    follow: async (operator) => {
+      for (const kind of ['offboard', 'onboard']) {
+        const job = await operator.run(kind);
+        expect(job.state, stepsOf(job)).toBe('done');
+      }
+    },
+  },
+  {
+    name: 'a node was reinstalled',
+    cause: async ({ cluster }) => {
+      const machine = cluster.last;
+      await cluster.powerOff(machine);
+      await cluster.reinstall(machine);
+      await cluster.start(machine);
+    },
+    advice: { node_unreachable: /different key.* If it was reinstalled or has a new address, run a reconcile job/ },
+    follow: reconcile,
+  },
+  {
+    name: 'sshd on a node answers only at another address',
+    cause: ({ cluster: { first } }) =>
+      first.run(`ip addr add ${MANAGEMENT}/16 dev eth0 && sed -i '1i ListenAddress ${MANAGEMENT}' /etc/ssh/sshd_config &&
+        systemctl restart ssh`),
+    ask: planOf('reconcile'),
+    advice: { node_not_found: /repeat the request with that address in "addresses"/ },
+    follow: (operator) => operator.reconcile({ addresses: [MANAGEMENT] }),
+  },
+  {
+    name: 'a third node joined',
+    cause: ({ cluster }) => cluster.add(cluster.spare),
+    advice: {
+      unexpected_member: RECONCILE,
+      configured_nodes_differ: RECONCILE,
+      parity_flipped: RECONCILE,
+      quorum_differs: RECONCILE,
+    },
+    follow: reconcile,
+  },
+  {
+    name: 'a change of its nodes was called off',
+    ask: async (operator) => (await operator.reconcile({ nodesWillChange: true })).findings,
+    advice: { device_provisional: /Run another reconcile job/ },
+    follow: reconcile,
+  },
+  {
+    name: 'the third node died',
+    cause: ({ cluster }) => cluster.powerOff(cluster.last),
+    advice: { node_offline: /If it is gone for good, run a reconcile job with "deadNodes"/ },
+    follow: reconcile,
+  },
+  {
+    name: 'it was renamed',
+    cause: async ({ cluster }) => {
+      cluster.name = 'renamed';
+      await cluster.edit((text) => text.replace(/cluster_name: .*/, `cluster_name: ${cluster.name}`));
+      await onAll(cluster.hosts, 'systemctl reset-failed; systemctl restart corosync corosync-qdevice');
+      await cluster.formed();
+    },
+    advice: { node_is_another: RECONCILE },
+    follow: reconcile,
+  },
+];
