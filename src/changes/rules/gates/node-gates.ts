@@ -100,7 +100,7 @@ export const corosyncDown = (address: string): Finding => {
 };
 
 export const corosyncHung = (address: string): Finding => {
-  const message = `corosync on ${address} runs but does not answer. Check its journal. Restart it only if the other nodes are quorate without it.`;
+  const message = `corosync on ${address} runs but does not answer. Check its journal. Restart it only if the other nodes are quorate without it: run "systemctl kill -s KILL corosync; systemctl restart corosync" there.`;
   return error('corosync_hung', address, message);
 };
 
