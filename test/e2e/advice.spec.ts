@@ -59,7 +59,7 @@ describeWorld('A cluster whose operator follows the findings', { env }, (world) 
     await untilAdvised(() => operator.refusal('onboard'), { device_already_there: RECONCILE });
     const preparation = { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId, dryRun: true };
     await untilAdvised(async () => (await client.post<JobView>('/v1/jobs', preparation)).findings, {
-      arbiter_in_use: /Prepare a qnetd for each customer .* reconcile job with "to": "own"/,
+      arbiter_in_use: /Give each customer a qnetd of its own .* reconcile jobs .*"to": "own"/,
     });
     await untilAdvised(() => operator.refusal('reconcile', { to: 'own' }), {
       instance_not_there: /run a prepare-arbiter job/,

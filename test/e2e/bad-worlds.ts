@@ -1,7 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { command } from '../lab/command.ts';
+import { untilFormed } from '../lab/formation.ts';
 import type { LabHost } from '../lab/host.ts';
+import { onboardedBy, RECONCILE } from './advice.ts';
 import {
   addLine,
   CONF,
@@ -29,13 +31,17 @@ export interface BadWorld {
   /** How the registration differs from reality. */
   readonly registration?: (world: World) => Promise<Record<string, unknown>> | Record<string, unknown>;
   readonly spoil?: (world: World) => Promise<unknown>;
+  /** Does what `says` says, and so does the correct registration after it. With `follow`, it only cleans up. */
   readonly mend?: (world: World) => Promise<unknown>;
+  /** Follows the advice for the cluster as it is registered; null if this world is only an imitation in which that is not possible. */
+  readonly follow?: ((world: World, clusterId: string) => Promise<unknown>) | null;
   /** Nodes that the test itself takes down or cuts off: their quorum is not watched. */
   readonly down?: readonly string[];
 }
 
 /** Where corosync-qdevice looks for its certificates. */
 const NSS = '/etc/corosync/qdevice/net/nssdb';
+const SUDOERS = '/etc/sudoers.d/nosudo';
 /** Clusters with an odd node count need the risk accepted; for others the option has no effect. */
 export const ACCEPTED = { acceptOddNodeRisk: true };
 
@@ -47,7 +53,13 @@ const excluded = (line: string, code: string): BadWorld => ({
   codes: [code],
   says: /Remove \w+/,
   spoil: (world) => reload(duo(world), addLine('quorum', line)),
-  mend: (world) => reload(duo(world), removeLine(line)),
+  mend: async (world) => {
+    await rewrite(duo(world), removeLine(line));
+    for (const node of duo(world)) {
+      await node.run('systemctl reset-failed; systemctl restart corosync');
+      await untilFormed(duo(world));
+    }
+  },
 });
 
 /** Creates a foreign file on one node, and removes it afterwards. */
@@ -55,6 +67,15 @@ const leftover = (path: string): Pick<BadWorld, 'spoil' | 'mend'> => ({
   spoil: ({ lab }) => lab.host('duo-2').writeFile(path, 'somebody was here\n'),
   mend: ({ lab }) => lab.host('duo-2').run(['rm', path]),
 });
+
+/** A setting with which the sshd of a node does not serve the service. */
+const sshdWith = (line: string, code: string, says: RegExp): BadWorld => {
+  const edit =
+    (script: string) =>
+    ({ lab }: World) =>
+      lab.host('duo-2').run(`sed -i '${script}' /etc/ssh/sshd_config && systemctl restart ssh`);
+  return { reason: `sshd has ${line}`, codes: [code], says, on: 'duo-2', spoil: edit(`1i ${line}`), mend: edit('1d') };
+};
 
 /** A clock that is ahead by this many seconds, or behind if negative. */
 const fast = (host: string, seconds: number): Pick<BadWorld, 'spoil' | 'mend'> => ({
@@ -120,6 +141,8 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     spoil: ({ lab }) => lab.host('duo-2').pause('ssh'),
     mend: ({ lab }) => lab.host('duo-2').resume('ssh'),
   },
+  sshdWith('MaxSessions 0', 'ssh_command_refused', /Check ForceCommand and MaxSessions/),
+  sshdWith('KexAlgorithms diffie-hellman-group1-sha1', 'ssh_protocol_error', /no common algorithm/),
   {
     reason: 'the arbiter refuses SSH',
     codes: ['ssh_connection_refused'],
@@ -155,7 +178,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
   {
     reason: 'one node is not registered',
     codes: ['node_set_differs', 'membership_differs'],
-    says: /Run a reconcile job/,
+    says: RECONCILE,
     cluster: 'trio',
     options: ACCEPTED,
     registration: ({ lab, inventory }) => ({
@@ -164,13 +187,16 @@ export const BAD_WORLDS: readonly BadWorld[] = [
         .nodes.slice(1)
         .map((node) => inventory.nodeOf(node)),
     }),
+    follow: (world, id) =>
+      onboardedBy('reconcile', { ...ACCEPTED, hostKeys: [world.lab.host('trio-1').fingerprint] })(world, id),
   },
   {
     reason: 'corosync.conf lists one more node than is registered',
     codes: ['node_set_differs'],
-    says: /Run a reconcile job/,
+    says: RECONCILE,
     spoil: (world) => rewrite(duo(world), addLine('nodelist', 'node {\n nodeid: 3\n ring0_addr: 10.77.1.3\n }')),
     mend: (world) => rewrite(duo(world), removeLine('node {\n nodeid: 3\n ring0_addr: 10.77.1.3\n }')),
+    follow: null,
   },
   {
     reason: 'the nodes run different versions of one file',
@@ -183,14 +209,14 @@ export const BAD_WORLDS: readonly BadWorld[] = [
       await untilItRunsItsFile(firstOf(second));
       await rewrite(first, newer);
     },
-    mend: (world) => reload(duo(world)),
+    mend: ({ lab }) => lab.host('duo-1').run('corosync-cfgtool -R'),
   },
   {
     reason: 'corosync runs a different version than its file has',
     codes: ['config_not_running'],
     says: /reload or repair it first/,
     spoil: (world) => rewrite(duo(world), newer),
-    mend: (world) => reload(duo(world)),
+    mend: ({ lab }) => lab.host('duo-1').run('corosync-cfgtool -R'),
   },
   {
     reason: 'a comment differs on one node (invariant 12)',
@@ -208,19 +234,13 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     mend: ({ lab }) => lab.host('duo-2').run(['mv', '/root/kept', CONF]),
   },
   {
-    reason: 'a section of corosync.conf is not closed',
-    codes: ['closing_brace_missing'],
-    says: /Add the missing/,
-    spoil: (world) => rewrite(duo(world), (text) => `${text}quorum {\n`),
-    mend: (world) => rewrite(duo(world), (text) => text.replace(/quorum \{\n$/, '')),
-  },
-  {
     reason: 'a foreign NSS database is on a node',
     codes: ['foreign_nss_database'],
-    says: /Move it away/,
+    says: RECONCILE,
     on: 'duo-2',
     spoil: ({ lab }) => lab.host('duo-2').run(`mkdir -p ${NSS} && certutil -N --empty-password -d sql:${NSS}`),
-    mend: ({ lab }) => lab.host('duo-2').run(['rm', '-r', '/etc/corosync/qdevice']),
+    mend: ({ lab }) => lab.host('duo-2').run(['rm', '-rf', '/etc/corosync/qdevice']),
+    follow: onboardedBy('reconcile'),
   },
   {
     reason: 'corosync.conf.new was left',
@@ -236,6 +256,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     on: 'duo-2',
     ...leftover('/etc/corosync/.corosync.conf.swp'),
   },
+  excluded('expected_votes_tracking: 1', 'expected_votes_tracking_set'),
   excluded('auto_tie_breaker: 1', 'auto_tie_breaker_set'),
   excluded('last_man_standing: 1', 'last_man_standing_set'),
   excluded('allow_downscale: 1', 'allow_downscale_set'),
@@ -266,6 +287,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     codes: ['arbiter_not_prepared'],
     says: /run a prepare-arbiter job first/,
     registration: async (world) => ({ arbiterId: await arbiterAt(world, 'unprepared', world.lab.arbiter) }),
+    follow: null,
   },
   {
     reason: 'qnetd is stopped on the arbiter',
@@ -295,29 +317,38 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     says: /Give this user NOPASSWD/,
     registration: async (world) =>
       loggingIn(world, { user: 'nosudo', privateKey: await readFile(world.lab.privateKey, 'utf8') }),
+    follow: (world) => onEach(duo(world), (node) => node.writeFile(SUDOERS, 'nosudo ALL=(ALL) NOPASSWD: ALL\n', 0o440)),
+    mend: (world) => onEach(duo(world), (node) => node.run(['rm', '-f', SUDOERS])),
   },
   {
     reason: 'the nodes do not know the key',
     codes: ['ssh_authentication_failed'],
     says: /authorized_keys/,
     registration: (world) => loggingIn(world, { user: 'root', generate: true }),
+    follow: async (world) => {
+      const { items } = await world.client.get<{ items: { publicKey: string }[] }>('/v1/ssh-credentials');
+      const input = items.map(({ publicKey }) => `${publicKey}\n`).join('');
+      await onEach(duo(world), (node) => node.run('cat >>/root/.ssh/authorized_keys', { input }));
+    },
   },
   {
     reason: 'nobody accepted the risk of an odd number of nodes',
     codes: ['odd_node_risk_not_accepted', 'qdevice_single_point_of_failure', 'last_node_overload'],
     says: /repeat the request with acceptOddNodeRisk/,
     cluster: 'trio',
+    follow: onboardedBy('onboard', ACCEPTED),
   },
   {
     reason: 'the cluster has another name',
     codes: ['cluster_name_differs'],
-    says: /Run a reconcile job/,
+    says: RECONCILE,
     registration: () => ({ name: 'duet' }),
+    follow: onboardedBy('reconcile'),
   },
   {
     reason: 'the cluster’s name differs in case',
     codes: ['cluster_name_differs'],
-    says: /Run a reconcile job/,
+    says: RECONCILE,
     registration: () => ({ name: 'Duo' }),
   },
   {
@@ -345,18 +376,21 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     on: 'duo-2',
     spoil: ({ lab }) => lab.host('duo-2').run('cp -p /etc/machine-id /root/kept && : >/etc/machine-id'),
     mend: ({ lab }) => lab.host('duo-2').run('cat /root/kept >/etc/machine-id && rm /root/kept'),
+    follow: ({ lab }) => lab.host('duo-2').run('systemd-machine-id-setup'),
   },
   {
     reason: 'a plain cluster is registered as Proxmox VE',
     codes: ['not_pve'],
-    says: /registered as "pve"/,
+    says: RECONCILE,
     registration: () => ({ kind: 'pve' }),
+    follow: onboardedBy('reconcile'),
   },
   {
     reason: 'a Proxmox VE cluster is registered as a plain one',
     codes: ['is_pve'],
-    says: /Run a reconcile job/,
+    says: RECONCILE,
     spoil: (world) => onEach(duo(world), (node) => node.run(`mkdir /etc/pve && cp ${CONF} /etc/pve`)),
     mend: (world) => onEach(duo(world), (node) => node.run('rm -r /etc/pve')),
+    follow: null,
   },
 ];

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
+import { RECONCILE } from './advice.ts';
+import { reload } from './hand-edits.ts';
 import { Imposter } from './imposter.ts';
 import { describeWorld, stepsOf } from './world.ts';
 
@@ -181,17 +183,27 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     expect(failedIn(await look('arbiters'))).toEqual([]);
   });
 
+  const edited = (from: string | RegExp, to: string) => () =>
+    reload([first(), second()], (text) => text.replace(from, to));
+
+  it.each<[code: string, breaks: () => Promise<unknown>]>([
+    ['tls_in_config', edited('tls: required', 'tls: on')],
+    ['tls_in_corosync', () => second().run('corosync-cmapctl -s quorum.device.net.tls str on')],
+    ['device_points_at_instance', edited(/host: .*/, 'host: 10.77.0.99')],
+    ['device_as_counted', edited('algorithm: ffsplit', 'algorithm: lms')],
+  ])('%s of a node fails, and passes after the suggested reconcile job', async (code, breaks) => {
+    await breaks();
+    const check = (await look('clusters')).checks.find((one) => one.code === code && one.subject === second().address);
+    expect(check).toMatchObject({ result: 'failed', mend: expect.stringMatching(RECONCILE) as string });
+    const command = /reload it with (.+?)\./.exec(check?.mend ?? '')?.[1];
+    if (command) await second().run(command);
+    const job = await world().client.run({ kind: 'reconcile', clusterId });
+    expect(job.state, stepsOf(job)).toBe('done');
+    expect(failedIn(await look('clusters'))).toEqual([]);
+    await voteStands();
+  });
+
   it.each<[code: string, breaks: string, mends: string]>([
-    [
-      'tls_in_config',
-      "sed -i.kept 's/tls: required/tls: on/' /etc/corosync/corosync.conf",
-      'mv /etc/corosync/corosync.conf.kept /etc/corosync/corosync.conf',
-    ],
-    [
-      'tls_in_corosync',
-      'corosync-cmapctl -s quorum.device.net.tls str on',
-      'corosync-cmapctl -s quorum.device.net.tls str required',
-    ],
     [
       'qdevice_version',
       "sed -i.kept '/^Package: corosync-qdevice$/,/^$/s/^Version: .*/Version: 2.4.4-1/' /var/lib/dpkg/status",

@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import type { LabHost } from '../lab/host.ts';
 import { duo, type BadWorld } from './bad-worlds.ts';
 import { onEach, untilItSees } from './hand-edits.ts';
@@ -62,6 +63,9 @@ const stopped = (host: string, unit: string): Spoiling => ({
 const corosync = (nodes: readonly LabHost[], verb: 'start' | 'stop') =>
   onEach(nodes, (node) => node.run(`systemctl ${verb} corosync`));
 
+const FORCED_RESTART = 'systemctl kill -s KILL corosync; systemctl restart corosync';
+/** For so long after an unplanned start of qnetd, the advice is to wait. */
+const SETTLING_MS = 60_000;
 const SHUTDOWN = '/run/systemd/shutdown/scheduled';
 
 /** Worlds in which `duo` looks healthy, or nearly so, but still must not be changed. */
@@ -69,13 +73,13 @@ export const DEGRADED_WORLDS: readonly BadWorld[] = [
   {
     reason: 'corosync hangs on a node (invariant 28)',
     codes: ['corosync_hung', 'membership_differs'],
-    says: /does not answer/,
+    says: new RegExp(`only if the other nodes are quorate without it: run "${FORCED_RESTART}"`),
     on: 'duo-2',
     spoil: async (world) => {
       await world.lab.host('duo-2').pause('corosync');
       await untilItSees(world.lab.host('duo-1'), 1);
     },
-    mend: ({ lab }) => lab.host('duo-2').resume('corosync'),
+    mend: ({ lab }) => lab.host('duo-2').run(FORCED_RESTART),
     down: ['duo-2'],
   },
   {
@@ -97,6 +101,7 @@ export const DEGRADED_WORLDS: readonly BadWorld[] = [
     says: /remount it/,
     on: 'duo-2',
     ...readOnly('duo-2', '/etc/corosync'),
+    follow: ({ lab }) => lab.host('duo-2').run('mount -o remount,bind,rw /etc/corosync'),
   },
   {
     reason: 'dpkg is locked on a node',
@@ -139,6 +144,7 @@ export const DEGRADED_WORLDS: readonly BadWorld[] = [
     says: /shutdown -c/,
     on: 'duo-1',
     ...present('duo-1', SHUTDOWN, 'USEC=1\n'),
+    follow: null,
   },
   {
     reason: 'a node is in maintenance mode',
@@ -146,24 +152,26 @@ export const DEGRADED_WORLDS: readonly BadWorld[] = [
     says: /node-maintenance disable/,
     on: 'duo-2',
     ...present('duo-2', '/etc/pve/ha/manager_status', '{"node_status":{"duo-1":"online","duo-2":"maintenance"}}'),
+    follow: null,
   },
   {
     reason: 'qnetd has just crashed and was started again',
     codes: ['qnetd_restarting'],
-    says: /Check its journal/,
+    says: /try again once it has run for a minute/,
     on: 'arbiter',
     spoil: ({ lab }) =>
       lab.arbiter.run(
         'systemctl kill --kill-whom=main -s SEGV corosync-qnetd && sleep 1 && systemctl is-active corosync-qnetd',
       ),
-    mend: ({ lab }) => lab.arbiter.run('systemctl restart corosync-qnetd'),
+    mend: () => wait(SETTLING_MS),
   },
   {
     reason: 'qnetd hangs (invariant 28)',
     codes: ['qnetd_hung'],
-    says: /does not answer/,
+    says: /Restart it only while all nodes/,
     on: 'arbiter',
     ...stopped('arbiter', 'corosync-qnetd'),
+    follow: ({ lab }) => lab.arbiter.run('systemctl restart corosync-qnetd').then(() => wait(SETTLING_MS)),
   },
 ];
 
@@ -172,7 +180,7 @@ export const DEGRADED_DEVICES: readonly BadWorld[] = [
   {
     reason: 'the device of a node is down',
     codes: ['qdevice_down'],
-    says: /systemctl start corosync-qdevice/,
+    says: /Run a reconcile job/,
     on: 'duo-2',
     spoil: ({ lab }) => lab.host('duo-2').run('systemctl stop corosync-qdevice'),
     mend: ({ lab }) => lab.host('duo-2').run('systemctl start corosync-qdevice'),

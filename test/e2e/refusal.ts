@@ -85,9 +85,9 @@ export const refused = async (
   return answer.body.findings ?? [];
 };
 
-/** Asserts that a correctly registered cluster can be onboarded once its nodes have rejoined. */
-export const allowedAgain = async (world: World, cluster: string): Promise<void> => {
-  const clusterId = await registered(world, cluster);
+/** Asserts that a cluster can be onboarded once its nodes have rejoined. @param id its record; by default a new, correct one */
+export const allowedAgain = async (world: World, cluster: string, id?: string): Promise<void> => {
+  const clusterId = id ?? (await registered(world, cluster));
   const asked = { kind: 'onboard', clusterId, options: cluster === 'trio' ? ACCEPTED : {}, dryRun: true };
   let plan: Answered = {};
   const look = async (): Promise<boolean> => {

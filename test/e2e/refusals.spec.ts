@@ -9,9 +9,11 @@ import { until } from '../lab/waiting.ts';
 import type { LabHost } from '../lab/host.ts';
 import type { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
+import { RECONCILE } from './advice.ts';
 import { arbiterAt, BAD_WORLDS, duo } from './bad-worlds.ts';
 import type { Client } from './client.ts';
 import { DEGRADED_ARBITERS, DEGRADED_WORLDS } from './degraded-worlds.ts';
+import { FAULTY_FILES } from './faulty-files.ts';
 import { addLine, CONF, firstOf, onEach, removeLine, rename, rewrite } from './hand-edits.ts';
 import {
   allowedAgain,
@@ -42,6 +44,9 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
   };
 
   beforeAll(async () => {
+    const asked = { kind: 'onboard', clusterId: await registered(world(), 'duo') };
+    const unprepared = (await refused(world(), asked, [])).find(({ code }) => code === 'arbiter_not_prepared');
+    expect(unprepared?.message).toMatch(/run a prepare-arbiter job first/);
     const job = await world().inventory.prepareArbiter();
     expect(job.state, stepsOf(job)).toBe('done');
     sampler = world().lab.sampler(['duo', 'trio']);
@@ -55,12 +60,13 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
   it.each([...BAD_WORLDS, ...DEGRADED_WORLDS].map((bad) => [bad.reason, bad.codes[0], bad] as const))(
     'if %s: %s (invariants 1, 3)',
     async (_, code, bad) => {
-      const { cluster = 'duo', registration, spoil, mend, down = [] } = bad;
+      const { cluster = 'duo', registration, spoil, follow, mend, down = [] } = bad;
       const { lab } = world();
+      let clusterId = '';
       try {
         await steadily(cluster, down, async () => {
           await spoil?.(world());
-          const clusterId = await registered(world(), cluster, await registration?.(world()));
+          clusterId = await registered(world(), cluster, await registration?.(world()));
           const asked = { kind: 'onboard', clusterId, options: bad.options ?? {} };
           const findings = await refused(world(), asked, [...lab.cluster(cluster).nodes, lab.arbiter]);
           expect(codesOf(findings)).toEqual(expect.arrayContaining([...bad.codes]));
@@ -69,11 +75,36 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
           expect(obstacle?.message).toMatch(bad.says);
           if (bad.on) expect([bad.on, lab.host(bad.on).address]).toContain(obstacle?.subject);
         });
+        if (follow) {
+          await follow(world(), clusterId);
+          await allowedAgain(world(), cluster, clusterId);
+        }
       } finally {
         await mend?.(world());
         await untilFormed(lab.cluster(cluster).nodes);
       }
       await allowedAgain(world(), cluster);
+    },
+  );
+
+  it.each(FAULTY_FILES)(
+    'until a faulty corosync.conf is corrected as advised: %s',
+    async (code, says, spoil, follow) => {
+      const nodes = duo(world());
+      const before = await firstOf(nodes).readFile(CONF);
+      const clusterId = await registered(world(), 'duo');
+      try {
+        await rewrite(nodes, spoil);
+        const findings = await refused(world(), { kind: 'onboard', clusterId }, nodes);
+        expect(findings.find((finding) => finding.code === code)?.message ?? JSON.stringify(codesOf(findings))).toMatch(
+          says,
+        );
+        await rewrite(nodes, follow);
+        await firstOf(nodes).run('corosync -t');
+        await allowedAgain(world(), 'duo', clusterId);
+      } finally {
+        await rewrite(nodes, () => before);
+      }
     },
   );
 
@@ -181,10 +212,10 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
         const clusterId = await registered(world(), 'other');
         const there = await refused(world(), { kind: 'onboard', clusterId }, hosts);
         expect(codesOf(there)).toEqual(expect.arrayContaining(['device_already_there', 'arbiter_tls_not_required']));
-        expect(JSON.stringify(there)).toMatch(/Remove that device first, with the tool that set it up/);
+        expect(JSON.stringify(there)).toMatch(RECONCILE);
         const inUse = await refused(world(), { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId }, hosts);
         expect(codesOf(inUse)).toEqual(['arbiter_in_use']);
-        expect(inUse[0]?.message).toMatch(/Move those clusters first/);
+        expect(inUse[0]?.message).toMatch(/Preparing it would lock them out/);
       });
     } finally {
       await Promise.all([lab.reset('arbiter'), lab.reset('other')]);

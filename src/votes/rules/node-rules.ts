@@ -103,7 +103,7 @@ export const castsTheVote: NodeRule = ({ inventory: { device } }, node) => {
     return voteError(
       'device_not_alive',
       node.address,
-      `corosync-qdevice on ${name} is registered but does not answer in time (NA). It hangs. While all nodes are online, run "systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice" there.`,
+      `corosync-qdevice on ${name} is registered but does not answer in time (NA). It hangs or was killed. While all nodes are online, run "systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice" there.`,
     );
   }
   return countsDeviceVotes(status, device)

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { optionsIn, RECONCILE, runQuoted, type Advice } from '../advice.ts';
 import type { Finding, JobView } from '../client.ts';
-import { addLine, removeLine } from '../hand-edits.ts';
+import { addLine, removeLine, rewrite } from '../hand-edits.ts';
 import { stepsOf } from '../world.ts';
 import { removeDevice } from './events.ts';
 import { onAll } from './living-cluster.ts';
@@ -30,6 +30,21 @@ const restartDevices = async ({ cluster }: Operator): Promise<void> => {
   for (const host of cluster.hosts) await host.run('systemctl reset-failed; systemctl restart corosync-qdevice');
 };
 
+/** The inventory id of the last node. */
+const lastId = async ({ world, id }: Operator): Promise<string | undefined> =>
+  (await world.client.get<{ nodes: { id: string }[] }>(`/v1/clusters/${id}`)).nodes.at(-1)?.id;
+
+/** A slip in the device section that was saved, but not loaded. */
+const slip = (right: string, wrong: string, advice: Advice): Mishap => ({
+  name: `"${wrong}" was saved`,
+  cause: ({ cluster }) => rewrite(cluster.hosts, (text) => text.replace(right, wrong)),
+  ask: planOf('reconcile'),
+  advice,
+  follow: ({ cluster }) => rewrite(cluster.hosts, (text) => text.replace(wrong, right)),
+});
+
+const NSS = '/etc/corosync/qdevice/net/nssdb';
+const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
 const MANAGEMENT = '10.77.1.200';
 const SHORT_TIMEOUT = 'timeout: 5000';
 
@@ -116,10 +131,12 @@ export const MISHAPS: readonly Mishap[] = [
       return [
         ...(await planOf('reconcile')(operator)),
         ...(await planOf('offboard')(operator)),
+        ...(await planOf('offboard', { absentNodes: [await lastId(operator)] })(operator)),
         ...(await client.post<JobView>('/v1/jobs', rotation)).findings,
       ];
     },
     advice: {
+      votes_missing: /Bring /,
       node_absent: /Bring it back/,
       membership_differs: /Bring all nodes online/,
       restart_loses_quorum: /Bring its nodes back/,
@@ -133,14 +150,32 @@ export const MISHAPS: readonly Mishap[] = [
     follow: reconcile,
   },
   {
-    name: 'a living arbiter is called gone',
-    ask: planOf('offboard', { arbiterGone: true }),
-    advice: { arbiter_not_gone: /Leave arbiterGone out/ },
+    name: 'living hosts are called gone',
+    ask: async (operator) => [
+      ...(await planOf('offboard', { arbiterGone: true })(operator)),
+      ...(await planOf('offboard', { absentNodes: [await lastId(operator)] })(operator)),
+    ],
+    advice: { absent_node_online: /Remove it from the list/, arbiter_not_gone: /Leave arbiterGone out/ },
     follow: async (operator) => {
       for (const kind of ['offboard', 'onboard']) {
         const job = await operator.run(kind);
         expect(job.state, stepsOf(job)).toBe('done');
       }
+    },
+  },
+  slip('host:', 'hots:', { device_host_missing: /Set quorum.device.net.host/ }),
+  slip('ffsplit', 'fsplit', { device_value_not_allowed: /Allowed: ffsplit or lms/ }),
+  {
+    name: 'a node got a new host key',
+    cause: ({ cluster: { first } }) =>
+      first.run(`rm ${HOST_KEY} && ssh-keygen -q -t ed25519 -N '' -f ${HOST_KEY} && systemctl restart ssh`),
+    ask: planOf('rotate'),
+    advice: { host_key_mismatch: /confirm its new key/ },
+    follow: async ({ cluster: { first }, world: { client } }) => {
+      const [, fingerprint] = (await first.run(`ssh-keygen -lf ${HOST_KEY}.pub`)).stdout.split(' ');
+      const { items } = await client.get<{ items: { id: string; address: string }[] }>('/v1/host-keys');
+      const key = items.find(({ address }) => address === first.address);
+      await client.post(`/v1/host-keys/${key?.id}/confirm`, { fingerprint });
     },
   },
   {
@@ -165,8 +200,14 @@ export const MISHAPS: readonly Mishap[] = [
   },
   {
     name: 'a third node joined',
-    cause: ({ cluster }) => cluster.add(cluster.spare),
+    // Like pcs, the administrator gives it the certificate of another node.
+    cause: async ({ cluster }) => {
+      await cluster.add(cluster.spare);
+      const { stdout: input } = await cluster.first.run(`tar -chP ${NSS} | base64`);
+      await cluster.last.host.run('base64 -d | tar -xP && systemctl start corosync-qdevice', { input });
+    },
     advice: {
+      unexpected_client: /If it is a node of the cluster, run a reconcile job/,
       unexpected_member: RECONCILE,
       configured_nodes_differ: RECONCILE,
       parity_flipped: RECONCILE,

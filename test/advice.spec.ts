@@ -1,0 +1,72 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { OF_THE_ARBITER } from './e2e/arbiter-situations.ts';
+import { BAD_WORLDS } from './e2e/bad-worlds.ts';
+import { OF_A_CLUSTER } from './e2e/cluster-situations.ts';
+import { DEGRADED_WORLDS } from './e2e/degraded-worlds.ts';
+import { FAULTY_FILES } from './e2e/faulty-files.ts';
+import { MISHAPS } from './e2e/life/mishaps.ts';
+
+const textOf = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
+const wordsOf = (text: string): string[] => text.match(/\w+/g) ?? [];
+
+/** Advice that is followed outside the tables, by the file in `e2e` that does it. */
+const IN_SUITES = Object.entries({
+  'advice.spec.ts': 'unexpected_device device_without_tls device_already_there arbiter_in_use instance_not_there',
+  'conformance.spec.ts': `port_open_to_nodes_only key_file_private no_foreign_ca client_certificate_valid tls_demanded
+    server_certificate_valid client_certificates_demanded database_ours no_stock_certificate no_other_qnetd
+    process_unprivileged clients_verified no_customer_key tls_in_config tls_in_corosync device_points_at_instance
+    device_as_counted`,
+  'life/events.ts': 'rename_pending',
+  'offboarding.spec.ts': 'node_left_behind',
+  'real-files.spec.ts': 'quorum_section_missing arbiter_is_a_guest',
+  'reconcile.spec.ts': 'awaiting_replacement',
+  'records.spec.ts': 'authorized_keys_not_written',
+  'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
+  'regained-trust.spec.ts': 'trust_restorable',
+  'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
+});
+
+const FOLLOWED = [
+  ...[...BAD_WORLDS, ...DEGRADED_WORLDS].flatMap(({ codes, follow }) => (follow === null ? [] : codes[0])),
+  ...FAULTY_FILES.map(([code]) => code),
+  ...[...OF_A_CLUSTER, ...OF_THE_ARBITER, ...MISHAPS].flatMap(({ advice = {} }) => Object.keys(advice)),
+  ...IN_SUITES.flatMap(([, codes]) => wordsOf(codes)),
+];
+
+/** These only describe something. */
+const WITHOUT_ADVICE = wordsOf(`already_onboarded already_prepared already_there change_planned nothing_to_do
+  device_already_removed two_node_already_back two_node_left_out qdevice_strongly_recommended qdevice_recommended
+  qdevice_single_point_of_failure last_node_overload ceph_stops_without_majority firewall_admits no_firewall ssh_aborted
+  rollover_rests awaits_renewal phase_not_reached vote_not_watched vote_watched_no_more restart_keeps_quorum
+  quorum_lost_already refusal_cannot_be_tried certificate_not_revocable`);
+
+const NOT_WRITTEN_YET = wordsOf(textOf('untested-advice.txt'));
+
+/** These are about the service, its own keys or the form of a request, and not about hosts, clusters or votes. */
+const OTHER_SECTIONS = /^(Notifications|Reports|The API's own answers|The service itself)\n/;
+const OTHER_CODES = /^(token|kek|seal|signer|signing|ssh_key|invalid|renewal_window|policy|schedule|unknown_time)_/;
+
+const ROWS = textOf('../docs/troubleshooting.md')
+  .split(/^## /m)
+  .filter((section) => !OTHER_SECTIONS.test(section))
+  .flatMap((section) => section.match(/^\| `.*/gm) ?? []);
+const codesIn = (rows: readonly string[]): string[] => rows.flatMap((row) => wordsOf(row.split('|')[1] ?? ''));
+
+const CODES = [...new Set(codesIn(ROWS))].filter((code) => !OTHER_CODES.test(code));
+const NOT_TESTABLE = codesIn(ROWS.filter((row) => /\*Not testable: .+\*/.test(row)));
+
+describe('the advice of a finding about hosts, clusters or votes', () => {
+  it('is followed by a test, or its row says why it cannot be, or it is listed in untested-advice.txt', () => {
+    const settled = [...FOLLOWED, ...WITHOUT_ADVICE, ...NOT_TESTABLE];
+    expect(NOT_WRITTEN_YET).toEqual(CODES.filter((code) => !settled.includes(code)).toSorted());
+  });
+
+  it('is counted only if its code exists', () => {
+    expect([...FOLLOWED, ...WITHOUT_ADVICE].filter((code) => !CODES.includes(code))).toEqual([]);
+  });
+
+  it.each(IN_SUITES)('is counted for %s only if that file names its code', (file, codes) => {
+    expect(wordsOf(textOf(`e2e/${file}`))).toEqual(expect.arrayContaining(wordsOf(codes)));
+  });
+});
