@@ -39,7 +39,8 @@ const WITHOUT_ADVICE = wordsOf(`already_onboarded already_prepared already_there
   device_already_removed two_node_already_back two_node_left_out qdevice_strongly_recommended qdevice_recommended
   qdevice_single_point_of_failure last_node_overload ceph_stops_without_majority firewall_admits no_firewall ssh_aborted
   rollover_rests awaits_renewal phase_not_reached vote_not_watched vote_watched_no_more restart_keeps_quorum
-  quorum_lost_already refusal_cannot_be_tried certificate_not_revocable`);
+  quorum_lost_already refusal_cannot_be_tried certificate_not_revocable sbd_timeout_raised sbd_timeout_restored
+  sbd_timeout_kept ha_disarmed_meanwhile ha_stays_armed ha_already_disarmed`);
 
 const NOT_WRITTEN_YET = wordsOf(textOf('untested-advice.txt'));
 
