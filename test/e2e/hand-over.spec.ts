@@ -4,7 +4,7 @@ import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { beforeAll, expect, it } from 'vitest';
 import { untilFormed } from '../lab/formation.ts';
 import { Sampler } from '../lab/sampler.ts';
-import { prepareStockArbiter } from '../lab/stock-flow.ts';
+import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import type { JobView } from './client.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { Operator } from './life/operator.ts';
@@ -17,8 +17,12 @@ const CFGTOOL = '/usr/sbin/corosync-cfgtool';
 describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: DYING_MAIN }, (world) => {
   let cluster: LivingCluster;
   let operator: Operator;
-  const adopt = (options = {}): Promise<JobView> => operator.begin('reconcile', { keepStockQnetd: true, ...options });
-  const clients = async (port: number): Promise<number> => (await clientsOf(world().lab.arbiter, port)).length;
+  let neighbour: Sampler;
+  const adopt = (options = {}): Promise<JobView> => operator.begin('reconcile', options);
+  const clients = async (port: number): Promise<number> =>
+    (await clientsOf(world().lab.arbiter, port)).filter((address) =>
+      cluster.nodes.some((node) => node.address === address),
+    ).length;
   const expectClients = (port: number, count: number, timeout = 60_000): Promise<void> =>
     expect.poll(() => clients(port), { timeout, interval: 500 }).toBe(count);
 
@@ -43,6 +47,9 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     operator = new Operator(world(), cluster);
     await Promise.all([cluster.begin(2), prepareStockArbiter(world().lab)]);
     await setUpStockDevice(cluster);
+    await setUpByStockFlow(world().lab, 'other');
+    neighbour = world().lab.sampler(['other']);
+    await neighbour.start();
     await operator.register();
     expect((await world().inventory.prepareArbiter()).state).toBe('done');
   });
@@ -105,5 +112,10 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     console.log(`without the vote for ${gaps.map(({ start, end }) => end - start).join(', ')} ms`);
     expect(gaps).toHaveLength(2);
     await operator.expectHealthy();
+  });
+
+  it('never costs another cluster of the stock qnetd its vote, or its CA', async () => {
+    expect((await neighbour.stop()).withoutDeviceVote()).toEqual([]);
+    expect((await world().lab.arbiter.run('ls /etc/corosync/qnetd/nssdb')).stdout).toContain('key4.db');
   });
 });

@@ -25,7 +25,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   rollover: { clusters: tenClusters('g'), arbiter: 'fresh' },
   offboarding: { clusters: ['duo:2', 'quad:4', 'trio:3', 'pve:2:pve', 'raw:2:bare'], arbiter: 'fresh' },
   years: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh' },
-  'hand-over': { clusters: ['duo:2'], arbiter: 'stock' },
+  'hand-over': { clusters: ['duo:2', 'other:2'], arbiter: 'stock' },
   move: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh' },
   watchdogs: { clusters: ['duo:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
   undo: { clusters: ['duo:2', 'trio:3', 'pve:2:pve', 'raw:2:bare'], arbiter: 'fresh' },

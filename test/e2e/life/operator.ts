@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Answer, Finding, JobView } from '../client.ts';
 import { stepsOf, STRICTNESS, type World } from '../world.ts';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import type { Interval } from '../../lab/record.ts';
 import { Sampler } from '../../lab/sampler.ts';
 import type { LivingCluster } from './living-cluster.ts';
@@ -82,7 +82,12 @@ export class Operator {
   async expectHealthy(): Promise<void> {
     const { client } = this.world.service;
     const { name, nodes } = this.cluster;
-    await expect.poll(() => client.vote(this.id), { timeout: 90_000, interval: 500 }).toMatchObject({ state: 'ok' });
+    const isOk = async (): Promise<void> => {
+      const { state, findings } = await client.vote(this.id);
+      expect(state, JSON.stringify(findings)).toBe('ok');
+    };
+    // expect.poll does not work in concurrent tests.
+    await vi.waitFor(isOk, { timeout: 90_000, interval: 500 });
     const recorded = await client.get<{ nodes: { nodeId: number }[] }>(`/v1/clusters/${this.id}`);
     expect(recorded).toMatchObject({ name, device: { algorithm: nodes.length % 2 === 0 ? 'ffsplit' : 'lms' } });
     expect(new Set(recorded.nodes.map(({ nodeId }) => nodeId))).toEqual(new Set(nodes.map(({ host }) => host.nodeId)));

@@ -26,5 +26,6 @@ export const renameFindings = (situation: ReconcilingSituation): readonly Findin
   if (config.view.quorum.device === null) return finding(error, 'Restart corosync there, one node at a time');
   if (behind.length === 1) return finding(warning, `When this job is done, run "${RESTART}" there`);
   if (nodes.length === 2) return finding(error, `Run "${RESTART}" on ${first.address}`);
+  if (!cluster.onboarded) return finding(error, 'Write the running name back into the file, reload it');
   return finding(error, 'Run an offboard job, restart corosync there, one node at a time');
 };
