@@ -6,6 +6,7 @@ import { Cluster } from '../../src/inventory/clusters/cluster.entity.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
 import { insertRows } from '../../src/platform/database/rows.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from '../../src/votes/vote.entity.ts';
+import { WatchFreshness } from '../../src/votes/watch-freshness.ts';
 import type { TestApp } from './app.ts';
 
 const PRESENCE_OF: Readonly<Record<State, Presence>> = {
@@ -42,13 +43,15 @@ export const putTransition = (
   );
 
 /** Writes the vote state of a cluster as the watch would, backed by views for a minute. */
-export const putState = (
-  { database, clock }: TestApp,
+export const putState = async (
+  { umpire, database, clock }: TestApp,
   { clusterId, customerId }: Whose,
   state: State,
   columns: Partial<VoteStateRow> = {},
-): Promise<void> =>
-  database.write(async (tx) => {
+): Promise<void> => {
+  // No readings stand behind this state, so the watch would replace it within a second of its expiry.
+  await umpire.app.get(WatchFreshness, { strict: false }).beforeApplicationShutdown();
+  await database.write(async (tx) => {
     const at = clock.now();
     const row: VoteStateRow = {
       clusterId,
@@ -67,6 +70,7 @@ export const putState = (
     };
     await tx.manager.upsert(VoteStateRow, row, ['clusterId']);
   });
+};
 
 /** Records an instance's state and its latest reading, which may repeat a much older one. */
 export const putInstanceState = (

@@ -22,7 +22,11 @@ describe('what the scripts do to daemons', () => {
   const textOf = (script: string): string => Object.values(SCRIPTS).find(({ name }) => name === script)?.text ?? '';
   /** Units that our scripts may start and stop there: the device, and our own agent. */
   const UNITS = ['corosync-qdevice.service', 'umpire-agent.service'];
-  const onNodes = Object.values(SCRIPTS).filter(({ name }) => ![...ON_THE_ARBITER, ...RESTARTS].includes(name));
+  /** Restarts sbd and Pacemaker, and only if the request asks for it. */
+  const FOR_SBD = 'set-sbd-timeout.sh';
+  const onNodes = Object.values(SCRIPTS).filter(
+    ({ name }) => ![...ON_THE_ARBITER, ...RESTARTS, FOR_SBD].includes(name),
+  );
 
   it.each(onNodes.map(({ name, text }) => [name, text]))(
     'no script restarts anything on a node, or touches corosync itself: %s',
@@ -46,6 +50,15 @@ describe('what the scripts do to daemons', () => {
     const counted = textOf(script).indexOf('demand_votes "$1"');
     expect(counted).toBeGreaterThan(-1);
     expect(counted).toBeLessThan(textOf(script).search(ending));
+  });
+
+  it('a new timeout for sbd touches no unit but sbd and Pacemaker', () => {
+    const commands = textOf(FOR_SBD)
+      .split('\n')
+      .filter((line) => /^[^#]*\bsystemctl\b/.test(line))
+      .join('\n');
+    expect(new Set(commands.match(/[\w-]+\.service/g))).toEqual(new Set(['sbd.service', 'pacemaker.service']));
+    expect(commands).not.toContain('corosync');
   });
 
   it('this check covers the scripts that touch the device', () => {
