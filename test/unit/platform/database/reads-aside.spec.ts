@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
 import type { EntityManager } from 'typeorm';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ReadsAside, rowsAside } from '../../../../src/platform/database/reads-aside.ts';
 
 const COUNT = 'SELECT COUNT(*) AS n FROM votes WHERE cast_by <> ?';
@@ -42,6 +42,8 @@ describe('long reads of SQLite', () => {
   });
 
   it('are those that were slow before; all others run in place', async () => {
+    // On a busy machine, any read may be slow.
+    using _clock = vi.spyOn(performance, 'now').mockReturnValue(0);
     const driver = { databaseConnection: file };
     const manager = { connection: { options: { type: 'better-sqlite3' }, driver } } as unknown as EntityManager;
     expect(await rowsAside({ manager, aside }, COUNT, ['node-1'])).toEqual([{ n: 1 }]);
