@@ -5,7 +5,8 @@
 qnetd_instance stock
 [ ! -L "$qnetd_database" ] || refuse foreign_nss_database "$qnetd_database is a link, so the stock tools did not create it"
 mark=$qnetd_database/umpire-retiring
-if [ -e "$qnetd_database" ] && [ ! -e "$mark" ]; then
+# The mark only explains why qnetd is stopped. A running one may have got new clients since an interrupted attempt.
+if systemctl -q is-active "$qnetd_unit" || { [ -e "$qnetd_database" ] && [ ! -e "$mark" ]; }; then
   # A device that has just lost its connection is back within 8 seconds.
   for pause in 0 9; do
     sleep "$pause"

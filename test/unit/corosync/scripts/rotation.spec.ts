@@ -124,6 +124,21 @@ describe('a reload that takes dead nodes off the list', () => {
   });
 });
 
+describe('a stock qnetd with clients', () => {
+  it('keeps its CA, even if an earlier attempt to retire it was interrupted (invariant 5)', async () => {
+    const database = join(host.directory, 'etc/corosync/qnetd/nssdb');
+    await mkdir(database, { recursive: true });
+    await writeFile(join(database, 'umpire-retiring'), '');
+    await host.program('systemctl', '[ "$2" = is-active ]');
+    await host.program('corosync-qnetd-tool', 'echo "Connected clients: 2"');
+    expect(await run(await script('qnetd-instance', 'retire-stock-qnetd'))).toMatchObject({
+      exitCode: 0,
+      stdout: '2\n',
+    });
+    expect(await readdir(database)).toEqual(['umpire-retiring']);
+  });
+});
+
 /** What qnetd is started with, by instance. */
 const FILES: Readonly<Record<string, string>> = {
   stock: 'default/corosync-qnetd',
