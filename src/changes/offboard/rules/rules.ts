@@ -94,8 +94,8 @@ export const isRenamed = ({ facts: { runningName } }: SeenNode, name: string): b
 export const isBeingRenamed = ({ nodes, cluster }: OffboardingSituation): boolean =>
   seenNodes(nodes).some((node) => isRenamed(node, cluster.name));
 
-/** Whether another tool has removed the device: every node runs a corosync.conf without one. */
-export const isAlreadyRemoved = ({ nodes, cluster }: OffboardingSituation): boolean => {
+/** Whether another tool has removed the device: every node runs a corosync.conf without one. An absent node may still need its vote. */
+export const isAlreadyRemoved = ({ nodes, absent, cluster }: OffboardingSituation): boolean => {
   const without = seenNodes(nodes).filter((node) => {
     const config = configOf(node);
     const view = config?.ok ? config.value.view : null;
@@ -103,5 +103,5 @@ export const isAlreadyRemoved = ({ nodes, cluster }: OffboardingSituation): bool
     const isRunning = node.facts.runningVersion === String(view?.configVersion) && deviceStateOf(node) !== 'voting';
     return view?.quorum.device === null && isRunning;
   });
-  return cluster.onboarded && nodes.length > 0 && without.length === nodes.length;
+  return cluster.onboarded && nodes.length > 0 && without.length === nodes.length + absent.length;
 };
