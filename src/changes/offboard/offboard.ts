@@ -11,6 +11,7 @@ import { decideCleanUp, decideOffboarding, type OffboardingDecision } from './ru
 import type { OffboardingSituation } from './rules/situation.ts';
 import { DatabaseDirectory } from '../../corosync/qnetd/nss.ts';
 import type { Clock } from '../../kernel/time.ts';
+import { restoresTwoNode } from '../../corosync/conf/edit.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
@@ -83,10 +84,9 @@ export class Offboard implements JobKind<Options> {
     if (hasError(findings)) return refusal(findings, quorum);
     const present = seenNodes(situation.nodes);
     const changesConfig = decision !== null;
-    const restoresTwoNode = changesConfig && cluster.nodes.length === 2 && Boolean(cluster.setAside?.lines.length);
     const watchdogs = watchdogsWithoutDevice(
       { ...request, cluster: cluster.name, nodes: present, changesConfig },
-      restoresTwoNode,
+      changesConfig && cluster.nodes.length === 2 && restoresTwoNode(cluster.setAside),
     );
     if (hasError(watchdogs.findings)) return refusal(watchdogs.findings, quorum);
     const certificates = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
