@@ -22,7 +22,7 @@ export class RecordNodes implements Step<FoundCluster> {
   ) {}
 
   async do({ job, input }: StepWork<FoundCluster>): Promise<void> {
-    // Whoever asked for the job has confirmed the new host keys.
+    // The requester confirmed the new host keys, so the audit log names them.
     const actor = job.askedBy ?? theJob(job.id);
     await this.database.write(async (tx) => {
       const left = await this.follow.run(tx, actor, job.clusterId ?? '', input);
