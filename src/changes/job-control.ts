@@ -10,6 +10,7 @@ import type { Job, JobStep } from './job.entity.ts';
 import { presentJob } from './jobs.schema.ts';
 import { advance, type Progress } from './rules/jobs/progress.ts';
 import { RUN_JOB } from './waking.ts';
+import { reasonForUndo } from './rules/jobs/frozen.ts';
 
 export interface JobWithSteps {
   readonly job: Job;
@@ -123,11 +124,12 @@ const resumedRows = ({ job, steps }: JobWithSteps, next: Progress): JobWithSteps
 });
 
 /**
- * A job that moves forward again has nothing to explain. If a freeze interrupted its undo, it shows again why it was being undone. If a
+ * A job that moves forward again has nothing to explain. If its undo was interrupted, it shows again why it was being undone. If a
  * person requested the undo, it shows what stopped it.
  */
 const findingAfter = (job: Job, steps: readonly JobStep[], next: Progress): Finding | null => {
   if (next.direction === 'forward') return null;
+  if (job.finding?.code === 'job_frozen') return reasonForUndo(job.finding);
   if (job.direction === 'forward' || job.finding?.code !== 'service_frozen') return job.finding;
   return steps.find((step) => step.finding !== null)?.finding ?? job.finding;
 };

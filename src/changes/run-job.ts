@@ -125,7 +125,8 @@ export class RunJob implements OnModuleInit {
       case 'turn-back':
         return journal.turn({ kind: 'turned-back' }, firstFinding(journal.steps, 'failed'));
       case 'end':
-        if (move.as === 'frozen') return journal.turn({ kind: 'ended' }, undoFailed(journal.steps));
+        if (move.as === 'frozen')
+          return journal.turn({ kind: 'ended' }, undoFailed(journal.steps, journal.job.finding));
         await journal.turn({ kind: 'ended' }, null, (tx) => this.context.release(tx, journal.job));
         this.ends.notify(journal.job);
         return runner.leave();

@@ -8,6 +8,9 @@ export interface Validity {
   readonly notAfter: Instant;
 }
 
+const NOT_VALID =
+  'The CA is not valid now. If the clock is right, move its clusters to another qnetd with reconcile jobs, then replace it with a campaign of kind "ca-rollover".';
+
 export const wholeSecond = (at: Instant): Instant => instant(Math.floor(at / SECOND_MS) * SECOND_MS);
 
 /**
@@ -22,7 +25,7 @@ export const validityAt = (profile: Profile, now: Instant, issuer: Validity | nu
   if (issuer === null) return succeed({ notBefore, notAfter });
   if (now < issuer.notBefore || now >= issuer.notAfter) {
     return fail(
-      error('issuer_not_valid', 'certificateAuthority', 'The CA is not valid now. Create its next generation first.', {
+      error('issuer_not_valid', 'certificateAuthority', NOT_VALID, {
         notBefore: iso(issuer.notBefore),
         notAfter: iso(issuer.notAfter),
       }),

@@ -3,5 +3,5 @@
 net=/etc/corosync/qdevice/net
 # Ours is a link to a directory that request-key.sh made; anything else is foreign.
 case $(readlink "$net/nssdb") in nssdb.umpire-*) rm -f "$net/nssdb" ;; esac
-rm -rf "$net"/nssdb.umpire-*
+rm -rf "$net"/nssdb.umpire-* || refuse database_not_deleted "the NSS databases in $net cannot be deleted"
 rmdir "$net" /etc/corosync/qdevice 2>/dev/null || true

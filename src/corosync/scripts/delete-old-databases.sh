@@ -13,5 +13,5 @@ for path in "$live".umpire-*; do
   # A directory was there before us and is not ours to delete, unless we have adopted its device.
   *.before) if [ -L "$path" ] || [ "${2:-}" = adopted ]; then rm -rf "$path"; fi ;;
   *) rm -rf "$path" ;;
-  esac
+  esac || refuse database_not_deleted "$path cannot be deleted"
 done

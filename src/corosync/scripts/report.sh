@@ -6,6 +6,14 @@ shift
 # separate packet, which costs more than buffering.
 out=/run/umpire-look.$$
 errors=$out.errors
+# Without this check, a full /run would look like a host on which every command prints nothing.
+if ! { echo >"$out"; } 2>/dev/null; then
+  rm -f "$out"
+  why='run_not_written: /run is full or read-only, so make room there or remount it'
+  [ "$(id -u)" = 0 ] || why='missing_rights: the login does not become root, so log in as root or allow it NOPASSWD sudo'
+  echo "umpire: $why" >&2
+  exit 70
+fi
 exec 4>&1 >"$out"
 trap 'cat "$out" >&4; rm -f "$out" "$errors"' EXIT
 

@@ -18,5 +18,5 @@ if systemctl -q is-active "$qnetd_unit" || { [ -e "$qnetd_database" ] && [ ! -e 
 fi
 systemctl stop "$qnetd_unit" || refuse qnetd_not_stopped "systemctl stop $qnetd_unit failed"
 rm -f "/etc/systemd/system/multi-user.target.wants/$qnetd_unit"
-rm -rf "$qnetd_database"
+rm -rf "$qnetd_database" || refuse database_not_deleted "$qnetd_database cannot be deleted"
 echo 0

@@ -66,7 +66,7 @@ describe('a job that fails before the configuration is written', () => {
     const job = await app.ended(await app.onboard());
     expect(job).toMatchObject({ state: 'frozen', finding: { code: 'job_frozen' } });
     expect(node.config).toContain('# by hand\n');
-  }, 60_000);
+  });
 });
 
 describe('a job that fails after the configuration is loaded', () => {
@@ -145,10 +145,10 @@ describe('a job that cannot undo what it did', () => {
     app.hosts.leave('stop-qdevice.sh');
     await app.admin.post(`/v1/jobs/${id}/retry`).expect(202);
     const undone = await app.until(id, 'undone', 'frozen');
-    expect(undone.state).toBe('undone');
+    expect(undone).toMatchObject({ state: 'undone', finding: { code: 'vote_not_cast' } });
     expect(app.hosts.cluster.nodes.map(({ runsDevice }) => runsDevice)).toEqual([false, false]);
     expect(new Set(app.hosts.cluster.nodes.map(({ config }) => versionIn(config)))).toEqual(new Set(['9']));
-  }, 60_000);
+  });
 });
 
 describe('a job that is asked to cancel', () => {

@@ -8,15 +8,23 @@ interface ReportedStep {
   readonly finding: Finding | null;
 }
 
-/** A job whose undo failed keeps its target locked until a person has dealt with it. */
-export const undoFailed = (steps: readonly ReportedStep[]): Finding => {
+/**
+ * A job whose undo failed keeps its target locked until a person has dealt with it.
+ * @param reason why the job is being undone, which its steps may no longer say
+ */
+export const undoFailed = (steps: readonly ReportedStep[], reason: Finding | null): Finding => {
   const stuck = steps.find((step) => step.state === 'undo-failed');
   const name = stuck?.name ?? '?';
   const subject = stuck?.subject ?? 'job';
   const cause = stuck?.finding;
   const message = `Undoing "${name}" on ${subject} failed. ${cause?.message ?? ''} Fix this, then POST …/retry to continue the undo.`;
-  return error('job_frozen', subject, message, { step: name, cause: cause?.code ?? '' });
+  const kept = reason && { reason: reason.code, reasonSubject: reason.subject, reasonMessage: reason.message };
+  return error('job_frozen', subject, message, { step: name, cause: cause?.code ?? '', ...kept });
 };
+
+/** Once the undo continues, the advice to retry gives way to the reason for the undo. */
+export const reasonForUndo = ({ params: { reason, reasonSubject, reasonMessage } }: Finding): Finding | null =>
+  typeof reason === 'string' ? error(reason, String(reasonSubject), String(reasonMessage)) : null;
 
 /** The job's cluster, arbiter or qnetd instance was deleted from the inventory. */
 export const targetGone = (steps: readonly ReportedStep[]): Finding => {
