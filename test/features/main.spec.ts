@@ -18,14 +18,14 @@ import { buildService, Run, type Build } from './built-service.ts';
 
 const ADMIN = 'an-admin-token-of-this-test-that-is-long-enough';
 
-describe('the service as a process', { timeout: 120_000 }, () => {
+describe('the service as a process', () => {
   let build: Build;
   let data: string;
   let runs: Run[];
 
   beforeAll(() => {
     build = buildService();
-  }, 120_000);
+  });
   afterAll(() => build[Symbol.dispose]());
 
   beforeEach(() => {

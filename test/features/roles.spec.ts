@@ -26,7 +26,7 @@ const guarantees = (): void => {
       DATABASE_URL: postgres.createDatabase(),
     };
     runs = ['api', 'api', 'worker'].map((role) => new Run(build, { ...shared, UMPIRE_ROLE: role }));
-  }, 180_000);
+  });
 
   afterAll(async () => {
     for (const run of runs) await run.end('SIGKILL');
@@ -41,7 +41,7 @@ const guarantees = (): void => {
   };
 
   // Starting three processes and their queue takes long on a busy machine.
-  it('all start at once on an empty database, and are ready', { timeout: 180_000 }, async () => {
+  it('all start at once on an empty database, and are ready', async () => {
     for (const index of [0, 1, 2]) {
       const ready = await supertest(await url(index))
         .get('/readyz')
@@ -94,4 +94,4 @@ const guarantees = (): void => {
   });
 };
 
-describe('processes that share a database', { timeout: 120_000 }, () => onPostgres(guarantees));
+describe('processes that share a database', () => onPostgres(guarantees));

@@ -13,11 +13,11 @@ import { recordingOf, RELEASES, unpackData } from './release.ts';
 // A developer's machine may forbid network namespaces. In CI the tests then fail.
 const isSkipped = !canRunOffline() && !process.env['CI'];
 
-describe.skipIf(isSkipped)('a program that reads data written by', { timeout: 120_000 }, () => {
+describe.skipIf(isSkipped)('a program that reads data written by', () => {
   let build: Build;
   beforeAll(() => {
     build = buildService();
-  }, 120_000);
+  });
   afterAll(() => build[Symbol.dispose]());
 
   describe.each(RELEASES)('%s', (release) => {

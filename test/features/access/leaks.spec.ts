@@ -16,7 +16,7 @@ onEachDatabase('indirect leaks between customers', (start) => {
   let world: World;
   beforeAll(async () => {
     world = await startWorld(start);
-  }, 60_000);
+  });
   afterAll(() => world.close());
 
   it('a stored answer is not replayed to another caller, even for the same request', async () => {

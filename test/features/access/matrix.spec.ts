@@ -70,7 +70,7 @@ onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (sta
   beforeAll(async () => {
     world = await startWorld(start);
     document = (await world.nobody.get('/openapi.json').expect(200)).body as OpenAPIObject;
-  }, 60_000);
+  });
   afterAll(() => world.close());
 
   /** Everything that could identify the other customer in an answer. */

@@ -19,7 +19,7 @@ describe('row-level security on PostgreSQL', () => {
       );
       // Twice: it is applied after each upgrade.
       for (let time = 0; time < 2; time += 1) await world.database.write((tx) => tx.manager.query(POLICIES));
-    }, 60_000);
+    });
     afterAll(async () => {
       await world.close();
       await server.stop();

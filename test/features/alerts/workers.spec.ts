@@ -73,7 +73,7 @@ const twoWorkers = (): void => {
     two = { ...beside, ...handsOn(beside, one) };
     clusters = [one.clusterId];
     while (clusters.length < CLUSTERS) clusters.push(await one.cluster(`c${clusters.length}`));
-  }, 120_000);
+  });
   afterAll(async () => {
     await two.stop();
     await one.close();

@@ -105,7 +105,7 @@ describe('1,000 random tamperings: all are found, and the first bad entry is nam
     }
   });
 
-  it('500 in the tables', { timeout: 60_000 }, async () => {
+  it('500 in the tables', async () => {
     const chance = seeded(SEED + 1);
     const database = new Sqlite(join(folder, 'umpire.sqlite'));
     const snapshot: Snapshot = {

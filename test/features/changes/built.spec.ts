@@ -25,7 +25,7 @@ let services: BuiltService[];
 
 beforeAll(() => {
   build = buildService();
-}, 180_000);
+});
 afterAll(() => build[Symbol.dispose]());
 
 beforeEach(async () => {
@@ -71,7 +71,7 @@ const hangIn = (script: string): Promise<void> => {
 };
 const scripts = () => hosts.calls.map(({ script }) => script).filter((script) => !script.startsWith('look-'));
 
-describe('the service as a process, told to stop while a step hangs', { timeout: 120_000 }, () => {
+describe('the service as a process, told to stop while a step hangs', () => {
   it('exits with 0 within 30 s, then repeats that step and finishes the job at its next start (invariants 8 and 10)', async () => {
     const places = placesIn('data');
     const clusterId = await registerHosts(places, hosts, front);
@@ -151,7 +151,7 @@ const twoInstances = (): void => {
   });
 };
 
-describe('a freeze set on one of two instances', { timeout: 120_000 }, () => {
+describe('a freeze set on one of two instances', () => {
   if (findRedis() !== null) onPostgres(twoInstances);
   else if (process.env['CI'] === undefined) it.skip(`skipped: ${REDIS_MISSING}`, () => undefined);
   else {

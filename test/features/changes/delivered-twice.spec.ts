@@ -72,7 +72,7 @@ const guarantees = (appAndProcesses: () => { readonly app: JobsApp; readonly pro
   });
 };
 
-describe('a job that is delivered twice to one process', { timeout: 60_000 }, () => {
+describe('a job that is delivered twice to one process', () => {
   let app: JobsApp;
   beforeEach(async () => {
     app = await startJobsApp();
@@ -81,7 +81,7 @@ describe('a job that is delivered twice to one process', { timeout: 60_000 }, ()
   guarantees(() => ({ app, processes: [app] }));
 });
 
-describe('a job that is delivered to two processes', { timeout: 60_000 }, () => {
+describe('a job that is delivered to two processes', () => {
   onPostgres(() => {
     let server: PostgresServer;
     let app: JobsApp;

@@ -77,7 +77,7 @@ describe('before the undo of a device’s start', () => {
     const job = await app.ended(await app.onboard());
     expect(job).toMatchObject({ state: 'frozen', finding: { code: 'job_frozen', params: { cause: 'votes_missing' } } });
     expect(addressesOf(app.hosts.changes, 'stop-qdevice.sh')).toEqual([]);
-  }, 60_000);
+  });
 });
 
 describe('the reload that an undo needs', () => {
@@ -93,7 +93,7 @@ describe('the reload that an undo needs', () => {
     await app.admin.post(`/v1/jobs/${id}/retry`).expect(202);
     expect(await app.until(id, 'undone', 'frozen')).toMatchObject({ state: 'undone' });
     expect(app.hosts.cluster.nodes.map(({ runningVersion }) => runningVersion)).toEqual(['9', '9']);
-  }, 60_000);
+  });
 });
 
 describe('the mark that a job leaves on its hosts', () => {
@@ -114,7 +114,7 @@ describe('the mark that a job leaves on its hosts', () => {
     app.hosts.before('stop-qdevice.sh', () => refusing('votes_missing'), SECOND);
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'frozen' });
     expect(addressesOf(app.hosts.calls, 'leave.sh')).toEqual([]);
-  }, 60_000);
+  });
 
   it('does not keep a job from ending when a host stops answering', async () => {
     app.hosts.before('leave.sh', () => refusing('change_in_progress'));

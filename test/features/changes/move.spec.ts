@@ -78,7 +78,7 @@ describe('if a node dies during a move, the other keeps its vote from', () => {
     expect(stateOf(job, 'hand-over')).toEqual(['undo-failed']);
     expect(devices()[0]).toBe(String(own.port));
     await backToTheOldOne(job.id, script);
-  }, 90_000);
+  });
 
   const backToTheOldOne = async (jobId: string, script: string) => {
     app.hosts.leave(script);

@@ -109,7 +109,7 @@ const guarantees = (): void => {
   });
 };
 
-describe('when Redis (invariant 23)', { timeout: 90_000 }, () => {
+describe('when Redis (invariant 23)', () => {
   if (findRedis() !== null) guarantees();
   else if (process.env['CI'] === undefined) it.skip(`skipped: ${MISSING}`, () => undefined);
   else {

@@ -220,5 +220,5 @@ describe('a rotation of a server certificate that fails after the restart', () =
     await app.admin.post(`/v1/jobs/${frozen.id}/retry`).expect(202);
     expect(await app.ended(frozen.id)).toMatchObject({ state: 'undone' });
     expect(app.hosts.cluster.qnetd).toMatchObject({ database: 'nssdb.umpire-1', restarts: 2 });
-  }, 60_000);
+  });
 });

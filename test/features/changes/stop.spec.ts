@@ -66,7 +66,7 @@ describe('a service that is told to stop while a job runs', () => {
     // An already started job is taken over: its hosts learn the new number first.
     expect(later.slice(0, 2)).toEqual(['raise-fence.sh', 'raise-fence.sh']);
     await next.close();
-  }, 90_000);
+  });
 });
 
 describe('the signal that aborts a job in the middle of a step', () => {

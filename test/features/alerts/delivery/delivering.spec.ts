@@ -150,7 +150,7 @@ onEachDatabase('notices for webhooks', (start) => {
     expect(Date.parse(delivery?.nextAttemptAt ?? '') - app.clock.now()).toBeGreaterThanOrEqual(10 * MINUTE_MS);
   });
 
-  it('are given up after 24 hours, and sent again on request', { timeout: 60_000 }, async () => {
+  it('are given up after 24 hours, and sent again on request', async () => {
     web.answer = (response) => void response.writeHead(502).end();
     const hook = await registerAt(app, web);
     const path = `/v1/webhooks/${hook.id}`;
