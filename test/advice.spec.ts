@@ -6,19 +6,24 @@ import { OF_A_CLUSTER } from './e2e/cluster-situations.ts';
 import { DEGRADED_WORLDS } from './e2e/degraded-worlds.ts';
 import { FAULTY_FILES } from './e2e/faulty-files.ts';
 import { MISHAPS } from './e2e/life/mishaps.ts';
+import { CHAPTERS } from './e2e/advice/chapters.ts';
 
 const textOf = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const wordsOf = (text: string): string[] => text.match(/\w+/g) ?? [];
 
 /** Advice that is followed outside the tables, by the file in `e2e` that does it. */
 const IN_SUITES = Object.entries({
-  'advice.spec.ts': 'unexpected_device device_without_tls device_already_there arbiter_in_use instance_not_there',
+  'advice.spec.ts':
+    'node_not_read unexpected_device device_without_tls device_already_there arbiter_in_use instance_not_there',
+  'agent.spec.ts': 'report_target_in_clear',
+  'bad-worlds.ts': 'same_node_id',
   'conformance.spec.ts': `port_open_to_nodes_only key_file_private no_foreign_ca client_certificate_valid tls_demanded
     server_certificate_valid client_certificates_demanded database_ours no_stock_certificate no_other_qnetd
     process_unprivileged clients_verified no_customer_key tls_in_config tls_in_corosync device_points_at_instance
     device_as_counted`,
+  'hand-over.spec.ts': 'stock_qnetd_kept',
   'life/events.ts': 'rename_pending',
-  'offboarding.spec.ts': 'node_left_behind',
+  'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',
   'real-files.spec.ts': 'quorum_section_missing arbiter_is_a_guest',
   'reconcile.spec.ts': 'awaiting_replacement',
   'records.spec.ts': 'authorized_keys_not_written',
@@ -27,10 +32,16 @@ const IN_SUITES = Object.entries({
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
 });
 
+const CHAPTER_ADVICE = Object.values(CHAPTERS)
+  .flat()
+  .flatMap((chapter) => ('obstacles' in chapter ? chapter.obstacles.map(({ advice }) => advice) : chapter.advice));
+const TABLE_ADVICE = [...OF_A_CLUSTER, ...OF_THE_ARBITER, ...MISHAPS].map(({ advice = {} }) => advice);
+const ADVICE = [...CHAPTER_ADVICE, ...TABLE_ADVICE].flatMap((advice) => Object.entries(advice));
+
 const FOLLOWED = [
   ...[...BAD_WORLDS, ...DEGRADED_WORLDS].flatMap(({ codes, follow }) => (follow === null ? [] : codes[0])),
   ...FAULTY_FILES.map(([code]) => code),
-  ...[...OF_A_CLUSTER, ...OF_THE_ARBITER, ...MISHAPS].flatMap(({ advice = {} }) => Object.keys(advice)),
+  ...ADVICE.map(([code]) => code),
   ...IN_SUITES.flatMap(([, codes]) => wordsOf(codes)),
 ];
 
@@ -40,9 +51,8 @@ const WITHOUT_ADVICE = wordsOf(`already_onboarded already_prepared already_there
   qdevice_single_point_of_failure last_node_overload ceph_stops_without_majority firewall_admits no_firewall ssh_aborted
   rollover_rests awaits_renewal phase_not_reached vote_not_watched vote_watched_no_more restart_keeps_quorum
   quorum_lost_already refusal_cannot_be_tried certificate_not_revocable sbd_timeout_raised sbd_timeout_restored
-  sbd_timeout_kept ha_disarmed_meanwhile ha_stays_armed ha_already_disarmed`);
-
-const NOT_WRITTEN_YET = wordsOf(textOf('untested-advice.txt'));
+  sbd_timeout_kept ha_disarmed_meanwhile ha_stays_armed ha_already_disarmed already_revoked address_taken
+  older_job_under_way`);
 
 /** These are about the service, its own keys or the form of a request, and not about hosts, clusters or votes. */
 const OTHER_SECTIONS = /^(Notifications|Reports|The API's own answers|The service itself)\n/;
@@ -58,9 +68,15 @@ const CODES = [...new Set(codesIn(ROWS))].filter((code) => !OTHER_CODES.test(cod
 const NOT_TESTABLE = codesIn(ROWS.filter((row) => /\*Not testable: .+\*/.test(row)));
 
 describe('the advice of a finding about hosts, clusters or votes', () => {
-  it('is followed by a test, or its row says why it cannot be, or it is listed in untested-advice.txt', () => {
+  it('is followed by a test, or its row says why it cannot be', () => {
     const settled = [...FOLLOWED, ...WITHOUT_ADVICE, ...NOT_TESTABLE];
-    expect(NOT_WRITTEN_YET).toEqual(CODES.filter((code) => !settled.includes(code)).toSorted());
+    expect(CODES.filter((code) => !settled.includes(code))).toEqual([]);
+  });
+
+  it('is quoted correctly by the tests that follow its row', () => {
+    const says = (code: string, words: string) =>
+      ROWS.some((row) => codesIn([row]).includes(code) && row.includes(words));
+    expect(ADVICE.filter(([code, words]) => typeof words === 'string' && !says(code, words))).toEqual([]);
   });
 
   it('is counted only if its code exists', () => {

@@ -1,28 +1,31 @@
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import type { Lab } from '../lab/lab.ts';
-import { until } from '../lab/waiting.ts';
 import type { Finding } from './client.ts';
 import { stepsOf, type World } from './world.ts';
 
-/** Finding codes, each with the words of its message that a test acts on. */
-export type Advice = Readonly<Record<string, RegExp>>;
+/**
+ * Finding codes, each with the words that a test acts on: a pattern for the finding's message, or a quotation from its row in
+ * docs/troubleshooting.md, which test/advice.spec.ts checks.
+ */
+export type Advice = Readonly<Record<string, RegExp | string>>;
 
 export const RECONCILE = /run a reconcile job/i;
 
-/** Asks until all of this advice is given at once. @returns the finding for its first code */
-export const untilAdvised = async (ask: () => Promise<readonly Finding[]>, advice: Advice): Promise<Finding> => {
-  let findings: readonly Finding[] = [];
-  const found = (wanted?: string) => findings.find(({ code }) => code === wanted);
-  const missing = () => Object.entries(advice).filter(([code, words]) => !words.test(found(code)?.message ?? ''));
-  const isGiven = async (): Promise<boolean> => {
-    findings = await ask();
-    return missing().length === 0;
-  };
-  await until('the advice is given', isGiven, { withinMs: 90_000, everyMs: 1_000 }).catch((late: unknown) => {
-    throw new Error(`${missing().join('; ')} is not in ${JSON.stringify(findings)}`, { cause: late });
-  });
-  return found(Object.keys(advice)[0]) ?? expect.fail('no advice was expected');
+/** @returns the finding for the first code */
+export const expectAdvice = (findings: readonly Finding[], advice: Advice): Finding => {
+  const given = Object.entries(advice).map(
+    ([wanted, words]) =>
+      findings.find(({ code, message }) => code === wanted && (typeof words === 'string' || words.test(message))) ??
+      expect.fail(`no ${wanted} with ${String(words)} in:\n${[...new Set(findings.map(lineOf))].join('\n')}`),
+  );
+  return given[0] ?? expect.fail('no advice was expected');
 };
+
+const lineOf = ({ code, message }: Finding): string => `${code}: ${message}`;
+
+/** Asks until all of this advice is given at once. */
+export const untilAdvised = (ask: () => Promise<readonly Finding[]>, advice: Advice): Promise<Finding> =>
+  vi.waitFor(async () => expectAdvice(await ask(), advice), { timeout: 90_000, interval: 1_000 });
 
 export const quotedIn = ({ message }: Finding): string | undefined => /run "(.+?)"/i.exec(message)?.[1];
 

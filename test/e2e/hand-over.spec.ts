@@ -18,6 +18,7 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
   let cluster: LivingCluster;
   let operator: Operator;
   let neighbour: Sampler;
+  let adoption: JobView;
   const adopt = (options = {}): Promise<JobView> => operator.begin('reconcile', options);
   const clients = async (port: number): Promise<number> =>
     (await clientsOf(world().lab.arbiter, port)).filter((address) =>
@@ -102,13 +103,14 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
 
   it('has each node start its device again if the service dies while none runs, and is finished later (invariants 1, 8)', async () => {
     const { client, service } = world();
-    const { gaps } = await operator.watch(async () => {
+    const { job, gaps } = await operator.watch(async () => {
       const id = await inTheGap(() => service.kill());
       await expectClients(SHARED, 0);
       await expectClients(SHARED, 2);
       await service.restart();
       return client.jobEnd(id);
     });
+    adoption = job;
     console.log(`without the vote for ${gaps.map(({ start, end }) => end - start).join(', ')} ms`);
     expect(gaps).toHaveLength(2);
     await operator.expectHealthy();
@@ -117,5 +119,17 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
   it('never costs another cluster of the stock qnetd its vote, or its CA', async () => {
     expect((await neighbour.stop()).withoutDeviceVote()).toEqual([]);
     expect((await world().lab.arbiter.run('ls /etc/corosync/qnetd/nssdb')).stdout).toContain('key4.db');
+  });
+
+  it('leaves the stock qnetd running until its last cluster is adopted: stock_qnetd_kept', async () => {
+    const { client, inventory, lab } = world();
+    expect(adoption.steps.at(-1)?.finding?.code).toBe('stock_qnetd_kept');
+    const clusterId = await inventory.register('other');
+    const job = await client.run({ kind: 'reconcile', clusterId });
+    expect(job.state, stepsOf(job)).toBe('done');
+    expect(await client.vote(clusterId)).toMatchObject({ state: 'ok' });
+    expect((await lab.arbiter.run('systemctl is-active corosync-qnetd; ls /etc/corosync/qnetd')).stdout).toBe(
+      'inactive\n',
+    );
   });
 });

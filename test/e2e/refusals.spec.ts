@@ -9,7 +9,7 @@ import { until } from '../lab/waiting.ts';
 import type { LabHost } from '../lab/host.ts';
 import type { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
-import { RECONCILE } from './advice.ts';
+import { onboardedBy, RECONCILE } from './advice.ts';
 import { arbiterAt, BAD_WORLDS, duo } from './bad-worlds.ts';
 import type { Client } from './client.ts';
 import { DEGRADED_ARBITERS, DEGRADED_WORLDS } from './degraded-worlds.ts';
@@ -108,6 +108,10 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     },
   );
 
+  it('but after all this advice was followed, the cluster gets a healthy vote', async () => {
+    await onboardedBy('onboard')(world(), await registered(world(), 'duo'));
+  });
+
   it('if corosync.conf holds the cluster’s key: inline_key, and the key is kept nowhere (invariant 16)', async () => {
     const key = randomBytes(128).toString('base64');
     await rewrite(duo(world()), addLine('totem', `key: ${key}`));
@@ -135,7 +139,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     ['the hosts show other keys', `SHA256:${'A'.repeat(43)}`, 'host_key_mismatch'],
   ])('if %s: no authentication data is sent', async (_, hostKeyFingerprint, code) => {
     const nodes = duo(world()).map((node) => ({ ...world().inventory.nodeOf(node), hostKeyFingerprint }));
-    const clusterId = await registered(world(), 'duo', { nodes });
+    const clusterId = await registered(await ofNewCustomer(world()), 'duo', { nodes });
     const before = await onEach(duo(world()), authentications);
     const findings = await refused(world(), { kind: 'onboard', clusterId }, duo(world()));
     const obstacles = findings.filter(({ severity }) => severity === 'error');
@@ -149,7 +153,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
   it('until a person confirms the host keys that are shown', async () => {
     const { client, inventory } = world();
     const nodes = duo(world()).map((node) => ({ ...inventory.nodeOf(node), hostKeyFingerprint: undefined }));
-    const clusterId = await registered(world(), 'duo', { nodes });
+    const clusterId = await registered(await ofNewCustomer(world()), 'duo', { nodes });
     const asked = { kind: 'onboard', clusterId };
     await refused(world(), asked, duo(world()));
     const shown = await client.get<{ items: HostKey[] }>('/v1/host-keys?status=unconfirmed');
@@ -298,6 +302,12 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     });
     await allowedAgain(world(), 'duo');
   });
+});
+
+/** Host keys that a customer has confirmed are remembered. */
+const ofNewCustomer = async (world: World): Promise<World> => ({
+  ...world,
+  inventory: await world.inventory.another(randomBytes(4).toString('hex')),
 });
 
 interface HostKey {

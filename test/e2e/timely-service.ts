@@ -1,11 +1,14 @@
+import { once } from 'node:events';
 import 'reflect-metadata';
 import type { Clock } from '../../src/kernel/time.ts';
 import type { TimeOrder } from './moved-time.ts';
+import type { PauseOrder } from './step-pauses.ts';
 
 /** The built service's modules, with the types of their sources. */
 const built = <T>(path: string): Promise<T> =>
   import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
+const { StepWatch } = await built<typeof import('../../src/changes/step-watch.ts')>('changes/step-watch.js');
 const { instant } = await built<typeof import('../../src/kernel/time.ts')>('kernel/time.js');
 const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
 const { WatchRenewals } =
@@ -13,7 +16,7 @@ const { WatchRenewals } =
 
 /*
  * The built service on a clock that is moved over its channel. Its timers keep real time, so the periodic renewal check is
- * done once as soon as the clock was moved, and then reported: `{ followed: aheadMs }`.
+ * done once as soon as the clock was moved, and then reported: `{ followed: aheadMs }`. It can also hold a step back.
  */
 let aheadMs = 0;
 const clock: Clock = { now: () => instant(Date.now() + aheadMs) };
@@ -30,6 +33,16 @@ const follow = async (order: TimeOrder): Promise<void> => {
   await watch.pass();
   process.send?.({ followed: order.aheadMs });
 };
-process.on('message', (order: TimeOrder) => void follow(order));
+let pauseBefore: string | null = null;
+umpire.app.get(StepWatch).observe(async (moment, { name }, direction) => {
+  if (moment !== 'intended' || direction !== 'do' || name !== pauseBefore) return;
+  process.send?.('paused');
+  await once(process, 'message');
+});
+
+process.on('message', (order: TimeOrder | PauseOrder) => {
+  if ('pauseBefore' in order) ({ pauseBefore } = order);
+  else void follow(order);
+});
 process.once('SIGTERM', () => void umpire.close().then(() => process.exit(0)));
 process.stdout.write(`listening on ${await umpire.listen()}\n`);

@@ -25,10 +25,11 @@ export class Operator {
     this.cluster = cluster;
   }
 
-  async register(): Promise<void> {
+  async register(changes: Options = {}): Promise<void> {
     const { inventory } = this.world;
     this.id = await inventory.register(this.cluster.name, {
       nodes: this.cluster.hosts.map((host) => inventory.nodeOf(host)),
+      ...changes,
     });
   }
 
@@ -82,17 +83,18 @@ export class Operator {
   async expectHealthy(): Promise<void> {
     const { client } = this.world.service;
     const { name, nodes } = this.cluster;
-    const isOk = async (): Promise<void> => {
+    const isHealthy = async (): Promise<void> => {
       const { state, findings } = await client.vote(this.id);
       expect(state, JSON.stringify(findings)).toBe('ok');
+      // The vote may date from before the last event, but a plan reads the hosts now.
+      const plan = await client.post<JobView>('/v1/jobs', { kind: 'reconcile', clusterId: this.id, dryRun: true });
+      expect(plan.findings[0], JSON.stringify(plan.findings)).toMatchObject({ code: 'nothing_to_do' });
     };
     // expect.poll does not work in concurrent tests.
-    await vi.waitFor(isOk, { timeout: 90_000, interval: 500 });
+    await vi.waitFor(isHealthy, { timeout: 90_000, interval: 1_000 });
     const recorded = await client.get<{ nodes: { nodeId: number }[] }>(`/v1/clusters/${this.id}`);
     expect(recorded).toMatchObject({ name, device: { algorithm: nodes.length % 2 === 0 ? 'ffsplit' : 'lms' } });
     expect(new Set(recorded.nodes.map(({ nodeId }) => nodeId))).toEqual(new Set(nodes.map(({ host }) => host.nodeId)));
-    const plan = await client.post<JobView>('/v1/jobs', { kind: 'reconcile', clusterId: this.id, dryRun: true });
-    expect(plan.findings[0], JSON.stringify(plan.findings)).toMatchObject({ code: 'nothing_to_do' });
   }
 
   private ask(kind: string, options: Options): Promise<Answer<JobView>> {

@@ -1,0 +1,4 @@
+import { CHAPTERS } from './advice/chapters.ts';
+import { describeAdvice } from './advice/describe-advice.ts';
+
+describeAdvice('Advice about campaigns, CAs and expiry', CHAPTERS.authorities);

@@ -1,0 +1,24 @@
+import type { Chapter } from './describe-advice.ts';
+import { AGENTS } from './agents.ts';
+import { AUTHORITIES } from './authorities.ts';
+import { CERTIFICATES } from './certificates.ts';
+import { OFFBOARDING, ONBOARDING, UNDONE_ONBOARDING } from './device.ts';
+import { INSTANCES } from './instances.ts';
+import { PREPARATION } from './preparation.ts';
+import { PROXMOX } from './proxmox.ts';
+import { ERASURE, RECORDS } from './records.ts';
+import { SBD } from './sbd.ts';
+import { VOTES } from './votes.ts';
+import { MEMBERS } from './members.ts';
+
+/** The chapters of each suite `advice-…`. */
+export const CHAPTERS = {
+  arbiter: [PREPARATION, ...INSTANCES],
+  device: [ONBOARDING, OFFBOARDING, UNDONE_ONBOARDING, ...AGENTS],
+  certificates: CERTIFICATES,
+  authorities: AUTHORITIES,
+  votes: VOTES,
+  records: [...PROXMOX, ERASURE, ...RECORDS],
+  members: MEMBERS,
+  sbd: SBD,
+} satisfies Record<string, readonly Chapter[]>;

@@ -1,0 +1,63 @@
+import { beforeAll, describe, it } from 'vitest';
+import { untilAdvised } from '../advice.ts';
+import { LivingCluster } from '../life/living-cluster.ts';
+import type { Mishap } from '../life/mishaps.ts';
+import { Operator } from '../life/operator.ts';
+import { withoutDelays } from '../watched-alerts.ts';
+import { describeWorld } from '../world.ts';
+import { type Course, overcome, pauses, time } from './course.ts';
+import { onboarded, succeeds, theVote } from './requests.ts';
+
+export type Chapter = Course | Mishap;
+
+const SERVICE = {
+  main: new URL('../timely-service.ts', import.meta.url).pathname,
+  listener: (report: unknown): void => [pauses, time].forEach(({ listener }) => listener(report)),
+  env: { UMPIRE_LISTEN: '0.0.0.0:8750', UMPIRE_NODES_EVERY_SECONDS: '10', UMPIRE_QNETD_PORTS: '5410-5410' },
+};
+
+const titleOf = ({ name, advice }: Pick<Mishap, 'name' | 'advice'>): string =>
+  `${name}: ${Object.keys(advice).join(', ')}`;
+
+/** Takes the lab's cluster `life` through these chapters, in this order. Each ends with a healthy vote. */
+export const describeAdvice = (title: string, chapters: readonly Chapter[]): void =>
+  describeWorld(title, SERVICE, (world) => {
+    let operator: Operator;
+
+    beforeAll(async () => {
+      const cluster = new LivingCluster(world().lab, 'life');
+      cluster.nodes = [...cluster.machines];
+      operator = new Operator(world(), cluster);
+      await Promise.all([operator.register(), withoutDelays(world().client)]);
+    });
+
+    const describeCourse = (course: Course) =>
+      describe(course.name, () => {
+        beforeAll(async () => void (await (course.given ?? onboarded)(operator)));
+        for (const obstacle of course.obstacles) it(titleOf(obstacle), () => overcome(obstacle, course, operator));
+
+        it('then succeeds, and the cluster is healthy', async () => {
+          await succeeds(course.job)(operator);
+          await (course.finish ?? onboarded)(operator);
+          await operator.expectHealthy();
+        });
+      });
+
+    const describeMishap = ({ name, cause, ask = theVote, advice, follow }: Mishap) =>
+      it(titleOf({ name, advice }), async () => {
+        await onboarded(operator);
+        await cause?.(operator);
+        const finding = await untilAdvised(() => ask(operator), advice).catch(async (wrong: unknown) => {
+          // The next test needs a healthy cluster all the same.
+          await Promise.allSettled([follow(operator, { code: '', severity: 'info', subject: '', message: '' })]);
+          throw wrong;
+        });
+        await follow(operator, finding);
+        await operator.expectHealthy();
+      });
+
+    for (const chapter of chapters) {
+      if ('obstacles' in chapter) describeCourse(chapter);
+      else describeMishap(chapter);
+    }
+  });

@@ -1,0 +1,84 @@
+import { readFile } from 'node:fs/promises';
+import type { Chapter } from './describe-advice.ts';
+import { RECONCILE } from '../advice.ts';
+import { CONF } from '../hand-edits.ts';
+import { onAll } from '../life/living-cluster.ts';
+import { inTurn, nodeRuns, onNode, onNodes, shadowed, type Action, type Fault } from './faults.ts';
+import { arbiterJob, call, clusterJob, offboard, planOf, reconcile, succeeds } from './requests.ts';
+
+const MASTER = '/etc/pve/corosync.conf';
+
+const written = (right: string, wrong: string): Fault => ({
+  cause: ({ cluster }) => cluster.edit((text) => text.replace(right, wrong)),
+  follow: ({ cluster }) => cluster.edit((text) => text.replace(wrong, right)),
+});
+
+const withHa: Action = async ({ cluster }) => {
+  const imitation = await readFile(new URL('../../lab/host/ha-manager.sh', import.meta.url));
+  for (const host of cluster.hosts) await host.writeFile('/usr/sbin/ha-manager', imitation, 0o755);
+};
+const brokenHa = onNodes(shadowed('ha-manager'));
+
+export const PROXMOX: readonly Chapter[] = [
+  {
+    name: 'an onboarding on Proxmox VE',
+    job: clusterJob('onboard', { disarmHa: false }),
+    given: succeeds(arbiterJob('prepare-arbiter')),
+    obstacles: [
+      {
+        name: 'a space is missing after a colon',
+        ...written('debug: off', 'debug:off'),
+        advice: { pve_value_not_one_word: /with a space after the colon/ },
+      },
+      {
+        name: 'a space is missing before a brace',
+        ...written('logging {', 'logging{'),
+        advice: { pve_brace_not_apart: /Correct the line/ },
+      },
+      {
+        name: 'a section is there twice',
+        ...written('debug: off\n', 'debug: off\n}\nlogging {\n'),
+        advice: { pve_section_repeated: /Merge the sections/ },
+      },
+      {
+        name: 'pmxcfs hangs',
+        ...onNode([
+          `systemctl kill -s STOP pve-cluster; echo '# new' >>${MASTER}`,
+          `systemctl kill -s CONT pve-cluster; until cmp -s ${MASTER} ${CONF}; do sleep 0.2; done`,
+        ]),
+        advice: { pve_not_in_step: /Wait until pmxcfs/ },
+      },
+      {
+        name: 'HA cannot be disarmed',
+        job: clusterJob('onboard'),
+        given: withHa,
+        at: 'disarm-ha',
+        ...brokenHa,
+        advice: { ha_not_disarmed: 'request the job with `"disarmHa": false`' },
+      },
+      {
+        name: 'HA cannot be armed',
+        job: clusterJob('onboard'),
+        given: withHa,
+        at: 'arm-ha',
+        cause: brokenHa.cause,
+        follow: inTurn(
+          brokenHa.follow,
+          nodeRuns('ha-manager crm-command arm-ha && ha-manager status | grep "fencing armed"'),
+          offboard,
+        ),
+        advice: { ha_not_armed: /run "ha-manager crm-command arm-ha"/ },
+      },
+    ],
+    finish: ({ cluster }) => onAll(cluster.hosts, 'rm /usr/sbin/ha-manager'),
+  },
+  {
+    name: 'it is registered as a plain cluster',
+    cause: inTurn(offboard, call('DELETE /v1/clusters/{cluster}'), (operator) =>
+      operator.register({ kind: 'corosync' }),
+    ),
+    ask: planOf(clusterJob('onboard')),
+    advice: { is_pve: RECONCILE },
+    follow: reconcile,
+  },
+];

@@ -1,0 +1,310 @@
+import { readFile } from 'node:fs/promises';
+import type { Chapter } from './describe-advice.ts';
+import { expect, vi } from 'vitest';
+import type { LabHost } from '../../lab/host.ts';
+import { RECONCILE, untilAdvised } from '../advice.ts';
+import { CONF } from '../hand-edits.ts';
+import { onAll } from '../life/living-cluster.ts';
+import type { Operator } from '../life/operator.ts';
+import { goOn, pauseAt, untilPaused } from './course.ts';
+import { arbiterRuns, inTurn, nodeRuns, onArbiter, sshdWith, type Action } from './faults.ts';
+import {
+  allOf,
+  answerTo,
+  arbiterJob,
+  call,
+  clusterJob,
+  failedChecks,
+  ofCustomer,
+  offboard,
+  onboarded,
+  PATIENCE,
+  planOf,
+  reconcile,
+  submit,
+  succeeds,
+  untilNo,
+  type JobRequest,
+  type Lazy,
+} from './requests.ts';
+
+const ids = { spare: '', duplicate: '' };
+const create =
+  (what: keyof typeof ids, line: string, body: Lazy<Record<string, unknown>>): Action =>
+  async (operator) => {
+    ids[what] = (await call(line, body)(operator)).id;
+  };
+
+const discovery = (hostOf: (operator: Operator) => LabHost) => (operator: Operator) => ({
+  ...ofCustomer(operator),
+  address: hostOf(operator).address,
+  hostKeys: operator.world.lab.allHosts.map(({ fingerprint }) => fingerprint),
+});
+const ofFirstNode = discovery(({ cluster }) => cluster.first);
+const DISCOVER = 'POST /v1/clusters/discovery';
+const discovered = answerTo(DISCOVER, ofFirstNode);
+
+const sameKey = create('duplicate', 'POST /v1/ssh-credentials', async ({ world }) => ({
+  name: 'second',
+  user: 'root',
+  privateKey: await readFile(world.lab.privateKey, 'utf8'),
+}));
+const arbiterUses = (credential: (operator: Operator) => string): Action =>
+  call('PATCH /v1/arbiters/{arbiter}', (operator) => ({ credentialId: credential(operator) }));
+const arbiterAt = (address: string) => ['PATCH /v1/arbiters/{arbiter}', { address }] as const;
+
+const twin =
+  (name: string) =>
+  ({ world: { inventory }, cluster }: Operator) => ({
+    customerId: inventory.customerId,
+    arbiterId: inventory.arbiterId,
+    name,
+    kind: 'pve',
+    nodes: cluster.hosts.map((host) => inventory.nodeOf(host)),
+  });
+const nodeOfTwin = async (operator: Operator): Promise<string> => {
+  const { nodes } = await call<{ nodes: { id: string }[] }>(`GET /v1/clusters/${ids.duplicate}`)(operator);
+  return `DELETE /v1/clusters/${ids.duplicate}/nodes/${nodes[0]?.id}`;
+};
+
+const GUEST = '/etc/pve/nodes/life-1/qemu-server/100.conf';
+const ROTATION = '/v1/ssh-credentials/{credential}/rotation';
+const CREDENTIAL = 'GET /v1/ssh-credentials/{credential}';
+const rotateKey = call(`POST ${ROTATION}`, {});
+const theCredential = answerTo(CREDENTIAL);
+const credential = call<{ rotation: { publicKey: string } | null }>(CREDENTIAL);
+const untilRotated = inTurn(rotateKey, (operator) =>
+  vi.waitFor(async () => expect((await credential(operator)).rotation).toBeNull(), PATIENCE),
+);
+
+const keyCommand = onArbiter(sshdWith('AuthorizedKeysCommand /bin/cat /etc/ssh/keys\nAuthorizedKeysCommandUser root'));
+const KEYS = '/root/.ssh/authorized_keys';
+const withoutEd25519 = onArbiter(sshdWith('PubkeyAcceptedAlgorithms -ssh-ed25519'));
+const onEcdsaKey: Action = async (operator) => {
+  const { arbiter, allHosts } = operator.world.lab;
+  const { stdout } = await arbiter.run("ssh-keygen -q -t ecdsa -N '' -f /root/key && cat /root/key.pub");
+  await onAll(allHosts, `echo '${stdout.trim()}' >>${KEYS}`);
+  await call('PATCH /v1/ssh-credentials/{credential}', { privateKey: await arbiter.readFile('/root/key') })(operator);
+};
+
+const registerAgain: Action = (operator) => operator.register();
+
+export const RECORDS: readonly Chapter[] = [
+  {
+    name: 'the address is not that of a node',
+    ask: answerTo(
+      DISCOVER,
+      discovery(({ world }) => world.lab.arbiter),
+    ),
+    advice: { cluster_not_discovered: /Give the address of a cluster node/ },
+    follow: call(DISCOVER, ofFirstNode),
+  },
+  {
+    name: 'a node does not answer',
+    cause: ({ world }) => world.lab.refuse('life-2', 22),
+    ask: discovered,
+    advice: { node_not_reached: 'Start the node' },
+    follow: inTurn(({ world }) => world.lab.heal(), untilNo('node_not_reached', discovered)),
+  },
+  {
+    name: 'two credentials fit',
+    cause: sameKey,
+    ask: discovered,
+    advice: { credential_not_named: /Name one/ },
+    follow: call(DISCOVER, (operator) => Object.assign(ofFirstNode(operator), { credentialId: ids.duplicate })),
+  },
+  {
+    name: 'a credential in use is deleted',
+    cause: arbiterUses(() => ids.duplicate),
+    ask: answerTo(() => `DELETE /v1/ssh-credentials/${ids.duplicate}`),
+    advice: { credential_in_use: /Give them another one first/ },
+    follow: inTurn(
+      arbiterUses(({ world }) => world.inventory.credentialId),
+      call(() => `DELETE /v1/ssh-credentials/${ids.duplicate}`),
+    ),
+  },
+  {
+    name: 'a customer is created twice',
+    cause: create('duplicate', 'POST /v1/customers', { name: 'example gmbh' }),
+    ask: answerTo('GET /v1/customers/{customer}'),
+    advice: { customer_name_repeated: /delete one entry/ },
+    follow: inTurn(
+      call(() => `DELETE /v1/customers/${ids.duplicate}`),
+      untilNo('customer_name_repeated', answerTo('GET /v1/customers/{customer}')),
+    ),
+  },
+  {
+    name: 'a name is used twice',
+    ask: answerTo('POST /v1/clusters', twin('LIFE')),
+    advice: { name_taken: /Rename one/ },
+    follow: create('duplicate', 'POST /v1/clusters', twin('twin')),
+  },
+  {
+    name: 'a node is registered twice',
+    cause: call(nodeOfTwin),
+    ask: allOf(answerTo('GET /v1/clusters/{cluster}'), answerTo(nodeOfTwin)),
+    advice: {
+      node_in_two_clusters: /keep only one entry/,
+      node_count_out_of_range: /Delete or forget the cluster instead/,
+    },
+    follow: inTurn(
+      call(() => `DELETE /v1/clusters/${ids.duplicate}`),
+      untilNo('node_in_two_clusters', answerTo('GET /v1/clusters/{cluster}')),
+    ),
+  },
+  {
+    name: 'a node is registered by name',
+    cause: create('duplicate', 'POST /v1/clusters', (operator) =>
+      Object.assign(twin('named')(operator), {
+        nodes: ['a.invalid', 'b.invalid'].map((address) => ({
+          address,
+          credentialId: operator.world.inventory.credentialId,
+        })),
+      }),
+    ),
+    ask: planOf(arbiterJob('firewall')),
+    advice: { node_address_unknown: /to options.admit/ },
+    follow: inTurn(
+      succeeds(arbiterJob('firewall', { admit: ['10.77.9.1', '10.77.9.2'] })),
+      succeeds(arbiterJob('firewall', { on: false })),
+      call(() => `DELETE /v1/clusters/${ids.duplicate}`),
+    ),
+  },
+  {
+    name: 'the arbiter gets another address',
+    cause: arbiterRuns('ip addr add 10.77.0.102/16 dev eth0'),
+    ask: answerTo(...arbiterAt('10.77.0.102')),
+    advice: { clusters_use_old_address: RECONCILE },
+    follow: inTurn(reconcile, nodeRuns(`grep 'host: 10.77.0.102' ${CONF}`)),
+  },
+  {
+    name: 'an arbiter has no shared qnetd',
+    cause: create('spare', 'POST /v1/arbiters', ({ world }) =>
+      Object.assign(world.inventory.nodeOf(world.lab.spareArbiter), { name: 'spare', isolation: 'per-customer' }),
+    ),
+    ask: answerTo('POST /v1/jobs', () => ({ kind: 'prepare-arbiter', arbiterId: ids.spare })),
+    advice: { instance_not_named: /Select one with options/ },
+    follow: succeeds((operator) =>
+      Promise.resolve({ kind: 'prepare-arbiter', arbiterId: ids.spare, options: ofCustomer(operator) }),
+    ),
+  },
+  {
+    name: 'the arbiter is a guest of the cluster',
+    cause: async ({ world, cluster }) =>
+      cluster.first.writeFile(GUEST, `net0: virtio=${await world.lab.arbiter.readFile('/sys/class/net/eth0/address')}`),
+    ask: failedChecks('clusters/{cluster}'),
+    advice: { arbiter_apart: 'Use another machine' },
+    follow: inTurn(
+      succeeds(clusterJob('reconcile', () => ({ toArbiterId: ids.spare }))),
+      untilNo('arbiter_apart', failedChecks('clusters/{cluster}')),
+      nodeRuns(`rm ${GUEST}`),
+    ),
+  },
+  {
+    name: 'an arbiter in use is deleted',
+    ask: allOf(
+      answerTo(() => `DELETE /v1/arbiters/${ids.spare}`),
+      answerTo(() => `POST /v1/arbiters/${ids.spare}/forget`, {}),
+    ),
+    advice: { arbiter_not_empty: /forget/, arbiter_has_clusters: /Move them to another arbiter with reconcile jobs/ },
+    follow: inTurn(
+      succeeds(clusterJob('reconcile', ({ world }) => ({ toArbiterId: world.inventory.arbiterId }))),
+      call(() => `POST /v1/arbiters/${ids.spare}/forget`, {}),
+    ),
+  },
+  {
+    name: 'a voting cluster is forgotten',
+    ask: answerTo('POST /v1/clusters/{cluster}/forget', {}),
+    advice: { still_voting: /Off-board instead/ },
+    follow: inTurn(offboard, call('POST /v1/clusters/{cluster}/forget', {}), registerAgain, onboarded),
+  },
+  {
+    name: 'two credentials have the same key',
+    cause: inTurn(
+      sameKey,
+      async (operator) => {
+        const { nodes } = await call<{ nodes: { id: string }[] }>('GET /v1/clusters/{cluster}')(operator);
+        await call(`PATCH /v1/clusters/{cluster}/nodes/${nodes[0]?.id}`, { credentialId: ids.duplicate })(operator);
+      },
+      rotateKey,
+    ),
+    ask: theCredential,
+    advice: { old_key_still_needed: /Rotate that credential too/ },
+    follow: inTurn(
+      call(() => `POST /v1/ssh-credentials/${ids.duplicate}/rotation`, {}),
+      (operator) =>
+        vi.waitFor(
+          async () =>
+            expect(await call(`GET /v1/ssh-credentials/${ids.duplicate}`)(operator)).toMatchObject({ rotation: null }),
+          PATIENCE,
+        ),
+      untilRotated,
+    ),
+  },
+  {
+    name: 'sshd gets its keys from a command',
+    cause: inTurn(arbiterRuns(`mv ${KEYS} /etc/ssh/keys`), keyCommand.cause, rotateKey),
+    ask: theCredential,
+    advice: { authorized_key_not_found: /add the new key wherever sshd gets its keys/ },
+    follow: inTurn(
+      async (operator) =>
+        operator.world.lab.arbiter.run(`echo '${(await credential(operator)).rotation?.publicKey}' >>/etc/ssh/keys`),
+      rotateKey,
+      (operator) => untilAdvised(() => theCredential(operator), { old_key_still_accepted: /./ }),
+    ),
+  },
+  {
+    name: 'that command still has the old key',
+    ask: allOf(
+      theCredential,
+      answerTo(`DELETE ${ROTATION}`),
+      answerTo('PATCH /v1/ssh-credentials/{credential}', { user: 'umpire' }),
+    ),
+    advice: {
+      old_key_still_accepted: /Remove it wherever else/,
+      key_rotation_not_cancellable: 'Let the rotation end',
+      key_rotation_under_way: 'Let the rotation end',
+    },
+    follow: inTurn(arbiterRuns('sed -i 1d /etc/ssh/keys'), untilRotated),
+  },
+  {
+    name: 'sshd does not accept Ed25519',
+    cause: inTurn(onEcdsaKey, withoutEd25519.cause, rotateKey),
+    ask: theCredential,
+    advice: { new_key_refused: /Check that its sshd accepts Ed25519 keys/ },
+    follow: inTurn(withoutEd25519.follow, untilRotated),
+  },
+];
+
+/** A second customer leaves. The cluster of the first one must not notice. */
+const leaver = { id: '', clusterId: '' };
+const erasure = (name: string) => [() => `POST /v1/customers/${leaver.id}/erasure`, { name }] as const;
+const forLeaver = (kind: string): JobRequest => arbiterJob(kind, () => ({ customerId: leaver.id }));
+
+export const ERASURE: Chapter = {
+  name: 'a customer is erased too early',
+  cause: inTurn(
+    async (operator) => {
+      leaver.id = (await call('POST /v1/customers', { name: 'Leaver' })(operator)).id;
+      leaver.clusterId = (
+        await call('POST /v1/clusters', { ...twin('left')(operator), customerId: leaver.id })(operator)
+      ).id;
+    },
+    pauseAt('record-preparation'),
+    (operator) => submit(forLeaver('prepare-arbiter'), operator),
+    untilPaused,
+  ),
+  ask: allOf(answerTo(...erasure('Lever')), answerTo(...erasure('Leaver'))),
+  advice: {
+    name_not_confirmed: "send the customer's name",
+    cluster_still_there: /delete it/,
+    instance_still_there: /with a retire-instance job/,
+    job_still_there: 'first remove what the finding names',
+  },
+  follow: inTurn(
+    goOn,
+    call(() => `DELETE /v1/clusters/${leaver.clusterId}`),
+    succeeds(forLeaver('retire-instance')),
+    call(...erasure('Leaver')),
+  ),
+};

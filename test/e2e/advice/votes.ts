@@ -1,0 +1,279 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { withDevice } from '../../lab/corosync-conf.ts';
+import { addLine, CONF, removeLine, untilItSees } from '../hand-edits.ts';
+import { Imposter } from '../imposter.ts';
+import type { Chapter } from './describe-advice.ts';
+import { expect } from 'vitest';
+import { withoutDevice } from '../../lab/corosync-conf.ts';
+import { RECONCILE } from '../advice.ts';
+import { onAll } from '../life/living-cluster.ts';
+import { firstSuperseded, switchedOff } from './certificates.ts';
+import {
+  arbiterRuns,
+  inTurn,
+  nodeRuns,
+  onArbiter,
+  onNode,
+  RESTART_QNETD,
+  shadowed,
+  strayFile,
+  untilHealthy,
+  type Action,
+  type Fault,
+} from './faults.ts';
+import {
+  allOf,
+  answerTo,
+  arbiterJob,
+  clusterJob,
+  failedChecks,
+  offboard,
+  planOf,
+  reconcile,
+  rotate,
+  succeeds,
+  theFleet,
+  theVote,
+  untilNo,
+} from './requests.ts';
+
+const garbled = (program: string): Fault => onNode(shadowed(program, 'echo Usage'));
+const verification = planOf(clusterJob('reconcile'));
+const restartImpact = answerTo('GET /v1/arbiters/{arbiter}/restart-impact');
+const heal: Action = ({ world }) => world.lab.heal();
+const split: Action = ({ world }) => world.lab.partition(['life-1'], ['life-2']);
+const withoutSsh =
+  (host: string): Action =>
+  ({ world }) =>
+    world.lab.refuse(host, 22);
+const restartDevices: Action = ({ cluster }) =>
+  onAll(cluster.hosts, 'systemctl reset-failed; systemctl restart corosync-qdevice');
+
+let imposter: Imposter | undefined;
+const disconnect: Action = async () => imposter?.leave();
+const connectAs =
+  (name: string, nodeId: number): Action =>
+  async ({ cluster }) => {
+    imposter = await Imposter.withCertificateOf(cluster.first, name, nodeId, cluster.lab.arbiter);
+  };
+
+/** The stolen certificate is that of the first node. */
+const shutOut = inTurn(succeeds(clusterJob('revoke', { nodeId: 1, now: true })), disconnect, reconcile);
+
+const relay = onNode([
+  'systemd-run -q --collect --unit relay --socket-property ListenStream=5403 /lib/systemd/systemd-socket-proxyd 10.77.0.2:5403',
+  'systemctl stop relay.socket relay.service',
+]);
+
+const otherQnetd = onArbiter([
+  'systemd-run -q --unit other corosync-qnetd -f -p 5999 -S lock_file=/run/other.pid,local_socket_file=/run/other.sock',
+  'systemctl stop other',
+]);
+
+const tlsIs = (from: string, to: string): Action =>
+  arbiterRuns(`sed -i 's/-s ${from}/-s ${to}/' /etc/default/corosync-qnetd; ${RESTART_QNETD}`);
+
+const restartInTurn: Action = async ({ cluster }) => {
+  for (const host of cluster.hosts) {
+    await host.run('systemctl reset-failed; systemctl restart corosync corosync-qdevice');
+    await cluster.formed();
+  }
+};
+
+const OLDER = `sed -i '/^Package: corosync-qdevice$/,/^Version/s/^Version: .*/Version: 3.0.2-1/' /var/lib/dpkg/status`;
+export const VOTES: readonly Chapter[] = [
+  {
+    name: 'corosync-quorumtool is broken',
+    ...garbled('corosync-quorumtool'),
+    advice: { node_unreadable: /state of the program/, quorumtool_unreadable: 'Run `corosync-quorumtool -s`' },
+  },
+  {
+    name: 'corosync-qdevice-tool is broken',
+    ...garbled('corosync-qdevice-tool'),
+    advice: { qdevice_unreadable: /state of the program/ },
+  },
+  {
+    name: 'the package of the device is purged',
+    cause: nodeRuns('systemctl stop corosync-qdevice; dpkg --purge corosync-qdevice'),
+    advice: { device_not_registered: RECONCILE },
+    follow: reconcile,
+  },
+  {
+    name: 'corosync-qnetd-tool is broken',
+    ...onArbiter(shadowed('corosync-qnetd-tool', 'echo Usage')),
+    ask: verification,
+    advice: { qnetd_unreadable: /state of the program/ },
+  },
+  {
+    name: 'the list of clients is cut off',
+    ...onArbiter(
+      shadowed('corosync-qnetd-tool', 'case $* in *" -l"*) ;; *) exec /usr/bin/corosync-qnetd-tool "$@" ;; esac'),
+    ),
+    ask: verification,
+    advice: { qnetd_list_contradicts_status: 'Try again' },
+  },
+  {
+    name: 'corosync-quorumtool runs without rights',
+    ...onNode(
+      shadowed(
+        'corosync-quorumtool',
+        'exec setpriv --reuid nosudo --regid nosudo --clear-groups /usr/sbin/corosync-quorumtool "$@"',
+      ),
+    ),
+    ask: allOf(theVote, planOf(clusterJob('rotate'))),
+    advice: { corosync_out_of_reach: /permission/, quorumtool_down: /permission/ },
+  },
+  {
+    name: 'a node needs a reboot',
+    cause: nodeRuns('touch /run/reboot-required'),
+    ask: planOf(clusterJob('rotate')),
+    advice: { reboot_required: /Reboot it/ },
+    follow: switchedOff,
+  },
+  {
+    name: 'sshd dies in every session',
+    ...onNode(strayFile('/root/.bashrc', 'kill -9 $PPID')),
+    ask: planOf(clusterJob('rotate')),
+    advice: { ssh_connection_lost: 'log in yourself' },
+  },
+  {
+    name: 'the arbiter refuses SSH',
+    cause: withoutSsh('arbiter'),
+    ask: allOf(theVote, restartImpact),
+    follow: heal,
+    advice: {
+      arbiter_unreadable: /See the findings of the arbiter/,
+      connected_clusters_unknown: /the findings of the arbiter/,
+    },
+  },
+  {
+    name: 'the nodes are split',
+    cause: split,
+    ask: planOf(clusterJob('rotate')),
+    follow: heal,
+    advice: { views_differ: 'check the network between the nodes' },
+  },
+  {
+    name: 'only the losing side answers',
+    cause: inTurn(withoutSsh('life-1'), split),
+    ask: allOf(theVote, restartImpact),
+    follow: heal,
+    advice: { quorum_unproven: /Reach those/, restart_impact_unknown: 'Make the missing view available' },
+  },
+  {
+    name: 'the losing side is forced to be quorate',
+    cause: inTurn(
+      split,
+      ({ cluster }) => untilItSees(cluster.last.host, 1),
+      ({ cluster }) => cluster.last.host.run('corosync-quorumtool -e 1'),
+    ),
+    advice: { two_quorate_partitions: /fence one side/ },
+    follow: inTurn(
+      ({ cluster }) => cluster.last.host.powerOff(),
+      heal,
+      ({ cluster }) => cluster.last.host.powerOn(),
+    ),
+  },
+  {
+    name: 'one device was started after an edit',
+    cause: inTurn(({ cluster }) => cluster.edit((text) => text), nodeRuns('systemctl restart corosync-qdevice')),
+    advice: { config_versions_differ: /Compare the files/ },
+    follow: async ({ cluster }) => expect(await cluster.last.host.readFile(CONF)).toBe(await cluster.config()),
+  },
+  {
+    name: 'auto_tie_breaker is set by hand',
+    cause: inTurn(({ cluster }) => cluster.edit(addLine('quorum', 'auto_tie_breaker: 1')), restartInTurn),
+    advice: { quorum_option_conflicts: /Remove the option/ },
+    follow: inTurn(({ cluster }) => cluster.edit(removeLine('auto_tie_breaker: 1')), restartInTurn),
+  },
+  {
+    name: 'the devices connect without TLS',
+    cause: inTurn(
+      tlsIs('req', 'on'),
+      ({ cluster }) => cluster.edit((text) => text.replace('tls: required', 'tls: off')),
+      restartDevices,
+    ),
+    advice: { client_not_verified: 'qnetd must run with `-s req`. Then a `reconcile` job' },
+    follow: inTurn(tlsIs('on', 'req'), reconcile),
+  },
+  {
+    name: 'the nodes use another qnetd',
+    cause: inTurn(
+      otherQnetd.cause,
+      ({ cluster }) => cluster.edit((text) => addLine('net', 'port: 5999')(text.replace(/^ *port: .*\n/m, ''))),
+      restartDevices,
+    ),
+    advice: { views_disagree: /whether the node uses another arbiter/ },
+    follow: inTurn(reconcile, otherQnetd.follow),
+  },
+  {
+    name: 'a stolen certificate is used under a similar name',
+    cause: connectAs('LIFE', 1),
+    ask: allOf(theVote, theFleet, planOf(arbiterJob('firewall')), failedChecks('arbiters/{arbiter}')),
+    advice: {
+      client_of_unknown_cluster: /revoke its certificate/,
+      clients_known: /revoke its certificate/,
+      firewall_shuts_out: /Deal with it first/,
+      cluster_name_collision: 'revoke',
+    },
+    follow: shutOut,
+  },
+  {
+    name: 'a stolen certificate is used in place of a node',
+    cause: inTurn(nodeRuns('systemctl stop corosync-qdevice'), connectAs('life', 1)),
+    advice: { client_from_elsewhere: 'find out who is at', client_undecided: /compare the node lists/ },
+    follow: inTurn(disconnect, restartDevices, untilHealthy, rotate, succeeds(clusterJob('revoke', firstSuperseded))),
+  },
+  {
+    name: 'a node runs a second client',
+    cause: inTurn(
+      relay.cause,
+      async ({ cluster: { first } }) => (imposter = await Imposter.withCertificateOf(first, 'life', 3, first)),
+    ),
+    ask: theFleet,
+    advice: { client_appears_twice: /Find out what runs on that machine/ },
+    follow: inTurn(relay.follow, disconnect),
+  },
+  {
+    name: 'the service comes back without a network',
+    cause: async ({ world: { service, lab } }) => {
+      await service.kill();
+      await lab.blackHole('controller');
+      await wait(45_000);
+      await service.restart();
+    },
+    advice: { node_view_stale: /can reach it over SSH/, arbiter_view_stale: /can reach the arbiter over SSH/ },
+    follow: heal,
+  },
+  {
+    name: 'a device that was set up by hand uses another host',
+    cause: inTurn(
+      offboard,
+      otherQnetd.cause,
+      ({ cluster }) =>
+        cluster.edit((text) =>
+          withDevice(text, { host: '10.77.0.2', nodes: 2 }).replace('tls: on', 'tls: off\n      port: 5999'),
+        ),
+      restartDevices,
+    ),
+    advice: { arbiter_not_read: RECONCILE },
+    follow: inTurn(reconcile, otherQnetd.follow),
+  },
+  {
+    name: 'another tool removes the device',
+    cause: ({ cluster }) => cluster.edit(withoutDevice),
+    ask: planOf(clusterJob('offboard')),
+    advice: { device_not_there: RECONCILE },
+    follow: reconcile,
+  },
+  {
+    name: 'one node has an older package',
+    cause: nodeRuns(OLDER),
+    ask: failedChecks('clusters/{cluster}'),
+    advice: { qdevice_versions_alike: 'Upgrade the nodes' },
+    follow: inTurn(
+      nodeRuns('apt-get -q update && apt-get -qy install corosync-qdevice'),
+      untilNo('qdevice_versions_alike', failedChecks('clusters/{cluster}')),
+    ),
+  },
+];
