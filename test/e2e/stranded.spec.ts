@@ -4,11 +4,12 @@ import { until } from '../lab/waiting.ts';
 import type { JobView } from './client.ts';
 import { clientsOf, movable, OWN, SHARED } from './two-qnetds.ts';
 import { describeWorld, stepsOf } from './world.ts';
+import { untilFormed } from '../lab/formation.ts';
 
 describeWorld('A move that is interrupted on both sides at once', {}, (world) => {
   it.each([
-    ['old', 'recorded stop-qdevice 10.77.1.2', SHARED],
-    ['new', 'recorded reload *', OWN],
+    ['old', 'intended hand-over *', SHARED],
+    ['new', 'recorded hand-over *', OWN],
   ])(
     'keeps one node’s vote from the %s qnetd when the other loses power midway (%s), and is undone when it returns',
     async (_, moment, port) => {
@@ -31,9 +32,7 @@ describeWorld('A move that is interrupted on both sides at once', {}, (world) =>
         await until('the node that is left has the arbiter’s vote', standsAlone, { withinMs: 90_000, everyMs: 500 });
         expect((await service.client.jobEnd(job.id, { timeoutMs: 200_000 })).state).toBe('frozen');
         await second.powerOn();
-        await until('both nodes are back', async () =>
-          (await first.run('corosync-quorumtool -s')).stdout.includes('Nodes:            2'),
-        );
+        await untilFormed([first, second]);
         await service.client.post(`/v1/jobs/${job.id}/retry`, {});
         const undone = await service.client.jobEnd(job.id);
         expect(undone.state, stepsOf(undone)).toBe('undone');

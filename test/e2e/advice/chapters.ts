@@ -6,10 +6,11 @@ import { OFFBOARDING, ONBOARDING, UNDONE_ONBOARDING } from './device.ts';
 import { INSTANCES } from './instances.ts';
 import { PREPARATION } from './preparation.ts';
 import { PROXMOX } from './proxmox.ts';
-import { ERASURE, RECORDS } from './records.ts';
+import { RECORDS } from './records.ts';
 import { SBD } from './sbd.ts';
 import { VOTES } from './votes.ts';
 import { MEMBERS } from './members.ts';
+import { ERASURE } from './erasure.ts';
 
 /** The chapters of each suite `advice-…`. */
 export const CHAPTERS = {

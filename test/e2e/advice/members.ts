@@ -1,6 +1,6 @@
 import { Client } from '../client.ts';
 import type { Chapter } from './describe-advice.ts';
-import { CONF } from '../hand-edits.ts';
+import { addLine, CONF } from '../hand-edits.ts';
 import { onAll } from '../life/living-cluster.ts';
 import { cancel, runInto } from './course.ts';
 import { ARBITER_NSS, arbiterRuns, inTurn, onNodes, readOnly, sshdWith, type Action } from './faults.ts';
@@ -112,7 +112,13 @@ export const MEMBERS: readonly Chapter[] = [
   },
   {
     name: 'only one node is left',
-    cause: inTurn(lastLeaves, followingRefusals, offboard, lastLeaves),
+    cause: inTurn(
+      lastLeaves,
+      followingRefusals,
+      offboard,
+      ({ cluster }) => cluster.edit(addLine('quorum', 'two_node: 1')),
+      lastLeaves,
+    ),
     ask: planOf(clusterJob('reconcile')),
     advice: { too_few_nodes: /second node first/ },
     follow: inTurn(spareJoins, followingRefusals),

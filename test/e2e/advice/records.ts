@@ -6,7 +6,6 @@ import { RECONCILE, untilAdvised } from '../advice.ts';
 import { CONF } from '../hand-edits.ts';
 import { onAll } from '../life/living-cluster.ts';
 import type { Operator } from '../life/operator.ts';
-import { goOn, pauseAt, untilPaused } from './course.ts';
 import { arbiterRuns, inTurn, nodeRuns, onArbiter, sshdWith, type Action } from './faults.ts';
 import {
   allOf,
@@ -21,10 +20,8 @@ import {
   PATIENCE,
   planOf,
   reconcile,
-  submit,
   succeeds,
   untilNo,
-  type JobRequest,
   type Lazy,
 } from './requests.ts';
 
@@ -275,36 +272,3 @@ export const RECORDS: readonly Chapter[] = [
     follow: inTurn(withoutEd25519.follow, untilRotated),
   },
 ];
-
-/** A second customer leaves. The cluster of the first one must not notice. */
-const leaver = { id: '', clusterId: '' };
-const erasure = (name: string) => [() => `POST /v1/customers/${leaver.id}/erasure`, { name }] as const;
-const forLeaver = (kind: string): JobRequest => arbiterJob(kind, () => ({ customerId: leaver.id }));
-
-export const ERASURE: Chapter = {
-  name: 'a customer is erased too early',
-  cause: inTurn(
-    async (operator) => {
-      leaver.id = (await call('POST /v1/customers', { name: 'Leaver' })(operator)).id;
-      leaver.clusterId = (
-        await call('POST /v1/clusters', { ...twin('left')(operator), customerId: leaver.id })(operator)
-      ).id;
-    },
-    pauseAt('record-preparation'),
-    (operator) => submit(forLeaver('prepare-arbiter'), operator),
-    untilPaused,
-  ),
-  ask: allOf(answerTo(...erasure('Lever')), answerTo(...erasure('Leaver'))),
-  advice: {
-    name_not_confirmed: "send the customer's name",
-    cluster_still_there: /delete it/,
-    instance_still_there: /with a retire-instance job/,
-    job_still_there: 'first remove what the finding names',
-  },
-  follow: inTurn(
-    goOn,
-    call(() => `DELETE /v1/clusters/${leaver.clusterId}`),
-    succeeds(forLeaver('retire-instance')),
-    call(...erasure('Leaver')),
-  ),
-};

@@ -14,8 +14,10 @@ import {
   nodeRuns,
   onArbiter,
   onNode,
+  onNodes,
   RESTART_QNETD,
   shadowed,
+  stopped,
   strayFile,
   untilHealthy,
   type Action,
@@ -165,7 +167,7 @@ export const VOTES: readonly Chapter[] = [
     cause: inTurn(
       split,
       ({ cluster }) => untilItSees(cluster.last.host, 1),
-      ({ cluster }) => cluster.last.host.run('corosync-quorumtool -e 1'),
+      ({ cluster }) => cluster.last.host.run('corosync-quorumtool -v 3 -n 2'),
     ),
     advice: { two_quorate_partitions: /fence one side/ },
     follow: inTurn(
@@ -181,10 +183,12 @@ export const VOTES: readonly Chapter[] = [
     follow: async ({ cluster }) => expect(await cluster.last.host.readFile(CONF)).toBe(await cluster.config()),
   },
   {
-    name: 'auto_tie_breaker is set by hand',
-    cause: inTurn(({ cluster }) => cluster.edit(addLine('quorum', 'auto_tie_breaker: 1')), restartInTurn),
+    name: 'two_node is set by hand',
+    cause: inTurn(onNodes(stopped('corosync-qdevice')).cause, ({ cluster }) =>
+      cluster.edit(addLine('quorum', 'two_node: 1')),
+    ),
     advice: { quorum_option_conflicts: /Remove the option/ },
-    follow: inTurn(({ cluster }) => cluster.edit(removeLine('auto_tie_breaker: 1')), restartInTurn),
+    follow: inTurn(({ cluster }) => cluster.edit(removeLine('two_node: 1')), restartInTurn),
   },
   {
     name: 'the devices connect without TLS',

@@ -1,0 +1,42 @@
+import type { Chapter } from './describe-advice.ts';
+import { goOn, pauseAt, untilPaused } from './course.ts';
+import { inTurn, untilHealthy, type Action } from './faults.ts';
+import { allOf, answerTo, arbiterJob, call, clusterJob, offboard, onboarded, submit, succeeds } from './requests.ts';
+
+let customerId = '';
+const erasure = (name: string) => [() => `POST /v1/customers/${customerId}/erasure`, { name }] as const;
+const ofItsQnetd = (kind: string): Action => succeeds(arbiterJob(kind, () => ({ customerId })));
+const removeCluster = inTurn(offboard, call('DELETE /v1/clusters/{cluster}'));
+
+const registerForLeaver: Action = async (operator) => {
+  customerId = (await call('POST /v1/customers', { name: 'Leaver' })(operator)).id;
+  await operator.register({ customerId });
+};
+
+export const ERASURE: Chapter = {
+  name: 'a customer is erased too early',
+  cause: inTurn(
+    removeCluster,
+    registerForLeaver,
+    ofItsQnetd('prepare-arbiter'),
+    pauseAt('request-key'),
+    (operator) => submit(clusterJob('onboard'), operator),
+    untilPaused,
+  ),
+  ask: allOf(answerTo(...erasure('Lever')), answerTo(...erasure('Leaver'))),
+  advice: {
+    name_not_confirmed: "send the customer's name",
+    cluster_still_there: /Off-board the cluster "life", then delete it/,
+    instance_still_there: /with a retire-instance job/,
+    job_still_there: 'first remove what the finding names',
+  },
+  follow: inTurn(
+    goOn,
+    untilHealthy,
+    removeCluster,
+    ofItsQnetd('retire-instance'),
+    call(...erasure('Leaver')),
+    (operator) => operator.register(),
+    onboarded,
+  ),
+};
