@@ -159,6 +159,9 @@ const listeningPort = async (process: ChildProcess): Promise<number> => {
   });
   try {
     return await promise;
+  } catch (late) {
+    process.kill('SIGKILL');
+    throw late;
   } finally {
     clearTimeout(timer);
   }

@@ -24,12 +24,14 @@ export const versionVerdict = (host: string, name: string, installed: string | u
   const version = installed === undefined ? null : versionOf(installed);
   if (installed === undefined || version === null)
     return unknown({ package: name, version: installed ?? null, why: 'dpkg does not know its version' });
+  // Debian's package stops the device for an upgrade, and does not start it again.
+  const start = name === 'corosync-qdevice' ? ` && systemctl start ${name}` : '';
   return metIf(
     isAtLeast(version, MIN_VERSION),
     commands(
       host,
       'This restarts the daemon, so do it while all nodes are online.',
-      `apt-get update && apt-get install --only-upgrade ${name}`,
+      `apt-get update && apt-get install --only-upgrade ${name}${start}`,
     ),
     { package: name, version: installed, least: MIN_VERSION.join('.') },
   );

@@ -2,7 +2,6 @@ import { expect } from 'vitest';
 import { campaignOnce } from '../campaign.ts';
 import { cancel, goOn, pauseAt, time, untilPaused } from './course.ts';
 import type { Chapter } from './describe-advice.ts';
-import { onAll } from '../life/living-cluster.ts';
 import type { Operator } from '../life/operator.ts';
 import { addedAs } from './certificates.ts';
 import {
@@ -16,6 +15,7 @@ import {
   onNode,
   readOnly,
   RESTART_QNETD,
+  restartDevices,
   shadowed,
   stopped,
   untilHealthy,
@@ -76,7 +76,7 @@ const daysPass =
 const onMovedTime = inTurn(
   ({ world }) => time.takeOver(world.lab, world.service),
   arbiterRuns(RESTART_QNETD),
-  ({ cluster }) => onAll(cluster.hosts, 'systemctl restart corosync-qdevice'),
+  restartDevices,
   untilHealthy,
 );
 

@@ -12,11 +12,11 @@ import {
   nodeRuns,
   onArbiter,
   onNode,
+  powerCycled,
   qnetdOnACopy,
   readOnly,
   unstoppable,
   untrusted,
-  type Action,
 } from './faults.ts';
 import { call, clusterJob, onboarded, reconcile, rotate } from './requests.ts';
 
@@ -45,12 +45,6 @@ const FOREIGN_LIST = `cd "$(mktemp -d)" && : >index && echo 7f >number && openss
 const stuckDevice = onNode(unstoppable('corosync-qdevice'));
 const hungQnetd = onArbiter(hanging('corosync-qnetd'));
 const distrust = onArbiter(untrusted(ARBITER_NSS));
-
-export const switchedOff: Action = async ({ cluster }) => {
-  await cluster.first.powerOff();
-  await cluster.first.powerOn();
-  await cluster.formed();
-};
 
 export const CERTIFICATES: readonly Chapter[] = [
   {
@@ -153,7 +147,7 @@ export const CERTIFICATES: readonly Chapter[] = [
         name: 'the device cannot be restarted',
         job: revokeNow,
         cause: stuckDevice.cause,
-        follow: inTurn(stuckDevice.follow, switchedOff, reconcile),
+        follow: inTurn(stuckDevice.follow, powerCycled, reconcile),
         advice: { connection_not_ended: /Switch the node off/ },
       },
       {

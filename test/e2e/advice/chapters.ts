@@ -11,6 +11,8 @@ import { SBD } from './sbd.ts';
 import { VOTES } from './votes.ts';
 import { MEMBERS } from './members.ts';
 import { ERASURE } from './erasure.ts';
+import { SSH_KEYS } from './ssh-keys.ts';
+import { STRANGERS } from './strangers.ts';
 
 /** The chapters of each suite `advice-…`. */
 export const CHAPTERS = {
@@ -18,8 +20,8 @@ export const CHAPTERS = {
   device: [ONBOARDING, OFFBOARDING, UNDONE_ONBOARDING, ...AGENTS],
   certificates: CERTIFICATES,
   authorities: AUTHORITIES,
-  votes: VOTES,
-  records: [...PROXMOX, ERASURE, ...RECORDS],
+  votes: [...VOTES, ...STRANGERS],
+  records: [...PROXMOX, ERASURE, ...RECORDS, ...SSH_KEYS],
   members: MEMBERS,
   sbd: SBD,
 } satisfies Record<string, readonly Chapter[]>;

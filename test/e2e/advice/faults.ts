@@ -1,5 +1,6 @@
 import type { LabHost } from '../../lab/host.ts';
 import type { Operator } from '../life/operator.ts';
+import { onAll } from '../life/living-cluster.ts';
 
 export type Action = (operator: Operator) => Promise<unknown>;
 
@@ -110,4 +111,13 @@ export const untilHealthy: Action = (operator) => operator.expectHealthy();
 export const qnetdOnACopy: Fault = {
   cause: inTurn(arbiterRuns(`rm -rf /srv/nssdb; cp -aL ${ARBITER_NSS} /srv/nssdb`), onItsCopy.cause, untilHealthy),
   follow: inTurn(onItsCopy.follow, untilHealthy),
+};
+
+export const restartDevices: Action = ({ cluster }) =>
+  onAll(cluster.hosts, 'systemctl reset-failed; systemctl restart corosync-qdevice');
+
+export const powerCycled: Action = async ({ cluster }) => {
+  await cluster.first.powerOff();
+  await cluster.first.powerOn();
+  await cluster.formed();
 };

@@ -1,12 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import type { Chapter } from './describe-advice.ts';
-import { expect, vi } from 'vitest';
 import type { LabHost } from '../../lab/host.ts';
-import { RECONCILE, untilAdvised } from '../advice.ts';
+import { RECONCILE } from '../advice.ts';
 import { CONF } from '../hand-edits.ts';
-import { onAll } from '../life/living-cluster.ts';
 import type { Operator } from '../life/operator.ts';
-import { arbiterRuns, inTurn, nodeRuns, onArbiter, sshdWith, type Action } from './faults.ts';
+import { arbiterRuns, inTurn, nodeRuns, type Action } from './faults.ts';
 import {
   allOf,
   answerTo,
@@ -17,7 +15,6 @@ import {
   ofCustomer,
   offboard,
   onboarded,
-  PATIENCE,
   planOf,
   reconcile,
   succeeds,
@@ -25,7 +22,7 @@ import {
   type Lazy,
 } from './requests.ts';
 
-const ids = { spare: '', duplicate: '' };
+export const ids = { spare: '', duplicate: '' };
 const create =
   (what: keyof typeof ids, line: string, body: Lazy<Record<string, unknown>>): Action =>
   async (operator) => {
@@ -41,7 +38,7 @@ const ofFirstNode = discovery(({ cluster }) => cluster.first);
 const DISCOVER = 'POST /v1/clusters/discovery';
 const discovered = answerTo(DISCOVER, ofFirstNode);
 
-const sameKey = create('duplicate', 'POST /v1/ssh-credentials', async ({ world }) => ({
+export const sameKey = create('duplicate', 'POST /v1/ssh-credentials', async ({ world }) => ({
   name: 'second',
   user: 'root',
   privateKey: await readFile(world.lab.privateKey, 'utf8'),
@@ -65,25 +62,6 @@ const nodeOfTwin = async (operator: Operator): Promise<string> => {
 };
 
 const GUEST = '/etc/pve/nodes/life-1/qemu-server/100.conf';
-const ROTATION = '/v1/ssh-credentials/{credential}/rotation';
-const CREDENTIAL = 'GET /v1/ssh-credentials/{credential}';
-const rotateKey = call(`POST ${ROTATION}`, {});
-const theCredential = answerTo(CREDENTIAL);
-const credential = call<{ rotation: { publicKey: string } | null }>(CREDENTIAL);
-const untilRotated = inTurn(rotateKey, (operator) =>
-  vi.waitFor(async () => expect((await credential(operator)).rotation).toBeNull(), PATIENCE),
-);
-
-const keyCommand = onArbiter(sshdWith('AuthorizedKeysCommand /bin/cat /etc/ssh/keys\nAuthorizedKeysCommandUser root'));
-const KEYS = '/root/.ssh/authorized_keys';
-const withoutEd25519 = onArbiter(sshdWith('PubkeyAcceptedAlgorithms -ssh-ed25519'));
-const onEcdsaKey: Action = async (operator) => {
-  const { arbiter, allHosts } = operator.world.lab;
-  const { stdout } = await arbiter.run("ssh-keygen -q -t ecdsa -N '' -f /root/key && cat /root/key.pub");
-  await onAll(allHosts, `echo '${stdout.trim()}' >>${KEYS}`);
-  await call('PATCH /v1/ssh-credentials/{credential}', { privateKey: await arbiter.readFile('/root/key') })(operator);
-};
-
 const registerAgain: Action = (operator) => operator.register();
 
 export const RECORDS: readonly Chapter[] = [
@@ -214,61 +192,5 @@ export const RECORDS: readonly Chapter[] = [
     ask: answerTo('POST /v1/clusters/{cluster}/forget', {}),
     advice: { still_voting: /Off-board instead/ },
     follow: inTurn(offboard, call('POST /v1/clusters/{cluster}/forget', {}), registerAgain, onboarded),
-  },
-  {
-    name: 'two credentials have the same key',
-    cause: inTurn(
-      sameKey,
-      async (operator) => {
-        const { nodes } = await call<{ nodes: { id: string }[] }>('GET /v1/clusters/{cluster}')(operator);
-        await call(`PATCH /v1/clusters/{cluster}/nodes/${nodes[0]?.id}`, { credentialId: ids.duplicate })(operator);
-      },
-      rotateKey,
-    ),
-    ask: theCredential,
-    advice: { old_key_still_needed: /Rotate that credential too/ },
-    follow: inTurn(
-      call(() => `POST /v1/ssh-credentials/${ids.duplicate}/rotation`, {}),
-      (operator) =>
-        vi.waitFor(
-          async () =>
-            expect(await call(`GET /v1/ssh-credentials/${ids.duplicate}`)(operator)).toMatchObject({ rotation: null }),
-          PATIENCE,
-        ),
-      untilRotated,
-    ),
-  },
-  {
-    name: 'sshd gets its keys from a command',
-    cause: inTurn(arbiterRuns(`mv ${KEYS} /etc/ssh/keys`), keyCommand.cause, rotateKey),
-    ask: theCredential,
-    advice: { authorized_key_not_found: /add the new key wherever sshd gets its keys/ },
-    follow: inTurn(
-      async (operator) =>
-        operator.world.lab.arbiter.run(`echo '${(await credential(operator)).rotation?.publicKey}' >>/etc/ssh/keys`),
-      rotateKey,
-      (operator) => untilAdvised(() => theCredential(operator), { old_key_still_accepted: /./ }),
-    ),
-  },
-  {
-    name: 'that command still has the old key',
-    ask: allOf(
-      theCredential,
-      answerTo(`DELETE ${ROTATION}`),
-      answerTo('PATCH /v1/ssh-credentials/{credential}', { user: 'umpire' }),
-    ),
-    advice: {
-      old_key_still_accepted: /Remove it wherever else/,
-      key_rotation_not_cancellable: 'Let the rotation end',
-      key_rotation_under_way: 'Let the rotation end',
-    },
-    follow: inTurn(arbiterRuns('sed -i 1d /etc/ssh/keys'), untilRotated),
-  },
-  {
-    name: 'sshd does not accept Ed25519',
-    cause: inTurn(onEcdsaKey, withoutEd25519.cause, rotateKey),
-    ask: theCredential,
-    advice: { new_key_refused: /Check that its sshd accepts Ed25519 keys/ },
-    follow: inTurn(withoutEd25519.follow, untilRotated),
   },
 ];

@@ -1,13 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { withDevice } from '../../lab/corosync-conf.ts';
-import { addLine, CONF, removeLine, untilItSees } from '../hand-edits.ts';
-import { Imposter } from '../imposter.ts';
+import { addLine, CONF, removeLine, rewrite, untilItSees } from '../hand-edits.ts';
 import type { Chapter } from './describe-advice.ts';
 import { expect } from 'vitest';
-import { withoutDevice } from '../../lab/corosync-conf.ts';
 import { RECONCILE } from '../advice.ts';
-import { onAll } from '../life/living-cluster.ts';
-import { firstSuperseded, switchedOff } from './certificates.ts';
 import {
   arbiterRuns,
   inTurn,
@@ -15,26 +11,24 @@ import {
   onArbiter,
   onNode,
   onNodes,
+  powerCycled,
   RESTART_QNETD,
+  restartDevices,
   shadowed,
   stopped,
   strayFile,
-  untilHealthy,
   type Action,
   type Fault,
 } from './faults.ts';
 import {
   allOf,
   answerTo,
-  arbiterJob,
   clusterJob,
   failedChecks,
   offboard,
   planOf,
   reconcile,
   rotate,
-  succeeds,
-  theFleet,
   theVote,
   untilNo,
 } from './requests.ts';
@@ -48,25 +42,6 @@ const withoutSsh =
   (host: string): Action =>
   ({ world }) =>
     world.lab.refuse(host, 22);
-const restartDevices: Action = ({ cluster }) =>
-  onAll(cluster.hosts, 'systemctl reset-failed; systemctl restart corosync-qdevice');
-
-let imposter: Imposter | undefined;
-const disconnect: Action = async () => imposter?.leave();
-const connectAs =
-  (name: string, nodeId: number): Action =>
-  async ({ cluster }) => {
-    imposter = await Imposter.withCertificateOf(cluster.first, name, nodeId, cluster.lab.arbiter);
-  };
-
-/** The stolen certificate is that of the first node. */
-const shutOut = inTurn(succeeds(clusterJob('revoke', { nodeId: 1, now: true })), disconnect, reconcile);
-
-const relay = onNode([
-  'systemd-run -q --collect --unit relay --socket-property ListenStream=5403 /lib/systemd/systemd-socket-proxyd 10.77.0.2:5403',
-  'systemctl stop relay.socket relay.service',
-]);
-
 const otherQnetd = onArbiter([
   'systemd-run -q --unit other corosync-qnetd -f -p 5999 -S lock_file=/run/other.pid,local_socket_file=/run/other.sock',
   'systemctl stop other',
@@ -130,7 +105,7 @@ export const VOTES: readonly Chapter[] = [
     cause: nodeRuns('touch /run/reboot-required'),
     ask: planOf(clusterJob('rotate')),
     advice: { reboot_required: /Reboot it/ },
-    follow: switchedOff,
+    follow: powerCycled,
   },
   {
     name: 'sshd dies in every session',
@@ -211,34 +186,6 @@ export const VOTES: readonly Chapter[] = [
     follow: inTurn(reconcile, otherQnetd.follow),
   },
   {
-    name: 'a stolen certificate is used under a similar name',
-    cause: connectAs('LIFE', 1),
-    ask: allOf(theVote, theFleet, planOf(arbiterJob('firewall')), failedChecks('arbiters/{arbiter}')),
-    advice: {
-      client_of_unknown_cluster: /revoke its certificate/,
-      clients_known: /revoke its certificate/,
-      firewall_shuts_out: /Deal with it first/,
-      cluster_name_collision: 'revoke',
-    },
-    follow: shutOut,
-  },
-  {
-    name: 'a stolen certificate is used in place of a node',
-    cause: inTurn(nodeRuns('systemctl stop corosync-qdevice'), connectAs('life', 1)),
-    advice: { client_from_elsewhere: 'find out who is at', client_undecided: /compare the node lists/ },
-    follow: inTurn(disconnect, restartDevices, untilHealthy, rotate, succeeds(clusterJob('revoke', firstSuperseded))),
-  },
-  {
-    name: 'a node runs a second client',
-    cause: inTurn(
-      relay.cause,
-      async ({ cluster: { first } }) => (imposter = await Imposter.withCertificateOf(first, 'life', 3, first)),
-    ),
-    ask: theFleet,
-    advice: { client_appears_twice: /Find out what runs on that machine/ },
-    follow: inTurn(relay.follow, disconnect),
-  },
-  {
     name: 'the service comes back without a network',
     cause: async ({ world: { service, lab } }) => {
       await service.kill();
@@ -264,8 +211,8 @@ export const VOTES: readonly Chapter[] = [
     follow: inTurn(reconcile, otherQnetd.follow),
   },
   {
-    name: 'another tool removes the device',
-    cause: ({ cluster }) => cluster.edit(withoutDevice),
+    name: 'the device is removed from the file, without a reload',
+    cause: ({ cluster }) => rewrite(cluster.hosts, (text) => text.replace(/ {2}device \{[^]*?\n {2}\}\n/, '')),
     ask: planOf(clusterJob('offboard')),
     advice: { device_not_there: RECONCILE },
     follow: reconcile,
@@ -274,9 +221,9 @@ export const VOTES: readonly Chapter[] = [
     name: 'one node has an older package',
     cause: nodeRuns(OLDER),
     ask: failedChecks('clusters/{cluster}'),
-    advice: { qdevice_versions_alike: 'Upgrade the nodes' },
+    advice: { qdevice_versions_alike: /Upgrade .* run "systemctl start corosync-qdevice"/ },
     follow: inTurn(
-      nodeRuns('apt-get -q update && apt-get -qy install corosync-qdevice'),
+      nodeRuns('apt-get -q update && apt-get -qy install corosync-qdevice && systemctl start corosync-qdevice'),
       untilNo('qdevice_versions_alike', failedChecks('clusters/{cluster}')),
     ),
   },
