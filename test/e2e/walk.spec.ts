@@ -15,8 +15,9 @@ const EVENT_MS = 240_000;
 
 describeWorld('A random walk', { isolation: 'per-customer' }, (world) => {
   beforeAll(async () => {
-    await prepareStockArbiter(world().lab);
     expect((await world().inventory.prepareArbiter()).state).toBe('done');
+    // Only now, because the preparation stops a stock qnetd that has no clients.
+    await prepareStockArbiter(world().lab);
   });
 
   it.concurrent.each([
