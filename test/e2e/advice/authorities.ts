@@ -88,6 +88,14 @@ const frozen: Fault = { cause: call('POST /v1/freeze', { reason: 'a test' }), fo
 const untilRenewed = (code: string): Action => inTurn(rotate, untilNo(code, nextAlerts));
 const readOnlyDatabase = onNode(readOnly(NODE_NSS));
 const moveTo = (to: string): Action => succeeds(clusterJob('reconcile', { to }));
+const whileElsewhere = (repair: Action): Action =>
+  inTurn(
+    succeeds(arbiterJob('prepare-arbiter', ofCustomer)),
+    moveTo('own'),
+    repair,
+    moveTo('shared'),
+    succeeds(arbiterJob('retire-instance', ofCustomer)),
+  );
 const lostVote = onArbiter(stopped('corosync-qnetd'));
 
 export const AUTHORITIES: readonly Chapter[] = [
@@ -189,7 +197,18 @@ export const AUTHORITIES: readonly Chapter[] = [
   },
   {
     name: 'a renewal is cancelled',
-    cause: inTurn(pauseAt('build-database'), daysPass(250), untilPaused, cancel, goOn),
+    // A renewal is repeated at once if the vote has changed, so the vote has to recover from the jump first.
+    cause: inTurn(
+      frozen.cause,
+      daysPass(250),
+      untilHealthy,
+      pauseAt('build-database'),
+      frozen.follow,
+      daysPass(0),
+      untilPaused,
+      cancel,
+      goOn,
+    ),
     ask: theRenewals,
     advice: { rotation_left_it_due: 'The next attempt comes by itself' },
     follow: inTurn(daysPass(1), untilNo('rotation_left_it_due', theRenewals)),
@@ -203,7 +222,7 @@ export const AUTHORITIES: readonly Chapter[] = [
   },
   {
     name: 'a freeze is forgotten for a year',
-    cause: inTurn(frozen.cause, daysPass(366)),
+    cause: inTurn(succeeds(arbiterJob('rotate')), frozen.cause, daysPass(366)),
     ask: allOf(nextAlerts, planOf(arbiterJob('rotate'))),
     advice: {
       certificate_expired: 'with a `rotate` job',
@@ -212,19 +231,19 @@ export const AUTHORITIES: readonly Chapter[] = [
     follow: inTurn(frozen.follow, untilRenewed('certificate_expired')),
   },
   {
-    name: 'a rotation after ten years',
+    name: 'a rotation after years without the service',
     job: clusterJob('rotate'),
     obstacles: [
       {
+        name: 'the certificates of qnetd and the nodes have expired',
+        cause: daysPass(900),
+        follow: whileElsewhere(succeeds(arbiterJob('rotate'))),
+        advice: { certificate_not_proven: /move its clusters to another qnetd with reconcile jobs/ },
+      },
+      {
         name: 'the CA has expired',
         cause: daysPass(3_660),
-        follow: inTurn(
-          succeeds(arbiterJob('prepare-arbiter', ofCustomer)),
-          moveTo('own'),
-          begin('ca-rollover'),
-          untilDone,
-          moveTo('shared'),
-        ),
+        follow: whileElsewhere(inTurn(begin('ca-rollover'), untilDone)),
         advice: { issuer_not_valid: /move its clusters to another qnetd with reconcile jobs, then replace it/ },
       },
     ],
