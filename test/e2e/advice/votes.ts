@@ -28,7 +28,6 @@ import {
   offboard,
   planOf,
   reconcile,
-  rotate,
   theVote,
   untilNo,
 } from './requests.ts';
