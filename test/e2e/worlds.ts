@@ -55,7 +55,16 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
 };
 
 /** Suites that mostly wait for timeouts, and use little processor time. */
-export const PATIENT: readonly string[] = ['stranded', 'black-holes', 'revocation', 'hand-over', 'reconcile'];
+export const PATIENT: readonly string[] = [
+  'stranded',
+  'black-holes',
+  'revocation',
+  'hand-over',
+  'reconcile',
+  'advice-arbiter',
+  'advice-device',
+  'advice-certificates',
+];
 
 /**
  * What `npm test` runs, in this order. The tour has every capability once. The last suite needs the root file system of

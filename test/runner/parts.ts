@@ -49,7 +49,7 @@ export const allParts = (): Part[] => [
   { name: 'build', argv: script('runner/build-service.ts'), needs: [], limitMinutes: 10 },
   { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },
   { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 15 },
-  { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'other-release', 'build'], limitMinutes: 90 },
+  { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'other-release', 'build'], limitMinutes: 150 },
   { name: 'faults', argv: script('faults/run.ts', 'ci'), needs: ['lab', 'servers', 'build'], limitMinutes: 120 },
 ];
 
