@@ -29,7 +29,7 @@ describe('Every spec runs', () => {
 
   it('because every end-to-end suite has its world', () => {
     const suites = specs.filter((spec) => spec.startsWith('test/e2e/')).map((spec) => basename(spec, '.spec.ts'));
-    expect(Object.keys(WORLDS).sort()).toEqual(suites);
+    expect(Object.keys(WORLDS).sort()).toEqual(suites.sort());
   });
 
   it('and the suites that npm test runs exist', () => {

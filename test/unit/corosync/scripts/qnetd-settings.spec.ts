@@ -22,7 +22,7 @@ beforeEach(async () => {
   await host.program('systemctl', `case "$*" in *is-active*) exit 3 ;; esac\necho "$*" >>${host.directory}/told`);
   await host.program('stat', 'echo 106');
   // A database that accepts every certificate and then lists it as distrusted.
-  await host.program('certutil', `case "$*" in *-n*) ;; *) echo 'revoked-1   p,,  ' ;; esac`);
+  await host.program('certutil', `case "$*" in *' -n '*) ;; *) echo 'revoked-1   p,,  ' ;; esac`);
   for (const place of ['default', 'systemd/system/multi-user.target.wants'])
     await mkdir(file(place), { recursive: true });
   await mkdir(join(host.directory, 'nssdb'));
