@@ -73,10 +73,10 @@ const demandAccepted = async (work: StepWork<Input>): Promise<void> => {
     throw new StepFailure(error('certificate_not_accepted', subject, message, { alert }));
   }
   if (trial.verdict === 'unclear') {
-    // A restarted device would refuse such a qnetd too, and lose its vote.
+    // A proof by restart is no way around this: the device would most likely fail in the same way, and lose its vote.
     const advice = trial.why.includes('SEC_ERROR_EXPIRED_CERTIFICATE')
       ? 'The certificate of qnetd has expired, so restart nothing. Rotate the arbiter first. If that is refused, move its clusters to another qnetd with reconcile jobs.'
-      : 'Fix this, or use "proof": "restart".';
+      : 'Fix this, then try again.';
     const message = `Testing the new certificate of ${subject} against qnetd did not finish: ${trial.why}. ${advice}`;
     throw new StepFailure(error('certificate_not_proven', subject, message));
   }

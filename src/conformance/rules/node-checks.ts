@@ -199,6 +199,9 @@ export interface ClusterSeen {
   readonly unreachable: Finding | null;
 }
 
+const UPGRADE =
+  'Upgrade corosync-qdevice on the nodes with older versions, one after another. The upgrade stops the device, so run "systemctl start corosync-qdevice" after each.';
+
 /** The checks of a whole cluster. */
 export const CLUSTER_CHECKS: readonly Check<ClusterSeen>[] = [
   {
@@ -208,13 +211,7 @@ export const CLUSTER_CHECKS: readonly Check<ClusterSeen>[] = [
     check: ({ versions, unreachable }) => {
       const listed = [...versions].map(([address, version]) => `${address} ${version ?? 'unknown'}`);
       const different = new Set([...versions.values()].filter((version) => version !== null));
-      if (different.size > 1)
-        return failed(
-          'Upgrade corosync-qdevice on the nodes with older versions, one after another. The upgrade stops the device, so run "systemctl start corosync-qdevice" after each.',
-          {
-            versions: listed,
-          },
-        );
+      if (different.size > 1) return failed(UPGRADE, { versions: listed });
       if (unreachable) return unreached(unreachable);
       return [...versions.values()].includes(null) || versions.size === 0
         ? unknown({ versions: listed, why: 'the version could not be read on every node' })
