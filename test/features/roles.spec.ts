@@ -40,7 +40,6 @@ const guarantees = (): void => {
     return run ? run.listening() : Promise.reject(new Error('no such process'));
   };
 
-  // Starting three processes and their queue takes long on a busy machine.
   it('all start at once on an empty database, and are ready', async () => {
     for (const index of [0, 1, 2]) {
       const ready = await supertest(await url(index))

@@ -14,6 +14,7 @@ import {
   onArbiter,
   onNode,
   readOnly,
+  readOnlyArbiter,
   RESTART_QNETD,
   restartDevices,
   shadowed,
@@ -159,7 +160,7 @@ export const AUTHORITIES: readonly Chapter[] = [
         name: 'the arbiter turns read-only',
         job: arbiterJob('distrust-ca', generation(1)),
         at: 'distrust-authority',
-        ...onArbiter(readOnly('/etc/corosync/qnetd')),
+        ...readOnlyArbiter,
         advice: { ca_still_trusted: 'read-only' },
       },
       {

@@ -4,7 +4,7 @@ import type { Operator } from '../life/operator.ts';
 import {
   ARBITER_NSS,
   arbiterRuns,
-  blocked,
+  closedPort,
   hanging,
   inTurn,
   missing,
@@ -15,7 +15,9 @@ import {
   powerCycled,
   qnetdOnACopy,
   readOnly,
-  unstoppable,
+  readOnlyArbiter,
+  readOnlyNode,
+  stuckDevice,
   untrusted,
 } from './faults.ts';
 import { call, clusterJob, onboarded, reconcile, rotate } from './requests.ts';
@@ -26,7 +28,6 @@ export const addedAs = (nickname: string, database: string): string =>
     certutil -A -a -n '${nickname}' -t ,, -d sql:${database}`;
 
 const withoutTstclnt = onNode(missing('/usr/bin/tstclnt'));
-const readOnlyDatabase = onArbiter(readOnly('/etc/corosync/qnetd'));
 const revokeNow = clusterJob('revoke', { nodeId: 1, now: true });
 const revokeLater = clusterJob('revoke', { nodeId: 1 });
 
@@ -42,7 +43,6 @@ const FOREIGN_LIST = `cd "$(mktemp -d)" && : >index && echo 7f >number && openss
   openssl ca -gencrl -config conf -name c -md sha256 -crldays 9 -keyfile key -cert ca | openssl crl -outform der >list &&
   crlutil -I -B -i list -d sql:${ARBITER_NSS}`;
 
-const stuckDevice = onNode(unstoppable('corosync-qdevice'));
 const hungQnetd = onArbiter(hanging('corosync-qnetd'));
 const distrust = onArbiter(untrusted(ARBITER_NSS));
 
@@ -77,11 +77,11 @@ export const CERTIFICATES: readonly Chapter[] = [
         ...distrust,
         advice: { certificate_not_accepted: /Check which CAs its database trusts/ },
       },
-      { name: 'the port is closed', ...onArbiter(blocked(5403)), advice: { certificate_not_proven: /Fix this/ } },
+      { name: 'the port is closed', ...closedPort, advice: { certificate_not_proven: /Fix this/ } },
       {
         name: 'the old copy cannot be deleted',
         at: 'delete-old-databases',
-        ...onNode(readOnly('/etc/corosync/qdevice')),
+        ...readOnlyNode,
         advice: { old_database_kept: /The next rotation will try again/ },
       },
     ],
@@ -114,15 +114,15 @@ export const CERTIFICATES: readonly Chapter[] = [
       {
         name: 'the arbiter turns read-only',
         at: 'publish-revocations',
-        ...readOnlyDatabase,
+        ...readOnlyArbiter,
         advice: { crl_not_published: 'read-only' },
       },
       {
         name: 'it turns read-only before an undo',
         job: revokeLater,
         at: 'prove-revocation',
-        cause: inTurn(readOnlyDatabase.cause, cancel),
-        follow: readOnlyDatabase.follow,
+        cause: inTurn(readOnlyArbiter.cause, cancel),
+        follow: readOnlyArbiter.follow,
         advice: { crl_not_withdrawn: 'read-only' },
       },
       {
@@ -135,10 +135,10 @@ export const CERTIFICATES: readonly Chapter[] = [
         name: 'the port closes',
         job: revokeNow,
         at: 'prove-acceptance',
-        cause: onArbiter(blocked(5403)).cause,
+        cause: closedPort.cause,
         follow: inTurn(
           arbiterRuns(`crlutil -L -n 'QNet CA' -d sql:${ARBITER_NSS} | grep Serial`),
-          onArbiter(blocked(5403)).follow,
+          closedPort.follow,
           rotate,
         ),
         advice: { revocation_not_proven: 'Check by hand' },

@@ -7,7 +7,7 @@ import {
   andThen,
   ARBITER_NSS,
   arbiterRuns,
-  blocked,
+  closedPort,
   dropIn,
   inTurn,
   missing,
@@ -18,9 +18,11 @@ import {
   onNodes,
   qnetdOnACopy,
   readOnly,
+  readOnlyArbiter,
+  readOnlyNode,
   RESTART_QNETD,
+  stuckDevice,
   unstartable,
-  unstoppable,
   untilHealthy,
   type Action,
   type Fault,
@@ -114,10 +116,6 @@ export const ONBOARDING: Course = {
 const DEPENDENT = `mkdir -p /tmp/check/DEBIAN && printf '%s\\n' 'Package: check' 'Version: 1' 'Architecture: all' 'Maintainer: lab' \\
   'Depends: corosync-qdevice' 'Description: monitoring' >/tmp/check/DEBIAN/control && dpkg -b /tmp/check && dpkg -i /tmp/check.deb`;
 
-const readOnlyDatabase = onArbiter(readOnly('/etc/corosync/qnetd'));
-const readOnlyNode = onNode(readOnly('/etc/corosync/qdevice'));
-const closedPort = onArbiter(blocked(5403));
-
 /** With this setting NSS never forgets that it has distrusted a certificate, as on Debian 13 by default. */
 const unforgiving = onArbiter(
   andThen(dropIn('corosync-qnetd', '[Service]\nEnvironment=NSS_ENABLE_PKIX_VERIFY=1'), RESTART_QNETD),
@@ -140,14 +138,14 @@ export const OFFBOARDING: Course = {
     {
       name: 'the arbiter turns read-only',
       at: 'distrust-certificates',
-      ...readOnlyDatabase,
+      ...readOnlyArbiter,
       advice: { certificate_not_distrusted: 'read-only' },
     },
     {
       name: 'it turns read-only before an undo',
       at: 'prove-refusal',
-      cause: inTurn(readOnlyDatabase.cause, cancel),
-      follow: readOnlyDatabase.follow,
+      cause: inTurn(readOnlyArbiter.cause, cancel),
+      follow: readOnlyArbiter.follow,
       advice: { certificate_still_distrusted: 'read-only' },
     },
     {
@@ -193,8 +191,6 @@ export const OFFBOARDING: Course = {
     },
   ],
 };
-
-const stuckDevice = onNode(unstoppable('corosync-qdevice'));
 
 export const UNDONE_ONBOARDING: Course = {
   name: 'a second onboarding',

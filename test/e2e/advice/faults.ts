@@ -121,3 +121,9 @@ export const powerCycled: Action = async ({ cluster }) => {
   await cluster.first.powerOn();
   await cluster.formed();
 };
+
+export const readOnlyArbiter = onArbiter(readOnly('/etc/corosync/qnetd'));
+export const readOnlyNode = onNode(readOnly('/etc/corosync/qdevice'));
+export const closedPort = onArbiter(blocked(5403));
+export const stuckDevice = onNode(unstoppable('corosync-qdevice'));
+export const heal: Action = ({ world }) => world.lab.heal();

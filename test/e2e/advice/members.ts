@@ -3,7 +3,7 @@ import type { Chapter } from './describe-advice.ts';
 import { addLine, CONF } from '../hand-edits.ts';
 import { onAll } from '../life/living-cluster.ts';
 import { cancel, runInto } from './course.ts';
-import { ARBITER_NSS, arbiterRuns, inTurn, onNodes, readOnly, sshdWith, type Action } from './faults.ts';
+import { ARBITER_NSS, arbiterRuns, heal, inTurn, onNodes, readOnly, sshdWith, type Action } from './faults.ts';
 import {
   answerTo,
   arbiterJob,
@@ -83,7 +83,7 @@ export const MEMBERS: readonly Chapter[] = [
       {
         name: 'it runs on its own',
         cause: inTurn(({ world }) => world.lab.partition(['life-4'], ['life-1', 'life-2', 'life-3']), spareRuns(START)),
-        follow: inTurn(spareRuns(STOP), ({ world }) => world.lab.heal()),
+        follow: inTurn(spareRuns(STOP), heal),
         advice: { node_apart: new RegExp(STOP) },
       },
       {

@@ -4,7 +4,7 @@ import type { LabHost } from '../../lab/host.ts';
 import { RECONCILE } from '../advice.ts';
 import { CONF } from '../hand-edits.ts';
 import type { Operator } from '../life/operator.ts';
-import { arbiterRuns, inTurn, nodeRuns, type Action } from './faults.ts';
+import { arbiterRuns, heal, inTurn, nodeRuns, type Action } from './faults.ts';
 import {
   allOf,
   answerTo,
@@ -79,7 +79,7 @@ export const RECORDS: readonly Chapter[] = [
     cause: ({ world }) => world.lab.refuse('life-2', 22),
     ask: discovered,
     advice: { node_not_reached: 'Start the node' },
-    follow: inTurn(({ world }) => world.lab.heal(), untilNo('node_not_reached', discovered)),
+    follow: inTurn(heal, untilNo('node_not_reached', discovered)),
   },
   {
     name: 'two credentials fit',

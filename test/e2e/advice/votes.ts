@@ -6,6 +6,7 @@ import { expect } from 'vitest';
 import { RECONCILE } from '../advice.ts';
 import {
   arbiterRuns,
+  heal,
   inTurn,
   nodeRuns,
   onArbiter,
@@ -35,7 +36,6 @@ import {
 const garbled = (program: string): Fault => onNode(shadowed(program, 'echo Usage'));
 const verification = planOf(clusterJob('reconcile'));
 const restartImpact = answerTo('GET /v1/arbiters/{arbiter}/restart-impact');
-const heal: Action = ({ world }) => world.lab.heal();
 const split: Action = ({ world }) => world.lab.partition(['life-1'], ['life-2']);
 const withoutSsh =
   (host: string): Action =>
