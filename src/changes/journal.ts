@@ -95,6 +95,15 @@ export class Journal {
     });
   }
 
+  /** Records the output of a step that is still at work. */
+  async remember(position: number, output: JobStep['output']): Promise<void> {
+    await this.write(async (tx) => {
+      const step = { ...this.step(position), output };
+      await this.tools.jobs.updateStep(tx, step);
+      return () => this.adopt([step]);
+    });
+  }
+
   /** Records the outcome of a step. */
   async settle(
     kind: Exclude<StepEvent, 'step-begun' | 'undo-begun'>,

@@ -123,13 +123,14 @@ export class StepRunner {
   }
 
   private workOf(step: JobStep): StepWork<unknown, unknown> {
-    const { name, subject, hostId, input, output } = step;
+    const { name, subject, hostId, input, output } = this.journal.step(step.position);
     return {
       job: this.journal.job,
       subject,
       hostId,
       input,
       output,
+      remember: (soFar) => this.journal.remember(step.position, soFar),
       host: () => this.sessions.of(hostIdOf(hostId, name)),
       hostOf: this.sessions.of,
       qnetd: this.sessions.qnetd,

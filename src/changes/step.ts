@@ -14,6 +14,8 @@ export interface StepWork<Input, Output = unknown> {
   readonly input: Input;
   /** The output of an earlier run of this step, or null. */
   readonly output: Output | null;
+  /** Stores an output before the step is done, for a later run or an undo that has to know how far it got. */
+  readonly remember: (output: Readonly<Record<string, unknown>>) => Promise<void>;
   /** The host that the step works on. */
   readonly host: () => HostSession;
   /** Any other host of the job, by its id. */

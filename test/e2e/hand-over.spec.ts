@@ -6,12 +6,12 @@ import { untilFormed } from '../lab/formation.ts';
 import { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import type { JobView } from './client.ts';
+import { holdReload } from './held-command.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { Operator } from './life/operator.ts';
 import { configsAt, describeWorld, differencesSince, stepsOf, treesAt } from './world.ts';
 
 const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
-const CFGTOOL = '/usr/sbin/corosync-cfgtool';
 
 /* Every case tries to adopt a stock device, which changes the most: qnetd, CA, database and corosync.conf. */
 describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: DYING_MAIN }, (world) => {
@@ -29,17 +29,11 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
 
   /** Holds the reload, which happens while no device runs, until `meanwhile` is done. Then it fails. */
   const inTheGap = async (meanwhile: () => Promise<unknown>): Promise<string> => {
-    const { first } = cluster;
-    await first.run(`mv ${CFGTOOL} /root/cfgtool`);
-    await first.writeFile(
-      CFGTOOL,
-      '#!/bin/sh\n: >/run/held\nwhile [ -e /run/held ]; do sleep 0.1; done\nexit 1\n',
-      0o755,
-    );
+    const reload = await holdReload(cluster.first);
     const { id } = await adopt();
-    await first.run('until [ -e /run/held ]; do sleep 0.05; done');
+    await reload.reached();
     await meanwhile();
-    await first.run(`rm /run/held && mv /root/cfgtool ${CFGTOOL}`);
+    await reload.fail();
     return id;
   };
 

@@ -2,25 +2,52 @@ import { expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
 import type { JobView } from './client.ts';
+import { holdDatabaseSwap, holdReload, type HeldCommand } from './held-command.ts';
+import type { Service } from './service.ts';
 import { clientsOf, movable, OWN, SHARED } from './two-qnetds.ts';
 import { describeWorld, stepsOf } from './world.ts';
 import { untilFormed } from '../lab/formation.ts';
 
+/** Begins a move and ends the service in the middle of it. */
+type Interruption = (service: Service, node: LabHost, move: () => Promise<JobView>) => Promise<JobView>;
+
+const dyingAt =
+  (moment: string): Interruption =>
+  async (service, _, move) => {
+    await service.restart({ DIE_AT: moment });
+    const job = await move();
+    await service.died();
+    return job;
+  };
+
+const killedDuring =
+  (hold: (node: LabHost) => Promise<HeldCommand>): Interruption =>
+  async (service, node, move) => {
+    const command = await hold(node);
+    const job = await move();
+    await command.reached();
+    await service.kill();
+    await command.fail();
+    expect((await node.run('pgrep -x corosync-qdevic', { allowFailure: true })).stdout).toBe('');
+    return job;
+  };
+
 describeWorld('A move that is interrupted on both sides at once', {}, (world) => {
   it.each([
-    ['old', 'intended hand-over *', SHARED],
-    ['new', 'recorded hand-over *', OWN],
+    ['old', 'before the hand-over', dyingAt('intended hand-over *'), SHARED],
+    ['old', 'in the gap, before the reload', killedDuring(holdReload), SHARED],
+    ['new', 'in the gap, after the reload', killedDuring(holdDatabaseSwap), OWN],
+    ['new', 'after the hand-over', dyingAt('recorded hand-over *'), OWN],
   ])(
-    'keeps one node’s vote from the %s qnetd when the other loses power midway (%s), and is undone when it returns',
-    async (_, moment, port) => {
+    'gives one node the vote of the %s qnetd when the other loses power %s, and is undone when it returns',
+    async (_qnetd, _moment, interrupt, port) => {
       const { lab } = world();
       const { service, id, onboard } = await movable(lab);
       try {
         await onboard();
         const [first, second] = lab.cluster('duo').nodes as [LabHost, LabHost];
-        await service.restart({ DIE_AT: moment });
-        const job = await service.client.post<JobView>('/v1/jobs', { kind: 'move', clusterId: id });
-        await service.died();
+        const move = (): Promise<JobView> => service.client.post('/v1/jobs', { kind: 'move', clusterId: id });
+        const job = await interrupt(service, first, move);
         await second.powerOff();
         await service.restart({ DIE_AT: '' });
         // Corosync takes seconds to see that the other is gone, and stays quorate on both votes until then.

@@ -34,7 +34,7 @@ export const awaitRunning = (
   session.wait(SCRIPTS.awaitConfig, [text.sha256, text.version, String(seconds)], (seconds + 5) * 1000);
 
 /** The SHA-256 of a node's files, and the version that its corosync runs. */
-interface ConfigState {
+export interface ConfigState {
   readonly file: string | null;
   readonly running: string | null;
   readonly master: string | null;

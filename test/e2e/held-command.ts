@@ -1,0 +1,29 @@
+import type { LabHost } from '../lab/host.ts';
+
+export interface HeldCommand {
+  /** Resolves when a job runs the command. */
+  readonly reached: () => Promise<unknown>;
+  /** Lets that run fail, and puts the real program back. */
+  readonly fail: () => Promise<unknown>;
+}
+
+/** Makes a program hang if its arguments match a shell pattern, to stop a job in the middle of a step. */
+const hold = async (host: LabHost, program: string, pattern: string): Promise<HeldCommand> => {
+  await host.run(`mv ${program} /root/held-program`);
+  const script = [
+    '#!/bin/sh',
+    `case "$*" in ${pattern}) ;; *) exec /root/held-program "$@" ;; esac`,
+    ': >/run/held',
+    'while [ -e /run/held ]; do sleep 0.1; done',
+    'exit 1\n',
+  ];
+  await host.writeFile(program, script.join('\n'), 0o755);
+  return {
+    reached: () => host.run('until [ -e /run/held ]; do sleep 0.05; done'),
+    fail: () => host.run(`rm /run/held && mv /root/held-program ${program}`),
+  };
+};
+
+/* In a hand-over, both of these happen while no device runs. */
+export const holdReload = (node: LabHost): Promise<HeldCommand> => hold(node, '/usr/sbin/corosync-cfgtool', '*');
+export const holdDatabaseSwap = (node: LabHost): Promise<HeldCommand> => hold(node, '/usr/bin/ln', '*/net/nssdb*');
