@@ -268,7 +268,8 @@ const putCampaign = async (tx: Transaction, { clock }: TestApp, whose: Whose, { 
     state: 'waiting',
     jobId: null,
     finding: null,
-    notBefore: null,
+    // Once resumed, the campaign must still be running when it is aborted.
+    notBefore: plus(at, DAY_MS),
     begunAt: null,
     endedAt: null,
   });

@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Socket } from 'node:net';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { HostSession } from '../../../../src/inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
@@ -182,7 +184,7 @@ describe('a host that swallows what it is sent (invariant 28)', () => {
   it('cannot exhaust memory, however much data arrives from however many hosts', async () => {
     const before = held();
     let most = before;
-    const timer = setInterval(() => (most = Math.max(most, held())), 20);
+    const timer = setInterval(() => (most = Math.max(most, held())), 200);
     const floods = [SILENT_LATER['prints endlessly'], BEFORE_THE_LOGIN['sends endless text before its version banner']];
     const sources = floods.flatMap((stage) => (stage ? [stage[0]] : []));
     const reads = Array.from({ length: 20 }, () => sources.map((open) => outcomeOf(open, readNode)));
@@ -193,9 +195,14 @@ describe('a host that swallows what it is sent (invariant 28)', () => {
   });
 });
 
+setFlagsFromString('--expose-gc');
+const collectGarbage = runInNewContext('gc') as () => void;
+
+/** Without garbage, whose amount depends on how busy the machine is. `external` includes all buffers. */
 const held = (): number => {
-  const { heapUsed, external, arrayBuffers } = process.memoryUsage();
-  return heapUsed + external + arrayBuffers;
+  collectGarbage();
+  const { heapUsed, external } = process.memoryUsage();
+  return heapUsed + external;
 };
 
 describe('outgoing connections', () => {
