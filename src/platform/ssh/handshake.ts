@@ -1,3 +1,4 @@
+import { connect } from 'node:net';
 import ssh2, { type Client as Ssh2Client, type ConnectConfig, type ServerHostKeyAlgorithm } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import { algorithms } from './algorithms.ts';
@@ -11,6 +12,9 @@ const KEEPALIVE_MS = 15_000;
 const KEEPALIVE_MISSES = 2;
 
 const IDENT = 'umpire';
+
+/** What sshd sends instead of its version when it turns a connection away (`drop_connection` in sshd.c; the second before 9.8). */
+const TURNED_AWAY = /^(Not allowed at this time|Exceeded MaxStartups)/;
 
 /** The fields that ssh2 adds to its errors. */
 interface Ssh2Error extends Error {
@@ -77,15 +81,17 @@ const dialEndings = (host: HostAddress) => ({
 
 const untilReady = (client: Ssh2Client, dial: Dial): Promise<void> =>
   new Promise((resolve, reject) => {
+    // Without noDelay, Nagle's algorithm holds small packets back for an acknowledgement that comes 40 ms later.
+    const sock = connect({ host: dial.address, port: dial.port, noDelay: true });
+    sock.once('data', (first: Buffer) => {
+      if (TURNED_AWAY.test(first.toString('latin1'))) reject(new SshFailure('ssh_turned_away', dial.address));
+    });
     client
-      // Without this, Nagle's algorithm holds small packets back for an acknowledgement that comes 40 ms later.
-      .once('connect', () => client.setNoDelay(true))
       .once('ready', () => resolve())
       .once('error', (cause) => reject(failureOf(dial.address, cause)))
       .once('close', () => reject(new SshFailure('ssh_connection_lost', dial.address)))
       .connect({
-        host: dial.address,
-        port: dial.port,
+        sock,
         ident: IDENT,
         ...dial.authentication,
         algorithms: algorithms(dial.hostKeys),

@@ -10,6 +10,8 @@ const MESSAGES = {
   ssh_connect_timeout:
     'The host did not complete the SSH connection in time. Check the address, the port and firewalls.',
   ssh_connection_refused: 'Connection refused. Check that sshd is running and that the port is correct.',
+  ssh_turned_away:
+    'sshd turned the connection away, because logins from this address have failed or too many are under way. Wait half a minute, then try again.',
   ssh_unreachable: 'The address cannot be resolved or reached. Check the host name, routes and firewalls.',
   ssh_protocol_error: 'The SSH handshake failed: there is no common algorithm, or the service on this port is not SSH.',
   ssh_connection_lost: 'The connection was lost. It is unknown whether the command finished.',

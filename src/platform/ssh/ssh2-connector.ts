@@ -5,6 +5,7 @@ import { ALL_HOST_KEYS, otherHostKeys } from './algorithms.ts';
 import type { Limits } from './deadline.ts';
 import { handshake } from './handshake.ts';
 import type { OfferedHostKey } from './host-key.ts';
+import { LoginLines } from './login-lines.ts';
 import { Ssh2Connection } from './ssh2-connection.ts';
 import { SshFailure } from './ssh-failure.ts';
 import type { ConnectOptions, DialOptions, Ssh, SshConnection, SshTarget } from './ssh.ts';
@@ -12,10 +13,12 @@ import { parsedPrivateKey } from './user-key.ts';
 
 /** SSH with the ssh2 library. It accepts any host key by default, so we always pass a verifier. */
 export class Ssh2Connector implements Ssh {
+  private readonly lines = new LoginLines();
+
   constructor(private readonly clock: Clock) {}
 
   async connect(target: SshTarget, options: ConnectOptions): Promise<SshConnection> {
-    const client = await logIn(target, options);
+    const client = await this.lines.inTurn(target, options.signal, () => logIn(target, options));
     const { onCommand, secrets = [] } = options;
     return new Ssh2Connection(client, target, {
       clock: this.clock,
@@ -31,7 +34,9 @@ export class Ssh2Connector implements Ssh {
       return false;
     };
     const dial = { address, port, hostKeys: ALL_HOST_KEYS, authentication: NO_AUTHENTICATION, accepts };
-    const failure = await handshake(dial, limitsOf(options)).then(hangUp, (cause: unknown) => cause);
+    const failure = await this.lines
+      .inTurn(dial, options.signal, () => handshake(dial, limitsOf(options)))
+      .then(hangUp, (cause: unknown) => cause);
     if (seen !== undefined) return seen;
     throw failure;
   }

@@ -72,8 +72,6 @@ rm -f /etc/ssh/ssh_host_*
 cat >/etc/ssh/sshd_config.d/lab.conf <<'CONF'
 HostKey /etc/ssh/ssh_host_ed25519_key
 UseDNS no
-MaxStartups 100:30:200
-MaxSessions 50
 CONF
 install -d /etc/systemd/system/ssh.service.d
 cat >/etc/systemd/system/ssh.service.d/lab.conf <<'CONF'

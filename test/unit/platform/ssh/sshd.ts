@@ -114,7 +114,6 @@ const configuration = (directory: string, port: number, hostKeys: readonly KeyFi
     'StrictModes no',
     'PasswordAuthentication no',
     'PermitRootLogin prohibit-password',
-    'MaxStartups 100:30:200',
     'LogLevel VERBOSE',
     // bash reads ~/.bashrc when sshd starts it, unless it finds itself nested (bash's `shell.c`, `run_startup_files`).
     'SetEnv SHLVL=1',
