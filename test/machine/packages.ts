@@ -7,7 +7,7 @@ import { LABS_DIRECTORY, PACKAGE_CACHE } from '../lab/paths.ts';
 
 /** The servers and tools that the suites run. The lab installs its own packages. */
 export const SUITE_PACKAGES = [
-  ...['libnss3-tools', 'openssh-server', 'postgresql', 'redis-server', 'shellcheck'],
+  ...['libnss3-tools', 'openssh-server', 'pgbouncer', 'postgresql', 'redis-server', 'shellcheck'],
   // A PKCS#11 token in software, and its client.
   ...['opensc', 'softhsm2'],
   // For opening reports: a spreadsheet program and PDF tools.

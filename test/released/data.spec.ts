@@ -5,7 +5,7 @@ import { buildService, type Build } from '../features/built-service.ts';
 import { MIGRATED } from '../features/prepared-databases.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
 import { answerDifferences } from './answer-differences.ts';
-import { copyToPostgres } from './copy-to-postgres.ts';
+import { copyToPostgres } from '../../src/platform/database/postgres-copies.ts';
 import { withoutCorrections } from './corrections.ts';
 import { canRunOffline, startOffline } from './offline-service.ts';
 import { recordingOf, RELEASES, unpackData } from './release.ts';

@@ -1,10 +1,18 @@
 import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
 import type Sqlite from 'better-sqlite3';
-import { DataSource, type DataSourceOptions, type EntityTarget, type MixedList, type ObjectLiteral } from 'typeorm';
+import {
+  DataSource,
+  MigrationExecutor,
+  type DataSourceOptions,
+  type EntityTarget,
+  type MixedList,
+  type ObjectLiteral,
+} from 'typeorm';
 import { BACKSTOP_PAGES, Checkpoints } from './checkpoints.ts';
 import { Database, type DataSources } from './database.ts';
+import { sessionWith } from './postgres-pool.ts';
 import { ReadsAside } from './reads-aside.ts';
+import { sqliteFileIn } from './sqlite-file.ts';
 
 type Entities = readonly EntityTarget<ObjectLiteral>[];
 type Migrations = readonly (new () => unknown)[];
@@ -33,7 +41,7 @@ const schema = (
 
 const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
   mkdirSync(options.dataDirectory, { recursive: true, mode: 0o700 });
-  const database = join(options.dataDirectory, 'umpire.sqlite');
+  const database = sqliteFileIn(options.dataDirectory);
   const writer = new DataSource({
     ...schema(options),
     type: 'better-sqlite3',
@@ -60,23 +68,23 @@ const openPostgres = async (options: DatabaseOptions, url: string): Promise<Data
     ...schema(options),
     type: 'postgres',
     url,
-    extra: { max: 10, statement_timeout: 30_000, application_name: 'umpire' },
+    extra: { max: 10, application_name: 'umpire', ...sessionWith() },
   });
   await writer.initialize();
   await migrateAlone(writer);
   return { writer, reader: writer, oneWriter: false };
 };
 
-/** Several processes may start at once. An advisory lock lets one migrate while the others wait. */
-const migrateAlone = async (source: DataSource): Promise<void> => {
-  const UMPIRE_MIGRATIONS = 0x756d7069; // "umpi"
-  const runner = source.createQueryRunner();
-  await runner.connect();
-  try {
-    await runner.query('SELECT pg_advisory_lock($1)', [UMPIRE_MIGRATIONS]);
-    await source.runMigrations();
-  } finally {
-    await runner.query('SELECT pg_advisory_unlock($1)', [UMPIRE_MIGRATIONS]);
-    await runner.release();
-  }
-};
+/**
+ * Several processes may start at once. An advisory lock lets one migrate while the others wait, however long that takes. All of it is one
+ * transaction, so that it also works through a pooler that lends connections by the transaction.
+ */
+const migrateAlone = (source: DataSource): Promise<void> =>
+  source.transaction(async (manager) => {
+    const UMPIRE_MIGRATIONS = 0x756d7069; // "umpi"
+    await manager.query('SET LOCAL statement_timeout TO 0; SET LOCAL lock_timeout TO 0');
+    await manager.query('SELECT pg_advisory_xact_lock($1)', [UMPIRE_MIGRATIONS]);
+    const executor = new MigrationExecutor(source, manager.queryRunner);
+    executor.transaction = 'none';
+    await executor.executePendingMigrations();
+  });

@@ -20,7 +20,8 @@ const answer = ({ number, sql, values }: Question): Answer => {
   try {
     const statement = statements.get(sql) ?? database.prepare<Bound[]>(sql);
     statements.set(sql, statement);
-    return { number, rows: statement.all(...values) };
+    if (!statement.reader) statement.run(...values);
+    return { number, rows: statement.reader ? statement.all(...values) : [] };
   } catch (thrown) {
     return { number, failure: thrown instanceof Error ? thrown.message : String(thrown) };
   }

@@ -30,6 +30,8 @@ const asNumbers: CustomTypesConfig = {
 /** @param url as in `DATABASE_URL` @throws if the database cannot be reached */
 export const snapshotOfPostgres = async (url: string): Promise<Snapshot> => {
   const client = new Client({ connectionString: url, types: asNumbers });
+  // A lost connection fails the statement on it as well.
+  client.on('error', () => undefined);
   await client.connect();
   await client.query('BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY');
   return {

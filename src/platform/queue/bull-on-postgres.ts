@@ -8,7 +8,14 @@ import {
   SchemaMigrationRequiredError,
   type BackendFactory,
 } from 'bullmq';
-import { openPool, sqlStateOf, type Pool, type PoolClient } from '../database/postgres-pool.ts';
+import {
+  openPool,
+  sessionWith,
+  sharesSessions,
+  sqlStateOf,
+  STATEMENT_MS,
+  type PoolClient,
+} from '../database/postgres-pool.ts';
 import { bullOn, type Bull } from './bull.ts';
 import { BullmqPool } from './bullmq-pool.ts';
 
@@ -18,37 +25,34 @@ const CONNECTIONS = 5;
 /** How long a command may wait for a connection. Its caller does not wait as long (`ask`). */
 const CONNECT_MS = 10_000;
 
-/** How long the server may take for a statement; a migration of the queue's tables takes a second or two. */
-const STATEMENT_MS = 30_000;
-
 /** Commits do not wait for the disk. A server crash may lose the last wakes, but the journal repeats them. */
-const SESSION = `SET search_path TO ${DEFAULT_SCHEMA}; SET synchronous_commit TO off`;
+const SESSION = [`search_path TO ${DEFAULT_SCHEMA}`, 'synchronous_commit TO off'];
 
 /** SQLSTATE insufficient_privilege. */
 const FORBIDDEN = '42501';
 
-/** The database user may not create the schema that holds the queue. */
-export class QueueSchemaForbidden extends Error {}
+/** This database cannot hold the queue. The message says what to change. */
+export class DatabaseUnfitForQueue extends Error {}
+
+const POOLED =
+  'The queue needs its own sessions, but DATABASE_URL leads to a pooler in transaction mode. Set pool_mode = session, or set REDIS_URL.';
 
 /**
  * The queue in PostgreSQL, in a schema of BullMQ's own, which is brought up to date first.
- * @throws QueueSchemaForbidden, or what the database throws when it cannot be reached
+ * @throws DatabaseUnfitForQueue, or what the database throws when it cannot be reached
  */
 export const bullOnPostgres = async (url: string): Promise<Bull> => {
+  if (await sharesSessions(url)) throw new DatabaseUnfitForQueue(POOLED);
+  await migrate(url);
   const pool = openPool(url, {
     max: CONNECTIONS,
     connectionTimeoutMillis: CONNECT_MS,
-    statement_timeout: STATEMENT_MS,
     // A server that hangs does not end a statement itself.
     query_timeout: STATEMENT_MS + CONNECT_MS,
-    // Runs for each new connection. An `options` parameter in the URL would override the same setting in `options` here.
-    verify: (client, done) => {
-      client.query(SESSION).then(() => done(), done);
-    },
+    ...sessionWith(...SESSION),
   });
   // Every queue and worker listens for its errors.
   pool.setMaxListeners(0);
-  await migrate(pool);
   const connection = new BullmqPool(pool);
   const factory: BackendFactory = (name, options) =>
     new PostgresQueueBackend(new MigratedConnection(connection), name, { ...options, connection });
@@ -75,15 +79,20 @@ class MigratedConnection extends PostgresConnection {
 }
 
 /** Several processes may start at once: BullMQ lets one of them migrate while the others wait. */
-const migrate = async (pool: Pool): Promise<void> => {
+const migrate = async (url: string): Promise<void> => {
+  const pool = openPool(url, {
+    connectionTimeoutMillis: CONNECT_MS,
+    ...sessionWith(...SESSION, 'statement_timeout TO 0'),
+  });
   const client = await pool.connect();
   try {
     // BullMQ's migrations begin with CREATE SCHEMA, which needs a privilege even where the schema exists.
     if ((await versionOf(client)) < LATEST_SCHEMA_VERSION) await runMigrations(client);
   } catch (failure) {
-    throw sqlStateOf(failure) === FORBIDDEN ? new QueueSchemaForbidden(await privilegeNeeded(client)) : failure;
+    throw sqlStateOf(failure) === FORBIDDEN ? new DatabaseUnfitForQueue(await privilegeNeeded(client)) : failure;
   } finally {
     client.release();
+    await pool.end();
   }
 };
 

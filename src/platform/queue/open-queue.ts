@@ -17,7 +17,7 @@ export interface QueuePlace {
 /**
  * Opens the queue in Redis if there is one, otherwise in PostgreSQL, otherwise in memory. BullMQ and the drivers are loaded only where
  * they are used.
- * @throws QueueSchemaForbidden, or what the database throws when it cannot be reached
+ * @throws DatabaseUnfitForQueue, or what the database throws when it cannot be reached
  */
 export const openQueue = async (place: QueuePlace, report: QueueReport): Promise<ManagedQueue> => {
   const { redisUrl, databaseUrl, clock } = place;
@@ -27,12 +27,12 @@ export const openQueue = async (place: QueuePlace, report: QueueReport): Promise
     const { bullOnRedis } = await import('./bull-on-redis.ts');
     return new BullWorkQueue({ bull: bullOnRedis(redisUrl), clock, report });
   }
-  const { bullOnPostgres, QueueSchemaForbidden } = await import('./bull-on-postgres.ts');
+  const { bullOnPostgres, DatabaseUnfitForQueue } = await import('./bull-on-postgres.ts');
   try {
     return new BullWorkQueue({ bull: await bullOnPostgres(databaseUrl ?? ''), clock, report });
   } catch (failure) {
     // A process that does everything itself works without a shared queue.
-    if (place.isShared || !(failure instanceof QueueSchemaForbidden)) throw failure;
+    if (place.isShared || !(failure instanceof DatabaseUnfitForQueue)) throw failure;
     report(warning('queue_not_shared', 'queue', `This process keeps its queue in memory. ${failure.message}`));
     return new MemoryQueue(report);
   }

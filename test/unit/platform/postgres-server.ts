@@ -36,7 +36,7 @@ const isComplete = (folder: string): boolean => {
 };
 
 /** PostgreSQL refuses to run as root, so it then runs as the first of these users that exists. */
-const unprivileged = (): { uid?: number; gid?: number } => {
+export const unprivileged = (): { uid?: number; gid?: number } => {
   if (process.getuid?.() !== 0) return {};
   const users = readFileSync('/etc/passwd', 'utf8')
     .split('\n')
