@@ -29,6 +29,7 @@ import { RefusedSubjects1764000034000 } from './1764000034000-refused-subjects.t
 import { WhoIsLetIn1764000035000 } from './1764000035000-who-is-let-in.ts';
 import { FoundRevocations1764000036000 } from './1764000036000-found-revocations.ts';
 import { KeyRotation1764000037000 } from './1764000037000-key-rotation.ts';
+import { FailoverAndRestores1764000038000 } from './1764000038000-failover-and-restores.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -63,4 +64,5 @@ export const MIGRATIONS = [
   WhoIsLetIn1764000035000,
   FoundRevocations1764000036000,
   KeyRotation1764000037000,
+  FailoverAndRestores1764000038000,
 ];

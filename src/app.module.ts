@@ -28,6 +28,8 @@ import { RenewalModule } from './renewal/renewal.module.ts';
 import { RiskModule } from './votes/risk/risk.module.ts';
 import { SealingModule } from './access/sealing/sealing.module.ts';
 import { VotesModule } from './votes/votes.module.ts';
+import { FailoverModule } from './failover/failover.module.ts';
+import { BackupsModule } from './backups/backups.module.ts';
 
 /** The rooms, in dependency order. */
 const ROOMS = [
@@ -39,10 +41,12 @@ const ROOMS = [
     JobsModule,
     CampaignsModule,
     RenewalModule,
+    FailoverModule,
     ConformanceModule,
     NotificationsModule,
     AlertsModule,
     RecordsModule,
+    BackupsModule,
     FleetModule,
     ReportsModule,
     ErasureModule,

@@ -33,6 +33,8 @@ import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './votes
 import { Delivery, DeliveryAttempt, NoticeRow } from './alerts/delivery/delivery.entity.ts';
 import { MailRecipient } from './alerts/delivery/mail-recipient.entity.ts';
 import { Webhook } from './alerts/delivery/webhook.entity.ts';
+import { ArbiterTest } from './failover/arbiter-test.entity.ts';
+import { Restore } from './backups/restore.entity.ts';
 
 /** Every table. */
 export const ENTITIES = [
@@ -47,7 +49,7 @@ export const ENTITIES = [
   ...[RenewalPolicyRow, RotationSchedule, Renewal],
   ...[RevocationListRow, FoundRevocation, SightedCertificate, CertificateScan, ConformanceRow],
   ...[Report, ReportPart, ReportSchedule],
-  ...[SealingProcess],
+  ...[SealingProcess, ArbiterTest, Restore],
 ];
 
 type Table = abstract new () => object;

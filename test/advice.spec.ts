@@ -21,6 +21,9 @@ const IN_SUITES = Object.entries({
     server_certificate_valid client_certificates_demanded database_ours no_stock_certificate no_other_qnetd
     process_unprivileged clients_verified no_customer_key tls_in_config tls_in_corosync device_points_at_instance
     device_as_counted`,
+  'debian-13.spec.ts': 'ssh_turned_away',
+  'failover.spec.ts': `old_host_unconfirmed old_host_still_votes old_host_stopped no_standby standby_port_closed
+    standby_in_use standby_has_address room_left runs_steadily split_decided standby_ready`,
   'hand-over.spec.ts': 'stock_qnetd_kept',
   'life/events.ts': 'rename_pending',
   'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',

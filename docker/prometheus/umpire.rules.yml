@@ -146,3 +146,10 @@ groups:
         annotations:
           summary: 'Many operations of Umpire at {{ $labels.instance }} over SSH are failing'
           description: 'umpire_ssh_failures_total has the codes; docs/troubleshooting.md says what each means.'
+
+      - alert: UmpireBackupOverdue
+        expr: umpire_backup_overdue_seconds > 3600
+        labels: { severity: warning }
+        annotations:
+          summary: 'Umpire at {{ $labels.instance }} cannot make its regular backup'
+          description: 'Its log says why. See docs/backups.md.'

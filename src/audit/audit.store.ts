@@ -108,6 +108,10 @@ export class AuditStore {
     return session.manager.findOneBy(AuditEventRow, { id, ...ownedBy(scope) });
   }
 
+  async newest(session: Session): Promise<AuditEventRow | null> {
+    return (await session.manager.find(AuditEventRow, { order: { seq: 'DESC' }, take: 1 }))[0] ?? null;
+  }
+
   /** The first rows in this range that are inside the scope, as stored. */
   between(session: Session, scope: Scope, { from, to }: LeafRange, limit: number): Promise<StoredEvent[]> {
     const customer = customerOf(scope);

@@ -67,5 +67,5 @@ export class LogKey implements OnModuleInit {
   }
 }
 
-const verifierOf = ({ origin, publicKey }: AuditLogKeyRow): VerifierKey =>
+export const verifierOf = ({ origin, publicKey }: AuditLogKeyRow): VerifierKey =>
   verifierKey(sha256Bytes, origin, fromBase64(publicKey) ?? new Uint8Array());

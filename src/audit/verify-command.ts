@@ -1,5 +1,4 @@
 import { createReadStream, existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { parseArgs, TextDecoder } from 'node:util';
 import { ExportCheck, type ExportVerdict } from './rules/check-export.ts';
 import type { Bad, LogCheckOptions } from './rules/check-log.ts';
@@ -8,6 +7,7 @@ import { sha256Base64, sha256Bytes } from '../platform/crypto/digest.ts';
 import { verifyEd25519 } from '../platform/crypto/ed25519.ts';
 import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
 import { verifyDatabase } from './verify-database.ts';
+import { sqliteFileIn } from '../platform/database/sqlite-file.ts';
 
 export const VERIFY_USAGE = `umpire audit verify EXPORT.ndjson --key VKEY [--checkpoint FILE]...
 umpire audit verify --database DIRECTORY --key VKEY [--checkpoint FILE]...
@@ -74,7 +74,7 @@ export const runVerify = async (
     const [file] = positionals;
     if (file !== undefined) return await exportVerdict(file, options);
     if (values.database !== undefined)
-      return await databaseVerdict(snapshotOfFile(join(values.database, 'umpire.sqlite')), options);
+      return await databaseVerdict(snapshotOfFile(sqliteFileIn(values.database)), options);
     return await databaseVerdict(await snapshotOfPostgres(databaseUrl ?? ''), options);
   } catch (thrown) {
     return unchecked(thrown instanceof Error ? thrown.message : 'the log could not be read');

@@ -6,6 +6,7 @@ import { seal, unseal } from '../platform/crypto/sealing.ts';
 import { localSigner, type Signer } from './x509/signer.ts';
 import { KEY_TOKEN, type KeyToken } from './token/key-token.ts';
 import type { CertificateAuthority } from './certificate.entity.ts';
+import { caKeyMissing } from './rules/found-authority.ts';
 
 export interface CaKey {
   /** Where the key is: exactly one of the two is set. */
@@ -59,9 +60,10 @@ export class CaKeys implements OnApplicationBootstrap {
       const opened = unseal(sealedPrivateKey, keyPlace(id), this.keyring);
       return opened.ok ? localSigner(opened.value) : opened;
     }
-    if (this.token !== null) return this.token.signer(keyUri ?? '', spki);
+    if (keyUri === null) return fail(caKeyMissing(subject));
+    if (this.token !== null) return this.token.signer(keyUri, spki);
     const message =
       "The CA's key is in a PKCS#11 token, but no token is configured. Set UMPIRE_PKCS11_MODULE and the related variables.";
-    return fail(error('token_not_configured', subject, message, { uri: keyUri ?? '' }));
+    return fail(error('token_not_configured', subject, message, { uri: keyUri }));
   }
 }

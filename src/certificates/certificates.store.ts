@@ -112,6 +112,11 @@ export class CertificatesStore {
     return oldestFirst(session, { caId, state, notAfter: MoreThan(now) });
   }
 
+  /** The certificates that were issued for the instances on a standby. */
+  onStandby(session: Session, standbyId: string, caIds: readonly string[]): Promise<Certificate[]> {
+    return oldestFirst(session, { arbiterId: standbyId, caId: In([...caIds]), purpose: 'server', state: 'issued' });
+  }
+
   /** Expired certificates whose expiry is not recorded yet. */
   newlyExpired(session: Session, scope: Scope, now: Instant, limit: number): Promise<Certificate[]> {
     return session.manager.find(Certificate, {

@@ -63,7 +63,7 @@ export class Generations {
   }
 }
 
-const auditData = ({ id: caId, instanceId, generation, sha256 }: CertificateAuthority) => ({
+export const auditData = ({ id: caId, instanceId, generation, sha256 }: CertificateAuthority) => ({
   caId,
   instanceId,
   generation,

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
-import { theJob } from '../kernel/actor.ts';
+import { theJob, type Actor } from '../kernel/actor.ts';
 import {
   readRevocationList,
   type RevocationListReading,
@@ -26,6 +26,8 @@ export interface ListOrigin {
   readonly caId: string;
   readonly arbiterId: string;
   readonly jobId: string;
+  /** If it was no job. */
+  readonly actor?: Actor;
 }
 
 /** A list whose signature was checked. */
@@ -81,7 +83,7 @@ export class ImportRevocations {
     tx: Transaction,
     { serial, revokedAt, reasonCode }: RevokedReading,
     listNumber: number,
-    { caId, arbiterId, jobId }: ListOrigin,
+    { caId, arbiterId, jobId, actor = theJob(jobId) }: ListOrigin,
   ): Promise<void> {
     const certificate = await this.certificates.findBySerial(tx, caId, serial);
     if (certificate?.revokedAt || (await this.lists.hasFound(tx, caId, serial))) return;
@@ -93,7 +95,7 @@ export class ImportRevocations {
     const foundAt = this.clock.now();
     const row = { caId, serial, certificateId, revokedAt, reason, arbiterId, listNumber, jobId, foundAt };
     await this.lists.insertFound(tx, row);
-    await this.audit.record(tx, theJob(jobId), certificate?.customerId ?? null, {
+    await this.audit.record(tx, actor, certificate?.customerId ?? null, {
       kind: 'certificate.revocation-found',
       data: { certificateId, caId, serial, reason, arbiterId, listNumber },
     });

@@ -1,7 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { theJob } from '../kernel/actor.ts';
-import type { Profile } from './rules/profile.ts';
+import type { SubjectKey } from './rules/order.ts';
+import { certificateProfile, type Profile } from './rules/profile.ts';
 import { parseSerialNumber } from './rules/serial.ts';
 import { clientCommonName, SERVER_COMMON_NAME } from './rules/subject.ts';
 import { validityAt } from './rules/validity.ts';
@@ -21,6 +22,8 @@ import type { Certificate } from './certificate.entity.ts';
 import { lifeEvent } from './life-event.ts';
 import { CertificatesStore } from './certificates.store.ts';
 import { IssuingPolicy } from './issuing-policy.ts';
+import type { Secret } from '../platform/crypto/secret.ts';
+import { generateKeys } from './x509/keys.ts';
 
 /** The certificate that a job orders for the key of one host. */
 export interface HostOrder {
@@ -77,10 +80,20 @@ export class IssueCertificate {
    * @throws HostRefusal when the request breaks a rule
    */
   async issue(order: HostOrder, requestBase64: string): Promise<string> {
+    const key = unwrap(readRequest(Buffer.from(requestBase64, 'base64'), order.subject));
+    return this.issueFor(order, key, await this.policy.profileFor(order.purpose, order.customerId));
+  }
+
+  /** A client certificate for an hour, whose key exists only in the memory of this process. */
+  async issueBriefly(order: HostOrder): Promise<IssuedPem & { readonly privateKey: Secret }> {
+    const { publicKey, privateKeyPem: privateKey } = await generateKeys('p256');
+    const profile = unwrap(certificateProfile({ kind: 'client', validityMinutes: 60 }));
+    return { ...(await this.issued(await this.issueFor(order, publicKey, profile))), privateKey };
+  }
+
+  private async issueFor(order: HostOrder, key: SubjectKey, profile: Profile): Promise<string> {
     const authority = await this.authorities.ensure(order.instanceId, theJob(order.jobId));
     const issuer = await this.authorities.issuerOf(authority);
-    const key = unwrap(readRequest(Buffer.from(requestBase64, 'base64'), order.subject));
-    const profile = await this.policy.profileFor(order.purpose, order.customerId);
     const validity = unwrap(validityAt(profile, this.clock.now(), issuer.validity));
     const reservation = {
       caId: authority.id,
@@ -180,7 +193,7 @@ export class IssueCertificate {
     });
   }
 
-  private async drop(tx: Transaction, certificate: Certificate): Promise<void> {
+  async drop(tx: Transaction, certificate: Certificate): Promise<void> {
     await this.certificates.change(tx, certificate.id, { state: 'discarded' });
     const { customerId, jobId } = certificate;
     await this.audit.record(tx, theJob(jobId), customerId, lifeEvent('discarded', certificate));

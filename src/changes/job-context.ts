@@ -58,12 +58,22 @@ export class JobContext {
   }
 
   /** Which other job is changing this target, or null. */
-  busy(scope: Scope, { arbiter, instance, cluster }: JobTarget): Finding | null {
-    const jobId = cluster?.jobId ?? instance.jobId;
+  async busy(scope: Scope, kind: JobKind, { arbiter, instance, cluster }: JobTarget): Promise<Finding | null> {
+    const jobId =
+      cluster?.jobId ?? instance.jobId ?? (kind.name === 'prepare-arbiter' ? await this.standbyJobOf(instance) : null);
     if (jobId === null) return null;
     // A job about an arbiter belongs to no customer, so customers do not get to see its id.
     const isSeen = scope.kind === 'all' || jobId === cluster?.jobId;
     return changeInProgress(isSeen ? jobId : null, cluster?.name ?? arbiter.name);
+  }
+
+  /** It locks nothing, but its host may just have been promoted, and it would stop the qnetd there. */
+  private async standbyJobOf({ id }: QnetdInstance): Promise<string | null> {
+    const open = await this.jobs.open(this.database.read);
+    return (
+      open.find(({ kind, instanceId, state }) => kind === 'sync-standby' && instanceId === id && state !== 'frozen')
+        ?.id ?? null
+    );
   }
 
   /** The job that an earlier attempt at this request created, or null. */
@@ -117,7 +127,9 @@ export class JobContext {
       // This check comes last. A job that takes a cluster locks the row of its instance first, so it is visible by the time this job has
       // that row.
       const others = await this.jobs.holdingClusters(tx);
-      const needing = others.find((other) => instancesOf(other).includes(instanceId));
+      // A job that froze because its arbiter was lost must not keep that arbiter from being rebuilt.
+      const yields = ({ state }: Job): boolean => state === 'frozen' && job.kind === 'prepare-arbiter';
+      const needing = others.find((other) => instancesOf(other).includes(instanceId) && !yields(other));
       demandFree(needing?.id ?? null, 'a cluster of this qnetd');
       return;
     }

@@ -13,7 +13,7 @@ export interface JobTarget {
   readonly cluster: ClusterWithNodes | null;
   /** For a job about an arbiter: the clusters that its instance serves, whose nodes the job may have to check. */
   readonly served: readonly ClusterWithNodes[];
-  /** For a running job that moves its cluster to another arbiter. */
+  /** For a running job that moves its cluster to another arbiter, or works on a standby. */
   readonly nextArbiter?: Arbiter | null;
 }
 

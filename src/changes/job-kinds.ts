@@ -16,12 +16,16 @@ import { Rotate } from './rotate/rotate.ts';
 import { TrustCa } from './ca-trust/trust-ca.ts';
 import { Verify } from './verify/verify.ts';
 import { Reconcile } from './reconcile/reconcile.ts';
+import { ProveArbiter } from './prove-arbiter/prove-arbiter.ts';
+import { SyncStandby } from './standby/sync-standby.ts';
 
 /** A new kind of job gets a folder of its own and a line here. */
 const KINDS: Readonly<Record<JobKindName, Type<JobKind>>> = {
   'prepare-arbiter': PrepareArbiter,
   'retire-instance': RetireInstance,
   firewall: Firewall,
+  'prove-arbiter': ProveArbiter,
+  'sync-standby': SyncStandby,
   onboard: Onboard,
   reconcile: Reconcile,
   offboard: Offboard,

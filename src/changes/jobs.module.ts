@@ -39,6 +39,9 @@ import { Transcriber } from './transcriber.ts';
 import { FollowCluster } from '../inventory/clusters/follow-cluster.ts';
 import { FindNodes } from './reconcile/find-nodes.ts';
 import { InspectCluster } from './reconcile/inspect-cluster.ts';
+import { AbandonJob } from './abandon-job.ts';
+import { HostWork } from './host-work.ts';
+import { InstanceContents } from './prepare-arbiter/instance-contents.ts';
 
 @Module({
   imports: [
@@ -64,6 +67,7 @@ import { InspectCluster } from './reconcile/inspect-cluster.ts';
     JobStream,
     ...KIND_PROVIDERS,
     ...[CaTrust, PlanClusterRotation, PlanServerRotation, ConnectedClients, InspectCluster, FindNodes, FollowCluster],
+    ...[InstanceContents, AbandonJob, HostWork],
     JobKinds,
     FirewallRules,
     ...STEP_PROVIDERS,
@@ -76,6 +80,6 @@ import { InspectCluster } from './reconcile/inspect-cluster.ts';
     RunJob,
     SweepJobs,
   ],
-  exports: [JobEnds, JobsStore, Leases, RequestJob],
+  exports: [JobEnds, JobsStore, Leases, RequestJob, InstanceContents, AbandonJob, HostWork],
 })
 export class JobsModule {}

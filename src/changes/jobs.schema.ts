@@ -22,6 +22,8 @@ export const JOB_KINDS = [
   'trust-ca',
   'distrust-ca',
   'reconcile',
+  'prove-arbiter',
+  'sync-standby',
 ] as const;
 export type JobKindName = (typeof JOB_KINDS)[number];
 

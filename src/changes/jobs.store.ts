@@ -40,6 +40,11 @@ export class JobsStore {
     });
   }
 
+  /** The jobs that have not ended or are frozen, oldest first. */
+  open(session: Session): Promise<Job[]> {
+    return session.manager.find(Job, { where: { state: In(['queued', 'running', 'frozen']) }, order: { id: 'ASC' } });
+  }
+
   /** The jobs that hold a cluster. A frozen job holds its cluster as well. */
   holdingClusters(session: Session): Promise<Job[]> {
     return entityRows(session, Job, 'WHERE id IN (SELECT job_id FROM clusters WHERE job_id IS NOT NULL)', []);

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { MoreThan } from 'typeorm';
+import { LessThan, MoreThan } from 'typeorm';
 import { plus, type Clock, instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -86,6 +86,16 @@ export class Leases {
     await this.database.write(async (tx) => {
       await tx.manager.update(Lease, { subject, fence }, { expiresAt: instant(0) });
     });
+  }
+
+  /** Continues from the numbers that hosts have seen, where the database has lower ones. @returns how many were raised */
+  async raise(tx: Transaction, fences: Iterable<readonly [subject: string, fence: number]>): Promise<number> {
+    let raised = 0;
+    for (const [subject, fence] of fences) {
+      await this.begin(tx, subject, '');
+      raised += (await tx.manager.update(Lease, { subject, fence: LessThan(fence) }, { fence })).affected ?? 0;
+    }
+    return raised;
   }
 
   /** For a process that has the database to itself: any previous holder is dead. */

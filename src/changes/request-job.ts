@@ -89,7 +89,7 @@ export class RequestJob {
       target: await this.stores.target(caller, kind, asked),
     };
     if (!asked.dryRun) await this.stores.demandUnfrozen();
-    const busy = draft.kind.changes ? this.stores.busy(caller.scope, draft.target) : null;
+    const busy = draft.kind.changes ? await this.stores.busy(caller.scope, kind, draft.target) : null;
     if (busy && !asked.dryRun) throw conflict('change_in_progress', busy.message, [busy]);
     if (busy) return { kind: 'plan', plan: refusal([busy]) };
     const transcript = this.transcriber.held(draft.id);

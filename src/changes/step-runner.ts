@@ -17,6 +17,7 @@ const TRANSIENT = new Set([
   'ssh_connection_lost',
   'ssh_connect_timeout',
   'ssh_connection_refused',
+  'ssh_turned_away',
   'ssh_unreachable',
   'ssh_command_refused',
 ]);

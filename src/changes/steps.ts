@@ -40,6 +40,9 @@ import { RecordReconciliation } from './reconcile/record-reconciliation.ts';
 import { RetireStockQnetd } from './reconcile/retire-stock-qnetd.ts';
 import { HandOver } from './steps/hand-over.ts';
 import { WATCHDOG_STEPS } from './watchdogs/watchdogs.ts';
+import { RenewSettings } from './prove-arbiter/prove-arbiter.ts';
+import { ProveVote } from './prove-arbiter/prove-vote.ts';
+import { ParkInstance, ReachStandby, RecordStandby, TryInstance } from './standby/standby-steps.ts';
 
 export const STEP_PROVIDERS = [
   InstallPackages,
@@ -100,6 +103,7 @@ export const STEP_PROVIDERS = [
   DropFirewall,
   AdmitNodes,
   RecordFirewall,
+  ...[RenewSettings, ProveVote, ParkInstance, TryInstance, ReachStandby, RecordStandby],
   ...WATCHDOG_STEPS,
 ] as const;
 

@@ -2,7 +2,7 @@ import { Injectable, type OnModuleInit } from '@nestjs/common';
 import type { Approval } from '../access/approvals/approval.entity.ts';
 import { ApprovableChanges, type ApprovableChange } from '../access/approvals/approvable-change.ts';
 import { RequestApproval } from '../access/approvals/request-approval.ts';
-import { isApprovedKind, type OptionalKind } from '../kernel/approval.ts';
+import type { OptionalKind } from '../kernel/approval.ts';
 import { isAllowed } from './rules/jobs/plan.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { refused } from '../kernel/refusal.ts';
@@ -34,8 +34,8 @@ export class SubmitJob implements ApprovableChange, OnModuleInit {
 
   /** A plan that is refused is not submitted for approval. @throws what `RequestJob` throws */
   async run(caller: Caller, asked: NewJob): Promise<Asked> {
-    const { kind, dryRun } = asked;
-    if (dryRun || !isApprovedKind(kind)) return this.requestJob.run(caller, asked);
+    const kind = this.kinds.find((approved) => approved === asked.kind);
+    if (asked.dryRun || !kind) return this.requestJob.run(caller, asked);
     const before = await this.approvals.askedBefore(caller);
     if (before) return { kind: 'approval', approval: before };
     const target = await this.context.target(caller, this.jobKinds.named(kind), asked);

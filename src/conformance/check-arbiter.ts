@@ -23,6 +23,8 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import { NewestViews } from '../votes/newest-views.ts';
 import { ConformanceStore } from './conformance.store.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
+import { ArbiterTestsStore } from '../failover/arbiter-tests.store.ts';
+import { TEST_CHECKS } from './rules/test-checks.ts';
 
 /** Checks an arbiter's host and each of its qnetd instances. Changes nothing. */
 @Injectable()
@@ -33,6 +35,7 @@ export class CheckArbiter {
     private readonly clusters: ClustersStore,
     private readonly results: ConformanceStore,
     private readonly installed: InstalledCertificates,
+    private readonly tests: ArbiterTestsStore,
     private readonly views: NewestViews,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -45,9 +48,12 @@ export class CheckArbiter {
     const units = instances.map((instance) => placeOf(instance).unit);
     const host = await gatherFacts(session, SCRIPTS.lookConformanceArbiter, this.clock, arbiterProbe, units);
     const checked = [...runChecks(ARBITER_CHECKS, arbiter.name, await this.hostSeen(arbiter, host))];
+    const tests = await this.tests.of(this.database.read, instances);
     for (const instance of instances) {
       const subject = `${arbiter.name}:${instance.port}`;
       checked.push(...runChecks(INSTANCE_CHECKS, subject, await this.instanceSeen(arbiter, instance, host, session)));
+      for (const test of tests.filter(({ instanceId }) => instanceId === instance.id))
+        checked.push(...runChecks([TEST_CHECKS[test.kind]], subject, { seen: test }));
     }
     return checked;
   }

@@ -13,9 +13,10 @@ import { CheckArbiter } from './check-arbiter.ts';
 import { CheckCluster } from './check-cluster.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
 import { WatchConformance } from './watch-conformance.ts';
+import { FailoverModule } from '../failover/failover.module.ts';
 
 @Module({
-  imports: [HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule, JobsModule],
+  imports: [HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule, JobsModule, FailoverModule],
   controllers: [ConformanceController],
   providers: [
     ...[ConformanceStore, ServingQnetd, InstalledCertificates, CheckArbiter, CheckCluster],

@@ -15,6 +15,7 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { ConformanceStore, type ConformanceSubject } from './conformance.store.ts';
+import { TestArbiters } from '../failover/test-arbiters.ts';
 
 /** Subjects per run, and how many of them are checked concurrently. Forty a minute are 14,400 in six hours. */
 const BATCH = 40;
@@ -37,12 +38,14 @@ export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, B
     private readonly results: ConformanceStore,
     private readonly checks: ConformanceChecks,
     private readonly ends: JobEnds,
+    private readonly tests: TestArbiters,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {
     this.ends.listen((job) => this.afterJob(job));
+    this.tests.listen((arbiterId) => this.afterJob({ arbiterId, clusterId: null }));
   }
 
   onApplicationBootstrap(): void {
@@ -59,7 +62,7 @@ export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, B
     return this.repeat.now();
   }
 
-  private afterJob({ clusterId, arbiterId }: Job): void {
+  private afterJob({ clusterId, arbiterId }: Pick<Job, 'clusterId' | 'arbiterId'>): void {
     this.soon.set(arbiterId, { kind: 'arbiter', id: arbiterId });
     if (clusterId !== null) this.soon.set(clusterId, { kind: 'cluster', id: clusterId });
   }

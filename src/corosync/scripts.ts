@@ -31,12 +31,15 @@ const changing = (name: string, ...helpers: readonly string[]): Script => compos
 /** For scripts that change one qnetd instance. */
 const changingQnetd = (name: string, ...helpers: readonly string[]): Script =>
   changing(name, 'qnetd-instance', ...helpers);
+/** For scripts that also change what happens when its host boots. */
+const guardingQnetd = (name: string, ...helpers: readonly string[]): Script =>
+  changingQnetd(name, 'qnetd-settings', 'boot-guard', ...helpers);
 
 /** An arbiter's certificate database in base64. Each certificate that was ever distrusted adds a few kilobytes. */
 const MAX_DATABASE_BYTES = 64 * 2 ** 20;
 
 /** A node runs this by itself if a change is not confirmed in time. It is sent as a payload of `writeConfig`. */
-export const RESTORE = load('restore');
+export const RESTORE = composed('restore', 'pve-lock', 'restore');
 
 /** The agent that reports from a node. It is sent as a payload of `installAgent`. */
 export const AGENT = load('agent');
@@ -50,6 +53,8 @@ export const SCRIPTS = {
   lookClients: readingQnetd('look-clients'),
   lookGates: reading('look-gates', 'signs'),
   lookLogin: reading('look-login'),
+  lookTraces: reading('look-traces', 'qnetd-instance'),
+  historyMark: reading('history-mark'),
   discoverCluster: reading('discover-cluster'),
   authorizeKey: changing('authorize-key'),
   gatherCertificates: reading('gather-certificates'),
@@ -72,9 +77,9 @@ export const SCRIPTS = {
   giveBackDatabase: changing('give-back-database'),
   deleteOldDatabases: changing('delete-old-databases'),
   removeCertificates: changing('remove-certificates'),
-  writeConfig: composed('write-config', 'change', 'arm-restore', 'swap-config'),
+  writeConfig: composed('write-config', 'change', 'arm-restore', 'pve-lock', 'swap-config'),
   armRestore: changing('arm-restore'),
-  swapConfig: changing('swap-config'),
+  swapConfig: changing('swap-config', 'pve-lock'),
   disarmRestore: changing('disarm-restore'),
   reload: changing('reload'),
   startQdevice: composed('start-qdevice', 'change', 'start-qdevice', 'await-cast'),
@@ -94,17 +99,25 @@ export const SCRIPTS = {
   distrustCertificate: changingQnetd('distrust-certificate', 'qnetd-settings'),
   trustCertificate: changing('trust-certificate'),
   readRevocations: { ...changing('read-revocations', 'standing-list'), maxOutputBytes: MAX_DATABASE_BYTES },
+  lookRevocations: {
+    ...composed('look-revocations', 'without-change', 'standing-list', 'read-revocations'),
+    maxOutputBytes: MAX_DATABASE_BYTES,
+  },
   publishRevocations: changing('publish-revocations', 'standing-list'),
   withdrawRevocations: changing('withdraw-revocations', 'standing-list'),
   trustCa: changing('trust-ca', 'standing-ca', 'keep-database'),
   withdrawCa: changing('withdraw-ca', 'standing-ca'),
   distrustCa: changing('distrust-ca', 'standing-ca', 'keep-database'),
   endConnection: changing('end-connection'),
-  startQnetd: changingQnetd('start-qnetd', 'qnetd-settings', 'run-qnetd'),
-  stopQnetd: changingQnetd('stop-qnetd'),
+  startQnetd: guardingQnetd('start-qnetd', 'run-qnetd'),
+  stopQnetd: guardingQnetd('stop-qnetd'),
   retireStockQnetd: changingQnetd('retire-stock-qnetd'),
-  startInstance: changingQnetd('start-instance', 'qnetd-settings', 'run-qnetd'),
-  stopInstance: changingQnetd('stop-instance'),
+  startInstance: guardingQnetd('start-instance', 'quiet-stock', 'run-qnetd'),
+  stopInstance: guardingQnetd('stop-instance'),
+  renewSettings: guardingQnetd('renew-settings'),
+  parkInstance: changingQnetd('park-instance', 'qnetd-settings', 'quiet-stock'),
+  tryInstance: changingQnetd('try-instance', 'qnetd-settings'),
+  stopArbiter: changingQnetd('stop-arbiter', 'qnetd-clients'),
   deleteInstance: changingQnetd('delete-instance', 'firewall'),
   putFirewall: changingQnetd('put-firewall', 'service-address', 'firewall'),
   admitNodes: changing('admit-nodes', 'service-address', 'firewall'),

@@ -7,7 +7,7 @@ export type ApprovalTopic = (typeof APPROVAL_TOPICS)[number];
 /** What can need approval: kinds of jobs, kinds of campaigns, forgetting a cluster or an arbiter, and turning off approvals for a customer. */
 export const APPROVED_KINDS = [
   ...(['offboard', 'retire-instance', 'trust-ca', 'distrust-ca'] as const),
-  ...(['rotation', 'ca-rollover', 'forget', 'waive-approvals'] as const),
+  ...(['rotation', 'ca-rollover', 'move', 'forget', 'waive-approvals'] as const),
 ] as const;
 export type ApprovedKind = (typeof APPROVED_KINDS)[number];
 
@@ -26,10 +26,8 @@ export const TOPIC_OF: Readonly<Record<OptionalKind, ApprovalTopic>> = {
   'distrust-ca': 'ca-rollover',
   'ca-rollover': 'ca-rollover',
   rotation: 'campaigns',
+  move: 'campaigns',
 };
-
-export const isApprovedKind = (kind: string): kind is ApprovedKind =>
-  (APPROVED_KINDS as readonly string[]).includes(kind);
 
 /**
  * `awaiting`: not decided yet. `approved`: a second person approved it, and it was started. `rejected`: a second person rejected it.

@@ -16,7 +16,6 @@ import { ForgetStore } from './forget/forget.store.ts';
 import { Forget } from './forget/forget.ts';
 import { RefuseCertificates } from './forget/refuse-certificates.ts';
 import { Removals } from './forget/removals.ts';
-import { HostWork } from './host-work.ts';
 import { ExchangeKeys } from './ssh-keys/exchange-keys.ts';
 import { KeyRotationController } from './ssh-keys/key-rotation.controller.ts';
 import { KeyRotations } from './ssh-keys/key-rotations.ts';
@@ -29,7 +28,7 @@ import { KeyUsersStore } from './ssh-keys/key-users.store.ts';
   ],
   controllers: [ForgetController, KeyRotationController],
   providers: [
-    ...[HostWork, KeyUsersStore, ExchangeKeys, KeyRotations],
+    ...[KeyUsersStore, ExchangeKeys, KeyRotations],
     ...[ForgetStore, RefuseCertificates, Removals, Forget, DeleteNode],
   ],
 })

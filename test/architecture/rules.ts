@@ -40,16 +40,18 @@ const ORDER: readonly string[] = [
   'votes',
   'changes',
   'renewal',
+  'failover',
   'conformance',
   'alerts',
   'records',
+  'backups',
   'reports',
 ];
 /** Reports on the process itself and uses platform alone. */
 const HEALTH = 'health';
 
 /** Files that assemble the application and so belong to no room. */
-const BOOT = ['src/main.ts', 'src/create-app.ts', 'src/app.module.ts'];
+const BOOT = ['src/main.ts', 'src/cli.ts', 'src/create-app.ts', 'src/app.module.ts'];
 
 /** Where TypeORM may be used besides entities and stores, and why. */
 const TYPEORM_TOO: Readonly<Record<string, string>> = {

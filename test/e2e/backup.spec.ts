@@ -6,7 +6,9 @@ import { expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
 import type { JobView } from './client.ts';
-import { describeWorld, stepsOf } from './world.ts';
+import { differences, treesOf } from './refusal.ts';
+import { comparison, release } from './restoring.ts';
+import { codesOf, describeWorld, stepsOf } from './world.ts';
 
 const TRY = readFileSync(new URL('../../src/corosync/scripts/try-certificate.sh', import.meta.url), 'utf8');
 const NODE_DATABASE = '/etc/corosync/qdevice/net/nssdb';
@@ -63,15 +65,20 @@ describeWorld('A restored backup', {}, (world) => {
     expect(await tried(thief, STOLEN)).toEqual(REFUSED);
   });
 
-  it('leaves no job frozen: interrupted jobs end on their own (invariants 6, 8, 15)', async () => {
-    const { client, service } = world();
+  it('is noticed although it is a plain copy, and changes no host until a person agrees (invariant 25)', async () => {
+    const { client, service, lab } = world();
     const live = join(service.dataDirectory, 'umpire.sqlite');
     await service.kill();
+    const before = await treesOf(lab.allHosts);
     await copyFile(backup(), live);
     for (const rest of ['-wal', '-shm']) await rm(`${live}${rest}`, { force: true });
     await service.restart();
-    const job = await client.jobEnd(unfinished, { timeoutMs: 120_000 });
-    expect(['done', 'undone'], stepsOf(job)).toContain(job.state);
+    expect(await client.get('/v1/freeze')).toMatchObject({ frozen: true });
+    const { cause, unresolved } = await comparison(client);
+    expect([cause, codesOf(unresolved)]).toEqual(['hosts', ['restore_cannot_know']]);
+    expect(await client.job(unfinished)).toMatchObject({ state: 'cancelled', finding: { code: 'job_from_backup' } });
+    expect(differences(before, await treesOf(lab.allHosts))).toEqual([]);
+    await release(client);
   });
 
   it('loses no revocation: the first job of the cluster adds to the existing list (invariant 27)', async () => {

@@ -30,7 +30,7 @@ describeWorld('Onboarding', {}, (world) => {
     const job = await inventory.prepareArbiter();
     expect(job.state, stepsOf(job)).toBe('done');
     const process = await lab.arbiter.run('ps -o user=,args= -C corosync-qnetd');
-    expect(process.stdout).toMatch(/^coroqne\S*\s.*corosync-qnetd -f -s req$/m);
+    expect(process.stdout).toMatch(/^coroqne\S*\s.*corosync-qnetd -f -s req -S listen_backlog=1024$/m);
     expect((await lab.arbiter.run('certutil -L -d sql:/etc/corosync/qnetd/nssdb')).stdout).toMatch(/QNet CA\s+T,,/);
     expect((await lab.arbiter.run('certutil -K -d sql:/etc/corosync/qnetd/nssdb')).stdout).not.toMatch(/QNet CA/);
     expect((await lab.arbiter.run('cat /root/.ssh/authorized_keys')).stdout.trim().split('\n')).toHaveLength(1);

@@ -336,5 +336,5 @@ const twinOf = async (service: Service): Promise<Service> => {
   await service.kill();
   await cp(service.dataDirectory, dataDirectory, { recursive: true });
   await service.restart();
-  return Service.start({ dataDirectory });
+  return Service.start({ dataDirectory, env: { UMPIRE_START_FROZEN: 'no' } });
 };

@@ -40,7 +40,9 @@ describe.skipIf(obstacle !== null)(
 
     beforeAll(async () => {
       lab = await Lab.attach();
-      service = await Service.start({ main: DYING_MAIN });
+      // Two copies of one database would otherwise freeze each other.
+      const env = { UMPIRE_START_FROZEN: 'no' };
+      service = await Service.start({ main: DYING_MAIN, env });
       inventory = await Inventory.begin(service.client, lab);
       const job = await inventory.prepareArbiter();
       expect(job.state, stepsOf(job)).toBe('done');
@@ -48,7 +50,7 @@ describe.skipIf(obstacle !== null)(
       otherData = await mkdtemp(join(tmpdir(), 'umpire-restore-'));
       await cp(service.dataDirectory, otherData, { recursive: true });
       await service.restart();
-      other = await Service.start({ main: DYING_MAIN, dataDirectory: otherData });
+      other = await Service.start({ main: DYING_MAIN, dataDirectory: otherData, env });
       byTheClock = await abandoned('r8', 'effected reload *', other, inventory.through(other.client));
       sampler = lab.sampler(['r8']);
       await sampler.start();

@@ -4,15 +4,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { unpackOn } from '../lab/packages.ts';
+import { RELEASES } from '../lab/plan.ts';
 import { spokenProgress } from '../lab/progress.ts';
 import { failedOnlyForLateness } from '../runner/lateness.ts';
 import { sideBySide, type Room } from '../runner/side-by-side.ts';
 import { runsEverything, SELECTION } from '../runner/selection.ts';
-import { nodesOf, PATIENT, QUICK, WORLDS } from './worlds.ts';
+import { nodesOf, onRelease, PATIENT, QUICK, WORLDS } from './worlds.ts';
 
 /*
  * Runs the end-to-end suites, each in a lab of its own and from inside its controller's network:
- * `node test/e2e/run.ts [SUITE…]`. Named suites include their `thorough` tests. Exits with 1 if any suite fails.
+ * `node test/e2e/run.ts [--trixie] [SUITE…]`. Named suites include their `thorough` tests. With `--trixie`, the hosts run
+ * Debian 13. Exits with 1 if any suite fails.
  */
 const obstacle = labObstacle();
 if (obstacle !== null) {
@@ -21,7 +23,8 @@ if (obstacle !== null) {
   process.exit(process.env['CI'] ? 1 : 0);
 }
 
-const wanted = process.argv.slice(2);
+const release = RELEASES.find((name) => process.argv.includes(`--${name}`));
+const wanted = process.argv.slice(2).filter((word) => word !== `--${release}`);
 const unknown = wanted.filter((suite) => !(suite in WORLDS));
 if (unknown.length > 0) {
   process.stderr.write(`no suite ${unknown.join(', ')}; there are ${Object.keys(WORLDS).join(', ')}\n`);
@@ -47,7 +50,7 @@ const runSuite = async (suite: string, number: number, isAlone: boolean): Promis
   const world = WORLDS[suite];
   if (!world) return 'failed';
   const begun = performance.now();
-  const lab = await Lab.up({ name, ...world, progress: spokenProgress() });
+  const lab = await Lab.up({ name, ...(release ? onRelease(world, release) : world), progress: spokenProgress() });
   try {
     const nodes = world.clusters.flatMap((cluster) => lab.cluster(cluster.replace(/:.*/, '')).nodes);
     if (world.extraPackage) await unpackOn(nodes, world.extraPackage);

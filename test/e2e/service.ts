@@ -133,6 +133,8 @@ const launch = (
       UMPIRE_ADMIN_TOKEN: TOKEN,
       // Tests poll many times a second.
       UMPIRE_RATE_LIMIT_PER_MINUTE: '1000000',
+      // The time of day must not decide a test.
+      UMPIRE_ARBITER_TESTS_CRON: 'off',
       ...env,
     },
   });

@@ -1,4 +1,4 @@
-import type { ArbiterKind } from '../lab/plan.ts';
+import type { ArbiterKind, Release } from '../lab/plan.ts';
 
 /** The hosts that each end-to-end suite needs; every suite has a lab of its own. */
 export interface WorldPlan {
@@ -25,6 +25,13 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'advice-records': { clusters: ['life:2:pve'], arbiter: 'fresh', spareArbiter: true },
   'advice-members': { clusters: ['life:4'], arbiter: 'fresh' },
   'advice-sbd': { clusters: ['life:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
+  failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true },
+  histories: {
+    clusters: ['revoked', 'rotated', 'offboarded', 'onboarded', 'moved', 'new-ca', 'unheard-of'].map(
+      (name) => `${name}:2`,
+    ),
+    arbiter: 'fresh',
+  },
   restore: { clusters: [...tenClusters('r').slice(0, 8), 'pve:2:pve', 'quad:4'], arbiter: 'fresh' },
   rotation: { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
   situations: { clusters: ['duo:2', 'pair:2', 'twin:2'], arbiter: 'fresh' },
@@ -37,6 +44,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   move: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh' },
   watchdogs: { clusters: ['duo:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
   undo: { clusters: ['duo:2', 'trio:3', 'pve:2:pve', 'raw:2:bare'], arbiter: 'fresh' },
+  'debian-13': { clusters: ['old:2', 'new:2:pve:trixie'], arbiter: 'fresh:trixie' },
   'regained-trust': { clusters: ['duo:2'], arbiter: 'fresh:trixie' },
   conformance: { clusters: ['duo:2'], arbiter: 'fresh' },
   'black-holes': { clusters: ['raw:2:bare'], arbiter: 'fresh' },
@@ -61,6 +69,7 @@ export const PATIENT: readonly string[] = [
   'revocation',
   'hand-over',
   'reconcile',
+  'failover',
   'advice-arbiter',
   'advice-device',
   'advice-certificates',
@@ -70,8 +79,15 @@ export const PATIENT: readonly string[] = [
  * What `npm test` runs, in this order. The tour has every capability once. The last suite needs the root file system of
  * another Debian release, which a new machine makes meanwhile.
  */
-export const QUICK: readonly string[] = ['tour', 'reconcile', 'situations', 'backup', 'sbd', 'regained-trust'];
+export const QUICK: readonly string[] = ['tour', 'reconcile', 'failover', 'situations', 'backup', 'sbd', 'debian-13'];
 
 /** How many nodes a suite's lab has. */
 export const nodesOf = (suite: string): number =>
   (WORLDS[suite]?.clusters ?? []).reduce((sum, cluster) => sum + Number(cluster.split(':')[1]), 0);
+
+/** The same hosts on another Debian release. Bare hosts and those with sbd exist only on the machine's own. */
+export const onRelease = (world: WorldPlan, release: Release): WorldPlan => ({
+  ...world,
+  clusters: world.clusters.map((cluster) => (/:\d+(:pve)?$/.test(cluster) ? `${cluster}:${release}` : cluster)),
+  arbiter: world.arbiter === 'fresh' || world.arbiter === 'stock' ? `${world.arbiter}:${release}` : world.arbiter,
+});

@@ -18,7 +18,9 @@ export class FaultyService {
   static async start(options: Pick<ServiceOptions, 'dataDirectory' | 'env' | 'listenOn'>): Promise<FaultyService> {
     const heard: Heard = { reached: 0, obeyed: new Set() };
     const listener = (told: unknown): void => hear(heard, told as Report);
-    return new FaultyService(await Service.start({ ...options, main: MAIN, listener }), heard);
+    // Lanes start from copies of one database, on hosts that they reset at will.
+    const env = { UMPIRE_START_FROZEN: 'no', ...options.env };
+    return new FaultyService(await Service.start({ ...options, env, main: MAIN, listener }), heard);
   }
 
   /** Gives an order and waits until it is obeyed. @throws Error after ten seconds */

@@ -44,6 +44,7 @@ export interface JobKindRow {
 /** Every kind that the service has (kinds.spec.ts), in the order of a cluster's life. */
 export const KINDS: readonly JobKindRow[] = [
   { kind: 'prepare-arbiter', on: 'arbiter', from: 'fresh', to: 'prepared', givesVote: false, options: () => ({}) },
+  { kind: 'prove-arbiter', on: 'arbiter', from: 'prepared', to: 'prepared', givesVote: false, options: () => ({}) },
   {
     kind: 'prepare-instance',
     asks: 'prepare-arbiter',

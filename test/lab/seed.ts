@@ -29,7 +29,7 @@ export async function seedPve(paths: LabPaths, cluster: PlannedCluster): Promise
   const directory = paths.pve(cluster.name);
   await mkdir(directory, { recursive: true });
   await command(['find', directory, '-mindepth', '1', '-delete']);
-  await mkdir(join(directory, 'priv'));
+  await mkdir(join(directory, 'priv/lock'), { recursive: true });
   for (const host of hostsOf(cluster)) await mkdir(join(directory, 'nodes', host.name), { recursive: true });
   await put(join(directory, 'corosync.conf'), corosyncConf(cluster), 0o640);
   await put(join(directory, '.members'), '', 0o440);

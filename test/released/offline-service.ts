@@ -43,6 +43,7 @@ export const startOffline = async (options: OfflineOptions): Promise<OfflineServ
       PATH: process.env['PATH'],
       UMPIRE_DATA: dataDirectory,
       UMPIRE_ADMIN_TOKEN: ADMIN_TOKEN,
+      UMPIRE_ARBITER_TESTS_CRON: 'off',
       UMPIRE_RATE_LIMIT_PER_MINUTE: '1000000',
       ...(databaseUrl === undefined ? {} : { DATABASE_URL: databaseUrl }),
     },

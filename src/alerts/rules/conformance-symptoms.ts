@@ -13,8 +13,16 @@ export interface JudgedConformance {
   readonly checkedAt: Instant;
 }
 
-/** This check has an alert rule of its own, `sbd_resets_nodes`. */
-const SBD_CHECK = 'sbd_outlasts_device';
+/** These checks have alert rules of their own. */
+const OWN_RULES = {
+  sbd_resets_nodes: {
+    check: 'sbd_outlasts_device',
+    problem: 'the watchdog timeout of sbd is too short, so sbd will reset the nodes',
+  },
+  arbiter_unproven: { check: 'split_decided', problem: 'a qnetd has failed its test with a stand-in cluster' },
+  standby_not_ready: { check: 'standby_ready', problem: 'the standby could not take over' },
+} as const;
+type OwnRule = keyof typeof OWN_RULES;
 
 /** More would not be read; GET …/conformance has them all. */
 const MAX_FINDINGS = 20;
@@ -34,7 +42,7 @@ const hadFailed = ({ result, known }: KeptCheck): boolean => result === 'unknown
  * unreachable, both are unclear. A check that was never judged keeps no alert open.
  */
 export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedConformance): readonly Symptom[] => {
-  const checks = all.filter(({ code }) => code !== SBD_CHECK);
+  const checks = all.filter(({ code }) => Object.values(OWN_RULES).every(({ check }) => check !== code));
   const failed = checks.filter(({ result }) => result === 'failed');
   const hidden = checks.filter((check) => isNoLongerCheckable(check) && !isUnreached(check));
   const isUnclear = checks.some((check) => isNoLongerCheckable(check) || hadFailed(check));
@@ -55,18 +63,16 @@ export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedCon
   ];
 };
 
-/** A node that failed the check and cannot be judged now may still have the problem. */
-export const sbdSymptoms = ({ owner, checks, checkedAt }: JudgedConformance): readonly Symptom[] => {
-  const own = checks.filter(({ code }) => code === SBD_CHECK);
+/** A check that failed and cannot be judged now may still have the problem. */
+export const ownRuleSymptom = ({ owner, checks, checkedAt }: JudgedConformance, rule: OwnRule): Symptom => {
+  const own = checks.filter(({ code }) => code === OWN_RULES[rule].check);
   const failed = own.filter(({ result }) => result === 'failed');
-  return [
-    {
-      rule: 'sbd_resets_nodes',
-      verdict: failed.length > 0 ? 'bad' : own.some(hadFailed) ? 'unclear' : 'fine',
-      since: earliestOf(failed.map(({ since }) => since)) ?? checkedAt,
-      summary: `${owner}: the watchdog timeout of sbd is too short, so sbd will reset the nodes.`,
-      findings: failed.map(({ code, subject, mend }) => error(code, subject, mend ?? '')),
-      details: {},
-    },
-  ];
+  return {
+    rule,
+    verdict: failed.length > 0 ? 'bad' : own.some(hadFailed) ? 'unclear' : 'fine',
+    since: earliestOf(failed.map(({ since }) => since)) ?? checkedAt,
+    summary: `${owner}: ${OWN_RULES[rule].problem}.`,
+    findings: failed.slice(0, MAX_FINDINGS).map(({ code, subject, mend }) => error(code, subject, mend ?? '')),
+    details: {},
+  };
 };

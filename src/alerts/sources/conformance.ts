@@ -3,7 +3,7 @@ import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import { ConformanceStore } from '../../conformance/conformance.store.ts';
-import { conformanceSymptoms, sbdSymptoms } from '../rules/conformance-symptoms.ts';
+import { conformanceSymptoms, ownRuleSymptom } from '../rules/conformance-symptoms.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
@@ -17,7 +17,12 @@ import { WatchedStore } from '../watched.store.ts';
 @Injectable()
 export class ConformanceSource implements AlertSource {
   readonly everyMs = 10 * SECOND_MS;
-  readonly rules: readonly AlertRuleName[] = ['not_conformant', 'sbd_resets_nodes'];
+  readonly rules: readonly AlertRuleName[] = [
+    'not_conformant',
+    'sbd_resets_nodes',
+    'arbiter_unproven',
+    'standby_not_ready',
+  ];
 
   readonly schedule;
 
@@ -44,13 +49,18 @@ export class ConformanceSource implements AlertSource {
     const { arbiterId } = row;
     if (kind === 'arbiter') {
       const arbiter = await this.arbiters.find(session, EVERYTHING, id);
-      const symptoms = conformanceSymptoms({ ...row, owner: `Arbiter ${arbiter?.name ?? id}` });
+      const judged = { ...row, owner: `Arbiter ${arbiter?.name ?? id}` };
+      const symptoms = [
+        ...conformanceSymptoms(judged),
+        ownRuleSymptom(judged, 'arbiter_unproven'),
+        ownRuleSymptom(judged, 'standby_not_ready'),
+      ];
       return arbiter && { customerId: null, clusterId: null, arbiterId, jobId: null, symptoms };
     }
     const cluster = await this.clusters.find(session, EVERYTHING, id);
     if (cluster?.state !== 'onboarded') return null;
     const judged = { ...row, owner: `Cluster ${cluster.name}` };
-    const symptoms = [...conformanceSymptoms(judged), ...sbdSymptoms(judged)];
+    const symptoms = [...conformanceSymptoms(judged), ownRuleSymptom(judged, 'sbd_resets_nodes')];
     return { customerId: cluster.customerId, clusterId: id, arbiterId, jobId: null, symptoms };
   }
 }

@@ -5,7 +5,7 @@ type Ca = { caId: string; instanceId: string; generation: number; sha256: string
 
 /** Events about arbiters, their qnetd instances and CAs. */
 export const ARBITER_EVENTS = [
-  events('arbiter.registered', 'arbiter.changed', 'arbiter.deleted').with<{
+  events('arbiter.registered', 'arbiter.changed', 'arbiter.stop-ordered', 'arbiter.deleted').with<{
     arbiterId: string;
     name: string;
     address: string;
@@ -25,7 +25,7 @@ export const ARBITER_EVENTS = [
     /** The key's place in a token; null if the key is sealed in the database. */
     keyUri: string | null;
   }>(),
-  events('ca.issuing', 'ca.issuing-withdrawn', 'ca.distrusted', 'ca.key-shredded').with<Ca>(),
+  events('ca.found', 'ca.issuing', 'ca.issuing-withdrawn', 'ca.distrusted', 'ca.key-shredded').with<Ca>(),
   /** The CA is no longer trusted. Somebody has to delete its key from the token, because the service cannot. */
   events('ca.key-left-in-token').with<Ca & { keyUri: string }>(),
 ];

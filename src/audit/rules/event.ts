@@ -109,6 +109,8 @@ const EVENTS = [
   events('maintenance.planned').with<Maintenance & { from: string; to: string }>(),
   events('maintenance.ended', 'maintenance.cancelled').with<Maintenance>(),
   events('freeze.set', 'freeze.released').with<{ reason: string }>(),
+  events('restore.noticed').with<{ restoreId: string; cause: string }>(),
+  events('restore.compared').with<{ restoreId: string; adopted: number; unresolved: number }>(),
   events(
     'webhook.created',
     'webhook.changed',

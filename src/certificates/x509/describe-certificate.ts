@@ -76,3 +76,13 @@ const publicKeyOf = (certificate: X509Certificate): Buffer | null => {
     return null;
   }
 };
+
+/** Whether this CA has signed the certificate. */
+export const isIssuedBy = (der: Uint8Array, ca: Uint8Array | string): boolean => {
+  try {
+    const [certificate, issuer] = [new X509Certificate(der), new X509Certificate(ca)];
+    return certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
+  } catch {
+    return false;
+  }
+};

@@ -50,7 +50,11 @@ export class DistrustCa implements JobKind<CaOptions> {
 
 /** A node needs the CA to verify qnetd's certificate. An arbiter needs it to verify the nodes of all its clusters. */
 const usersOf = ({ cluster, arbiter, served }: JobTarget, inUse: readonly Certificate[]): string[] => {
-  if (cluster) return inUse.some(({ purpose }) => purpose === 'server') ? [arbiter.name] : [];
+  // The certificate of a standby does not count: it is replaced before the standby serves.
+  if (cluster)
+    return inUse.some(({ purpose, arbiterId }) => purpose === 'server' && arbiterId === arbiter.id)
+      ? [arbiter.name]
+      : [];
   const shown = new Set(inUse.map(({ nodeId }) => nodeId));
   // For nodes that were deleted from the inventory, it is unknown which certificate they present.
   return served.filter(({ nodes }) => nodes.some(({ id }) => shown.has(id))).map(({ name }) => name);

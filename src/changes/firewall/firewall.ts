@@ -4,7 +4,7 @@ import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.t
 import { ipAddress } from '../../kernel/ip-address.ts';
 import { error, hasError, info, type Finding } from '../../kernel/finding.ts';
 import { hostFindings } from '../rules/gates/host-gates.ts';
-import { decideFirewall, type FirewallDecision } from './rules/decide.ts';
+import { decideFirewall, type FirewallDecision, type FirewallSituation } from './rules/decide.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../rules/jobs/plan.ts';
 import type { RegisteredCluster } from '../../votes/rules/imposters.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -44,22 +44,13 @@ export class Firewall implements JobKind<Options> {
 
   async plan(request: PlanRequest<Options>): Promise<Plan> {
     const { target, options: asked, openHost } = request;
-    const { arbiter, instance, served } = target;
+    const { arbiter, instance } = target;
     if (instance.state !== 'prepared') return refusal([notPrepared(arbiter.name)]);
     if (!asked.on && !instance.firewalled) return { steps: [], findings: [openAlready(target)], quorum: null };
     const { found } = await probeArbiter(arbiter, instance, openHost, this.clock);
     if ('unreachable' in found) return refusal([found.unreachable]);
-    const clusters = await Promise.all(served.map((cluster) => this.withAddresses(cluster)));
     const named = asked.admit ?? instance.admit;
-    const onboarded = served.filter(({ state }) => state === 'onboarded');
-    const decision = decideFirewall({
-      arbiter: arbiter.name,
-      port: instance.port,
-      clusters,
-      connected: found.facts.clusters,
-      further: named,
-      waysIn: onboarded.flatMap(({ nodes }) => nodes.map(({ wayIn }) => wayIn)),
-    });
+    const decision = await this.decide(target, { connected: found.facts.clusters, further: named });
     // Unexpected clients are a reason not to shut others out, but no reason against opening the port.
     const findings = [...hostFindings(found.facts, arbiter.name), ...(asked.on ? decision.findings : [])];
     if (hasError(findings)) return refusal(findings);
@@ -67,6 +58,16 @@ export class Firewall implements JobKind<Options> {
       ? stepsToPut(request, { ...decision, named }, found.facts.packages.has('nftables'))
       : stepsToDrop(request, decision.admitted);
     return { steps, findings, quorum: null };
+  }
+
+  async decide(
+    { arbiter, instance, served }: JobTarget,
+    known: Pick<FirewallSituation, 'connected' | 'further'>,
+  ): Promise<FirewallDecision> {
+    const clusters = await Promise.all(served.map((cluster) => this.withAddresses(cluster)));
+    const onboarded = served.filter(({ state }) => state === 'onboarded');
+    const waysIn = onboarded.flatMap(({ nodes }) => nodes.map(({ wayIn }) => wayIn));
+    return decideFirewall({ ...known, arbiter: arbiter.name, port: instance.port, clusters, waysIn });
   }
 
   /** A node may reach qnetd from any of its addresses. */
@@ -104,7 +105,7 @@ const stepsToDrop = (
     [recordFirewall(arbiter.name, { instanceId: instance.id, firewalled: false })],
   );
 
-const notPrepared = (name: string): Finding =>
+export const notPrepared = (name: string): Finding =>
   error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared: run a prepare-arbiter job first.`);
 
 const openAlready = ({ arbiter, instance }: JobTarget): Finding => {

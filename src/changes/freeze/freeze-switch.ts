@@ -5,12 +5,13 @@ import { demandMatch } from '../../kernel/expected-version.ts';
 import { forbidden } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Database } from '../../platform/database/database.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
 import type { Freeze } from './freeze.entity.ts';
 import { FreezeStore } from './freeze.store.ts';
 import { FreezeWatch } from './freeze-watch.ts';
+import type { Actor } from '../../kernel/actor.ts';
 
-const demandMsp = ({ scope }: Caller): void => {
+export const demandMsp = ({ scope }: Caller): void => {
   if (scope.kind === 'customer')
     throw forbidden('forbidden', 'A customer’s token cannot freeze or release the service.');
 };
@@ -18,6 +19,8 @@ const demandMsp = ({ scope }: Caller): void => {
 /** Freezes and releases all work on hosts. */
 @Injectable()
 export class FreezeSwitch {
+  private readonly conditions: ((tx: Transaction) => Promise<void>)[] = [];
+
   constructor(
     private readonly database: Database,
     private readonly freezes: FreezeStore,
@@ -29,17 +32,23 @@ export class FreezeSwitch {
   /** Stops this process at once and the others within a second. If the service is already frozen, the first reason stays. */
   async freeze(caller: Caller, reason: string): Promise<Freeze> {
     demandMsp(caller);
-    const freeze = await this.database.write(async (tx) => {
-      const before = await this.freezes.find(tx);
-      if (before.frozen) return before;
-      const by = caller.actor;
-      const after = { ...before, frozen: true, reason, since: this.clock.now(), by, version: before.version + 1 };
-      await this.freezes.update(tx, after);
+    return this.database.write((tx) => this.freezeIn(tx, caller.actor, reason));
+  }
+
+  async freezeIn(tx: Transaction, by: Actor, reason: string): Promise<Freeze> {
+    let freeze = await this.freezes.find(tx);
+    if (!freeze.frozen) {
+      freeze = { ...freeze, frozen: true, reason, since: this.clock.now(), by, version: freeze.version + 1 };
+      await this.freezes.update(tx, freeze);
       await this.audit.record(tx, by, null, { kind: 'freeze.set', data: { reason } });
-      return after;
-    });
-    this.watch.stopAll(freeze);
+    }
+    tx.afterCommit(() => this.watch.stopAll(freeze));
     return freeze;
+  }
+
+  /** @param condition throws a refusal while the freeze must stay */
+  releaseOnlyIf(condition: (tx: Transaction) => Promise<void>): void {
+    this.conditions.push(condition);
   }
 
   /** Queued jobs then continue by themselves; interrupted ones wait until they are retried or undone. */
@@ -49,6 +58,7 @@ export class FreezeSwitch {
       const before = await this.freezes.find(tx);
       demandMatch(ifMatch, before.version);
       if (!before.frozen) return;
+      for (const condition of this.conditions) await condition(tx);
       const after = { ...before, frozen: false, reason: null, since: null, by: null, version: before.version + 1 };
       await this.freezes.update(tx, after);
       await this.audit.record(tx, caller.actor, null, {

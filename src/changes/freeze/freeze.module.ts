@@ -7,6 +7,6 @@ import { FreezeWatch } from './freeze-watch.ts';
 @Module({
   controllers: [FreezeController],
   providers: [FreezeStore, FreezeWatch, FreezeSwitch],
-  exports: [FreezeStore, FreezeWatch],
+  exports: [FreezeStore, FreezeWatch, FreezeSwitch],
 })
 export class FreezeModule {}

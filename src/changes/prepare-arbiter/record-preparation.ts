@@ -4,12 +4,16 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../certificates/life-event.ts';
 import { theJob } from '../../kernel/actor.ts';
-import { Database } from '../../platform/database/database.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 
 interface Input {
   readonly instanceId: string;
+  /** The certificate that a promoted standby already had. */
+  readonly keptCertificateId?: string | null;
+  /** The certificate on the lost host, if the instance was prepared before. */
+  readonly replacedId?: string | null;
 }
 
 export const recordPreparation = (subject: string, input: Input) => planned('record-preparation', subject, null, input);
@@ -29,14 +33,15 @@ export class RecordPreparation implements Step<Input> {
   async do({ job, input }: StepWork<Input>): Promise<void> {
     await this.database.write(async (tx) => {
       const instance = await this.arbiters.findInstance(tx, input.instanceId);
-      const [certificate] = await this.certificates.allOfJob(tx, EVERYTHING, job.id);
-      if (!instance || !certificate || instance.state === 'prepared') return;
-      await this.certificates.change(tx, certificate.id, { state: 'installed' });
+      const certificate = await this.certificateOf(tx, job.id, input);
+      if (!instance || !certificate || certificate.state === 'installed') return;
+      const { arbiterId } = instance;
+      await this.certificates.change(tx, certificate.id, { state: 'installed', arbiterId, nodeId: arbiterId });
+      await this.turnReplaced(tx, job.id, input, 'installed', 'superseded');
       await this.arbiters.updateInstance(tx, {
         ...instance,
         state: 'prepared',
-        // A newly prepared instance has no firewall.
-        firewalled: false,
+        firewalled: instance.state === 'prepared' && instance.firewalled,
         caId: certificate.caId,
         serverCertificateId: certificate.id,
       });
@@ -57,6 +62,11 @@ export class RecordPreparation implements Step<Input> {
     await this.database.write(async (tx) => {
       const instance = await this.arbiters.findInstance(tx, input.instanceId);
       if (instance?.state !== 'prepared') return;
+      if (input.replacedId) {
+        if (input.keptCertificateId) await this.certificates.change(tx, input.keptCertificateId, { state: 'issued' });
+        await this.turnReplaced(tx, job.id, input, 'superseded', 'installed');
+        return this.arbiters.updateInstance(tx, { ...instance, serverCertificateId: input.replacedId });
+      }
       await this.arbiters.updateInstance(tx, { ...instance, state: 'unprepared', serverCertificateId: null });
       await this.audit.record(tx, theJob(job.id), null, {
         kind: 'instance.unprepared',
@@ -64,4 +74,18 @@ export class RecordPreparation implements Step<Input> {
       });
     });
   }
+
+  private async certificateOf(tx: Transaction, jobId: string, { keptCertificateId }: Input) {
+    if (keptCertificateId) return this.certificates.find(tx, EVERYTHING, keptCertificateId);
+    return (await this.certificates.allOfJob(tx, EVERYTHING, jobId))[0];
+  }
+
+  private async turnReplaced(tx: Transaction, jobId: string, { replacedId }: Input, from: Use, to: Use): Promise<void> {
+    const replaced = await this.certificates.find(tx, EVERYTHING, replacedId ?? '');
+    if (replaced?.state !== from) return;
+    await this.certificates.change(tx, replaced.id, { state: to });
+    await this.audit.record(tx, theJob(jobId), null, lifeEvent(to, replaced));
+  }
 }
+
+type Use = 'installed' | 'superseded';

@@ -8,6 +8,9 @@ import { Database } from '../../platform/database/database.ts';
 import { planned, type PassedOn, type Step, type StepWork } from '../step.ts';
 import { startInstance, type RunInput } from '../steps/run-qnetd.ts';
 import { deleteForGood } from '../steps/delete-old-databases.ts';
+import { CertificatesStore } from '../../certificates/certificates.store.ts';
+import { lifeEvent } from '../../certificates/life-event.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
 
 type Nothing = Readonly<Record<string, never>>;
 
@@ -45,6 +48,7 @@ export class RecordRetirement implements Step<Input> {
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
+    private readonly certificates: CertificatesStore,
     private readonly audit: AuditStore,
   ) {}
 
@@ -73,6 +77,12 @@ export class RecordRetirement implements Step<Input> {
               data: { instanceId, arbiterId, port, serverCertificateId: serverCertificateId ?? '' },
             },
       );
+      const certificate = await this.certificates.find(tx, EVERYTHING, serverCertificateId ?? '');
+      const [from, to] =
+        state === 'prepared' ? (['superseded', 'installed'] as const) : (['installed', 'superseded'] as const);
+      if (certificate?.state !== from) return;
+      await this.certificates.change(tx, certificate.id, { state: to });
+      await this.audit.record(tx, theJob(job.id), null, lifeEvent(to, certificate));
     });
   }
 }

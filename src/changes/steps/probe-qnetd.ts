@@ -10,6 +10,8 @@ import { planned, StepFailure, type Step, type StepWork } from '../step.ts';
 interface Input {
   readonly address: string;
   readonly port: number;
+  /** The certificate to expect, if the job has not issued one. */
+  readonly keptCertificateId?: string | null;
 }
 
 interface Issued {
@@ -32,7 +34,7 @@ export class ProbeQnetd implements Step<Input, null> {
   constructor(private readonly certificates: IssueCertificate) {}
 
   async do({ hostId, subject, input, outputOf, signal }: StepWork<Input, null>): Promise<null> {
-    const { certificateId } = outputOf('issue-certificate', hostId) as Issued;
+    const certificateId = input.keptCertificateId ?? (outputOf('issue-certificate', hostId) as Issued).certificateId;
     const expected = await this.certificates.issued(certificateId);
     for (let tries = 1; ; tries += 1) {
       const probed = await probeQnetd({ host: input.address as HostAddress, port: input.port });

@@ -10,10 +10,10 @@ export interface RunInput {
   readonly wasActive: boolean;
   /** Whether to stop Debian's service, which nobody should use if all customers have instances of their own. */
   readonly quietStock?: boolean;
+  /** What the nodes have as `host:`. Missing in old jobs. */
+  readonly address?: string;
 }
 
-/** `req` refuses clients without TLS. By default, the daemon serves plaintext clients under any name. */
-const OPTIONS = '-s req';
 const yes = (value: boolean): string => (value ? 'yes' : 'no');
 
 export const startQnetd = (subject: string, hostId: string, input: RunInput) =>
@@ -23,9 +23,9 @@ export const startQnetd = (subject: string, hostId: string, input: RunInput) =>
 export const startInstance = async (
   host: HostSession,
   { key }: InstancePlace,
-  { quietStock = false }: Pick<RunInput, 'quietStock'>,
+  { quietStock = false, address = '' }: Pick<RunInput, 'quietStock' | 'address'>,
 ): Promise<void> => {
-  await host.change(SCRIPTS.startInstance, { args: [key, yes(quietStock)] });
+  await host.change(SCRIPTS.startInstance, { args: [key, yes(quietStock), address] });
 };
 
 /** Makes qnetd require TLS and run unprivileged, now and at boot. */
@@ -34,7 +34,7 @@ export class StartQnetd implements Step<RunInput> {
   readonly name = 'start-qnetd';
 
   async do({ host, qnetd, input }: StepWork<RunInput>): Promise<void> {
-    if (qnetd.key === STOCK_INSTANCE.key) await host().change(SCRIPTS.startQnetd, { args: [OPTIONS] });
+    if (qnetd.key === STOCK_INSTANCE.key) await host().change(SCRIPTS.startQnetd, { args: [input.address ?? ''] });
     else await startInstance(host(), qnetd, input);
   }
 

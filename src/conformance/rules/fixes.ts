@@ -27,7 +27,7 @@ export const asPrepared = (where: string, { key, unit }: InstancePlace): string 
     'This restarts qnetd, so check restart-impact first. If it does not help, run a prepare-arbiter job.',
     ...(key === 'stock'
       ? [
-          `{ grep -v '^COROSYNC_QNETD_OPTIONS=' ${DEFAULTS}; echo 'COROSYNC_QNETD_OPTIONS="-s req"'; } >${DEFAULTS}.new`,
+          `{ grep -v '^COROSYNC_QNETD_OPTIONS=' ${DEFAULTS}; echo 'COROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"'; } >${DEFAULTS}.new`,
           `mv ${DEFAULTS}.new ${DEFAULTS}`,
         ]
       : []),

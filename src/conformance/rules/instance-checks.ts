@@ -7,10 +7,11 @@ import type { Instant } from '../../kernel/time.ts';
 import { noForeign, noStock, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
 import { failed, met, metIf, unknown, unreached, type Check, type Evidence, type Verdict } from './check.ts';
 import type { InstanceProbe } from './instance-probe.ts';
-import { asPrepared } from './fixes.ts';
+import { asPrepared, commands } from './fixes.ts';
 import { portVerdict, type GuardedPort } from './port-check.ts';
 import { qnetdOptions } from './qnetd-arguments.ts';
 import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './versions.ts';
+import { mostClients } from '../../changes/onboard/rules/capacity.ts';
 
 /** The input of the checks of a qnetd instance. */
 export interface InstanceSeen {
@@ -121,6 +122,28 @@ const reachVerdict = (seen: InstanceSeen): Verdict => {
     : portVerdict({ ...guard, others: [...guard.others, ...unnamed], elsewhere: [] });
 };
 
+/** The warning comes while there is still time to set up another qnetd. */
+const NEARLY_FULL = 0.8;
+
+const roomVerdict = (seen: InstanceSeen): Verdict => {
+  const { status, openFiles } = seen.facts;
+  if (status.kind !== 'known') return notRead(seen, { why: 'the status of qnetd could not be read' });
+  const [clients, most] = [status.value.connectedClients, mostClients(openFiles)];
+  const fix = `Move clusters to another qnetd with a move campaign, or raise LimitNOFILE of ${seen.place.unit} up to 4096.`;
+  return metIf(clients <= most * NEARLY_FULL, fix, { clients, most });
+};
+
+const MAX_RESTARTS = 2;
+const CALM_AFTER_S = 24 * 60 * 60;
+
+const steadyVerdict = (seen: InstanceSeen): Verdict => {
+  const { restarts, ageS } = seen.facts;
+  const { unit } = seen.place;
+  if (restarts === null) return notRead(seen, { why: 'systemd did not say how often it has restarted qnetd' });
+  const fix = commands(seen.arbiter, `Find the cause first: journalctl -u ${unit}`, `systemctl reset-failed ${unit}`);
+  return metIf(restarts <= MAX_RESTARTS || (ageS ?? 0) > CALM_AFTER_S, fix, { restarts });
+};
+
 /** The checks of each prepared qnetd instance. */
 export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
   {
@@ -183,5 +206,17 @@ export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
     title: 'Only the nodes can reach the port',
     // Other hosts can then neither flood qnetd nor exploit a flaw in it.
     check: reachVerdict,
+  },
+  {
+    code: 'room_left',
+    title: 'qnetd has room for more nodes',
+    // A full one cannot take back a node that reconnects.
+    check: roomVerdict,
+  },
+  {
+    code: 'runs_steadily',
+    title: 'qnetd does not keep crashing',
+    // Each restart costs its clusters their vote for seconds, which may be too short for any other alert.
+    check: steadyVerdict,
   },
 ];

@@ -23,6 +23,11 @@ export interface InstanceProbe extends Pick<HostFacts, 'machineId' | 'addresses'
   readonly userIds: readonly number[] | null;
   /** Effective capabilities, in hexadecimal. */
   readonly capabilities: string | null;
+  /** How many files it may have open. */
+  readonly openFiles: number | null;
+  /** How often systemd has restarted it by itself, and for how many seconds it has been running. */
+  readonly restarts: number | null;
+  readonly ageS: number | null;
   readonly status: ToolReading<QnetdStatus>;
   readonly clusters: ToolReading<readonly QnetdCluster[]>;
 }
@@ -40,10 +45,16 @@ export const instanceProbe = (sections: Sections, subject: string): InstanceProb
     isPkixDisabled: isPkixDisabled(answer(sections, 'environment')),
     userIds: userIds ? userIds.slice(1).map(Number) : null,
     capabilities: /^CapEff:\s+([0-9a-f]{16})$/m.exec(identity)?.[1] ?? null,
+    openFiles: countIn(answer(sections, 'openFiles')),
+    restarts: countIn(answer(sections, 'restarts')),
+    ageS: countIn(answer(sections, 'age')),
     status: qnetdStatusTool.parse(section(sections, 'status'), subject),
     clusters: qnetdListTool.parse(section(sections, 'clients'), subject),
   };
 };
+
+const countIn = (text: string | null): number | null =>
+  text !== null && /^\d{1,10}$/.test(text) ? Number(text) : null;
 
 /** systemd prints 0 if there is no process. */
 const pidOf = (text: string | null): number | null =>

@@ -19,6 +19,10 @@ const VISIBLE: Readonly<Record<string, Visibility>> = {
   database_ours: { whenShared: true, evidence: ['database'] },
   no_stock_certificate: { whenShared: true, evidence: ['database'] },
   server_certificate_valid: { whenShared: true, evidence: ['database', 'origin', 'ends', 'revoked'] },
+  room_left: { whenShared: false, evidence: ['clients', 'most'] },
+  runs_steadily: { whenShared: true, evidence: ['restarts'] },
+  split_decided: { whenShared: true, evidence: ['testedAt'] },
+  standby_ready: { whenShared: true, evidence: ['testedAt'] },
   port_open_to_nodes_only: { whenShared: false, evidence: ['port', 'expected', 'shutOut', 'names'] },
 };
 

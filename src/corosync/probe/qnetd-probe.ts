@@ -33,31 +33,46 @@ const PROBE_NAME = '__probe__';
  * @returns the result, or one finding: `qnetd_timeout`, `qnetd_refused`, `qnetd_unreachable`, `qnetd_closed`,
  *   `qnetd_error`, `not_qnetd`, `qnetd_tls_failed`
  */
-export const probeQnetd = async (
+export const probeQnetd = (target: ProbeTarget, options: ProbeOptions = {}): Promise<Result<QnetdProbe>> =>
+  talkTo(target, options, (connect) => converse(connect()));
+
+/** Lets the conversation open connections to a qnetd, closes them afterwards, and turns their failures into findings. */
+export const talkTo = async <T>(
   target: ProbeTarget,
-  { deadlineMs = DEADLINE_MS }: ProbeOptions = {},
-): Promise<Result<QnetdProbe>> => {
+  { deadlineMs = DEADLINE_MS }: ProbeOptions,
+  conversation: (connect: () => Socket) => Promise<Result<T>>,
+): Promise<Result<T>> => {
   const deadline = AbortSignal.timeout(deadlineMs);
   const isOver = once(deadline, 'abort').then(() => fail(timedOut(target, deadlineMs)));
-  const socket = new Socket();
-  // Errors while the connection closes, after the last answer, do not matter.
-  socket.on('error', () => undefined);
+  const sockets: Socket[] = [];
+  const connect = (): Socket => {
+    // Errors while the connection closes, after the last answer, do not matter.
+    const socket = new Socket().on('error', () => undefined);
+    sockets.push(socket);
+    return socket.connect({ host: target.host, port: target.port }).setNoDelay();
+  };
   try {
-    return await Promise.race([isOver, converse(socket, target)]);
+    return await Promise.race([isOver, conversation(connect)]);
   } catch (thrown) {
     return fail(transportFailure(thrown, target));
   } finally {
-    if (deadline.aborted) socket.destroy();
-    else socket.destroySoon();
+    for (const socket of sockets) {
+      if (deadline.aborted) socket.destroy();
+      else socket.destroySoon();
+    }
   }
 };
 
-const converse = async (socket: Socket, { host, port }: ProbeTarget): Promise<Result<QnetdProbe>> => {
-  socket.connect({ host, port });
+/** Names a cluster, and learns whether TLS must follow. */
+export const greet = async (socket: Socket, clusterName: string): Promise<Result<PreinitReply>> => {
   await once(socket, 'connect');
-  socket.write(preinitMessage(1, PROBE_NAME));
+  socket.write(preinitMessage(1, clusterName));
   const answer = await receiveMessage(socket);
-  const reply = answer.ok ? parsePreinitReply(answer.value, 1) : answer;
+  return answer.ok ? parsePreinitReply(answer.value, 1) : answer;
+};
+
+const converse = async (socket: Socket): Promise<Result<QnetdProbe>> => {
+  const reply = await greet(socket, PROBE_NAME);
   if (!reply.ok) return reply;
   if (reply.value.tls === 'off') return succeed({ ...reply.value, certificate: null });
   socket.write(startTlsMessage(2));

@@ -73,3 +73,7 @@ export const QNETD_OWNER = 'coroqnetd';
 
 /** QNETD_DEFAULT_HOST_PORT */
 export const QNETD_PORT = 5403;
+
+/** The id of the job that built a host's database, from what `nss_database` in report.sh prints; null if no job did. */
+export const builderOf = (database: string): string | null =>
+  /^link nssdb\.umpire-([0-9a-f-]{36})$/.exec(database)?.[1] ?? null;

@@ -1,18 +1,18 @@
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
+import {
+  MAX_MESSAGE_BYTES,
+  message,
+  MESSAGE_HEADER_BYTES,
+  MessageType,
+  numberIn,
+  option,
+  OptionType,
+  parseOptions,
+  viewOf,
+  type Options,
+} from './wire.ts';
 
-/*
- * The few messages of qnetd's protocol that a probe needs (`qdevices/msg.h`, `msg.c`, `tlv.h`, `tlv.c` of
- * corosync-qdevice). A message is a type of 16 bits, the length of the rest of 32 bits, and options: each a type and
- * a length of 16 bits and a value. All big-endian.
- */
-const MESSAGE_HEADER_BYTES = 6;
-const OPTION_HEADER_BYTES = 4;
-
-const MessageType = { preinit: 0, preinitReply: 1, startTls: 2, serverError: 5 } as const;
-const OptionType = { sequenceNumber: 0, clusterName: 1, tlsSupported: 2, clientCertRequired: 3, errorCode: 6 } as const;
-
-/** QNETD_DEFAULT_MAX_CLIENT_SEND_SIZE: nothing qnetd sends before INIT is longer. */
-export const MAX_MESSAGE_BYTES = 1 << 15;
+/* What a client says and hears before TLS begins. */
 
 /** qnetd's option `-s`: `off`, `on` (clients may continue without encryption) or `req`. */
 export type TlsMode = 'off' | 'on' | 'required';
@@ -24,35 +24,15 @@ export interface PreinitReply {
 
 interface Message {
   readonly type: number;
-  readonly options: ReadonlyMap<number, Uint8Array>;
+  readonly options: Options;
 }
-
-const u16 = (value: number): readonly number[] => [(value >>> 8) & 0xff, value & 0xff];
-const u32 = (value: number): readonly number[] => [...u16(value >>> 16), ...u16(value & 0xffff)];
-
-const option = (type: number, value: Iterable<number>): readonly number[] => {
-  const bytes = [...value];
-  return [...u16(type), ...u16(bytes.length), ...bytes];
-};
-
-const message = (type: number, ...options: readonly (readonly number[])[]): Uint8Array => {
-  const body = options.flat();
-  return Uint8Array.from([...u16(type), ...u32(body.length), ...body]);
-};
-
-const sequence = (value: number): readonly number[] => option(OptionType.sequenceNumber, u32(value));
 
 /** PREINIT sends the client's cluster and requests the TLS mode. It changes nothing in qnetd. */
 export const preinitMessage = (sequenceNumber: number, clusterName: string): Uint8Array =>
-  message(
-    MessageType.preinit,
-    sequence(sequenceNumber),
-    option(OptionType.clusterName, new TextEncoder().encode(clusterName)),
-  );
+  message(MessageType.preinit, sequenceNumber, option(OptionType.clusterName, new TextEncoder().encode(clusterName)));
 
 /** STARTTLS: has no answer; qnetd waits for a ClientHello on the same connection. */
-export const startTlsMessage = (sequenceNumber: number): Uint8Array =>
-  message(MessageType.startTls, sequence(sequenceNumber));
+export const startTlsMessage = (sequenceNumber: number): Uint8Array => message(MessageType.startTls, sequenceNumber);
 
 /**
  * How long the message is that begins with these bytes.
@@ -80,8 +60,8 @@ export const parsePreinitReply = (received: Uint8Array, sequenceNumber: number):
   const read = parseMessage(received, sequenceNumber);
   if (!read.ok) return read;
   if (read.value.type === MessageType.serverError) return serverError(read.value);
-  const mode = u8(read.value.options.get(OptionType.tlsSupported));
-  const required = u8(read.value.options.get(OptionType.clientCertRequired));
+  const mode = numberIn(read.value.options, OptionType.tlsSupported, 1);
+  const required = numberIn(read.value.options, OptionType.clientCertRequired, 1);
   const tls = mode === null ? undefined : tlsModes[mode];
   if (read.value.type !== MessageType.preinitReply || tls === undefined || required === null || required > 1) {
     return notQnetd('its PREINIT_REPLY does not say whether TLS is on');
@@ -99,38 +79,12 @@ const parseMessage = (received: Uint8Array, sequenceNumber: number): Result<Mess
   const options = parseOptions(received.subarray(MESSAGE_HEADER_BYTES));
   if (options === null) return notQnetd('the options of its answer are malformed');
   const type = viewOf(received).getUint16(0);
-  const answered = options.get(OptionType.sequenceNumber);
   // qnetd cannot repeat the number of a message that it could not decode (`qnetd-client-net.c`: read_from_client).
-  const isUnnumberedError = type === MessageType.serverError && answered === undefined;
-  if (!isUnnumberedError && u32Of(answered) !== sequenceNumber) {
+  const isUnnumberedError = type === MessageType.serverError && !options.has(OptionType.sequenceNumber);
+  if (!isUnnumberedError && numberIn(options, OptionType.sequenceNumber, 4) !== sequenceNumber) {
     return notQnetd('it answers something that was not asked');
   }
   return succeed({ type, options });
-};
-
-/** Skips unknown options, as the daemons do (`msg.c`: msg_decode), but refuses duplicates. */
-const parseOptions = (body: Uint8Array): ReadonlyMap<number, Uint8Array> | null => {
-  const view = viewOf(body);
-  const options = new Map<number, Uint8Array>();
-  let at = 0;
-  while (at < body.length) {
-    if (at + OPTION_HEADER_BYTES > body.length) return null;
-    const type = view.getUint16(at);
-    const end = at + OPTION_HEADER_BYTES + view.getUint16(at + 2);
-    if (end > body.length || options.has(type)) return null;
-    options.set(type, body.subarray(at + OPTION_HEADER_BYTES, end));
-    at = end;
-  }
-  return options;
-};
-
-const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-const u8 = (value: Uint8Array | undefined): number | null => (value?.length === 1 ? (value[0] ?? null) : null);
-const u32Of = (value: Uint8Array | undefined): number | null =>
-  value?.length === 4 ? viewOf(value).getUint32(0) : null;
-const errorCode = ({ options }: Message): number | null => {
-  const value = options.get(OptionType.errorCode);
-  return value?.length === 2 ? viewOf(value).getUint16(0) : null;
 };
 
 const notQnetd = (why: string) =>
@@ -139,6 +93,6 @@ const notQnetd = (why: string) =>
 const serverError = (read: Message) =>
   fail(
     error('qnetd_error', 'qnetd', 'qnetd refused the connection test. Check its journal.', {
-      errorCode: errorCode(read) ?? 'unreadable',
+      errorCode: numberIn(read.options, OptionType.errorCode, 2) ?? 'unreadable',
     }),
   );

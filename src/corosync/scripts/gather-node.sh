@@ -14,6 +14,8 @@ units() {
 }
 # Needed to test a certificate against qnetd without the device (try-certificate.sh).
 means() { command -v tstclnt && command -v perl; }
+# Without quorum, pmxcfs only takes the write permission out of the mode, which `test -w` ignores for root.
+is_writable() { [ -w "$1" ] && [ -n "$(find "$1" -perm -u+w)" ]; }
 section user id -u
 section clock date +%s%3N
 section machine machine
@@ -35,6 +37,6 @@ section space df -P -k /etc/corosync /var/lib
 if [ -e /etc/pve/corosync.conf ]; then
   section ha ha_state
   section pveConfig base64 -w0 /etc/pve/corosync.conf
-  section pveWritable test -w /etc/pve/corosync.conf
+  section pveWritable is_writable /etc/pve/corosync.conf
 fi
 if [ -d /etc/pve/nodes ]; then section guests guests; fi

@@ -4,9 +4,11 @@
 record=$1.brought
 shift
 export DEBIAN_FRONTEND=noninteractive LC_ALL=C
-apt-get -q -o DPkg::Lock::Timeout=30 update >&2 || refuse packages_unavailable 'apt-get update failed'
+# This fails if any one repository does, as Proxmox VE's enterprise repository does without a subscription. The others are updated anyway.
+failure='apt-get cannot tell what it would install'
+apt-get -q -o DPkg::Lock::Timeout=30 update >&2 || failure='apt-get update failed, and the packages are not in the lists that it has'
 if [ ! -e "$record" ]; then
-  would=$(apt-get -s --no-install-recommends install "$@") || refuse packages_unavailable 'apt-get cannot tell what it would install'
+  would=$(apt-get -s --no-install-recommends install "$@") || refuse packages_unavailable "$failure"
   mkdir -p "$(dirname "$record")"
   # Upgraded packages were already installed; apt shows their old version in brackets.
   printf '%s\n' "$would" | awk '$1 == "Inst" && $3 !~ /^\[/ { sub(/:.*/, "", $2); print $2 }' | sort -u >"$record.new" &&

@@ -4,6 +4,9 @@
 qnetd_instance "${2:-stock}"
 pid=$(systemctl show -p MainPID --value "$qnetd_unit")
 identity() { grep -E '^(Uid|CapEff):' "/proc/$pid/status"; }
+open_files() { awk '/^Max open files/ { print $4 }' "/proc/$pid/limits"; }
+# In seconds. The start is the 22nd field of /proc/PID/stat, in hundredths of a second since boot (proc(5)).
+age() { awk 'NR == 1 { up = $1 } NR == 2 { print int(up - $22 / 100) }' /proc/uptime "/proc/$pid/stat"; }
 arguments() { head -c 8192 "/proc/$pid/cmdline" | base64 -w0; }
 # Only one environment variable: the others may contain secrets.
 environment() {
@@ -15,6 +18,9 @@ section hardware cat /sys/class/net/*/address /sys/class/dmi/id/product_uuid
 section addresses ip -o addr show scope global
 section pid echo "$pid"
 section identity identity
+section openFiles open_files
+section restarts systemctl show -p NRestarts --value "$qnetd_unit"
+section age age
 section arguments arguments
 section environment environment
 section packages packages libnss3

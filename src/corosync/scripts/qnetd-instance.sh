@@ -22,6 +22,7 @@ qnetd_instance() {
     qnetd_meant=qnetd.$1
     ;;
   esac
+  qnetd_key=$1
   qnetd_database=$qnetd_home/nssdb
 }
 

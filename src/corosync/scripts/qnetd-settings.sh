@@ -6,17 +6,37 @@
 # NSS_DISABLE_PKIX_VERIFY is set. An undo that trusts a certificate again depends on that.
 qnetd_template=/etc/systemd/system/umpire-qnetd@.service
 qnetd_defaults=/etc/default/corosync-qnetd
+# `-s req` refuses clients without TLS; the daemon rejects the manual's "required". With the default backlog of 10, some of a few hundred
+# devices time out when all reconnect at once.
+# shellcheck disable=SC2089 # the quotes belong in the file
+qnetd_options='COROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"'
 
 # Updates the settings that an earlier release wrote, so that the next restart of qnetd picks them up. This is a side task and never
 # fails the script.
 renew_settings() {
   (
+    is_unrivalled
     if [ "$qnetd_unit" != corosync-qnetd.service ]; then
       [ ! -e "$qnetd_template" ] || put_template
-    elif grep -qxF 'COROSYNC_QNETD_OPTIONS="-s req"' "$qnetd_defaults"; then
-      put_default NSS_DISABLE_PKIX_VERIFY=1
+    elif grep -qxF -e 'COROSYNC_QNETD_OPTIONS="-s req"' -e "$qnetd_options" "$qnetd_defaults"; then
+      put_defaults
     fi
   ) 2>/dev/null || true
+}
+
+# The line of a unit that runs boot-guard.sh's check. Arguments: PORT
+guard_condition() {
+  echo "ExecCondition=+/bin/sh -c 'perl /etc/umpire-guard/check $1; [ \$\$? -ne 75 ]'"
+}
+
+# The service has just reached this host as the arbiter, so the check is not needed before the next boot.
+is_unrivalled() {
+  : >/run/umpire/unrivalled
+}
+
+put_defaults() {
+  put_default NSS_DISABLE_PKIX_VERIFY=1
+  put_default "$qnetd_options"
 }
 
 # Sets a variable in the environment file of Debian's unit and keeps the original for an undo. Files are written atomically:
@@ -43,7 +63,7 @@ put_default() {
 # handling keep one instance from taking down the rest. An instance that keeps crashing is always restarted: if systemd gave up,
 # that customer would have no vote until an operator stepped in.
 put_template() {
-  cat >"$qnetd_template.umpire-new" <<'UNIT'
+  cat >"$qnetd_template.umpire-new" <<UNIT
 [Unit]
 Description=Corosync Qdevice Network daemon of one customer, on port %i
 Documentation=man:corosync-qnetd(8)
@@ -54,7 +74,8 @@ StartLimitIntervalSec=0
 [Service]
 Type=notify
 Environment=NSS_DISABLE_PKIX_VERIFY=1
-ExecStart=/usr/bin/corosync-qnetd -f -p %i -s req -S nss_db_dir=/var/lib/umpire-qnetd/%i/nssdb,lock_file=/run/umpire-qnetd/%i/qnetd.pid,local_socket_file=/run/umpire-qnetd/%i/qnetd.sock
+$(guard_condition %i)
+ExecStart=/usr/bin/corosync-qnetd -f -p %i -s req -S listen_backlog=1024,nss_db_dir=/var/lib/umpire-qnetd/%i/nssdb,lock_file=/run/umpire-qnetd/%i/qnetd.pid,local_socket_file=/run/umpire-qnetd/%i/qnetd.sock
 StandardError=null
 Restart=always
 RestartSec=1

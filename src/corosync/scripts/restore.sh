@@ -42,11 +42,11 @@ votes_stand() {
     }'
 }
 
-put() {
+put() (
   aside=$path.new
-  case $path in /etc/pve/*) : ;; *) aside=$path.umpire-new && cp -p "$path" "$aside" ;; esac
-  cat "$1" >"$aside" && { sync "$aside" 2>/dev/null || true; } && mv -f "$aside" "$path"
-}
+  case $path in /etc/pve/*) lock_pve_config || exit ;; *) aside=$path.umpire-new && cp -p "$path" "$aside" ;; esac
+  [ "$(sum "$path")" = "$now" ] && cat "$1" >"$aside" && { sync "$aside" 2>/dev/null || true; } && mv -f "$aside" "$path"
+)
 
 finish() {
   rm -f "$units/timers.target.wants/$name.timer" "$units/$name.timer" "$units/$name.service"
@@ -103,7 +103,7 @@ if [ "$runs" = "$restored_version" ]; then
 fi
 if [ "$runs" = "$before_version" ]; then
   # No corosync loaded the change, so only the file is restored.
-  [ "$role" = waits ] || [ "$now" = "$before" ] || put "$home/before"
+  [ "$role" = waits ] || [ "$now" = "$before" ] || put "$home/before" || exit 0
   say 'the change never took effect'
   finish
 fi

@@ -1,7 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Makes the shared qnetd, Debian's own service, require TLS, then enables and starts it. Arguments: OPTIONS
-# The daemon accepts on, off and req, but rejects the manual's "required".
+# Makes the shared qnetd, Debian's own service, require TLS, then enables and starts it. Arguments: ADDRESS (see boot-guard.sh)
 qnetd_instance stock
-put_default NSS_DISABLE_PKIX_VERIFY=1
-put_default "COROSYNC_QNETD_OPTIONS=\"$1\""
+put_defaults
+put_guard "${1:-}"
 run_qnetd "/lib/systemd/system/$qnetd_unit"

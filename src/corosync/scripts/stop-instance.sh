@@ -20,6 +20,7 @@ if [ -e "$template" ]; then
   rm -f "$template"
   systemctl daemon-reload
 fi
+drop_guard
 [ -e "$mark" ] || exit 0
 read -r enabled active <"$mark"
 stock=corosync-qnetd.service

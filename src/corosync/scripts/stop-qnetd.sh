@@ -3,6 +3,7 @@
 qnetd_instance stock
 file=/etc/default/corosync-qnetd
 if [ -e "$file.before-umpire" ]; then mv -f "$file.before-umpire" "$file"; fi
+drop_guard
 [ "$1" = yes ] || rm -f "/etc/systemd/system/multi-user.target.wants/$qnetd_unit"
 # This arbiter serves none of our clusters yet, so any clients were here before us. We must not cost them their vote.
 clients=$(qnetd_count)

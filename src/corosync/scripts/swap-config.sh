@@ -14,7 +14,11 @@ sum_of "$path" || refuse config_unreadable "$path cannot be read"
 [ "$sum" = "$new" ] && exit 0
 [ "$sum" = "$expected" ] || refuse config_changed "$path has changed since the plan was made"
 # On Proxmox VE the write is what reloads corosync, so the votes must be checked here.
-case $path in /etc/pve/*) demand_votes "$4" ;; esac
+case $path in /etc/pve/*)
+  demand_votes "$4"
+  lock_pve_config || refuse config_being_edited "Proxmox VE's lock on $path cannot be taken"
+  ;;
+esac
 # pmxcfs sets its own modes and owners; elsewhere they are copied from the old file.
 aside=$path.new
 case $path in /etc/pve/*) : ;; *) aside=$path.umpire-new && cp -p "$path" "$aside" ;; esac

@@ -29,6 +29,11 @@ export class Arbiter {
   @Column(word())
   isolation!: 'shared' | 'per-customer';
 
+  /** The arbiter that this host is kept ready to replace, or null. A standby has no instances of its own. */
+  @Index('arbiters_standby_for', { unique: true })
+  @Column(id({ name: 'standby_for', nullable: true }))
+  standbyFor!: string | null;
+
   @Column(count())
   version!: number;
 

@@ -9,6 +9,6 @@ import { Arbiters } from './arbiters.ts';
   imports: [HostsModule],
   controllers: [ArbitersController],
   providers: [ArbitersStore, EnsureInstance, Arbiters],
-  exports: [ArbitersStore, EnsureInstance],
+  exports: [ArbitersStore, EnsureInstance, Arbiters],
 })
 export class ArbitersModule {}

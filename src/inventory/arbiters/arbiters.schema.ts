@@ -15,6 +15,11 @@ export const newArbiter = z.strictObject({
     .enum(['shared', 'per-customer'])
     .default('per-customer')
     .describe('per-customer: each customer gets a qnetd process with its own port, CA and database.'),
+  standbyFor: uuid
+    .optional()
+    .describe(
+      'Makes this host the standby of that arbiter. Its copies of the instances are then set up automatically.',
+    ),
 });
 export type NewArbiter = z.output<typeof newArbiter>;
 
@@ -42,6 +47,7 @@ export const arbiterSchema = z.object({
   credentialId: uuid,
   hostKeyId: uuid,
   isolation: z.enum(['shared', 'per-customer']),
+  standbyFor: uuid.nullable().describe('The arbiter that this host is kept ready to replace.'),
   instances: z.array(instanceSchema),
   version: z.int(),
   createdAt: time,

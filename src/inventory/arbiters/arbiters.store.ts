@@ -19,6 +19,14 @@ export class ArbitersStore {
     return scope.kind === 'all' ? findPage(session.manager, Arbiter, {}, request) : { items: [], next: null };
   }
 
+  all(session: Session): Promise<Arbiter[]> {
+    return session.manager.find(Arbiter, { order: { id: 'ASC' } });
+  }
+
+  standbyOf(session: Session, id: string): Promise<Arbiter | null> {
+    return session.manager.findOneBy(Arbiter, { standbyFor: id });
+  }
+
   insert(tx: Transaction, arbiter: Arbiter): Promise<void> {
     return insertRows(tx, Arbiter, arbiter);
   }
@@ -28,7 +36,9 @@ export class ArbitersStore {
     return (await tx.manager.update(Arbiter, { id, version: expectedVersion }, values)).affected === 1;
   }
 
+  /** Its standby becomes an ordinary arbiter. */
   async delete(tx: Transaction, id: string): Promise<void> {
+    await tx.manager.update(Arbiter, { standbyFor: id }, { standbyFor: null });
     await tx.manager.delete(QnetdInstance, { arbiterId: id });
     await tx.manager.delete(Arbiter, { id });
   }

@@ -9,13 +9,15 @@ import { HostKeys } from '../hosts/host-keys.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
-import { Database } from '../../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { conflict, forbidden, invalid, notFound } from '../../kernel/refusal.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import type { ArbiterChange, NewArbiter } from './arbiters.schema.ts';
 import { ArbitersStore } from './arbiters.store.ts';
-import { newInstance } from './ensure-instance.ts';
+import { isStandby, newInstance } from './ensure-instance.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import type { HostKey } from '../hosts/host-key.entity.ts';
 
 @Injectable()
 export class Arbiters {
@@ -37,7 +39,9 @@ export class Arbiters {
       );
     await this.demandCredential(caller, asked.credentialId);
     const hostKey = await this.hostKeys.prepare(null, { ...asked, address: asked.address.toLowerCase() });
-    const { name, address, sshPort, credentialId, isolation } = asked;
+    const { name, address, sshPort, credentialId, standbyFor = null } = asked;
+    // A standby gets no shared instance of its own.
+    const isolation = standbyFor === null ? asked.isolation : 'per-customer';
     const id = randomUUIDv7();
     const arbiter = {
       id,
@@ -47,12 +51,14 @@ export class Arbiters {
       credentialId,
       hostKeyId: hostKey.id,
       isolation,
+      standbyFor,
       version: 1,
       createdAt: this.clock.now(),
     };
     // Each customer's own instance is created with their first cluster.
     const instances = isolation === 'shared' ? [newInstance(id, { customerId: null, port: QNETD_PORT })] : [];
     const registering = this.database.write(async (tx) => {
+      if (standbyFor !== null) await this.demandPlaceBeside(tx, standbyFor, hostKey);
       await this.hostKeys.insert(tx, caller.actor, hostKey);
       await this.arbiters.insert(tx, arbiter);
       for (const instance of instances) await this.arbiters.insertInstance(tx, instance);
@@ -70,24 +76,64 @@ export class Arbiters {
     caller: Caller,
     id: string,
     ifMatch: string | undefined,
-    { hostKeyFingerprint, ...change }: ArbiterChange,
+    change: ArbiterChange,
   ): Promise<{ arbiter: Arbiter; findings: Finding[] }> {
     const before = await this.arbiters.find(this.database.read, caller.scope, id);
     if (!before) throw notFound('arbiter');
     demandMatch(ifMatch, before.version);
+    const { arbiter, save } = await this.draftChange(caller, before, change);
+    const changing = this.database.write(async (tx) => {
+      await save(tx);
+      return arbiter.address === before.address ? [] : this.arbiters.onboardedClusterIds(tx, id);
+    });
+    const clusterIds = await changing.catch(explainTakenName(arbiter.name));
+    return { arbiter, findings: clusterIds.length > 0 ? [oldAddressInUse(before, clusterIds)] : [] };
+  }
+
+  /** The entry as it would be after a change, and a function that saves it. */
+  async draftChange(
+    caller: Caller,
+    before: Arbiter,
+    { hostKeyFingerprint, ...change }: ArbiterChange,
+  ): Promise<{ arbiter: Arbiter; save: (tx: Transaction) => Promise<void> }> {
     const arbiter = { ...before, ...change, version: before.version + 1 };
-    const { name, address, credentialId } = arbiter;
+    const { id: arbiterId, name, address, credentialId } = arbiter;
     await this.demandCredential(caller, credentialId);
     const hostKey = await this.hostKeys.prepareChange(before.hostKeyId, { ...arbiter, hostKeyFingerprint });
-    const changing = this.database.write(async (tx) => {
+    const save = async (tx: Transaction): Promise<void> => {
       demandWritten(await this.arbiters.update(tx, arbiter, before.version));
       if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
-      const data = { arbiterId: id, name, address, credentialId };
+      const data = { arbiterId, name, address, credentialId };
       await this.audit.record(tx, caller.actor, null, { kind: 'arbiter.changed', data });
-      return address === before.address ? [] : this.arbiters.onboardedClusterIds(tx, id);
-    });
-    const clusterIds = await changing.catch(explainTakenName(name));
-    return { arbiter, findings: clusterIds.length > 0 ? [oldAddressInUse(before, clusterIds)] : [] };
+    };
+    return { arbiter, save };
+  }
+
+  private async demandPlaceBeside(tx: Transaction, id: string, hostKey: HostKey): Promise<void> {
+    await this.arbiters.hold(tx, id);
+    const arbiter = await this.arbiters.find(tx, EVERYTHING, id);
+    if (!arbiter) throw notFound('arbiter');
+    if (arbiter.standbyFor !== null) throw isStandby(arbiter.name);
+    const present = await this.arbiters.standbyOf(tx, id);
+    if (present) throw conflict('standby_exists', `"${present.name}" is already its standby. Delete that one first.`);
+    const other = await this.onSameHost(tx, hostKey);
+    if (other) throw hostTaken(other);
+  }
+
+  /** An arbiter with this address and port, or with this host key. */
+  async onSameHost(
+    session: Session,
+    { address, port, fingerprint }: Pick<HostKey, 'address' | 'port' | 'fingerprint'>,
+    exceptIds: readonly string[] = [],
+  ): Promise<Arbiter | null> {
+    for (const other of await this.arbiters.all(session)) {
+      const key = await this.hosts.findHostKey(session, EVERYTHING, other.hostKeyId);
+      const isSame =
+        (other.address === address && other.sshPort === port) ||
+        (fingerprint !== null && key?.fingerprint === fingerprint);
+      if (isSame && !exceptIds.includes(other.id)) return other;
+    }
+    return null;
   }
 
   private async demandCredential({ scope }: Caller, id: string): Promise<void> {
@@ -96,13 +142,16 @@ export class Arbiters {
   }
 }
 
+export const hostTaken = ({ name }: Arbiter) =>
+  conflict('host_taken', `This address or host key belongs to the arbiter "${name}". Use a host of its own.`);
+
 const wrongCredential = () => {
   const message = 'The provider has no such SSH credential. An arbiter cannot use a customer’s credential.';
   return invalid('credential_not_found', message, [error('credential_not_found', 'credentialId', message)]);
 };
 
 const oldAddressInUse = ({ name, address }: Arbiter, clusterIds: readonly string[]): Finding => {
-  const message = `Onboarded clusters still connect to ${address}. Run a reconcile job for each, which rewrites "host:" in its corosync.conf. Keep the old address reachable until then.`;
+  const message = `Onboarded clusters still connect to ${address}. Run a reconcile job for each, or a move campaign for all, which rewrites "host:" in corosync.conf. Keep the old address reachable until then.`;
   return warning('clusters_use_old_address', name, message, { clusterIds });
 };
 

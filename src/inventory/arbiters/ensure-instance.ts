@@ -56,6 +56,7 @@ export class EnsureInstance {
 
   /** The instance that `run` would create. @throws as `run` does */
   async draft(session: Session, arbiter: Arbiter, customerId: string): Promise<QnetdInstance> {
+    if (arbiter.standbyFor !== null) throw isStandby(arbiter.name);
     const instances = await this.arbiters.instancesOf(session, EVERYTHING, arbiter.id);
     const taken = instances.map(({ port }) => port);
     const port = freePort(this.config.qnetdPorts, taken);
@@ -63,6 +64,9 @@ export class EnsureInstance {
     return newInstance(arbiter.id, { customerId, port });
   }
 }
+
+export const isStandby = (name: string) =>
+  conflict('arbiter_is_standby', `"${name}" is a standby. Use the arbiter that it stands in for.`);
 
 const noPortLeft = (arbiter: string, [first, last]: readonly [number, number]) =>
   conflict(

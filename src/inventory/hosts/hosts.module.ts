@@ -8,11 +8,12 @@ import { ReachHosts } from './reach-hosts.ts';
 import { ReadHostKeys } from './read-host-keys.ts';
 import { HostKeys } from './host-keys.ts';
 import { SshCredentialsController } from './ssh-credentials.controller.ts';
+import { ReadHosts } from './read-hosts.ts';
 
 @Module({
   imports: [CustomersModule],
   controllers: [SshCredentialsController, HostKeysController],
-  providers: [HostsStore, Installation, SshCredentials, HostKeys, ReadHostKeys, ReachHosts],
-  exports: [HostsStore, SshCredentials, Installation, HostKeys, ReachHosts, ReadHostKeys],
+  providers: [HostsStore, Installation, SshCredentials, HostKeys, ReadHostKeys, ReachHosts, ReadHosts],
+  exports: [HostsStore, SshCredentials, Installation, HostKeys, ReachHosts, ReadHostKeys, ReadHosts],
 })
 export class HostsModule {}

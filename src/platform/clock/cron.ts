@@ -28,6 +28,12 @@ export const readRecurrence = (settings: Moments): Result<Recurrence> => {
   return findings.length > 0 ? fail(...findings) : recurrenceOf(settings);
 };
 
+/** A cron expression in the time zone of this machine; null if it is invalid. */
+export const localRecurrence = (cron: string): Recurrence | null => {
+  const read = readRecurrence({ cron, timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone });
+  return read.ok ? read.value : null;
+};
+
 const recurrenceOf = ({ cron, timeZone }: Moments): Result<Recurrence> => {
   if (!isZone(timeZone)) return fail(badZone(timeZone));
   const parsed = parse(cron, timeZone);

@@ -34,6 +34,12 @@ export class Repeat {
     return this.current;
   }
 
+  /** Runs it now, or after the run that is under way, which may have missed what has just changed. Never rejects. */
+  async again(): Promise<void> {
+    await this.current;
+    await this.now();
+  }
+
   /** Logs a failure that does not end the run. Once the service is stopping, failures are to be expected. */
   logFailure(thrown: unknown): void {
     if (this.stopping.signal.aborted) return;

@@ -1,13 +1,12 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { approvalTopics, type AccessConfig } from './access-config.ts';
-import { isCidr } from '../webhook/addresses.ts';
 import { readOidc, type OidcConfig } from './oidc-config.ts';
 import { readPkcs11, type Pkcs11Config } from './pkcs11-config.ts';
 import type { SettingsResult } from './settings.ts';
 import { readSmtp, type SmtpConfig } from './smtp-config.ts';
 import type { Cadence } from '../../kernel/cadence.ts';
-import { SECOND_MS } from '../../kernel/time.ts';
+import { cidrs, isCronOrOff, listen, ports, seconds, url, whole } from './values.ts';
 
 /** The service's configuration, read once at boot from the environment. */
 export interface Config {
@@ -37,6 +36,12 @@ export interface Config {
   readonly cadence: Cadence;
   /** How many automatic rotations may run at once. */
   readonly rotations: { readonly perArbiter: number; readonly perCustomer: number };
+  /** When arbiters and their standbys are tested, as a cron expression; null for never. */
+  readonly arbiterTestsCron: string | null;
+  /** `auto`: only if the arbiters know of later events than the database. */
+  readonly startFrozen: 'auto' | 'yes' | 'no';
+  /** Where regular backups go, how often, and how long they are kept; null for none. */
+  readonly backups: { readonly directory: string; readonly everyHours: number; readonly days: number } | null;
   /** For how many days raw readings are kept. */
   readonly readingsDays: number;
   /** For how many days changes of the vote are kept. */
@@ -56,60 +61,6 @@ export const CONFIG = Symbol('Config');
 
 /** sysexits(3): EX_CONFIG, "something was found in an unconfigured or misconfigured state". */
 export const EXIT_BAD_CONFIGURATION = 78;
-
-const LISTEN = /^(?:\[(?<v6>[0-9a-fA-F:]+)\]|(?<host>[^:\s]+)):(?<port>\d{1,5})$/;
-
-const listen = z.string().transform((text, context) => {
-  const match = LISTEN.exec(text);
-  const port = Number(match?.groups?.port);
-  const host = match?.groups?.v6 ?? match?.groups?.host;
-  if (!host || port > 65_535) {
-    context.addIssue({ code: 'custom', message: 'must be ADDRESS:PORT, for example 127.0.0.1:8750 or [::1]:8750' });
-    return z.NEVER;
-  }
-  return { host, port };
-});
-
-const url = (schemes: readonly string[]) =>
-  z
-    .string()
-    .refine(
-      (text) => URL.canParse(text) && schemes.includes(new URL(text).protocol),
-      `must be a URL that begins with ${schemes.join('// or ')}//`,
-    );
-
-const cidrs = z
-  .string()
-  .transform((text) => text.split(',').map((range) => range.trim()))
-  .refine((ranges) => ranges.every(isCidr), 'must be ranges separated by commas, such as 10.20.0.0/16,fd00::/8');
-/** By default corosync's totem uses UDP ports 5404 and 5405, and the shared qnetd uses 5403. */
-const MIN_PORT = 1024;
-const MAX_PORT = 65_535;
-const ports = z.string().transform((text, context): readonly [number, number] => {
-  const [, first, last] = (/^(\d{4,5})-(\d{4,5})$/.exec(text) ?? []).map(Number);
-  if (first !== undefined && last !== undefined && MIN_PORT <= first && first <= last && last <= MAX_PORT)
-    return [first, last];
-  context.addIssue({ code: 'custom', message: `must be FIRST-LAST, two ports from ${MIN_PORT} to ${MAX_PORT}` });
-  return z.NEVER;
-});
-/** Whole seconds within bounds, in milliseconds. */
-const seconds = (least: number, most: number) =>
-  z.string().transform((text, context) => {
-    const value = /^[0-9]{1,5}$/.test(text) ? Number(text) : NaN;
-    if (value >= least && value <= most) return value * SECOND_MS;
-    context.addIssue({ code: 'custom', message: `must be a whole number of seconds from ${least} to ${most}` });
-    return z.NEVER;
-  });
-/** @param unit for the messages, such as "days" */
-const whole = (least: number, most: number, unit?: string) =>
-  z
-    .string()
-    .regex(/^\d{1,7}$/, unit ? `must be a whole number of ${unit}` : 'must be a whole number')
-    .transform(Number)
-    .refine(
-      (count) => count >= least && count <= most,
-      `must be between ${least} and ${most}${unit ? ` ${unit}` : ''}`,
-    );
 
 const environment = z.object({
   UMPIRE_DATA: z.string().min(1).default('./data'),
@@ -144,6 +95,14 @@ const environment = z.object({
   UMPIRE_NODES_EVERY_SECONDS: z.string().default('60').pipe(seconds(5, 3600)),
   UMPIRE_ROTATIONS_PER_ARBITER: z.string().default('4').pipe(whole(1, 100)),
   UMPIRE_ROTATIONS_PER_CUSTOMER: z.string().default('2').pipe(whole(1, 100)),
+  UMPIRE_ARBITER_TESTS_CRON: z
+    .string()
+    .default('17 3 * * *')
+    .refine(isCronOrOff, 'must be a cron expression with five fields, or "off"'),
+  UMPIRE_START_FROZEN: z.enum(['auto', 'yes', 'no']).default('auto'),
+  UMPIRE_BACKUP_DIR: z.string().min(1).optional(),
+  UMPIRE_BACKUP_EVERY_HOURS: z.string().default('24').pipe(whole(1, 744)),
+  UMPIRE_BACKUP_DAYS: z.string().default('14').pipe(whole(1, 3_660)),
   UMPIRE_READINGS_DAYS: z
     .string()
     .default('7')
@@ -211,6 +170,15 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
         perArbiter: values.UMPIRE_ROTATIONS_PER_ARBITER,
         perCustomer: values.UMPIRE_ROTATIONS_PER_CUSTOMER,
       },
+      arbiterTestsCron: values.UMPIRE_ARBITER_TESTS_CRON === 'off' ? null : values.UMPIRE_ARBITER_TESTS_CRON,
+      startFrozen: values.UMPIRE_START_FROZEN,
+      backups: values.UMPIRE_BACKUP_DIR
+        ? {
+            directory: values.UMPIRE_BACKUP_DIR,
+            everyHours: values.UMPIRE_BACKUP_EVERY_HOURS,
+            days: values.UMPIRE_BACKUP_DAYS,
+          }
+        : null,
       readingsDays: values.UMPIRE_READINGS_DAYS,
       transitionsDays: values.UMPIRE_TRANSITIONS_DAYS,
       audit: {

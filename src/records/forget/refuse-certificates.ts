@@ -20,7 +20,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
-import { HostWork, type Visit } from '../host-work.ts';
+import { HostWork, type Visit } from '../../changes/host-work.ts';
 import { ForgetStore } from './forget.store.ts';
 
 const AT_ONCE = 8;
@@ -54,9 +54,9 @@ export class RefuseCertificates implements OnApplicationBootstrap, BeforeApplica
     return this.repeat.stop();
   }
 
-  /** Does what is due now. A run that is already under way may have missed it, so a second one follows. Never rejects. */
+  /** Does what is due now. Never rejects. */
   async wake(): Promise<void> {
-    if (this.config.role !== 'api') await this.repeat.now().then(() => this.repeat.now());
+    if (this.config.role !== 'api') await this.repeat.again();
   }
 
   /** Puts the certificate on all future revocation lists. @param hasArbiter false if no arbiter is left to refuse it */

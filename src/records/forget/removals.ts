@@ -4,8 +4,8 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { Generations } from '../../certificates/generations.ts';
 import type { Job } from '../../changes/job.entity.ts';
-import { presentJob } from '../../changes/jobs.schema.ts';
-import { JobsStore } from '../../changes/jobs.store.ts';
+import { AbandonJob } from '../../changes/abandon-job.ts';
+import { abandoned } from '../../changes/rules/jobs/frozen.ts';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
@@ -23,7 +23,7 @@ import { KeepStates } from '../../votes/keep-states.ts';
 import { isCurrent } from '../../votes/rules/state-now.ts';
 import { ForgetStore } from './forget.store.ts';
 import { RefuseCertificates } from './refuse-certificates.ts';
-import { abandoned, type Removal } from './rules/consequences.ts';
+import type { Removal } from './rules/consequences.ts';
 import { SightingsStore } from '../../certificates/sightings.store.ts';
 
 export interface RemovalTarget {
@@ -49,7 +49,7 @@ export class Removals {
     private readonly clusters: ClustersStore,
     private readonly entries: Clusters,
     private readonly hosts: HostsStore,
-    private readonly jobs: JobsStore,
+    private readonly jobs: AbandonJob,
     private readonly certificates: RefuseCertificates,
     private readonly generations: Generations,
     private readonly votes: KeepStates,
@@ -136,25 +136,8 @@ export class Removals {
   /** A frozen job can be neither continued nor undone without its hosts. */
   private async abandon(tx: Transaction, actor: Actor, frozen: Job): Promise<void> {
     demandWritten(frozen.state === 'frozen');
-    const { id: jobId, kind: jobKind, clusterId, customerId, version } = frozen;
-    const at = this.clock.now();
-    const job: Job = {
-      ...frozen,
-      state: 'cancelled',
-      finding: abandoned(jobKind, jobId),
-      endedAt: at,
-      version: version + 1,
-    };
-    await this.jobs.updateJob(tx, job);
-    await this.jobs.appendEvent(tx, {
-      jobId,
-      at,
-      kind: 'job',
-      data: presentJob(job, await this.jobs.stepsOf(tx, jobId)),
-    });
-    if (clusterId !== null) await this.clusters.release(tx, clusterId, jobId);
-    await this.alerts.resolveAll(tx, jobId, at);
-    await this.audit.record(tx, actor, customerId, { kind: 'job.cancelled', data: { jobId, jobKind } });
+    await this.jobs.run(tx, actor, frozen, abandoned(frozen.kind, frozen.id));
+    await this.alerts.resolveAll(tx, frozen.id, this.clock.now());
   }
 
   private async removeArbiter(

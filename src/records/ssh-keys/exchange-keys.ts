@@ -8,7 +8,7 @@ import type { KeyRotation, SshCredential } from '../../inventory/hosts/ssh-crede
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
-import type { Visit } from '../host-work.ts';
+import type { Visit } from '../../changes/host-work.ts';
 import { KeyUsersStore, type KeyUser } from './key-users.store.ts';
 
 export type Rotating = SshCredential & { readonly rotation: KeyRotation };

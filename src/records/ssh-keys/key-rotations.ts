@@ -22,7 +22,7 @@ import { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { generateSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
-import { HostWork, type Visit } from '../host-work.ts';
+import { HostWork, type Visit } from '../../changes/host-work.ts';
 import { ExchangeKeys, type Rotating } from './exchange-keys.ts';
 import { KeyUsersStore } from './key-users.store.ts';
 
@@ -64,9 +64,9 @@ export class KeyRotations implements OnApplicationBootstrap, BeforeApplicationSh
     return this.repeat.stop();
   }
 
-  /** Does what is due now. A run that is already under way may have missed it, so a second one follows. Never rejects. */
+  /** Does what is due now. Never rejects. */
   async wake(): Promise<void> {
-    if (this.config.role !== 'api') await this.repeat.now().then(() => this.repeat.now());
+    if (this.config.role !== 'api') await this.repeat.again();
   }
 
   /** Begins a rotation, or has the one that is under way try again now. */

@@ -7,7 +7,7 @@ import { THE_SERVICE } from '../../kernel/actor.ts';
 import { theServiceAsCaller } from '../../kernel/caller.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { Refusal } from '../../kernel/refusal.ts';
-import { MINUTE_MS, plus, type Clock, type Instant } from '../../kernel/time.ts';
+import { MINUTE_MS, plus, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -16,11 +16,14 @@ import { CampaignsStore } from './campaigns.store.ts';
 import { FlightsStore } from './flights.store.ts';
 import type { Rollover } from './rollover.entity.ts';
 import { RolloversStore } from './rollovers.store.ts';
-import type { RolloverPhase } from './rules/campaign.ts';
+import type { MemberPhase, RelocationPhase, RolloverPhase } from './rules/campaign.ts';
+import { AbandonJob } from '../../changes/abandon-job.ts';
 
 /** These refusals are temporary, so the target is postponed. */
 const TEMPORARY = ['change_in_progress', 'service_frozen'];
 const POSTPONED_MS = MINUTE_MS;
+/** Clusters may be waiting for their vote. */
+const POSTPONED_INSTANCE_MS = 2 * SECOND_MS;
 
 /** Which job each phase of a rollover requests, and with which options. */
 const JOB_OF_PHASE = {
@@ -34,6 +37,15 @@ const JOB_OF_PHASE = {
   (rollover: Rollover, campaign: Campaign) => Pick<NewJob, 'kind' | 'options'>
 >;
 
+const KIND_OF_PHASE = {
+  rotation: 'rotate',
+  instances: 'prepare-arbiter',
+  clusters: 'reconcile',
+  firewalls: 'firewall',
+} as const satisfies Record<RelocationPhase | 'rotation', NewJob['kind']>;
+
+const isOfRollover = (phase: MemberPhase): phase is RolloverPhase => phase in JOB_OF_PHASE;
+
 /** Begins the change of one target: records its turn and the job's id first, then requests the job under that id. */
 @Injectable()
 export class BeginMember {
@@ -43,6 +55,7 @@ export class BeginMember {
     private readonly rollovers: RolloversStore,
     private readonly flights: FlightsStore,
     private readonly jobs: RequestJob,
+    private readonly abandon: AbandonJob,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -77,6 +90,9 @@ export class BeginMember {
   /** Requests the job of a member that is under way. Repeating the request makes no second job. @returns the updated member */
   async requestJob(campaign: Campaign, member: CampaignMember): Promise<CampaignMember> {
     try {
+      // A job that was running when the host was lost may freeze only now.
+      if (campaign.kind === 'rebuild' && member.phase === 'instances')
+        await this.database.write((tx) => this.abandon.ofLostHost(tx, THE_SERVICE, member.arbiterId));
       const job = await this.jobOf(campaign, member);
       await this.jobs.run(theServiceAsCaller(member.jobId ?? '', campaign.askedBy), job);
       return member;
@@ -88,9 +104,9 @@ export class BeginMember {
     }
   }
 
-  private async jobOf(campaign: Campaign, { phase, clusterId, arbiterId }: CampaignMember): Promise<NewJob> {
+  private async jobOf(campaign: Campaign, { phase, clusterId, arbiterId, options }: CampaignMember): Promise<NewJob> {
     const about = { ...(clusterId === null ? { arbiterId } : { clusterId }), dryRun: false };
-    if (phase === 'rotation') return { kind: 'rotate', options: campaign.options, ...about };
+    if (!isOfRollover(phase)) return { kind: KIND_OF_PHASE[phase], options: options ?? campaign.options, ...about };
     const rollover = await this.rollovers.find(this.database.read, campaign.id);
     if (!rollover) throw new Error(`campaign ${campaign.id} has phases but no rollover`);
     const job = JOB_OF_PHASE[phase](rollover, campaign);
@@ -103,11 +119,19 @@ export class BeginMember {
 const afterRefusal = (member: CampaignMember, refusal: Refusal, now: Instant): CampaignMember => {
   const finding = findingOf(member, refusal);
   if (TEMPORARY.includes(refusal.code))
-    return { ...member, state: 'waiting', begunAt: null, notBefore: plus(now, POSTPONED_MS), finding };
+    return {
+      ...member,
+      state: 'waiting',
+      begunAt: null,
+      notBefore: plus(now, member.phase === 'instances' ? POSTPONED_INSTANCE_MS : POSTPONED_MS),
+      finding,
+    };
   const over = { ...member, jobId: null, endedAt: now };
   if (refusal.reason === 'not-found') return { ...over, state: 'dropped' };
   // The gates refuse before anything is changed. Any other refusal means that the job should not have been requested.
-  return { ...over, state: refusal.code === 'refused' ? 'refused' : 'failed', finding };
+  // Nor can clusters follow if their instance is missing.
+  const isPassable = refusal.code === 'refused' && member.phase !== 'instances';
+  return { ...over, state: isPassable ? 'refused' : 'failed', finding };
 };
 
 const findingOf = ({ clusterId, arbiterId }: CampaignMember, { code, detail, findings }: Refusal): Finding =>

@@ -78,6 +78,10 @@ export class CampaignMember {
   @Column(word())
   phase!: MemberPhase;
 
+  /** The options of its job, if they are not those of the campaign. */
+  @Column(json({ nullable: true }))
+  options!: Readonly<Record<string, unknown>> | null;
+
   @Column(count())
   wave!: number;
 

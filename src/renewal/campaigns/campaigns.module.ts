@@ -18,14 +18,15 @@ import { RecordOutcomes } from './record-outcomes.ts';
 import { RolloversStore } from './rollovers.store.ts';
 import { StartCampaign } from './start-campaign.ts';
 import { StartRollover } from './start-rollover.ts';
+import { PlanMove } from './plan-move.ts';
 
 @Module({
   imports: [ApprovalsModule, AuditModule, ArbitersModule, CertificatesModule, FreezeModule, JobsModule],
   controllers: [CampaignsController],
   providers: [
     ...[CampaignsStore, StartCampaign, RequestCampaign, ChangeCampaign, RolloversStore, StartRollover, AdvanceRollover],
-    ...[FlightsStore, DecideMove, BeginMember, RecordOutcomes, DriveCampaigns],
+    ...[FlightsStore, DecideMove, BeginMember, RecordOutcomes, DriveCampaigns, PlanMove],
   ],
-  exports: [RolloversStore, FlightsStore, ChangeCampaign],
+  exports: [RolloversStore, FlightsStore, ChangeCampaign, StartCampaign, CampaignsStore],
 })
 export class CampaignsModule {}

@@ -54,13 +54,24 @@ const pace = z
 const asked = {
   reason: z.string().trim().min(1).max(500).describe('Why, for readers of the audit log.'),
   pace,
-  options: z.record(z.string(), z.unknown()).default({}).describe('Options for the `rotate` job of each cluster.'),
+  options: z.record(z.string(), z.unknown()).default({}).describe('Options for the job of each cluster.'),
   dryRun: z.boolean().default(false).describe('Answer with the waves (200), and change nothing.'),
 };
 
 const newRotation = z.strictObject({
   kind: z.literal('rotation').describe('New certificates for each cluster, with one `rotate` job per cluster.'),
   selector,
+  ...asked,
+});
+
+const newMove = z.strictObject({
+  kind: z.literal('move').describe('Moves each cluster with a `reconcile` job, in which it keeps its vote.'),
+  selector,
+  toArbiterId: uuid
+    .optional()
+    .describe(
+      'Missing instances are prepared there first. Without it, each cluster goes to the present address of its own arbiter.',
+    ),
   ...asked,
 });
 
@@ -87,9 +98,10 @@ const newRollover = z.strictObject({
   ...asked,
 });
 
-export const newCampaign = z.discriminatedUnion('kind', [newRotation, newRollover]);
+export const newCampaign = z.discriminatedUnion('kind', [newRotation, newRollover, newMove]);
 export type NewCampaign = z.output<typeof newCampaign>;
 export type NewRotation = z.output<typeof newRotation>;
+export type NewMove = z.output<typeof newMove>;
 export type NewRollover = z.output<typeof newRollover>;
 
 const state = z.enum(CAMPAIGN_STATES);
@@ -179,7 +191,7 @@ export const presentListed = ({ lossesSince: _, askedBy: __, ...campaign }: Camp
 export const presentCampaign = (campaign: Campaign, members: readonly CampaignMember[], rollover: Rollover | null) => ({
   ...presentListed(campaign),
   rollover: rollover && presentRollover(campaign, members, rollover),
-  progress: progressOf(ofPhase(members, rollover?.phase ?? 'rotation'), campaign.pace),
+  progress: progressOf(rollover ? ofPhase(members, rollover.phase) : members, campaign.pace),
 });
 
 const ofPhase = (members: readonly CampaignMember[], phase: MemberPhase): CampaignMember[] =>
@@ -204,7 +216,7 @@ const presentRollover = (
   };
 };
 
-export const presentMember = ({ campaignId: _, ...member }: CampaignMember) => ({
+export const presentMember = ({ campaignId: _, options: __, ...member }: CampaignMember) => ({
   ...withIsoTimes(member, 'notBefore', 'begunAt', 'endedAt'),
   // A postponed member already has the id of its job, but no job yet.
   jobId: member.state === 'waiting' ? null : member.jobId,

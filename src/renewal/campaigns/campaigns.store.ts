@@ -56,6 +56,13 @@ export class CampaignsStore {
     return session.manager.find(Campaign, { where, order: { id: 'ASC' } });
   }
 
+  /** The arbiters that a running campaign is rebuilding. */
+  async beingRebuilt(session: Session): Promise<string[]> {
+    const sql = `SELECT DISTINCT m.arbiter_id FROM campaign_members m JOIN campaigns c ON c.id = m.campaign_id
+      WHERE c.kind = 'rebuild' AND c.state = 'running'`;
+    return (await plainRows<{ arbiter_id: string }>(session, sql, [])).map(({ arbiter_id }) => arbiter_id);
+  }
+
   members(session: Session, campaignId: string): Promise<CampaignMember[]> {
     return entityRows(session, CampaignMember, 'WHERE campaign_id = ? ORDER BY wave, id', [campaignId]);
   }

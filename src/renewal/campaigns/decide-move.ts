@@ -32,7 +32,8 @@ export class DecideMove {
     if (state !== 'running') return { kind: 'wait' };
     const session = this.database.read;
     const now = this.clock.now();
-    const losses = await this.lossesOf(campaign, members, now);
+    // The votes are missing when a rebuild begins, and that may be recorded only now.
+    const losses = campaign.kind === 'rebuild' ? [] : await this.lossesOf(campaign, members, now);
     const inFlight = await this.flights.inFlight(session);
     const move = nextMove({ state, members, pace, losses, inFlight, now });
     return move.kind === 'begin' && (await this.freezes.find(session)).frozen ? { kind: 'wait' } : move;

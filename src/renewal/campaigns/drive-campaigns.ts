@@ -61,7 +61,7 @@ export class DriveCampaigns implements OnApplicationBootstrap, BeforeApplication
 
   /** Drives the campaigns without waiting for the next interval. Processes that run no jobs leave that to the others. */
   wake(): void {
-    if (this.config.role !== 'api') void this.now();
+    if (this.config.role !== 'api') void this.repeat.again();
   }
 
   now(): Promise<void> {

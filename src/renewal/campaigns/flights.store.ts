@@ -10,7 +10,7 @@ import { CampaignMember } from './campaign.entity.ts';
 
 const CHANGING_CERTIFICATES: readonly JobKindName[] = ['rotate', 'trust-ca', 'distrust-ca'];
 
-/** A place taken for a job that is still being planned, and so not yet on record. */
+/** A place taken for a job that is still being planned, or that is of another kind. */
 export interface Claim extends InFlight {
   readonly jobId: string | null;
 }
@@ -39,7 +39,7 @@ export class FlightsStore {
     const claimed = (await Promise.all(this.claims.map((claims) => claims(session)))).flat();
     const onRecord = await session.manager.find(Job, {
       select: { id: true },
-      where: { id: In(claimed.flatMap(({ jobId }) => jobId ?? [])) },
+      where: { id: In(claimed.flatMap(({ jobId }) => jobId ?? [])), kind: In([...CHANGING_CERTIFICATES]) },
     });
     const planned = new Set(onRecord.map(({ id }) => id));
     const jobs = await session.manager.find(Job, {

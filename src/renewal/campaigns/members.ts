@@ -15,6 +15,11 @@ export const NOT_BEGUN = {
   endedAt: null,
 } as const;
 
+export type MemberTarget = PhaseTarget & Partial<Pick<CampaignMember, 'options'>>;
+
+/** The targets of each phase, in the order of the phases. */
+export type Phases = readonly (readonly [MemberPhase, readonly MemberTarget[]])[];
+
 /** A cluster with its wave. */
 export interface Turn {
   readonly target: Cluster;
@@ -28,7 +33,7 @@ export interface Turn {
 export const membersOf = (
   { id: campaignId, pace }: Pick<Campaign, 'id' | 'pace'>,
   phase: MemberPhase,
-  targets: readonly PhaseTarget[],
+  targets: readonly MemberTarget[],
   before: readonly CampaignMember[],
 ): CampaignMember[] => {
   const first = Math.max(-1, ...before.map(({ wave }) => wave)) + 1;
@@ -37,13 +42,14 @@ export const membersOf = (
     targets.filter(({ clusterId }) => clusterId !== null),
     pace,
   ).map(({ target, wave }) => ({ target, wave: wave + arbiters.length }));
-  return [...arbiters, ...clusters].map(({ target: { clusterId, arbiterId, customerId }, wave }) => ({
+  return [...arbiters, ...clusters].map(({ target: { clusterId, arbiterId, customerId, options = null }, wave }) => ({
     id: randomUUIDv7(),
     campaignId,
     clusterId,
     customerId,
     arbiterId,
     phase,
+    options,
     wave: first + wave,
     ...NOT_BEGUN,
   }));

@@ -22,7 +22,7 @@ export type Asked =
 /** Starts a campaign for a user: at once, or after a second person has approved it. */
 @Injectable()
 export class RequestCampaign implements ApprovableChange, OnModuleInit {
-  readonly kinds = ['rotation', 'ca-rollover'] as const;
+  readonly kinds = ['rotation', 'ca-rollover', 'move'] as const;
 
   constructor(
     private readonly database: Database,
@@ -73,7 +73,7 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
       );
     // Listed one by one, so that the selector cannot match other clusters in the meantime.
     const clusterIds = turns.map(({ target }) => target.id);
-    await this.start(caller, asked.kind === 'rotation' ? { ...asked, selector: { clusterIds } } : asked);
+    await this.start(caller, asked.kind === 'ca-rollover' ? asked : { ...asked, selector: { clusterIds } });
   }
 
   async isBegun(caller: Caller): Promise<boolean> {
@@ -85,13 +85,13 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
   }
 
   private turnsOf(caller: Caller, asked: NewCampaign): Promise<readonly Turn[]> {
-    return asked.kind === 'rotation'
-      ? this.startCampaign.waves(caller, asked)
-      : this.startRollover.waves(caller, asked);
+    return asked.kind === 'ca-rollover'
+      ? this.startRollover.waves(caller, asked)
+      : this.startCampaign.waves(caller, asked);
   }
 
   private start(caller: Caller, asked: NewCampaign): Promise<Campaign> {
-    return asked.kind === 'rotation' ? this.startCampaign.run(caller, asked) : this.startRollover.run(caller, asked);
+    return asked.kind === 'ca-rollover' ? this.startRollover.run(caller, asked) : this.startCampaign.run(caller, asked);
   }
 }
 

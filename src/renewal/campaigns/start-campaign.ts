@@ -7,14 +7,15 @@ import { intoWaves } from './rules/waves.ts';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
-import { Database, type Session } from '../../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
-import type { Campaign } from './campaign.entity.ts';
+import type { Campaign, CampaignMember } from './campaign.entity.ts';
 import { DriveCampaigns } from './drive-campaigns.ts';
-import type { NewRotation } from './campaigns.schema.ts';
+import type { NewMove, NewRotation } from './campaigns.schema.ts';
 import { CampaignsStore } from './campaigns.store.ts';
-import { membersOf, type Turn } from './members.ts';
+import { membersOf, type Phases, type Turn } from './members.ts';
+import { PlanMove } from './plan-move.ts';
 
 export const newCampaignOf = (
   { newResourceId, scope, actor }: Caller,
@@ -49,6 +50,7 @@ export class StartCampaign {
   constructor(
     private readonly database: Database,
     private readonly campaigns: CampaignsStore,
+    private readonly moves: PlanMove,
     private readonly audit: AuditStore,
     private readonly driver: DriveCampaigns,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -58,29 +60,49 @@ export class StartCampaign {
    * Which clusters would be changed, in which wave.
    * @throws a problem: 404 for a cluster that does not exist or is not onboarded, 409 `nothing_selected`
    */
-  async waves(caller: Caller, asked: NewRotation): Promise<readonly Turn[]> {
+  async waves(caller: Caller, asked: NewRotation | NewMove): Promise<readonly Turn[]> {
     return intoWaves(await this.targets(this.database.read, caller, asked), asked.pace);
   }
 
   /** Stores the campaign; `DriveCampaigns` begins it. @throws as `waves` does */
-  async run(caller: Caller, asked: NewRotation): Promise<Campaign> {
-    const started = await this.database.write(async (tx) => {
+  run(caller: Caller, asked: NewRotation | NewMove): Promise<Campaign> {
+    return this.database.write(async (tx) => {
       const clusters = await this.targets(tx, caller, asked);
       const targets = clusters.map(({ id: clusterId, customerId, arbiterId }) => ({
         clusterId,
         customerId,
         arbiterId,
       }));
-      const campaign = newCampaignOf(caller, asked, this.clock.now());
-      await this.campaigns.insert(tx, campaign, membersOf(campaign, 'rotation', targets, []));
-      await this.audit.record(tx, caller.actor, campaign.customerId, startedEvent(campaign, targets.length));
-      return campaign;
+      const phases =
+        asked.kind === 'move' ? await this.moves.phases(tx, asked, clusters) : ([['rotation', targets]] as const);
+      return this.insert(tx, caller, asked, phases);
     });
-    this.driver.wake();
-    return started;
   }
 
-  private async targets(session: Session, { scope }: Caller, { selector }: NewRotation): Promise<readonly Cluster[]> {
+  /** The campaign begins when the transaction is committed. */
+  async insert(
+    tx: Transaction,
+    caller: Caller,
+    asked: Pick<Campaign, 'kind' | 'reason' | 'pace' | 'options'>,
+    phases: Phases,
+  ): Promise<Campaign> {
+    const campaign = newCampaignOf(caller, asked, this.clock.now());
+    const members: CampaignMember[] = [];
+    for (const [phase, targets] of phases) members.push(...membersOf(campaign, phase, targets, members));
+    await this.campaigns.insert(tx, campaign, members);
+    const clusters = members.filter(({ clusterId }) => clusterId !== null).length;
+    await this.audit.record(tx, caller.actor, campaign.customerId, startedEvent(campaign, clusters));
+    tx.afterCommit(() => this.driver.wake());
+    return campaign;
+  }
+
+  private async targets(
+    session: Session,
+    { scope }: Caller,
+    asked: NewRotation | NewMove,
+  ): Promise<readonly Cluster[]> {
+    if (asked.kind === 'move') await this.moves.demandPossible(session, scope, asked);
+    const { selector } = asked;
     const found = await this.campaigns.selected(session, scope, selector);
     const { clusterIds } = selector;
     if (clusterIds === undefined) return demandSome(found);

@@ -1,4 +1,5 @@
 import type { QnetdClient, QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
+import { isStandIn } from '../../corosync/qnetd/voting.ts';
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
 import { comesFrom, isVerified, plainAddress, shareOneAddress, UNLESS_TRANSLATED } from './addresses.ts';
 
@@ -78,7 +79,7 @@ const claimsIn = (listed: QnetdCluster, registered: RegisteredCluster | undefine
 };
 
 /**
- * Finds clients that should not be connected to an instance.
+ * Finds clients that should not be connected to an instance. Only this service issues certificates for stand-ins.
  * @param listed the clusters that qnetd lists
  * @param registered all clusters of this instance: one that is just being onboarded is already connected
  */
@@ -87,7 +88,11 @@ export const unauthorisedClients = (
   registered: readonly RegisteredCluster[],
 ): readonly Finding[] => {
   const byName = new Map(registered.map((cluster) => [cluster.name, cluster]));
-  const claims = listed.flatMap((cluster) => claimsIn(cluster, byName.get(cluster.name)));
+  const isProof = ({ name, clients }: QnetdCluster): boolean =>
+    isStandIn(name) && !byName.has(name) && clients.every(isVerified);
+  const claims = listed
+    .filter((cluster) => !isProof(cluster))
+    .flatMap((cluster) => claimsIn(cluster, byName.get(cluster.name)));
   const atHome = claims.filter(({ isAtHome }) => isAtHome).toReversed();
   const owners = new Map(atHome.map((claim) => [plainAddress(claim.client.address), claim]));
   return claims.flatMap((claim) => findingsOf(claim, owners.get(plainAddress(claim.client.address))));

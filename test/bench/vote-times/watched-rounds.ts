@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import type { JobView } from '../../e2e/client.ts';
 import { quantile, voteGaps, type VoteGaps } from '../../e2e/vote-gaps.ts';
-import { Lab, labObstacle } from '../../lab/lab.ts';
+import { Lab, labObstacle, type LabOptions } from '../../lab/lab.ts';
 import { spokenProgress } from '../../lab/progress.ts';
 
 /*
@@ -76,7 +76,12 @@ export const line = (title: string, { perNodeMs, wallMs, overlapping, inquorateM
   ].join(', ');
 
 /** Brings a lab up and runs the benchmark again inside it, with the argument `inside`. */
-export const inLab = async (clusters: readonly string[], file: string, inside: () => Promise<void>): Promise<void> => {
+export const inLab = async (
+  clusters: readonly string[],
+  file: string,
+  inside: () => Promise<void>,
+  arbiters: Pick<LabOptions, 'arbiter' | 'spareArbiter'> = { arbiter: 'stock' },
+): Promise<void> => {
   if (process.argv[2] === 'inside') return inside();
   const obstacle = labObstacle();
   if (obstacle !== null) {
@@ -84,7 +89,7 @@ export const inLab = async (clusters: readonly string[], file: string, inside: (
     process.exit(69);
   }
   const name = `bench${process.pid}`;
-  const lab = await Lab.up({ name, arbiter: 'stock', clusters: [...clusters], progress: spokenProgress() });
+  const lab = await Lab.up({ name, ...arbiters, clusters: [...clusters], progress: spokenProgress() });
   try {
     const cli = new URL('../../lab/cli.ts', import.meta.url).pathname;
     const argv = [cli, 'run', '--', process.execPath, file, 'inside'];

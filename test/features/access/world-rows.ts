@@ -264,6 +264,7 @@ const putCampaign = async (tx: Transaction, { clock }: TestApp, whose: Whose, { 
     clusterId,
     arbiterId,
     phase: 'rotation',
+    options: null,
     wave: 0,
     state: 'waiting',
     jobId: null,

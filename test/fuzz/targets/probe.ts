@@ -1,5 +1,6 @@
 import { messageLength, parsePreinitReply } from '../../../src/corosync/qnetd/probe.ts';
 import { readTrial, type Trial } from '../../../src/corosync/qnetd/trial.ts';
+import { nextAnswer } from '../../../src/corosync/qnetd/voting.ts';
 import { mutatedBytes } from '../mutate-bytes.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
 import { firstViolation, pick, type Target } from '../target.ts';
@@ -89,4 +90,27 @@ const trial: Target<string, Trial> = {
     ),
 };
 
-export const probeTargets: readonly Target[] = [probe, trial];
+/** An INIT_REPLY without an error, and the VOTE_INFO of a winner and of a loser. */
+const VOTES = [
+  bytes('0004 0000000e 0000 0004 00000002 0006 0002 0000'),
+  bytes('000e 0000001d 0000 0004 00000001 0013 0001 01 000d 000c 00000001 00000000 00000002'),
+  bytes('000e 0000001d 0000 0004 00000002 0013 0001 02 000d 000c 00000002 00000000 00000002'),
+];
+
+const vote: Target<Uint8Array, ReturnType<typeof nextAnswer>> = {
+  name: 'qnetd-vote',
+  weight: 10,
+  draw: (chance) => mutatedBytes(pick(VOTES, chance), chance, VOTES),
+  read: nextAnswer,
+  takes: (next) => next !== null && next.answer.kind !== 'unreadable',
+  judge: (received, next) =>
+    firstViolation(
+      ['a length that is not there', () => next === null || (next.length > 0 && next.length <= received.length)],
+      [
+        'a vote that is in no option',
+        () => next?.answer.kind !== 'vote' || holds(received, [0, 19, 0, 1, next.answer.isGiven ? 1 : 2]),
+      ],
+    ),
+};
+
+export const probeTargets: readonly Target[] = [probe, vote, trial];

@@ -90,8 +90,10 @@ const workFor = (situation: ReconcilingSituation, device: Device): Result<Device
   const edit = edited.value;
   const behind = notRenamed(situation);
   const nodes = seenNodes(situation.nodes).filter(({ id }) => !behind.some((node) => node.id === id));
-  // A device that runs without voting may have any fault in its database.
-  const certify = nodes.filter((node) => !certified.includes(node.id) || deviceStateOf(node) === 'running');
+  // A device that runs without voting may have any fault in its database, unless it is only asking the wrong host.
+  const isSuspect = (node: SeenNode): boolean =>
+    deviceStateOf(node) === 'running' && !asksElsewhere(node, wanted.value);
+  const certify = nodes.filter((node) => !certified.includes(node.id) || isSuspect(node));
   const concernsAll = edit !== null || nodes.some((node) => runsOtherwise(node, wanted.value));
   const start = nodes.filter((node) => concernsAll || certify.includes(node) || deviceStateOf(node) !== 'voting');
   const stop = (edit?.how === 'add' ? nodes : behind).filter((node) => deviceStateOf(node) !== 'stopped');
@@ -99,6 +101,9 @@ const workFor = (situation: ReconcilingSituation, device: Device): Result<Device
   if (obstacles.length > 0) return fail(...obstacles);
   return succeed({ device, votes: quorumOf(situation.nodes.length + device.votes), edit, certify, start, stop });
 };
+
+const asksElsewhere = ({ facts: { device } }: SeenNode, { host }: NetDevice): boolean =>
+  device.kind === 'known' && device.value.net.host !== host;
 
 /** A device reads its settings only when it starts. */
 const runsOtherwise = ({ facts: { device } }: SeenNode, wanted: NetDevice): boolean =>

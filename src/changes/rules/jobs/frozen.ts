@@ -1,4 +1,4 @@
-import { error, type Finding } from '../../../kernel/finding.ts';
+import { error, warning, type Finding } from '../../../kernel/finding.ts';
 import type { StepState } from './progress.ts';
 
 interface ReportedStep {
@@ -47,3 +47,11 @@ export const stoppedByFreeze = (steps: readonly ReportedStep[], reason: string):
   const message = `All work on hosts was frozen (${reason}) ${when}. Release the freeze with DELETE /v1/freeze. Then continue the job with POST …/retry, or undo its changes with POST …/undo.`;
   return error('service_frozen', interrupted[0]?.subject ?? 'job', message, { reason, steps: names });
 };
+
+export const abandoned = (subject: string, jobId: string): Finding =>
+  warning(
+    'job_abandoned',
+    subject,
+    `The frozen job ${jobId} ends as cancelled. What it has changed on hosts is not undone.`,
+    { jobId },
+  );

@@ -39,8 +39,10 @@ export interface Plan {
   readonly quorum: QuorumForecast | null;
   /** The instance that a move leads to. Until the job ends, no other job may change this one or the current one. */
   readonly toInstanceId?: string;
-  /** The arbiter of that instance, if it is another one. */
+  /** Another arbiter that the job works on: that of this instance, or a standby. */
   readonly toArbiterId?: string;
+  /** For a standby: the digest of the contents that its copy of the instance gets. */
+  readonly copyOf?: string;
   /** The nodes that the job works on, if they are not the recorded ones. */
   readonly nodes?: readonly FoundNode[];
 }

@@ -1,4 +1,5 @@
 import { error, info, warning, type Finding } from '../../../kernel/finding.ts';
+import { abandoned } from '../../../changes/rules/jobs/frozen.ts';
 
 interface GoneNode {
   readonly address: string;
@@ -79,14 +80,6 @@ const hasClusters = (name: string, clusters: readonly GoneCluster[]): Finding =>
 
 const underWay = (name: string, jobId: string): Finding =>
   error('change_in_progress', name, `Job ${jobId} is under way. Wait for it to end, or cancel it.`, { jobId });
-
-export const abandoned = (name: string, jobId: string): Finding =>
-  warning(
-    'job_abandoned',
-    name,
-    `The frozen job ${jobId} ends as cancelled. What it has changed on hosts is not undone.`,
-    { jobId },
-  );
 
 const unusedInstance = (name: string): Finding =>
   info(

@@ -1,8 +1,11 @@
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
 
-/** `rotation`: new certificates for many clusters. `ca-rollover`: a new generation of the CA for one arbiter and all its clusters. */
-export const CAMPAIGN_KINDS = ['rotation', 'ca-rollover'] as const;
+/**
+ * `rotation`: new certificates for many clusters. `ca-rollover`: a new generation of the CA for one arbiter and all its clusters. `move`: many
+ * clusters change to another arbiter or address. `rebuild`: another host takes the place of a lost arbiter.
+ */
+export const CAMPAIGN_KINDS = ['rotation', 'ca-rollover', 'move', 'rebuild'] as const;
 export type CampaignKind = (typeof CAMPAIGN_KINDS)[number];
 
 /**
@@ -12,8 +15,12 @@ export type CampaignKind = (typeof CAMPAIGN_KINDS)[number];
 export const ROLLOVER_PHASES = ['trust', 'clients', 'server', 'distrust'] as const;
 export type RolloverPhase = (typeof ROLLOVER_PHASES)[number];
 
-/** A rotation has one phase, a rollover several. */
-export const MEMBER_PHASES = ['rotation', ...ROLLOVER_PHASES] as const;
+/** A move or a rebuild sets up the instances, points the clusters to them, and closes their ports. */
+export const RELOCATION_PHASES = ['instances', 'clusters', 'firewalls'] as const;
+export type RelocationPhase = (typeof RELOCATION_PHASES)[number];
+
+/** A rotation has one phase, the others several. */
+export const MEMBER_PHASES = ['rotation', ...ROLLOVER_PHASES, ...RELOCATION_PHASES] as const;
 export type MemberPhase = (typeof MEMBER_PHASES)[number];
 
 /**
@@ -65,5 +72,8 @@ export interface Pace {
  * arbiter, because one qnetd process serves them all; one at a time per customer, so that nobody has two clusters changing.
  */
 export const USUAL_PACE: Pace = { canaries: 1, growth: 2, largestWave: 25, perArbiter: 2, perCustomer: 1 };
+
+/** Every second counts in a rebuild, and the clusters have no vote to lose. More jobs at once would only wait for the arbiter's lock. */
+export const REBUILD_PACE: Pace = { canaries: 1, growth: 10, largestWave: 1_000, perArbiter: 6, perCustomer: 6 };
 
 export const isOver = ({ state }: Pick<Member, 'state'>): boolean => state !== 'waiting' && state !== 'under-way';

@@ -41,12 +41,13 @@ export const nextMove = (situation: Situation): Move => {
 
 /**
  * The members of the current wave that can begin now. Until one change has succeeded, no more run at once than there are canaries: if
- * all canaries were refused, nothing has been tested yet.
+ * all canaries were refused, nothing has been tested yet. A change of an arbiter is no test for clusters.
  */
 const inTurn = (situation: Situation): readonly Member[] => {
   const { members, pace } = situation;
   const wave = Math.min(...members.filter((member) => !isOver(member)).map((member) => member.wave));
-  const isProven = members.some(({ state }) => state === 'done');
+  const isOfClusters = members.some((member) => member.wave === wave && member.clusterId !== null);
+  const isProven = members.some(({ state, clusterId }) => state === 'done' && (clusterId !== null || !isOfClusters));
   const tried = members.filter(({ state }) => state === 'under-way').length;
   return beside(situation, wave).slice(0, isProven ? Infinity : Math.max(0, pace.canaries - tried));
 };

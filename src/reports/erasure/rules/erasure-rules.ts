@@ -176,5 +176,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'installation', action: 'not-personal', because: 'data of the service itself' },
   { table: 'sealing_processes', action: 'not-personal', because: 'data of the service itself' },
   { table: 'leases', action: 'not-personal', because: 'only ids' },
+  { table: 'arbiter_tests', action: 'keep', because: IN_FINDINGS },
+  { table: 'restores', action: 'keep', because: IN_FINDINGS },
   { table: 'freezes', action: 'not-personal', because: 'data of the service itself' },
 ];

@@ -3,8 +3,15 @@ import { INSTANCE_CHECKS } from '../../../conformance/rules/instance-checks.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS } from '../../../conformance/rules/node-checks.ts';
 import type { ReportLanguage } from '../report-kind.ts';
 import { FR_CHECKS } from './fr-checks.ts';
+import { TEST_CHECKS } from '../../../conformance/rules/test-checks.ts';
 
-const CHECKS = [...ARBITER_CHECKS, ...INSTANCE_CHECKS, ...NODE_CHECKS, ...CLUSTER_CHECKS];
+const CHECKS = [
+  ...ARBITER_CHECKS,
+  ...INSTANCE_CHECKS,
+  ...Object.values(TEST_CHECKS),
+  ...NODE_CHECKS,
+  ...CLUSTER_CHECKS,
+];
 
 /** Not part of `Words`, which the PDF thread loads too: it has no use for the checks themselves. */
 export const CHECK_NAMES: Readonly<Record<ReportLanguage, Readonly<Record<string, string>>>> = {

@@ -25,6 +25,8 @@ export const EN_VOCABULARY = {
     revoke: 'Revoke certificate',
     'trust-ca': 'Trust new CA',
     'distrust-ca': 'Distrust old CA',
+    'prove-arbiter': 'Test a qnetd with a stand-in cluster',
+    'sync-standby': 'Update and test the standby',
     reconcile: 'Adapt to a changed cluster',
     move: 'Move to another qnetd',
     firewall: 'Configure qnetd firewall',

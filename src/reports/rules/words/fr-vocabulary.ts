@@ -25,6 +25,8 @@ export const FR_VOCABULARY = {
     revoke: 'Révoquer un certificat',
     'trust-ca': 'Approuver la nouvelle AC',
     'distrust-ca': 'Écarter l’ancienne AC',
+    'prove-arbiter': 'Tester un qnetd avec un cluster fictif',
+    'sync-standby': 'Mettre à jour et tester l’hôte de secours',
     reconcile: 'Adapter à un cluster modifié',
     move: 'Déplacer vers un autre qnetd',
     firewall: 'Configurer le pare-feu d’un qnetd',

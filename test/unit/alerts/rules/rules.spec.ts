@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { certificateSymptoms } from '../../../../src/alerts/rules/certificate-symptoms.ts';
-import { conformanceSymptoms, sbdSymptoms } from '../../../../src/alerts/rules/conformance-symptoms.ts';
+import { conformanceSymptoms, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
 import { instanceSymptoms } from '../../../../src/alerts/rules/instance-symptoms.ts';
 import { jobSymptoms } from '../../../../src/alerts/rules/job-symptoms.ts';
 import { ALERT_RULES, ALERT_SEVERITIES } from '../../../../src/alerts/rules/rule.ts';
@@ -56,11 +56,17 @@ describe('the rules', () => {
       now,
     );
     const job = jobSymptoms({ jobKind: 'verify', subject: 'x', state: 'done', finding: null, since: now });
-    const rules = conformanceSymptoms({ owner: 'x', checks: [], checkedAt: now });
+    const judged = { owner: 'x', checks: [], checkedAt: now };
+    const rules = conformanceSymptoms(judged);
     const answered = {
-      cluster: [...vote, ...certificates, ...rules, ...sbdSymptoms({ owner: 'x', checks: [], checkedAt: now })],
+      cluster: [...vote, ...certificates, ...rules, ownRuleSymptom(judged, 'sbd_resets_nodes')],
       instance,
-      arbiter: [...certificates, ...rules],
+      arbiter: [
+        ...certificates,
+        ...rules,
+        ownRuleSymptom(judged, 'arbiter_unproven'),
+        ownRuleSymptom(judged, 'standby_not_ready'),
+      ],
       job,
     };
     for (const kind of ['cluster', 'instance', 'arbiter', 'job'] as const) {
@@ -100,7 +106,7 @@ describe('the rules that apply', () => {
 
   it('cannot be set for a customer if they are about arbiters', () => {
     const notTheirs = ALERT_RULES.filter((rule) => !canBeSetForCustomer(rule)).map(({ name }) => name);
-    expect(notTheirs).toEqual(['arbiter_unreachable', 'arbiter_degraded']);
+    expect(notTheirs).toEqual(['arbiter_unreachable', 'arbiter_unproven', 'arbiter_degraded', 'standby_not_ready']);
   });
 });
 

@@ -66,7 +66,20 @@ describe('a qnetd instance', () => {
     expect(unmet(ofInstance(instanceSeen({ arguments: qnetd('-s', 'req', '-c', 'off') })))).toEqual([
       'failed client_certificates_demanded',
     ]);
-    expect(unmet(ofInstance(instanceSeen({ status: FAILS })))).toEqual(['unknown client_certificates_demanded']);
+    expect(unmet(ofInstance(instanceSeen({ status: FAILS })))).toEqual([
+      'unknown client_certificates_demanded',
+      'unknown room_left',
+    ]);
+  });
+
+  it('room_left fails above 80 % of the clients that it can take', () => {
+    expect(unmet(ofInstance(instanceSeen({ openFiles: output('97') })))).toEqual(['failed room_left']);
+  });
+
+  it('runs_steadily fails after three crashes, until it has run for a day', () => {
+    const crashed = (restarts: string, age: string) =>
+      unmet(ofInstance(instanceSeen({ restarts: output(restarts), age: output(age) })));
+    expect([crashed('2', '5'), crashed('3', '5'), crashed('3', '86401')]).toEqual([[], ['failed runs_steadily'], []]);
   });
 
   it.each([
@@ -125,7 +138,7 @@ describe('a qnetd instance', () => {
     };
     const silent = { pid: output('0'), arguments: FAILS, identity: FAILS, status: down, clients: down };
     const found = ofInstance(instanceSeen(silent)).filter(({ result }) => result === 'unknown');
-    expect(found).toHaveLength(5);
+    expect(found).toHaveLength(6);
     expect(found.filter((check) => !isUnreached(check))).toEqual([]);
   });
 

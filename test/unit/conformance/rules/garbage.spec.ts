@@ -23,6 +23,7 @@ const REST_ON: Readonly<Record<string, readonly string[]>> = {
   'instance arguments': ['tls_demanded', 'client_certificates_demanded'],
   'instance identity': ['process_unprivileged'],
   'instance environment': ['trust_restorable'],
+  'instance restarts': ['runs_steadily'],
   'instance status': ['client_certificates_demanded'],
   'node config': ['tls_in_config', 'device_points_at_instance', 'device_as_counted'],
   'node cmap': ['tls_in_corosync', 'device_points_at_instance'],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { conformanceSymptoms, sbdSymptoms } from '../../../../src/alerts/rules/conformance-symptoms.ts';
+import { conformanceSymptoms, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
 import type { CheckedNow, CheckResult } from '../../../../src/conformance/rules/check.ts';
 import {
   conformanceState,
@@ -106,7 +106,7 @@ describe('the alert that sbd resets the nodes', () => {
   const ofSbd = (...outcomes: Outcome[]) => {
     const checks = after(...outcomes).map((kept) => ({ ...kept, code: 'sbd_outlasts_device' }));
     const judged = { owner: 'Cluster duo', checks, checkedAt: at(9) };
-    return [sbdSymptoms(judged)[0], conformanceSymptoms(judged)[0]?.verdict] as const;
+    return [ownRuleSymptom(judged, 'sbd_resets_nodes'), conformanceSymptoms(judged)[0]?.verdict] as const;
   };
 
   it('is opened only by its own check, which does not also open the general alert', () => {

@@ -83,6 +83,9 @@ export const INSTANCE_SECTIONS: Readonly<Record<string, ToolOutput>> = {
   pid: output('41'),
   identity: output(STATUS),
   arguments: cmdline('/usr/bin/corosync-qnetd', '-f', '-s', 'req'),
+  openFiles: output('4096'),
+  restarts: output('0'),
+  age: output('600'),
   environment: output('NSS_DISABLE_PKIX_VERIFY=1'),
   packages: output('libnss3 installed 2:3.110-1+deb13u5\n'),
 };

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  MAX_MESSAGE_BYTES,
   messageLength,
   parsePreinitReply,
   preinitMessage,
   startTlsMessage,
 } from '../../../../src/corosync/qnetd/probe.ts';
 import { repeats } from '../../../runner/selection.ts';
+import { MAX_MESSAGE_BYTES } from '../../../../src/corosync/qnetd/wire.ts';
 
 const bytes = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text.replaceAll(' ', ''), 'hex'));
 const hex = (message: Uint8Array): string => Buffer.from(message).toString('hex');

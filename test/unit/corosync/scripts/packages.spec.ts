@@ -26,6 +26,8 @@ beforeEach(async () => {
   await installed('libnss3');
   await program('apt-get', [
     'case "$*" in',
+    // As on Proxmox VE without a subscription.
+    '  *update) exit 100 ;;',
     `  "-s "*install*) cat ${host.directory}/would ;;`,
     `  "-s "*purge*) for name; do case $name in -s | purge) ;; *) echo "Purg $name [1]" ;; esac; done; cat ${host.directory}/along 2>/dev/null || true ;;`,
     `  *install*) printf '%s\\n' corosync-qnetd libnss3-tools >>${host.directory}/installed ;;`,
@@ -49,6 +51,13 @@ const purged = async (): Promise<string[] | null> => {
   const told = await readFile(join(host.directory, 'purged'), 'utf8').catch(() => null);
   return told?.trim().split(' purge ')[1]?.split(' ') ?? null;
 };
+
+describe('an installation after a failed update of the package lists', () => {
+  it('names that failure if the packages are unknown', async () => {
+    await program('apt-get', ['exit 100']);
+    expect((await install()).stderr).toContain('packages_unavailable: apt-get update failed');
+  });
+});
 
 describe('packages that an installation added', () => {
   it('are reported, also on a second run, without those that were only upgraded', async () => {

@@ -7,6 +7,7 @@ import { ScriptHost } from './change-script.ts';
 
 const CHANGE = loadScript(new URL('../../../../src/corosync/scripts/change.sh', import.meta.url)).text;
 const VARIABLE = 'NSS_DISABLE_PKIX_VERIFY=1';
+const OPTIONS = 'COROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"';
 const PACKAGED = '# Options of the daemon\nCOROSYNC_QNETD_OPTIONS=""\n';
 /** As written by releases that predate the variable. */
 const PREPARED = '# Options of the daemon\nCOROSYNC_QNETD_OPTIONS="-s req"\n';
@@ -40,10 +41,8 @@ const distrust = (instance: string) =>
 describe('the environment that qnetd is started with', () => {
   it('is restored byte for byte by an undo on the shared instance', async () => {
     await writeFile(file('default/corosync-qnetd'), PACKAGED);
-    expect(await run(SCRIPTS.startQnetd, '-s req')).toMatchObject({ exitCode: 0 });
-    expect((await defaults()).split('\n')).toEqual(
-      expect.arrayContaining([VARIABLE, 'COROSYNC_QNETD_OPTIONS="-s req"']),
-    );
+    expect(await run(SCRIPTS.startQnetd)).toMatchObject({ exitCode: 0 });
+    expect((await defaults()).split('\n')).toEqual(expect.arrayContaining([VARIABLE, OPTIONS]));
     expect(await run(SCRIPTS.stopQnetd, 'yes', 'yes')).toMatchObject({ exitCode: 0 });
     expect(await defaults()).toBe(PACKAGED);
     expect(await readdir(file('default'))).toEqual(['corosync-qnetd']);
@@ -53,7 +52,7 @@ describe('the environment that qnetd is started with', () => {
     await writeFile(file('default/corosync-qnetd'), PREPARED);
     await writeFile(file('systemd/system/umpire-qnetd@.service'), '[Service]\nExecStart=/usr/bin/corosync-qnetd\n');
     for (const instance of ['stock', '5410']) expect(await distrust(instance)).toMatchObject({ exitCode: 0 });
-    expect(await defaults()).toBe(`${PREPARED}${VARIABLE}\n`);
+    expect(await defaults()).toBe(`# Options of the daemon\n${VARIABLE}\n${OPTIONS}\n`);
     expect(await template()).toContain(`\nEnvironment=${VARIABLE}\n`);
     expect(await told()).toBe('daemon-reload\n');
   });

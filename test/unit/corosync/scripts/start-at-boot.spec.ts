@@ -34,7 +34,7 @@ const told = () => readFile(join(host.directory, 'told'), 'utf8').catch(() => ''
 
 describe.each([
   [SCRIPTS.startQdevice, ['2'], 'corosync-qdevice', 'qdevice_not_started'],
-  [SCRIPTS.startQnetd, ['-s req'], 'corosync-qnetd', 'qnetd_not_started'],
+  [SCRIPTS.startQnetd, [], 'corosync-qnetd', 'qnetd_not_started'],
   [SCRIPTS.startInstance, ['5410', 'no'], 'umpire-qnetd@5410', 'qnetd_not_started'],
   [SCRIPTS.startAgent, ['2'], 'umpire-agent', 'agent_not_started'],
 ] as const)('$name', (script, args, name, code) => {

@@ -31,7 +31,7 @@ const start = async (unit: 'active' | 'inactive') => {
   );
   const ended = await host.run(
     `mkdir -p ${host.directory}/etc/default ${host.directory}/etc/systemd/system/multi-user.target.wants\n${own}`,
-    ...['arbiter-1', '1', 'ours', '-s req'],
+    ...['arbiter-1', '1', 'ours'],
   );
   const told = await readFile(`${host.directory}/told`, 'utf8').catch(() => '');
   return { ...ended, restarted: told.includes('restart corosync-qnetd') };
@@ -45,7 +45,7 @@ describe('qnetd is started with its options', () => {
     expect(await start('inactive')).toMatchObject({ exitCode: 0, restarted: true });
     expect(await host.remembered('qnetd')).toBe('4711\n');
     expect(await readFile(`${host.directory}/etc/default/corosync-qnetd`, 'utf8')).toBe(
-      'NSS_DISABLE_PKIX_VERIFY=1\nCOROSYNC_QNETD_OPTIONS="-s req"\n',
+      'NSS_DISABLE_PKIX_VERIFY=1\nCOROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"\n',
     );
   });
 

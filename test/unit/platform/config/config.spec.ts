@@ -17,6 +17,9 @@ describe('the configuration', () => {
     expect(config({})).toEqual({
       dataDirectory: './data',
       listen: { host: '127.0.0.1', port: 8750 },
+      arbiterTestsCron: '17 3 * * *',
+      startFrozen: 'auto',
+      backups: null,
       adminToken: null,
       kekFile: 'data/kek',
       pkcs11: null,

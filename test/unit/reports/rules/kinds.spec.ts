@@ -12,6 +12,7 @@ import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import { JOB_KINDS } from '../../../../src/changes/jobs.schema.ts';
 import type { ReportDocument } from '../../../../src/reports/rules/document.ts';
 import { certificates, configuration, jobs, report, reports } from './world.ts';
+import { TEST_CHECKS } from '../../../../src/conformance/rules/test-checks.ts';
 
 const figures = ({ summary }: ReportDocument): Record<string, unknown> =>
   Object.fromEntries(summary.map(({ key, value }) => [key, value]));
@@ -126,7 +127,13 @@ describe('a conformance report', () => {
   });
 
   it.each(REPORT_LANGUAGES)('names every check in %s', (language) => {
-    const all = [...ARBITER_CHECKS, ...INSTANCE_CHECKS, ...NODE_CHECKS, ...CLUSTER_CHECKS];
+    const all = [
+      ...ARBITER_CHECKS,
+      ...INSTANCE_CHECKS,
+      ...Object.values(TEST_CHECKS),
+      ...NODE_CHECKS,
+      ...CLUSTER_CHECKS,
+    ];
     expect(Object.keys(CHECK_NAMES[language]).toSorted()).toEqual([...new Set(all.map(({ code }) => code))].toSorted());
   });
 });

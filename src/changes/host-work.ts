@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { addAbortListener, setMaxListeners } from 'node:events';
-import { FreezeWatch } from '../changes/freeze/freeze-watch.ts';
-import { LeaseKeeper } from '../changes/lease-keeper.ts';
-import { Leases } from '../changes/leases.ts';
+import { FreezeWatch } from './freeze/freeze-watch.ts';
+import { LeaseKeeper } from './lease-keeper.ts';
+import { Leases } from './leases.ts';
 import { HostSession } from '../inventory/hosts/host-session.ts';
 import { Installation } from '../inventory/hosts/installation.ts';
 import { ReachHosts, type HostRef } from '../inventory/hosts/reach-hosts.ts';
@@ -11,7 +11,7 @@ import { Database } from '../platform/database/database.ts';
 /** Logs in to a host, does something there, and logs out. */
 export type Visit = <T>(host: HostRef, work: (session: HostSession) => Promise<T>) => Promise<T>;
 
-/** Changes hosts outside a job, with the same lease, fence and freeze switch. It is only for changes that cannot affect quorum. */
+/** Changes hosts outside a job, with the same lease, fence and freeze switch. It has no undo. */
 @Injectable()
 export class HostWork {
   constructor(

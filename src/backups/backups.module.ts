@@ -1,0 +1,34 @@
+import { Module } from '@nestjs/common';
+import { CertificatesModule } from '../certificates/certificates.module.ts';
+import { FreezeModule } from '../changes/freeze/freeze.module.ts';
+import { JobsModule } from '../changes/jobs.module.ts';
+import { CustomersModule } from '../customers/customers.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
+import { VotesModule } from '../votes/votes.module.ts';
+import { AdoptCertificates } from './adopt-certificates.ts';
+import { AdoptCluster } from './adopt-cluster.ts';
+import { AdoptInstances } from './adopt-instances.ts';
+import { AdoptRevocations } from './adopt-revocations.ts';
+import { CompareHosts } from './compare-hosts.ts';
+import { HistoryMarks } from './history-marks.ts';
+import { NoticeRestore } from './notice-restore.ts';
+import { RegularBackups } from './regular-backups.ts';
+import { RestoreController } from './restore.controller.ts';
+import { RestoresStore } from './restores.store.ts';
+import { SurveyHosts } from './survey-hosts.ts';
+
+@Module({
+  imports: [
+    ...[CustomersModule, HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule],
+    ...[FreezeModule, JobsModule, CampaignsModule],
+  ],
+  controllers: [RestoreController],
+  providers: [
+    ...[RegularBackups, RestoresStore, HistoryMarks, NoticeRestore, CompareHosts, SurveyHosts],
+    ...[AdoptCertificates, AdoptInstances, AdoptCluster, AdoptRevocations],
+  ],
+})
+export class BackupsModule {}

@@ -1,0 +1,169 @@
+import {
+  Inject,
+  Injectable,
+  Logger,
+  type BeforeApplicationShutdown,
+  type OnApplicationBootstrap,
+} from '@nestjs/common';
+import { AuditStore } from '../audit/audit.store.ts';
+import { LeaseKeeper } from '../changes/lease-keeper.ts';
+import { Leases } from '../changes/leases.ts';
+import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
+import { THE_SERVICE } from '../kernel/actor.ts';
+import type { Finding } from '../kernel/finding.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import { SECOND_MS, type Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { Repeat } from '../platform/clock/repeat.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Database, type Transaction } from '../platform/database/database.ts';
+import { WatchVotes } from '../votes/watch-votes.ts';
+import { AdoptCluster } from './adopt-cluster.ts';
+import { AdoptInstances } from './adopt-instances.ts';
+import { AdoptRevocations } from './adopt-revocations.ts';
+import type { Restore } from './restore.entity.ts';
+import { RestoresStore } from './restores.store.ts';
+import { adopted, listed, NOT_ON_HOSTS, notCompared } from './rules/differences.ts';
+import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
+
+const CLUSTERS_AT_ONCE = 24;
+
+/** Reads all hosts after a restore, and makes the records say what is true there. No host is changed. */
+@Injectable()
+export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  private readonly repeat = new Repeat({
+    everyMs: 10 * SECOND_MS,
+    what: 'comparing the hosts with the restored database',
+    log: new Logger('backups'),
+    run: (stop) => this.compareIfDue(stop),
+  });
+  private isWorking = false;
+
+  constructor(
+    private readonly database: Database,
+    private readonly restores: RestoresStore,
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
+    private readonly hosts: ReadHosts,
+    private readonly survey: SurveyHosts,
+    private readonly instances: AdoptInstances,
+    private readonly adoptCluster: AdoptCluster,
+    private readonly revocations: AdoptRevocations,
+    private readonly leases: Leases,
+    private readonly votes: WatchVotes,
+    private readonly audit: AuditStore,
+    @Inject(CONFIG) private readonly config: Config,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    this.isWorking = this.config.role !== 'api';
+    if (this.isWorking) this.repeat.start();
+    this.wake();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.repeat.stop();
+  }
+
+  wake(): void {
+    if (this.isWorking) void this.repeat.again();
+  }
+
+  private async compareIfDue(stop: AbortSignal): Promise<void> {
+    const restore = await this.restores.latest(this.database.read);
+    if (restore?.comparedAt !== null) return;
+    const askedAt = performance.now();
+    const lease = await this.leases.acquire(`restore-${restore.id}`, restore.id);
+    if (!lease) return;
+    await using keeper = new LeaseKeeper(this.leases, lease, askedAt);
+    const signal = AbortSignal.any([stop, keeper.signal]);
+    const findings = await this.compare(signal);
+    if (!signal.aborted) await this.finish(restore, findings);
+    await this.votes.schedule();
+  }
+
+  private async compare(stop: AbortSignal): Promise<Finding[]> {
+    const findings: Finding[] = [];
+    /** One thing that cannot be adopted does not keep the others from it. */
+    const adopt = async (subject: string, work: (tx: Transaction) => Promise<Finding[]>): Promise<void> => {
+      stop.throwIfAborted();
+      findings.push(...(await this.database.write(work).catch((thrown: unknown) => this.failed(subject, thrown))));
+    };
+    const arbiters = new Map<Arbiter, SeenArbiter>();
+    const clusters: SeenCluster[] = [];
+    for (const arbiter of await this.arbiters.all(this.database.read)) {
+      const seen = await this.survey.arbiter(arbiter, stop);
+      if (seen.ok) arbiters.set(arbiter, seen.value);
+      else findings.push(notCompared(arbiter.name, seen.findings[0]));
+      for (const { id } of await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.id)) {
+        const served = await this.clusters.ofInstance(this.database.read, EVERYTHING, id);
+        await this.repeat.each(
+          served,
+          CLUSTERS_AT_ONCE,
+          async (cluster) => void clusters.push(await this.survey.cluster(cluster, stop)),
+        );
+      }
+    }
+    findings.push(...clusters.flatMap(({ unread }) => unread));
+    for (const [arbiter, { instances }] of arbiters)
+      for (const seen of instances)
+        await adopt(arbiter.name, (tx) => this.instances.found(tx, arbiter, seen, clusters));
+    const places = await this.preparedByPlace();
+    for (const seen of clusters) await adopt(seen.cluster.name, (tx) => this.adoptCluster.run(tx, seen, places));
+    for (const [arbiter, seen] of arbiters) {
+      for (const instance of [...places.values()].filter(({ arbiterId }) => arbiterId === arbiter.id)) {
+        const there = seen.instances.find(({ port }) => port === instance.port);
+        await adopt(arbiter.name, (tx) => this.instances.recorded(tx, arbiter, instance, there));
+        const read =
+          there &&
+          (await this.hosts.one(arbiter, stop, (host) => this.revocations.run(host, arbiter, instance, there)));
+        if (read) findings.push(...(read.ok ? read.value : [notCompared(arbiter.name, read.findings[0])]));
+      }
+    }
+    await adopt('service', (tx) => this.raiseFences(tx, [...arbiters.values()], clusters));
+    return findings;
+  }
+
+  /** A node is believed only about its own cluster. */
+  private async raiseFences(
+    tx: Transaction,
+    arbiters: readonly SeenArbiter[],
+    clusters: readonly SeenCluster[],
+  ): Promise<Finding[]> {
+    const ofNodes = clusters.flatMap(({ cluster, nodes }) =>
+      nodes.flatMap(({ fences }) => [...fences].filter(([subject]) => subject === `cluster-${cluster.id}`)),
+    );
+    const raised = await this.leases.raise(tx, [...arbiters.flatMap(({ fences }) => [...fences]), ...ofNodes]);
+    return raised > 0
+      ? [adopted('service', `Later jobs have left ${raised} higher fencing numbers on the hosts.`)]
+      : [];
+  }
+
+  private async preparedByPlace(): Promise<ReadonlyMap<string, QnetdInstance>> {
+    const addresses = new Map((await this.arbiters.all(this.database.read)).map(({ id, address }) => [id, address]));
+    const prepared = await this.arbiters.preparedInstances(this.database.read);
+    return new Map(prepared.map((instance) => [`${addresses.get(instance.arbiterId)}:${instance.port}`, instance]));
+  }
+
+  private failed(subject: string, thrown: unknown): Finding[] {
+    this.repeat.logFailure(thrown);
+    return [notCompared(subject, undefined)];
+  }
+
+  private finish(restore: Restore, findings: readonly Finding[]): Promise<void> {
+    const { info: changed = [], error: unresolved = [] } = Object.groupBy(findings, ({ severity }) => severity);
+    return this.database.write(async (tx) => {
+      const lists = {
+        adopted: listed([...restore.adopted, ...changed]),
+        unresolved: listed([NOT_ON_HOSTS, ...unresolved]),
+      };
+      await this.restores.put(tx, { ...restore, ...lists, comparedAt: this.clock.now() });
+      const data = { restoreId: restore.id, adopted: changed.length, unresolved: unresolved.length };
+      await this.audit.record(tx, THE_SERVICE, null, { kind: 'restore.compared', data });
+    });
+  }
+}

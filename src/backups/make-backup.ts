@@ -1,0 +1,62 @@
+import { existsSync } from 'node:fs';
+import { chmod, link, mkdir, mkdtempDisposable, open } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { MIGRATIONS } from '../../migrations/migrations.ts';
+import { iso, parseInstant, type Instant } from '../kernel/time.ts';
+import type { Config } from '../platform/config/config.ts';
+import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { openDatabase } from '../platform/database/open-database.ts';
+import { copyFromPostgres } from '../platform/database/postgres-copies.ts';
+import { changeIfThere, copyFileTo, sqliteFileIn } from '../platform/database/sqlite-file.ts';
+import { MARK_AS_BACKUP } from './restores.store.ts';
+
+export type DatabasePlace = Pick<Config, 'dataDirectory' | 'databaseUrl' | 'kekFile'>;
+
+export const backupName = (at: Instant): string => `umpire-${iso(at).replaceAll(/:|\.\d+/g, '')}.sqlite`;
+
+/** The time in the name of a backup; null for any other file. */
+export const timeOfBackup = (name: string): Instant | null => {
+  const [, day, hour, minute, second] = /^umpire-([\d-]{10})T(\d\d)(\d\d)(\d\d)Z\.sqlite$/.exec(name) ?? [];
+  return day === undefined ? null : parseInstant(`${day}T${hour}:${minute}:${second}Z`);
+};
+
+/** Backs up the database, also while the service runs. @returns the path of the file, which appears complete or not at all */
+export const makeBackup = async (place: DatabasePlace, directory: string, at: Instant): Promise<string> => {
+  if (resolve(directory) === dirname(resolve(place.kekFile)))
+    throw new Error(
+      `${directory} holds the key file. Whoever has both can read all secrets, so choose another directory`,
+    );
+  const path = join(directory, backupName(at));
+  await writeBackup(place, path);
+  return path;
+};
+
+export const writeBackup = async ({ dataDirectory, databaseUrl }: DatabasePlace, path: string): Promise<void> => {
+  if (databaseUrl === null && !existsSync(sqliteFileIn(dataDirectory)))
+    throw new Error(`there is no database in ${dataDirectory}. Set UMPIRE_DATA or DATABASE_URL as for the service`);
+  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  // Nobody else can enter it, so the copy is never readable for others.
+  await using scratch = await mkdtempDisposable(join(dirname(path), '.umpire-'));
+  if (databaseUrl !== null) {
+    await (
+      await openDatabase({ url: null, dataDirectory: scratch.path, entities: [], migrations: MIGRATIONS })
+    ).close();
+    await copyFromPostgres(databaseUrl, sqliteFileIn(scratch.path));
+  }
+  const draft = join(scratch.path, 'draft');
+  await copyFileTo(sqliteFileIn(databaseUrl === null ? dataDirectory : scratch.path), draft);
+  await chmod(draft, 0o600);
+  // The mark's own commit would otherwise wait for the whole file, and block the service meanwhile.
+  await flush(draft);
+  markAsBackup(draft);
+  // Unlike a rename, this never replaces a file.
+  await link(draft, path);
+  await flush(dirname(path));
+};
+
+export const markAsBackup = (path: string): void => changeIfThere(path, 'restores', MARK_AS_BACKUP, [randomUUIDv7()]);
+
+export const flush = async (path: string): Promise<void> => {
+  await using file = await open(path, 'r');
+  await file.sync();
+};

@@ -1,0 +1,77 @@
+import { readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import {
+  Inject,
+  Injectable,
+  Logger,
+  type BeforeApplicationShutdown,
+  type OnApplicationBootstrap,
+} from '@nestjs/common';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { Repeat } from '../platform/clock/repeat.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Metrics } from '../platform/metrics/metrics.ts';
+import { makeBackup, timeOfBackup } from './make-backup.ts';
+
+/** Makes a backup whenever the newest one in the directory is too old, and deletes old ones only after it has succeeded. */
+@Injectable()
+export class RegularBackups implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  private readonly log = new Logger('backups');
+  private readonly repeat = new Repeat({
+    everyMs: 5 * MINUTE_MS,
+    what: 'making a backup',
+    log: this.log,
+    run: () => this.run(),
+  });
+  private dueAt = 0;
+
+  constructor(
+    private readonly metrics: Metrics,
+    @Inject(CONFIG) private readonly config: Config,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    if (this.config.backups === null || this.config.role === 'api') return;
+    this.dueAt = this.clock.now();
+    const overdueS = (): number => Math.max(0, this.clock.now() - this.dueAt) / SECOND_MS;
+    this.metrics.gauge({
+      name: 'umpire_backup_overdue_seconds',
+      help: 'For how long a regular backup has been due.',
+      collect() {
+        this.set(overdueS());
+      },
+    });
+    this.repeat.start();
+    void this.backUpIfDue();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.repeat.stop();
+  }
+
+  /** Never rejects. */
+  backUpIfDue(): Promise<void> {
+    return this.repeat.again();
+  }
+
+  private async run(): Promise<void> {
+    if (this.config.backups === null) return;
+    const { directory, everyHours, days } = this.config.backups;
+    const now = this.clock.now();
+    // One from the future was made under a wrong clock, and must not hold up all others.
+    const older = (await backupsIn(directory)).filter(({ at }) => at <= now);
+    if (older.length > 0) this.dueAt = Math.max(...older.map(({ at }) => at)) + everyHours * HOUR_MS;
+    if (older.length > 0 && now < this.dueAt) return;
+    this.log.log(`made the backup ${await makeBackup(this.config, directory, now)}`);
+    this.dueAt = now + everyHours * HOUR_MS;
+    for (const { name, at } of older) if (now - at >= days * DAY_MS) await rm(join(directory, name), { force: true });
+  }
+}
+
+const backupsIn = async (directory: string): Promise<{ name: string; at: Instant }[]> =>
+  (await readdir(directory).catch(() => [])).flatMap((name) => {
+    const at = timeOfBackup(name);
+    return at === null ? [] : [{ name, at }];
+  });

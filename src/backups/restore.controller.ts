@@ -1,0 +1,65 @@
+import { Controller, Get, Post } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { z } from 'zod';
+import { demandMsp } from '../changes/freeze/freeze-switch.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { notFound } from '../kernel/refusal.ts';
+import { isoOrNull } from '../kernel/time.ts';
+import { Database } from '../platform/database/database.ts';
+import { Answers } from '../platform/http/answers.ts';
+import { TheCaller } from '../platform/http/caller.ts';
+import { Requires } from '../platform/http/requires.ts';
+import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
+import { NoticeRestore } from './notice-restore.ts';
+import { RESTORE_CAUSES, type Restore } from './restore.entity.ts';
+import { RestoresStore } from './restores.store.ts';
+
+const restoreSchema = z.object({
+  id: uuid,
+  cause: z
+    .enum(RESTORE_CAUSES)
+    .describe(
+      'backup: the database came from `umpire backup`. hosts: an arbiter knew of later events. request: a person asked.',
+    ),
+  noticedAt: time,
+  comparedAt: time.nullable().describe('null while the hosts are being read. The freeze cannot be released before.'),
+  adopted: z.array(findingSchema).describe('What was changed in the records.'),
+  unresolved: z.array(findingSchema).describe('What a person has to look at.'),
+});
+
+const present = (restore: Restore) => ({
+  ...restore,
+  noticedAt: isoOrNull(restore.noticedAt),
+  comparedAt: isoOrNull(restore.comparedAt),
+});
+
+@ApiTags('freeze')
+@Controller('v1/restore')
+export class RestoreController {
+  constructor(
+    private readonly database: Database,
+    private readonly restores: RestoresStore,
+    private readonly notice: NoticeRestore,
+  ) {}
+
+  @Get()
+  @Requires('read')
+  @Answers(200, 'How the hosts differed from the database after the last restore.', restoreSchema)
+  async latest(@TheCaller() { scope }: Caller) {
+    const restore = scope.kind === 'all' ? await this.restores.latest(this.database.read) : null;
+    if (!restore) throw notFound('restore');
+    return present(restore);
+  }
+
+  @Post()
+  @Requires('admin')
+  @Answers(
+    202,
+    'The service is frozen, unfinished jobs are cancelled, and the hosts are being compared with the database.',
+    restoreSchema,
+  )
+  async compare(@TheCaller() caller: Caller) {
+    demandMsp(caller);
+    return present(await this.notice.run('request', caller.actor));
+  }
+}

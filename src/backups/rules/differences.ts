@@ -1,0 +1,48 @@
+import { error, info, warning, type Finding } from '../../kernel/finding.ts';
+
+/** Something that the records now have as the hosts have it. */
+export const adopted = (subject: string, what: string): Finding => info('restore_adopted', subject, what);
+
+/** Something that the service cannot adopt by itself. */
+export const differs = (subject: string, what: string): Finding => error('restore_differs', subject, what);
+
+export const notCompared = (subject: string, cause: Finding | undefined): Finding =>
+  error(
+    'restore_not_compared',
+    subject,
+    `${subject} could not be compared, so its records may be out of date. ${cause?.message ?? 'See the log of the service.'}`,
+    { cause: cause?.code ?? '' },
+  );
+
+export const jobFromBackup = (kind: string, jobId: string): Finding =>
+  warning(
+    'job_from_backup',
+    jobId,
+    `This ${kind} job had not ended when the backup was made, and was cancelled without touching a host. Check its target with a reconcile job or its conformance.`,
+    { jobId },
+  );
+
+export const campaignFromBackup = (campaignId: string): Finding =>
+  warning(
+    'campaign_from_backup',
+    campaignId,
+    'This campaign was running when the backup was made, and may have been finished or aborted since. It is stopped: resume or abort it.',
+    { campaignId },
+  );
+
+export const NOT_ON_HOSTS: Finding = warning(
+  'restore_cannot_know',
+  'service',
+  'Hosts know nothing of tokens, settings and erasures. Repeat such changes if they were made after the backup: a revoked token is valid again.',
+);
+
+/** A longer list would not be read. */
+const MAX_LISTED = 2_000;
+
+export const listed = (findings: readonly Finding[]): readonly Finding[] =>
+  findings.length <= MAX_LISTED
+    ? findings
+    : [
+        ...findings.slice(0, MAX_LISTED - 1),
+        warning('restore_list_cut', 'service', `${findings.length - MAX_LISTED + 1} more are not listed.`),
+      ];

@@ -1,0 +1,106 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { databaseUnreadable, readCertificates, type SeenCertificate } from '../certificates/seen-certificates.ts';
+import { configOf } from '../changes/rules/gates/node-config.ts';
+import type { ConfView } from '../corosync/conf/read.ts';
+import { nodeFacts } from '../corosync/facts/node-facts.ts';
+import { section } from '../corosync/facts/sections.ts';
+import { tracesOf, type InstanceTrace, type Traces } from '../corosync/facts/traces.ts';
+import { placeOf } from '../corosync/qnetd/instance-place.ts';
+import { builderOf, DatabaseDirectory, Nickname } from '../corosync/qnetd/nss.ts';
+import { SCRIPTS } from '../corosync/scripts.ts';
+import { qnetdListTool, type QnetdCluster } from '../corosync/tools/qnetd-tool.ts';
+import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
+import type { Node } from '../inventory/clusters/cluster.entity.ts';
+import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { HostRefusal, type HostSession } from '../inventory/hosts/host-session.ts';
+import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
+import type { Finding, Result } from '../kernel/finding.ts';
+import type { Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { notCompared } from './rules/differences.ts';
+
+export interface SeenInstance extends InstanceTrace {
+  readonly database: string;
+  readonly certificates: readonly SeenCertificate[];
+  readonly clients: readonly QnetdCluster[];
+}
+
+export interface SeenArbiter extends Pick<Traces, 'fences'> {
+  readonly instances: readonly SeenInstance[];
+}
+
+export interface SeenNode extends Pick<Traces, 'fences'> {
+  readonly node: Node;
+  readonly view: ConfView;
+  readonly identity: Pick<Node, 'nodeId' | 'name' | 'machineId'>;
+  readonly certificate: SeenCertificate | null;
+  /** The job that built its database. */
+  readonly jobId: string | null;
+}
+
+export interface SeenCluster {
+  readonly cluster: ClusterWithNodes;
+  readonly nodes: readonly SeenNode[];
+  /** About the other nodes. */
+  readonly unread: readonly Finding[];
+}
+
+/** Reads what arbiters and nodes have now. Changes nothing. */
+@Injectable()
+export class SurveyHosts {
+  constructor(
+    private readonly hosts: ReadHosts,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  arbiter(arbiter: Arbiter, stop: AbortSignal): Promise<Result<SeenArbiter>> {
+    return this.hosts.one(arbiter, stop, async (host) => {
+      const { fences, instances: traces } = tracesOf(await host.read(SCRIPTS.lookTraces));
+      if (traces === null) throw new HostRefusal(databaseUnreadable(arbiter.address));
+      const instances: SeenInstance[] = [];
+      for (const trace of traces) {
+        const { key, database } = placeOf({ customerId: trace.isShared ? null : '', port: trace.port });
+        const certificates = await readCertificates(host, 'arbiter', database);
+        if (certificates === null) throw new HostRefusal(databaseUnreadable(arbiter.address));
+        const list = qnetdListTool.parse(
+          section(await host.read(SCRIPTS.lookClients, { args: [key] }), 'clients'),
+          arbiter.name,
+        );
+        instances.push({ ...trace, database, certificates, clients: list.kind === 'known' ? list.value : [] });
+      }
+      return { fences, instances };
+    });
+  }
+
+  async cluster(cluster: ClusterWithNodes, stop: AbortSignal): Promise<SeenCluster> {
+    const reads = await Promise.all(
+      cluster.nodes.map((node) => this.hosts.one(node, stop, (host) => this.node(host, node))),
+    );
+    return {
+      cluster,
+      nodes: reads.flatMap((read) => (read.ok ? [read.value] : [])),
+      unread: reads.flatMap(({ ok, findings: [cause] }, index) =>
+        ok ? [] : [notCompared(`${cluster.name} (${cluster.nodes[index]?.address})`, cause)],
+      ),
+    };
+  }
+
+  private async node(host: HostSession, node: Node): Promise<SeenNode> {
+    const facts = nodeFacts(await host.read(SCRIPTS.gatherNode), this.clock.now(), node.address);
+    const config = configOf({ facts });
+    const certificates = await readCertificates(host, 'node', DatabaseDirectory.qdevice);
+    if (!config?.ok || certificates === null)
+      throw new HostRefusal(config?.findings[0] ?? databaseUnreadable(node.address));
+    const { view } = config.value;
+    const nodeId = facts.quorum.kind === 'known' ? facts.quorum.value.nodeId : node.nodeId;
+    const name = view.nodes.find((listed) => listed.nodeId === nodeId)?.name ?? node.name;
+    return {
+      node,
+      view,
+      identity: { nodeId, name, machineId: facts.machineId },
+      certificate: certificates.find(({ nickname }) => nickname === Nickname.clusterCert) ?? null,
+      jobId: builderOf(facts.database),
+      fences: tracesOf(await host.read(SCRIPTS.lookTraces)).fences,
+    };
+  }
+}

@@ -1,0 +1,54 @@
+import { Injectable } from '@nestjs/common';
+import { z } from 'zod';
+import { SCRIPTS } from '../../corosync/scripts.ts';
+import { warning, type Finding } from '../../kernel/finding.ts';
+import { notPrepared } from '../firewall/firewall.ts';
+import { customerOption } from '../instance-of-job.ts';
+import type { JobKind, PlanRequest } from '../job-kind.ts';
+import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
+import { planned, type Step, type StepWork } from '../step.ts';
+import { admitNodes } from '../steps/firewall.ts';
+import { proveVote } from './prove-vote.ts';
+
+const options = z.strictObject(customerOption);
+
+/** Proves with a stand-in cluster that a qnetd would decide a split. No real cluster is touched, so their jobs may run meanwhile. */
+@Injectable()
+export class ProveArbiter implements JobKind<z.output<typeof options>> {
+  readonly name = 'prove-arbiter';
+  readonly about = 'arbiter';
+  readonly changes = false;
+  readonly options = options;
+
+  plan({ target: { arbiter, instance } }: PlanRequest<z.output<typeof options>>): Promise<Plan> {
+    const { id, name, address } = arbiter;
+    if (instance.state !== 'prepared') return Promise.resolve(refusal([notPrepared(name)]));
+    const steps = inStages(
+      [planned<Settings>('renew-settings', name, id, { address })],
+      admitNodes(arbiter, instance, []),
+      [proveVote(name, { address, port: instance.port })],
+    );
+    return Promise.resolve({ steps, findings: [], quorum: null });
+  }
+}
+
+interface Settings {
+  readonly address: string;
+}
+
+/** Gives instances of earlier releases, and of an arbiter with a new address, the present settings for their next start. */
+@Injectable()
+export class RenewSettings implements Step<Settings> {
+  readonly name = 'renew-settings';
+  /** The present settings are right whatever the job finds. */
+  readonly undo = null;
+
+  /** The proof needs no SSH. */
+  ifItFails(cause: Finding): Finding {
+    return warning(cause.code, cause.subject, cause.message);
+  }
+
+  async do({ host, qnetd, input }: StepWork<Settings>): Promise<void> {
+    await host().change(SCRIPTS.renewSettings, { args: [qnetd.key, input.address] });
+  }
+}

@@ -1,0 +1,52 @@
+import { Injectable } from '@nestjs/common';
+import { unwrap } from '../../certificates/authorities.ts';
+import { IssueCertificate } from '../../certificates/issue-certificate.ts';
+import { splitStandIns } from '../../corosync/probe/split-stand-ins.ts';
+import { standInName } from '../../corosync/qnetd/voting.ts';
+import type { HostAddress } from '../../kernel/names.ts';
+import { planned, type Step, type StepWork } from '../step.ts';
+
+interface Input {
+  readonly address: string;
+  readonly port: number;
+}
+
+interface Output {
+  /** The stand-in node that kept the vote after the split. */
+  readonly winner: number;
+}
+
+export const proveVote = (subject: string, input: Input) => planned('prove-vote', subject, null, input);
+
+/** Splits a stand-in cluster at the address that the nodes use, and checks that exactly one side keeps the vote. */
+@Injectable()
+export class ProveVote implements Step<Input, Output> {
+  readonly name = 'prove-vote';
+
+  constructor(private readonly certificates: IssueCertificate) {}
+
+  async do(work: StepWork<Input, Output>): Promise<Output> {
+    const { job, subject, input } = work;
+    const name = standInName(job.id);
+    const { pem, privateKey, caPem, otherCas } = await this.certificates.issueBriefly({
+      purpose: 'client',
+      commonName: name,
+      instanceId: job.instanceId ?? '',
+      arbiterId: job.arbiterId,
+      jobId: job.id,
+      customerId: null,
+      clusterId: null,
+      hostId: null,
+      subject,
+    });
+    const cluster = { name, certificate: pem, privateKey, trustedCas: [caPem, ...otherCas.map((ca) => ca.pem)] };
+    const outcome = await splitStandIns({ host: input.address as HostAddress, port: input.port }, cluster);
+    await this.undo(work);
+    return { winner: unwrap(outcome) };
+  }
+
+  /** Its key is gone. */
+  async undo({ job }: StepWork<Input, Output>): Promise<void> {
+    await this.certificates.discard(job.id, null);
+  }
+}

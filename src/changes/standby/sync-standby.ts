@@ -1,0 +1,103 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { z } from 'zod';
+import type { ArbiterFacts } from '../../corosync/facts/arbiter-facts.ts';
+import { placeOf } from '../../corosync/qnetd/instance-place.ts';
+import type { Arbiter } from '../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
+import { error, hasError, type Finding } from '../../kernel/finding.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Database } from '../../platform/database/database.ts';
+import { notPrepared } from '../firewall/firewall.ts';
+import { customerOption } from '../instance-of-job.ts';
+import type { JobKind, JobTarget, PlanRequest } from '../job-kind.ts';
+import { InstanceContents } from '../prepare-arbiter/instance-contents.ts';
+import { arbiterHostFindings } from '../prepare-arbiter/rules/obstacles.ts';
+import { probeArbiter } from '../probe-hosts.ts';
+import { proveVote } from '../prove-arbiter/prove-vote.ts';
+import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
+import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
+import { parkInstance, reachStandby, recordStandby, tryInstance } from './standby-steps.ts';
+
+const options = z.strictObject(customerOption);
+type Request = PlanRequest<z.output<typeof options>>;
+
+/** The test has to end within the minute for which the standby's qnetd runs. */
+const MAX_NODES = 16;
+
+/**
+ * Brings the standby's copy of an instance up to date, and tests it. It locks nothing, so that a standby that fails never holds up the
+ * arbiter or its clusters.
+ */
+@Injectable()
+export class SyncStandby implements JobKind<z.output<typeof options>> {
+  readonly name = 'sync-standby';
+  readonly about = 'arbiter';
+  readonly changes = false;
+  readonly options = options;
+
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly contents: InstanceContents,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async plan(request: Request): Promise<Plan> {
+    const { arbiter, instance } = request.target;
+    const standby = await this.arbiters.standbyOf(this.database.read, arbiter.id);
+    if (!standby) return refusal([noStandby(arbiter.name)]);
+    if (instance.state !== 'prepared') return refusal([notPrepared(arbiter.name)]);
+    const { found } = await probeArbiter(standby, instance, () => request.openOther(standby), this.clock);
+    if ('unreachable' in found) return refusal([found.unreachable]);
+    const findings = [...arbiterHostFindings(found.facts, standby.name), ...inUse(found.facts, standby.name)];
+    return hasError(findings) ? refusal(findings) : { ...(await this.planOn(standby, request, found.facts)), findings };
+  }
+
+  private async planOn(standby: Arbiter, request: Request, facts: ArbiterFacts): Promise<Omit<Plan, 'findings'>> {
+    const { target } = request;
+    const { id, name, address } = standby;
+    const { packages, contents, tidying, digest, keptCertificateId } = await this.contents.plan(
+      request,
+      standby,
+      facts,
+    );
+    const all = await this.arbiters.instancesOf(this.database.read, EVERYTHING, target.arbiter.id);
+    const parked = { instances: all.map((instance) => placeOf(instance).key) };
+    const there = { address, port: target.instance.port };
+    const isNew = keptCertificateId === null;
+    const steps = inStages(
+      packages,
+      [parkInstance(name, id, parked)],
+      ...contents,
+      [tryInstance(name, id, { ...parked, arbiterAddress: target.arbiter.address })],
+      [proveVote(name, there)],
+      [reachStandby(name, { ...there, nodes: nodesToTry(target) })],
+      [parkInstance(name, id, parked)],
+      tidying,
+      isNew ? [deleteOldDatabases(name, id, { live: placeOf(target.instance).database })] : [],
+      isNew ? [recordStandby(name, { standbyId: id })] : [],
+    );
+    return { steps, quorum: null, toArbiterId: id, copyOf: digest };
+  }
+}
+
+/** The first nodes of all clusters come before any second one. */
+const nodesToTry = ({ served }: JobTarget) =>
+  served
+    .filter(({ state }) => state === 'onboarded')
+    .flatMap(({ name: clusterName, nodes }) =>
+      nodes.map(({ id, address, position }) => ({ id, address, position, clusterName })),
+    )
+    .toSorted((one, other) => one.position - other.position)
+    .slice(0, MAX_NODES);
+
+export const noStandby = (arbiter: string): Finding =>
+  error('no_standby', arbiter, `"${arbiter}" has no standby. Register a second arbiter with "standbyFor".`);
+
+const inUse = ({ status }: ArbiterFacts, standby: string): Finding[] => {
+  if (status.kind !== 'known' || status.value.connectedClients === 0) return [];
+  const message = `Clusters still get their vote from the standby "${standby}". Run a reconcile job for each of them.`;
+  return [error('standby_in_use', standby, message)];
+};

@@ -1,0 +1,89 @@
+# shellcheck shell=sh disable=SC2154
+# Functions that keep a lost arbiter from voting when it boots again after another host has taken its address or its name. Nodes could
+# otherwise reach either of them. They need qnetd-instance.sh and qnetd-settings.sh.
+guard_home=/etc/umpire-guard
+guard_drop_in=/etc/systemd/system/corosync-qnetd.service.d/umpire-guard.conf
+
+# Exits with 75 only if another host has answered: any other failure must not keep qnetd from starting. Arguments: PORT, or `network` to
+# print whether this network answers for addresses that no other host has, as some clouds do.
+guard_program() {
+  cat <<'PERL'
+use strict;
+use IO::Select;
+use IO::Socket::IP;
+use Socket qw(:DEFAULT :addrinfo);
+
+sub text_of { open my $file, '<', $_[0] or return ''; scalar <$file> }
+sub mac_in { pack 'H*', text_of($_[0]) =~ s/[:\s]//gr }
+
+# An ARP probe (RFC 5227). With IPv6, the kernel does the same by itself.
+sub has_twin {
+    my ($ip, $index, $interface) = @_;
+    my $bytes = $ip =~ /:/ ? return : inet_aton $ip;
+    my %own = map { mac_in($_) => 1 } glob '/sys/class/net/*/address';
+    socket my $link, 17, SOCK_DGRAM, unpack 'S', pack 'n', 0x806 or return;
+    my $probe = pack 'nnCCna6x10a4', 1, 0x800, 6, 4, 1, mac_in("/sys/class/net/$interface/address"), $bytes;
+    for (1 .. 3) {
+        send $link, $probe, 0, pack 'SniSCCa8', 17, 0x806, $index, 0, 0, 6, "\xff" x 6;
+        select undef, undef, undef, 0.15;
+        while (recv $link, my $frame, 64, MSG_DONTWAIT) {
+            my ($operation, $mac, $sender) = unpack 'x6na6a4', $frame;
+            return 1 if $operation == 2 && $sender eq $bytes && !$own{$mac};
+        }
+    }
+    return;
+}
+
+# Our own qnetd is not running, so whichever answers a PREINIT is another one.
+sub is_served {
+    my $qnetd = IO::Socket::IP->new(PeerHost => $_[0], PeerPort => $_[1], Timeout => 1) or return;
+    syswrite $qnetd, pack 'nNnnNnna5', 0, 17, 0, 4, 1, 1, 5, 'guard';
+    IO::Select->new($qnetd)->can_read(1) && sysread($qnetd, my $type, 2) or return;
+    return $type eq "\0\1";
+}
+
+my ($port, $address) = @ARGV;
+exit if $port ne 'network' && -e '/run/umpire/unrivalled';
+($address, my $network) = split ' ', text_of '/etc/umpire-guard/address' if !$address;
+my %place = map { /^(\d+): (\S+)\s+inet6? ([^\/ ]+)/ ? ($3 => [$3, $1, $2]) : () } `ip -o addr show scope global`;
+my (undef, @found) = getaddrinfo $address, '', { socktype => SOCK_STREAM };
+my @own = grep { $_ } map { $place{ (getnameinfo $_->{addr}, NI_NUMERICHOST)[1] } } @found;
+my $has_twin = $network ne 'answers' && grep { has_twin @$_ } @own;
+if ($port eq 'network') { print $has_twin ? 'answers' : 'silent'; exit }
+my $is_name = $address !~ /^[\d.]+$|:/;
+exit unless $has_twin || !@own && $is_name && is_served $address, $port;
+print "umpire: qnetd is not started, because another host answers for $address. If none does: touch /run/umpire/unrivalled\n";
+exit 75;
+PERL
+}
+
+# Arguments: the address that nodes have for this arbiter. Jobs of earlier releases give none.
+put_guard() {
+  [ -n "$1" ] || return 0
+  mkdir -p "$guard_home"
+  guard_program | put_file "$guard_home/check"
+  if ! grep -qsF -x -e "$1 silent" -e "$1 answers" "$guard_home/address"; then
+    echo "$1 $(perl "$guard_home/check" network "$1")" | put_file "$guard_home/address"
+  fi
+  if [ "$qnetd_unit" = corosync-qnetd.service ] && [ ! -e "$guard_drop_in" ]; then
+    mkdir -p "${guard_drop_in%/*}"
+    printf '[Service]\n%s\n' "$(guard_condition 5403)" | put_file "$guard_drop_in"
+    systemctl daemon-reload
+  fi
+}
+
+# Removes what no other instance needs.
+drop_guard() {
+  if [ "$qnetd_unit" = corosync-qnetd.service ] && [ -e "$guard_drop_in" ]; then
+    rm -f "$guard_drop_in"
+    rmdir "${guard_drop_in%/*}" 2>/dev/null
+    systemctl daemon-reload
+  fi
+  [ -e "$guard_drop_in" ] || [ -e "$qnetd_template" ] || rm -rf "$guard_home"
+}
+
+# Writes standard input to a file, atomically, unless the file has that text already. Arguments: FILE
+put_file() {
+  cat >"$1.umpire-new" && ! cmp -s "$1.umpire-new" "$1" && sync "$1.umpire-new" && mv -f "$1.umpire-new" "$1"
+  rm -f "$1.umpire-new"
+}

@@ -1,0 +1,14 @@
+# shellcheck shell=sh disable=SC2154
+# What jobs have left on this host. Changes nothing. Arguments: NONCE (see report.sh).
+fences() { grep -sH . /run/umpire/*.fence || :; }
+# The instances that start at boot, each with its database.
+instances() {
+  for link in /etc/systemd/system/multi-user.target.wants/*qnetd*.service; do
+    [ -L "$link" ] || continue
+    case $link in *@*) key=${link##*@} && key=${key%.service} ;; *) key=stock ;; esac
+    qnetd_instance "$key"
+    echo "$key $(nss_database "$qnetd_database")"
+  done
+}
+section fences fences
+section instances instances

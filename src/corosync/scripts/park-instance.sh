@@ -1,0 +1,23 @@
+# shellcheck shell=sh disable=SC2154
+# Leaves an instance on a standby ready to start, but stopped, also after a boot. Deletes the copies of instances that no longer exist.
+# Arguments: INSTANCE (see qnetd-instance.sh) and all instances of the arbiter.
+qnetd_instance "$1"
+# A former arbiter may still serve a cluster. The stand-ins of a test are gone in a moment.
+for _ in 1 2 3 4 5 6 7 8 9 10; do
+  clients=$(qnetd_count)
+  [ "${clients:-0}" -ne 0 ] || break
+  sleep 0.2
+done
+[ "${clients:-0}" -eq 0 ] || refuse standby_in_use "$clients clients are connected to $qnetd_unit on the standby"
+rm -f "/etc/systemd/system/multi-user.target.wants/$qnetd_unit"
+systemctl stop "$qnetd_unit" "umpire-test-$1.timer" 2>/dev/null
+! systemctl -q is-active "$qnetd_unit" || refuse qnetd_not_stopped "systemctl stop $qnetd_unit failed"
+if [ "$1" = stock ]; then put_defaults; else put_template; fi
+shift
+case " $* " in *' stock '*) ;; *) quiet_stock || exit ;; esac
+for home in /var/lib/umpire-qnetd/[0-9]*; do
+  case " $* " in *" ${home##*/} "*) continue ;; esac
+  qnetd_instance "${home##*/}"
+  [ ! -e "$home" ] || [ -L "/etc/systemd/system/multi-user.target.wants/$qnetd_unit" ] ||
+    systemctl -q is-active "$qnetd_unit" || rm -rf "$(readlink -f "$home")" "$home"
+done

@@ -1,0 +1,30 @@
+import { Injectable } from '@nestjs/common';
+import { In } from 'typeorm';
+import type { Session, Transaction } from '../platform/database/database.ts';
+import { ArbiterTest } from './arbiter-test.entity.ts';
+
+const OBSOLETE = `DELETE FROM arbiter_tests WHERE NOT EXISTS (
+  SELECT 1 FROM qnetd_instances i WHERE i.id = arbiter_tests.instance_id AND i.state = 'prepared'
+    AND (arbiter_tests.kind <> 'sync-standby' OR i.arbiter_id IN (SELECT standby_for FROM arbiters)))`;
+
+/** Tests are about arbiters, which belong to the MSP. Callers have checked the scope. */
+@Injectable()
+export class ArbiterTestsStore {
+  of(session: Session, instances: readonly { readonly id: string }[]): Promise<ArbiterTest[]> {
+    return session.manager.findBy(ArbiterTest, { instanceId: In(instances.map(({ id }) => id)) });
+  }
+
+  async put(tx: Transaction, test: ArbiterTest): Promise<void> {
+    await tx.manager.upsert(ArbiterTest, test, ['instanceId', 'kind']);
+  }
+
+  /** For an arbiter whose hosts have changed. */
+  async forget(tx: Transaction, instances: readonly { readonly id: string }[]): Promise<void> {
+    await tx.manager.delete(ArbiterTest, { instanceId: In(instances.map(({ id }) => id)) });
+  }
+
+  /** Deletes the results of instances and standbys that are gone. */
+  async prune(tx: Transaction): Promise<void> {
+    await tx.manager.query(OBSOLETE);
+  }
+}

@@ -1,0 +1,76 @@
+import { Body, Controller, Get, Param, Post, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { Response } from 'express';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { notFound } from '../kernel/refusal.ts';
+import { Database } from '../platform/database/database.ts';
+import { Answers } from '../platform/http/answers.ts';
+import { TheCaller } from '../platform/http/caller.ts';
+import { Requires } from '../platform/http/requires.ts';
+import { idParam } from '../platform/http/schemas.ts';
+import { ArbiterTestsStore } from './arbiter-tests.store.ts';
+import {
+  presentTests,
+  promotion,
+  rebuild,
+  replacementSchema,
+  testsSchema,
+  type Promotion,
+  type Rebuild,
+  type Replacement,
+} from './failover.schema.ts';
+import { ReplaceHost } from './replace-host.ts';
+
+@ApiTags('arbiters')
+@Controller('v1/arbiters/:id')
+export class FailoverController {
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly tests: ArbiterTestsStore,
+    private readonly replace: ReplaceHost,
+  ) {}
+
+  @Post('rebuild')
+  @Requires('admin')
+  @Answers(202, 'The arbiter has the new host, and a campaign is starting its instances there.', replacementSchema)
+  @Answers(200, 'With `dryRun`: the plan.', replacementSchema)
+  async rebuild(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: rebuild }) body: Rebuild,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return answer(response, await this.replace.rebuild(caller, id, body));
+  }
+
+  @Post('promote-standby')
+  @Requires('admin')
+  @Answers(202, 'The standby is the arbiter’s host now, and a campaign is starting its instances.', replacementSchema)
+  @Answers(200, 'With `dryRun`: the plan.', replacementSchema)
+  async promote(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: promotion }) body: Promotion,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return answer(response, await this.replace.promote(caller, id, body));
+  }
+
+  @Get('tests')
+  @Requires('read')
+  @Answers(200, 'The latest proof of each instance, and whether the standby would work.', testsSchema)
+  async results(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    const session = this.database.read;
+    if (!(await this.arbiters.find(session, scope, id))) throw notFound('arbiter');
+    const prepared = (await this.arbiters.instancesOf(session, scope, id)).filter(({ state }) => state === 'prepared');
+    return presentTests(await this.arbiters.standbyOf(session, id), prepared, await this.tests.of(session, prepared));
+  }
+}
+
+const answer = (response: Response, replacement: Replacement): Replacement => {
+  if (replacement.campaignId === null) response.status(200);
+  else response.status(202).setHeader('Location', `/v1/campaigns/${replacement.campaignId}`);
+  return replacement;
+};

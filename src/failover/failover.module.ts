@@ -1,0 +1,20 @@
+import { Module } from '@nestjs/common';
+import { FreezeModule } from '../changes/freeze/freeze.module.ts';
+import { JobsModule } from '../changes/jobs.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
+import { ArbiterTestsStore } from './arbiter-tests.store.ts';
+import { FailoverController } from './failover.controller.ts';
+import { OldHost } from './old-host.ts';
+import { ReplaceHost } from './replace-host.ts';
+import { TestArbiters } from './test-arbiters.ts';
+
+@Module({
+  imports: [HostsModule, ArbitersModule, ClustersModule, FreezeModule, JobsModule, CampaignsModule],
+  controllers: [FailoverController],
+  providers: [ArbiterTestsStore, TestArbiters, OldHost, ReplaceHost],
+  exports: [ArbiterTestsStore, TestArbiters],
+})
+export class FailoverModule {}

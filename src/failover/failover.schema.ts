@@ -1,0 +1,72 @@
+import { z } from 'zod';
+import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import { hostChange } from '../inventory/hosts/hosts.schema.ts';
+import type { Finding } from '../kernel/finding.ts';
+import { iso } from '../kernel/time.ts';
+import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
+import type { ArbiterTest } from './arbiter-test.entity.ts';
+import type { TestKind } from './rules/test-result.ts';
+
+const asked = {
+  oldHostIsOff: z
+    .boolean()
+    .default(false)
+    .describe('Confirms that the old host is switched off and stays off. Needed unless Umpire can reach and stop it.'),
+  dryRun: z.boolean().default(false).describe('Answer with the plan (200), and change nothing.'),
+};
+
+export const promotion = z.strictObject(asked).prefault({});
+export type Promotion = z.output<typeof promotion>;
+
+export const rebuild = hostChange.extend(asked).prefault({});
+export type Rebuild = z.output<typeof rebuild>;
+
+export const replacementSchema = z.object({
+  allowed: z.boolean(),
+  findings: z.array(findingSchema),
+  campaignId: uuid.nullable().describe('The campaign that does the work; null in a dry run.'),
+});
+
+export interface Replacement {
+  readonly allowed: boolean;
+  readonly findings: readonly Finding[];
+  readonly campaignId: string | null;
+}
+
+const testSchema = z
+  .object({ passed: z.boolean(), at: time, jobId: uuid.nullable(), finding: findingSchema.nullable() })
+  .nullable()
+  .describe('The latest result; null before the first.');
+
+export const testsSchema = z.object({
+  standby: z
+    .object({
+      id: uuid,
+      name: z.string(),
+      ready: z.boolean().describe('Whether every instance has passed its latest test there.'),
+    })
+    .nullable(),
+  instances: z.array(
+    z.object({ id: uuid, customerId: uuid.nullable(), port: z.int(), proof: testSchema, standby: testSchema }),
+  ),
+});
+
+export const presentTests = (
+  standby: Arbiter | null,
+  prepared: readonly QnetdInstance[],
+  tests: readonly ArbiterTest[],
+) => {
+  const resultOf = (id: string, kind: TestKind) => {
+    const test = tests.find((one) => one.instanceId === id && one.kind === kind);
+    return test ? { passed: test.finding === null, at: iso(test.at), jobId: test.jobId, finding: test.finding } : null;
+  };
+  const instances = prepared.map(({ id, customerId, port }) => ({
+    id,
+    customerId,
+    port,
+    proof: resultOf(id, 'prove-arbiter'),
+    standby: standby && resultOf(id, 'sync-standby'),
+  }));
+  const ready = instances.every((instance) => instance.standby?.passed);
+  return { standby: standby && { id: standby.id, name: standby.name, ready }, instances };
+};

@@ -1,0 +1,38 @@
+import type { Finding } from '../../kernel/finding.ts';
+import type { Recurrence } from '../../kernel/schedule.ts';
+import { HOUR_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
+
+/** Each is named after the job that carries it out. */
+export const TEST_KINDS = ['prove-arbiter', 'sync-standby'] as const;
+export type TestKind = (typeof TEST_KINDS)[number];
+
+export interface TestResult {
+  /** null if no job could begin. */
+  readonly jobId: string | null;
+  /** Why it failed; null if it passed. */
+  readonly finding: Finding | null;
+  /** For a standby: which host was tested, with which contents. */
+  readonly tested: string | null;
+  readonly at: Instant;
+}
+
+export interface TestSituation {
+  readonly last: TestResult | null;
+  /** What a test of the standby would test now; null for a proof. */
+  readonly toTest: string | null;
+  /** null if there are no regular tests. */
+  readonly schedule: Recurrence | null;
+  readonly startedAt: Instant;
+  readonly now: Instant;
+}
+
+/** A refusal leaves no job behind, so it can be tried again at every check. */
+const AGAIN_MS = { refused: 30 * SECOND_MS, failed: HOUR_MS } as const;
+
+/** A test is due on schedule, a while after a failure, and whenever the standby is behind. */
+export const isDue = ({ last, toTest, schedule, startedAt, now }: TestSituation): boolean => {
+  if (last?.finding && last.jobId === null) return now - last.at >= AGAIN_MS.refused;
+  if (toTest !== (last?.tested ?? null)) return true;
+  if (last?.finding && now - last.at >= AGAIN_MS.failed) return true;
+  return (schedule?.next(last?.at ?? startedAt) ?? Infinity) <= now;
+};

@@ -1,0 +1,179 @@
+import {
+  Inject,
+  Injectable,
+  Logger,
+  type BeforeApplicationShutdown,
+  type OnApplicationBootstrap,
+} from '@nestjs/common';
+import { FreezeStore } from '../changes/freeze/freeze.store.ts';
+import { instanceOptions } from '../changes/instance-of-job.ts';
+import { JobEnds } from '../changes/job-ends.ts';
+import type { Job } from '../changes/job.entity.ts';
+import { JobsStore } from '../changes/jobs.store.ts';
+import { InstanceContents } from '../changes/prepare-arbiter/instance-contents.ts';
+import { RequestJob } from '../changes/request-job.ts';
+import { SCRIPTS } from '../corosync/scripts.ts';
+import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
+import { theServiceAsCaller } from '../kernel/caller.ts';
+import { Refusal } from '../kernel/refusal.ts';
+import type { Recurrence } from '../kernel/schedule.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { localRecurrence } from '../platform/clock/cron.ts';
+import { Repeat } from '../platform/clock/repeat.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { Database } from '../platform/database/database.ts';
+import type { ArbiterTest } from './arbiter-test.entity.ts';
+import { ArbiterTestsStore } from './arbiter-tests.store.ts';
+import { isDue, TEST_KINDS, type TestKind } from './rules/test-result.ts';
+import { CampaignsStore } from '../renewal/campaigns/campaigns.store.ts';
+
+const ARBITERS_AT_ONCE = 8;
+
+/** Requests the proofs and the standby's jobs when they are due, one at a time for each host, and records how they end. */
+@Injectable()
+export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  private readonly repeat = new Repeat({
+    everyMs: MINUTE_MS,
+    what: 'testing the arbiters',
+    log: new Logger('failover'),
+    run: (signal) => this.run(signal),
+  });
+  private readonly listeners: ((arbiterId: string) => void)[] = [];
+  private readonly ended: Job[] = [];
+  private readonly schedule: Recurrence | null;
+  private readonly startedAt: Instant;
+
+  constructor(
+    private readonly database: Database,
+    private readonly tests: ArbiterTestsStore,
+    private readonly arbiters: ArbitersStore,
+    private readonly hosts: ReadHosts,
+    private readonly contents: InstanceContents,
+    private readonly jobs: JobsStore,
+    private readonly requestJob: RequestJob,
+    private readonly ends: JobEnds,
+    private readonly campaigns: CampaignsStore,
+    private readonly freezes: FreezeStore,
+    @Inject(CONFIG) private readonly config: Config,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {
+    this.schedule = config.arbiterTestsCron === null ? null : localRecurrence(config.arbiterTestsCron);
+    this.startedAt = clock.now();
+  }
+
+  onApplicationBootstrap(): void {
+    if (this.config.role === 'api') return;
+    this.repeat.start();
+    this.ends.listen((job) => {
+      if (!kindOf(job)) return;
+      this.ended.push(job);
+      void this.testDue();
+    });
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.repeat.stop();
+  }
+
+  /** Never rejects. */
+  testDue(): Promise<void> {
+    return this.repeat.again();
+  }
+
+  /** Listeners hear which arbiter has a new result in this process. */
+  listen(listener: (arbiterId: string) => void): void {
+    this.listeners.push(listener);
+  }
+
+  private async run(stop: AbortSignal): Promise<void> {
+    const session = this.database.read;
+    const open = (await this.jobs.open(session)).filter(kindOf);
+    for (const job of this.ended.splice(0)) await this.recordJob(job);
+    if ((await this.freezes.find(session)).frozen) return;
+    await this.database.write((tx) => this.tests.prune(tx));
+    const byArbiter = Map.groupBy(await this.arbiters.preparedInstances(session), ({ arbiterId }) => arbiterId);
+    for (const arbiterId of await this.campaigns.beingRebuilt(session)) byArbiter.delete(arbiterId);
+    await this.repeat.each([...byArbiter], ARBITERS_AT_ONCE, async ([arbiterId, instances]) => {
+      await this.beginNext('prove-arbiter', instances, null, open);
+      const standby = await this.arbiters.standbyOf(session, arbiterId);
+      if (standby && (await this.answers(standby, instances, stop)))
+        await this.beginNext('sync-standby', instances, standby, open);
+    });
+  }
+
+  /** A standby that has died is noticed within a minute, not at the next test. */
+  private async answers(standby: Arbiter, instances: readonly QnetdInstance[], stop: AbortSignal): Promise<boolean> {
+    const {
+      ok,
+      findings: [finding = null],
+    } = await this.hosts.one(standby, stop, (host) => host.read(SCRIPTS.lookLogin));
+    if (ok || stop.aborted) return ok;
+    for (const { id: instanceId, arbiterId } of instances)
+      await this.record(arbiterId, { instanceId, kind: 'sync-standby', jobId: null, finding, tested: null });
+    return false;
+  }
+
+  private async beginNext(
+    kind: TestKind,
+    instances: readonly QnetdInstance[],
+    standby: Arbiter | null,
+    open: readonly Job[],
+  ): Promise<void> {
+    const jobs = open.filter((job) => job.kind === kind && instances.some(({ id }) => id === job.instanceId));
+    if (jobs.some(({ state }) => state !== 'frozen')) return;
+    const results = await this.tests.of(this.database.read, instances);
+    for (const instance of instances) {
+      const last = results.find((test) => test.instanceId === instance.id && test.kind === kind) ?? null;
+      const frozen = jobs.find(({ instanceId }) => instanceId === instance.id);
+      if (frozen && last?.jobId !== frozen.id) await this.recordJob(frozen);
+      // A qnetd that a job is changing may be down on purpose.
+      if (frozen || instance.jobId !== null) continue;
+      const toTest = standby && testedOn(standby.id, await this.contents.digestOf(instance));
+      const { schedule, startedAt } = this;
+      if (isDue({ last, toTest, schedule, startedAt, now: this.clock.now() }) && (await this.request(kind, instance)))
+        return;
+    }
+  }
+
+  /** @returns whether a job has begun */
+  private async request(kind: TestKind, instance: QnetdInstance): Promise<boolean> {
+    const { id: instanceId, arbiterId } = instance;
+    try {
+      const job = { kind, arbiterId, options: instanceOptions(instance), dryRun: false };
+      await this.requestJob.run(theServiceAsCaller(randomUUIDv7()), job);
+      return true;
+    } catch (thrown) {
+      if (!(thrown instanceof Refusal)) throw thrown;
+      const finding = thrown.findings.find(({ severity }) => severity === 'error');
+      if (finding && thrown.code === 'refused')
+        await this.record(arbiterId, { instanceId, kind, jobId: null, finding, tested: null });
+      return false;
+    }
+  }
+
+  private async recordJob(ended: Job): Promise<void> {
+    const job = await this.jobs.find(this.database.read, EVERYTHING, ended.id);
+    const kind = job && kindOf(job);
+    if (!job?.instanceId || !kind || job.state === 'cancelled') return;
+    const { id: jobId, instanceId, finding, plan } = job;
+    const tested = plan.toArbiterId === undefined ? null : testedOn(plan.toArbiterId, plan.copyOf ?? '');
+    await this.record(job.arbiterId, { instanceId, kind, jobId, finding, tested });
+  }
+
+  private async record(arbiterId: string, test: Omit<ArbiterTest, 'at'>): Promise<void> {
+    const before = await this.tests.of(this.database.read, [{ id: test.instanceId }]);
+    const last = before.find(({ kind }) => kind === test.kind);
+    await this.database.write((tx) => this.tests.put(tx, { ...test, at: this.clock.now() }));
+    if (last?.jobId !== test.jobId || last.finding?.code !== test.finding?.code)
+      for (const listener of this.listeners) listener(arbiterId);
+  }
+}
+
+const kindOf = ({ kind }: Job): TestKind | undefined => TEST_KINDS.find((test) => test === kind);
+
+const testedOn = (standbyId: string, digest: string): string => `${standbyId} ${digest}`;

@@ -1,0 +1,110 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from '../e2e/arbiter-life.ts';
+import { Inventory } from '../e2e/inventory.ts';
+import { Service } from '../e2e/service.ts';
+import type { LabHost } from '../lab/host.ts';
+import { Lab } from '../lab/lab.ts';
+import { eachOf, until } from '../lab/waiting.ts';
+import { done, inLab } from './vote-times/watched-rounds.ts';
+
+/*
+ * How long it takes until all clusters have their vote back after their arbiter has lost power for good. Compared with a plain reboot of
+ * that arbiter in the same run. `UMPIRE_BENCH_CLUSTERS` (20) clusters of two nodes, each of its own customer. Fails if a node is inquorate.
+ */
+const COUNT = Number(process.env['UMPIRE_BENCH_CLUSTERS'] ?? 20);
+const CLUSTERS = Array.from({ length: COUNT }, (_, index) => `f${index + 1}`);
+const PATIENTLY = { withinMs: 900_000, everyMs: 1_000 };
+
+/** From the call until the last node has the vote, by the samples on the nodes. */
+const timed = async (lab: Lab, call: () => Promise<unknown>) => {
+  const nodes = lab.clusters.flatMap((cluster) => cluster.nodes);
+  const sampler = lab.sampler();
+  await sampler.start();
+  const hasNoVote = async (): Promise<boolean> => {
+    const record = await sampler.record();
+    return record.nodes.every((node) => record.samples(node).at(-1)?.quorum?.deviceVotes === 0);
+  };
+  await until('all nodes have noticed the loss', hasNoVote, PATIENTLY);
+  const begun = Date.now();
+  await call();
+  await untilVoted(nodes);
+  const record = await sampler.stop();
+  if (record.inquorate().length > 0) throw new Error(`inquorate: ${JSON.stringify(record.inquorate())}`);
+  const seconds = (Math.max(...record.withoutDeviceVote().map(({ end }) => end)) - begun) / 1_000;
+  return { seconds, samples: record.count(), largestGapMs: Math.round(record.largestGapMs()) };
+};
+
+const measure = async (): Promise<void> => {
+  const lab = await Lab.attach();
+  const { arbiter, spareArbiter: spare } = lab;
+  const service = await Service.start();
+  const { client } = service;
+  const inventory = await Inventory.begin(client, lab, { isolation: 'per-customer' });
+  const path = `/v1/arbiters/${inventory.arbiterId}`;
+  const replace = async (action: string, body = {}, meanwhile?: () => Promise<void>): Promise<void> => {
+    const { campaignId } = await client.post<Replacement>(`${path}/${action}`, { ...body, oldHostIsOff: true });
+    await Promise.all([campaignDone(client, campaignId), meanwhile?.()]);
+  };
+  /** The old host returns when half of the clusters have left it. */
+  const returning = (old: LabHost) => async (): Promise<void> => {
+    const left = async (): Promise<boolean> =>
+      !(await lab.host(`f${Math.ceil(COUNT / 2)}-1`).readFile('/etc/corosync/corosync.conf')).includes(
+        `host: ${old.address}\n`,
+      );
+    await until('half of the clusters have moved', left, PATIENTLY);
+    await old.powerOn();
+  };
+  const results: Record<string, Awaited<ReturnType<typeof timed>>> = {};
+  const note = async (what: string, call: () => Promise<unknown>): Promise<void> => {
+    const result = (results[what] = await timed(lab, call));
+    const ratio = (result.seconds / (results['reboot']?.seconds ?? NaN)).toFixed(1);
+    process.stdout.write(
+      `${what}: ${result.seconds} s, ${ratio} times a reboot; ${result.samples} samples, at most ${result.largestGapMs} ms apart\n`,
+    );
+  };
+  try {
+    const owners: [string, Inventory][] = [];
+    for (const name of CLUSTERS) owners.push([name, await inventory.another(name)]);
+    for (const [, owner] of owners) done(await owner.prepareArbiter());
+    await eachOf(owners, 2, async ([name, owner]) => void done(await owner.onboard(await owner.register(name))));
+
+    await arbiter.powerOff();
+    await note('reboot', () => arbiter.powerOn());
+
+    await lab.reset('arbiter');
+    await note('rebuild at the same address', () => replace('rebuild'));
+
+    await client.post('/v1/arbiters', {
+      name: 'standby',
+      credentialId: inventory.credentialId,
+      ...hostOf(spare),
+      standbyFor: inventory.arbiterId,
+    });
+    await until(
+      'the standby is ready',
+      async () => (await client.get<TestsView>(`${path}/tests`)).standby?.ready === true,
+      PATIENTLY,
+    );
+    await arbiter.powerOff();
+    await note('standby at another address', () => replace('promote-standby', {}, returning(arbiter)));
+
+    const { standby } = await client.get<TestsView>(`${path}/tests`);
+    await spare.powerOff();
+    await lab.reset('arbiter');
+    const forget = async () =>
+      (await client.ask('DELETE', `/v1/arbiters/${standby?.id}`, undefined, { 'if-match': '*' })).status === 204;
+    await until('the standby is deleted', forget, PATIENTLY);
+    await note('rebuild at another address', () => replace('rebuild', hostOf(arbiter), returning(spare)));
+  } finally {
+    await service.stop();
+  }
+  mkdirSync('bench-results', { recursive: true });
+  writeFileSync('bench-results/failover.json', `${JSON.stringify({ clusters: COUNT, results }, null, 2)}\n`);
+};
+
+await inLab(
+  CLUSTERS.map((name) => `${name}:2`),
+  import.meta.filename,
+  measure,
+  { arbiter: 'fresh', spareArbiter: true },
+);

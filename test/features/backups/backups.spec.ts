@@ -1,0 +1,141 @@
+import { randomBytes } from 'node:crypto';
+import { chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { runBackup, runRestore } from '../../../src/backups/backup-commands.ts';
+import { RegularBackups } from '../../../src/backups/regular-backups.ts';
+import { ENTITIES } from '../../../src/entities.ts';
+import { DAY_MS, HOUR_MS } from '../../../src/kernel/time.ts';
+import { startApp, type TestApp } from '../app.ts';
+import { created } from '../changes/jobs-app.ts';
+import { onEachDatabase, type Start } from '../each-database.ts';
+
+let app: TestApp;
+let directory: string;
+
+beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), 'umpire-backups-'))));
+afterEach(async () => {
+  await app.close();
+  rmSync(directory, { recursive: true });
+});
+
+const settings = () => ({ UMPIRE_DATA: app.config.dataDirectory, DATABASE_URL: app.config.databaseUrl ?? '' });
+const restore = (...args: string[]) => runRestore(args, settings(), ENTITIES);
+const customers = async (): Promise<string[]> =>
+  ((await app.admin.get('/v1/customers').expect(200)).body.items as { name: string }[]).map(({ name }) => name);
+
+/** Starts a service with a customer and a secret, and backs it up. @returns the file */
+const backedUp = async (start: Start): Promise<string> => {
+  app = await start();
+  await app.customer('Before');
+  await created(app.admin, '/v1/ssh-credentials', { name: 'c', user: 'root', generate: true });
+  const { exitCode, lines } = await runBackup([directory], settings());
+  expect(exitCode, lines.join('\n')).toBe(0);
+  await app.customer('After');
+  return lines[0] ?? '';
+};
+
+const restart = async (): Promise<void> => {
+  app = await startApp({ dataDirectory: app.config.dataDirectory, config: app.config });
+};
+
+onEachDatabase('A backup', (start) => {
+  it('is private, lacks the key, and passes a drill that changes nothing', async () => {
+    const file = await backedUp(start);
+    const bytes = readFileSync(file);
+    expect(statSync(file).mode & 0o777).toBe(0o600);
+    expect(bytes.includes(readFileSync(app.config.kekFile, 'utf8').trim())).toBe(false);
+    const { exitCode, lines } = await restore('--drill', file);
+    expect([exitCode, lines[0]]).toEqual([0, 'customers: 1, arbiters: 0, clusters: 0']);
+    expect(readFileSync(file).equals(bytes)).toBe(true);
+    expect(await customers()).toHaveLength(2);
+    expect((await app.admin.get('/v1/freeze')).body).toMatchObject({ frozen: false });
+  });
+
+  it('is restored only into a stopped service, which then starts frozen (invariant 25)', async () => {
+    const file = await backedUp(start);
+    expect(await restore(file)).toMatchObject({ exitCode: 1 });
+    await app.stop();
+    const { exitCode, lines } = await restore(file);
+    expect([exitCode, lines.join('\n')]).toEqual([0, expect.stringContaining('previous database: ')]);
+    await restart();
+    expect(await customers()).toEqual(['Before']);
+    expect((await app.admin.get('/v1/freeze')).body).toMatchObject({ frozen: true });
+    await expect
+      .poll(async () => (await app.admin.get('/v1/restore')).body as unknown)
+      .toMatchObject({ cause: 'backup', comparedAt: expect.any(String) as string });
+    await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
+    await app.customer('Later');
+    await app.stop();
+    await restart();
+    expect((await app.admin.get('/v1/freeze')).body).toMatchObject({ frozen: false });
+  });
+
+  it('is made on a schedule, and deleted when it is too old', async () => {
+    app = await start({ config: { backups: { directory, everyHours: 24, days: 2 } } });
+    const daysAfter = async (ms: number): Promise<string[]> => {
+      app.clock.advance(ms);
+      await app.umpire.app.get(RegularBackups, { strict: false }).backUpIfDue();
+      return readdirSync(directory).map((name) => name.replace(/^umpire-2026-11-(\d\d).*/, '$1'));
+    };
+    writeFileSync(join(directory, 'notes'), '');
+    expect(await daysAfter(0)).toEqual(['notes', '22']);
+    expect(await daysAfter(DAY_MS - HOUR_MS)).toEqual(['notes', '22']);
+    expect(await daysAfter(HOUR_MS)).toEqual(['notes', '22', '23']);
+    expect(await daysAfter(DAY_MS)).toEqual(['notes', '23', '24']);
+  });
+});
+
+describe('A restore', () => {
+  it('names what is wrong with a file or the key, and keeps the database', async () => {
+    const file = await backedUp(startApp);
+    await app.stop();
+    const bytes = readFileSync(file);
+    const other = join(directory, 'other');
+    for (const [content, cause] of [
+      ['', /not a backup/],
+      ['PGDMP', /pg_restore/],
+      [gzipSync(bytes), /Unpack it/],
+      [bytes.subarray(0, bytes.length / 2), /damaged/],
+    ] as const) {
+      writeFileSync(other, content);
+      expect(await restore(other)).toEqual({ exitCode: 1, lines: [expect.stringMatching(cause)] });
+    }
+    writeFileSync(other, randomBytes(32).toString('base64'));
+    expect(await runRestore([file], { ...settings(), UMPIRE_KEK_FILE: other }, ENTITIES)).toEqual({
+      exitCode: 1,
+      lines: [expect.stringMatching(/does not open the secrets/)],
+    });
+    await restart();
+    expect(await customers()).toHaveLength(2);
+  });
+
+  it.runIf(process.getuid?.() === 0)('by root gives the files to the owner of the data directory', async () => {
+    const file = await backedUp(startApp);
+    const { dataDirectory } = app.config;
+    await app.stop();
+    chownSync(dataDirectory, 4242, 4243);
+    expect(await restore(file)).toMatchObject({ exitCode: 0 });
+    const owners = readdirSync(dataDirectory).map((name) => statSync(join(dataDirectory, name)));
+    expect(new Set(owners.map(({ uid, gid }) => `${uid}:${gid}`))).toEqual(new Set(['4242:4243']));
+    await restart();
+  });
+});
+
+it('never writes a backup next to the key', async () => {
+  app = await startApp();
+  expect(await runBackup([app.config.dataDirectory], settings())).toEqual({
+    exitCode: 1,
+    lines: [expect.stringMatching(/holds the key file/)],
+  });
+});
+
+it('starts frozen if a setting says so', async () => {
+  app = await startApp({ config: { startFrozen: 'yes' } });
+  expect((await app.admin.get('/v1/freeze')).body).toMatchObject({
+    frozen: true,
+    reason: 'UMPIRE_START_FROZEN is set',
+  });
+});

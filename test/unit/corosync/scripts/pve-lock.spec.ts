@@ -1,0 +1,47 @@
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
+import { ScriptHost } from './change-script.ts';
+
+const QUORATE = 'Nodes: 2\nQuorate: Yes\nTotal votes: 2\nQuorum: 2\n';
+const sum = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+let host: ScriptHost;
+const inPve = (path: string): string => join(host.directory, 'pve', path);
+const lock = (): string => inPve('priv/lock/file-corosync_conf');
+
+beforeEach(async () => {
+  host = await ScriptHost.make();
+  await host.prints(QUORATE);
+  await mkdir(inPve('priv'), { recursive: true });
+  await writeFile(inPve('corosync.conf'), 'old');
+});
+afterEach(() => host[Symbol.asyncDispose]());
+
+const swap = () => {
+  const text = SCRIPTS.swapConfig.text
+    .replaceAll('/etc/pve', inPve(''))
+    .replaceAll('/run/umpire', join(host.directory, 'umpire'));
+  const args = ['cluster-1', '1', 'ours', inPve('corosync.conf'), sum('old'), sum('new'), '2'];
+  return host.runAlone(`PAYLOAD_CONFIG=${btoa('new')}\n${text}`, ...args);
+};
+
+describe('corosync.conf on Proxmox VE', () => {
+  it('is replaced under the lock of Proxmox VE’s own tools, which is then released (invariant 12)', async () => {
+    await host.program('sync', `ls ${inPve('priv/lock')} >${host.directory}/held`);
+    expect(await swap()).toMatchObject({ exitCode: 0 });
+    expect(await readFile(inPve('corosync.conf'), 'utf8')).toBe('new');
+    expect(await readFile(join(host.directory, 'held'), 'utf8')).toBe('file-corosync_conf\n');
+    expect(existsSync(lock())).toBe(false);
+  });
+
+  it('is left alone while another tool holds the lock, and pmxcfs is asked to release a stale one', async () => {
+    await mkdir(lock(), { recursive: true });
+    expect((await swap()).stderr).toContain('config_being_edited');
+    expect(await readFile(inPve('corosync.conf'), 'utf8')).toBe('old');
+    expect((await stat(lock())).mtimeMs).toBe(0);
+  });
+});
