@@ -69,14 +69,16 @@ describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, 
 
   it('are not changed while /etc/pve is read-only', async () => {
     const { lab, client } = world();
-    const node = lab.host('new-1');
-    await node.run('chmod a-w /etc/pve/corosync.conf');
+    // The real pmxcfs shows this state only in the mode, which the imitation would correct.
+    const { nodes: proxmox } = lab.cluster('new');
+    for (const node of proxmox) await node.pause('pve-cluster');
+    await lab.host('new-1').run('chmod a-w /etc/pve/corosync.conf');
     const { findings } = await client.post<{ findings: Finding[] }>('/v1/jobs', {
       kind: 'onboard',
       clusterId: ids[1],
       dryRun: true,
     });
-    await node.run('chmod u+w /etc/pve/corosync.conf');
+    for (const node of proxmox) await node.resume('pve-cluster');
     expectAdvice(findings, { pve_not_in_step: /read-only/ });
   });
 

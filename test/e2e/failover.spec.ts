@@ -278,6 +278,7 @@ describeWorld('The life of an arbiter', {}, (world) => {
       for (const node of nodes())
         expect(await node.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${lab.spareArbiter.address}`);
       await lab.spareArbiter.run(`ip addr del ${lab.arbiter.address}/16 dev eth0`);
+      await announceAddresses();
     },
   );
 

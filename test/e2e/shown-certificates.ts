@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { LabHost } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -22,13 +23,9 @@ export const shownIn = (lab: Lab, clusters: readonly string[]): Promise<Shown[]>
   ]);
 
 const shownBy = async (host: LabHost, database: string, nickname: string): Promise<Shown> => {
-  const { stdout } = await host.run(
-    `certutil -L -n '${nickname}' -d sql:${database} -a | openssl x509 -noout -serial -enddate`,
-  );
-  const [, serial = '', end = ''] = /^serial=(\S+)\nnotAfter=(.+)$/m.exec(stdout) ?? [];
-  const endsAt = Date.parse(end);
-  if (!Number.isFinite(endsAt)) throw new Error(`${host.name} shows no certificate: ${stdout}`);
-  return { host: host.name, serial, endsAt };
+  const { stdout } = await host.run(`certutil -L -n '${nickname}' -d sql:${database} -a`);
+  const { serialNumber, validTo } = new X509Certificate(stdout);
+  return { host: host.name, serial: serialNumber, endsAt: Date.parse(validTo) };
 };
 
 /**
