@@ -1,5 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from '../e2e/arbiter-life.ts';
+import {
+  campaignDone,
+  hostOf,
+  neverAtBoth,
+  untilVoted,
+  type Replacement,
+  type TestsView,
+} from '../e2e/arbiter-life.ts';
 import { Inventory } from '../e2e/inventory.ts';
 import { Service } from '../e2e/service.ts';
 import type { LabHost } from '../lab/host.ts';
@@ -9,7 +16,8 @@ import { done, inLab } from './vote-times/watched-rounds.ts';
 
 /*
  * How long it takes until all clusters have their vote back after their arbiter has lost power for good. Compared with a plain reboot of
- * that arbiter in the same run. `UMPIRE_BENCH_CLUSTERS` (20) clusters of two nodes, each of its own customer. Fails if a node is inquorate.
+ * that arbiter in the same run. `UMPIRE_BENCH_CLUSTERS` (20) clusters of two nodes, each of its own customer. Fails if a node is inquorate,
+ * or a cluster is connected to two hosts.
  */
 const COUNT = Number(process.env['UMPIRE_BENCH_CLUSTERS'] ?? 20);
 const CLUSTERS = Array.from({ length: COUNT }, (_, index) => `f${index + 1}`);
@@ -43,7 +51,8 @@ const measure = async (): Promise<void> => {
   const path = `/v1/arbiters/${inventory.arbiterId}`;
   const replace = async (action: string, body = {}, meanwhile?: () => Promise<void>): Promise<void> => {
     const { campaignId } = await client.post<Replacement>(`${path}/${action}`, { ...body, oldHostIsOff: true });
-    await Promise.all([campaignDone(client, campaignId), meanwhile?.()]);
+    const work = () => Promise.all([campaignDone(client, campaignId), meanwhile?.()]);
+    await (meanwhile ? neverAtBoth(arbiter, spare, work) : work());
   };
   /** The old host returns when half of the clusters have left it. */
   const returning = (old: LabHost) => async (): Promise<void> => {

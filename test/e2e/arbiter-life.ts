@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
 import type { Client, Finding } from './client.ts';
@@ -45,3 +46,35 @@ export const runningQnetds = async (host: LabHost): Promise<number> =>
   Number((await host.run('pgrep -c -x corosync-qnetd', { allowFailure: true })).stdout);
 
 export const hostOf = ({ address, fingerprint }: LabHost) => ({ address, hostKeyFingerprint: fingerprint });
+
+const LIST_ALL =
+  'for socket in /run/corosync-qnetd/*.sock /run/umpire-qnetd/*/qnetd.sock; do corosync-qnetd-tool -p "$socket" -l; done';
+
+/** The clusters that have a client at any qnetd of a host; none if it has no power. */
+const clustersAt = async (host: LabHost): Promise<string[]> => {
+  const { stdout } = await host.run(LIST_ALL, { allowFailure: true }).catch(() => ({ stdout: '' }));
+  return [...stdout.matchAll(/^Cluster "(.*)":$/gm)].map(([, name = '']) => name);
+};
+
+/**
+ * Does something while watching two hosts.
+ * @returns how often they were checked
+ * @throws Error if a cluster was connected to both at once
+ */
+export const neverAtBoth = async (one: LabHost, other: LabHost, work: () => Promise<unknown>): Promise<number> => {
+  const working = work();
+  const isOver = working.then(
+    () => true,
+    () => true,
+  );
+  let checks = 0;
+  while (!(await Promise.race([isOver, pause(300, false)]))) {
+    // The lists cannot be read at the same moment, so one is read before and after the other.
+    const [before, there, after] = [await clustersAt(one), await clustersAt(other), await clustersAt(one)];
+    const atBoth = there.filter((name) => before.includes(name) && after.includes(name));
+    if (atBoth.length > 0) throw new Error(`${one.name} and ${other.name} both serve ${atBoth.join(', ')}`);
+    checks += 1;
+  }
+  await working;
+  return checks;
+};

@@ -16,7 +16,12 @@ describeWorld('Hosts with nothing installed, managed through sudo', { user: 'ump
   });
 
   it('installs corosync-qdevice on both nodes and gives them their vote, with no inquorate moment (invariant 1)', async () => {
-    const { inventory, client } = world();
+    const { inventory, client, lab } = world();
+    // Like the enterprise repository of Proxmox VE without a subscription, this source makes `apt-get update` fail.
+    const node = lab.host('raw-1');
+    await node.writeFile('/etc/apt/sources.list.d/enterprise.list', 'deb http://10.77.0.3/enterprise bookworm main\n');
+    expect(await node.run('apt-get update', { allowFailure: true })).toMatchObject({ exitCode: 100 });
+    await node.run('rm -rf /var/lib/apt/lists/*');
     const id = await inventory.register('raw');
     const { result: job } = await watched(world(), ['raw'], () => inventory.onboard(id));
     expect(job.state, stepsOf(job)).toBe('done');

@@ -82,6 +82,19 @@ describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, 
     expectAdvice(findings, { pve_not_in_step: /read-only/ });
   });
 
+  it('are not changed while Proxmox VE holds its lock on corosync.conf', { tags: 'thorough' }, async () => {
+    const { lab, inventory } = world();
+    const [node, lock] = [lab.host('new-1'), '/etc/pve/priv/lock/file-corosync_conf'];
+    const before = await node.readFile(CONF);
+    await node.run(['mkdir', lock]);
+    expect(await inventory.onboard(ids[1] ?? '')).toMatchObject({
+      state: 'undone',
+      finding: { code: 'config_being_edited' },
+    });
+    expect(await node.readFile(CONF)).toBe(before);
+    await node.run(['rmdir', lock]);
+  });
+
   it('say so when sshd blocks the service after failed logins', { tags: 'thorough' }, async () => {
     const { lab, client } = world();
     const node = lab.host('new-1');

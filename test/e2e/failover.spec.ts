@@ -2,7 +2,15 @@ import { expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
 import { expectAdvice, RECONCILE } from './advice.ts';
-import { campaignDone, hostOf, runningQnetds, untilVoted, type Replacement, type TestsView } from './arbiter-life.ts';
+import {
+  campaignDone,
+  hostOf,
+  neverAtBoth,
+  runningQnetds,
+  untilVoted,
+  type Replacement,
+  type TestsView,
+} from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
 import { differences, treesOf } from './refusal.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
@@ -51,12 +59,14 @@ describeWorld('The life of an arbiter', {}, (world) => {
     meanwhile?: () => Promise<void>,
   ): Promise<void> => {
     await expect.poll(() => plan(action, body), SOON).toMatchObject({ allowed: true });
-    await watched(world(), CLUSTERS, async () => {
-      const { campaignId } = await world().client.post<Replacement>(path(action), body);
+    const { client, lab } = world();
+    const work = async (): Promise<void> => {
+      const { campaignId } = await client.post<Replacement>(path(action), body);
       await meanwhile?.();
-      await campaignDone(world().client, campaignId);
+      await campaignDone(client, campaignId);
       await untilVoted(nodes());
-    });
+    };
+    await watched(world(), CLUSTERS, () => neverAtBoth(lab.arbiter, lab.spareArbiter, work));
     await expectServedBy(host);
   };
   const expectServedBy = async (host: LabHost): Promise<void> => {
@@ -97,6 +107,10 @@ describeWorld('The life of an arbiter', {}, (world) => {
     [ids['duo'], ids['pair']] = [await inventory.register('duo'), await other.register('pair')];
     for (const job of await Promise.all(Object.values(ids).map((id) => inventory.onboard(id)))) done(job);
     done(await run('firewall', own));
+    const backlogs = await world().lab.arbiter.run(
+      `ss -Hltn 'sport = ${SHARED} or sport = ${OWN}' | awk '{ print $3 }'`,
+    );
+    expect(backlogs.stdout).toBe('1024\n1024\n');
   });
 
   it('proves each qnetd with a stand-in cluster, which no real cluster notices', async () => {
@@ -210,6 +224,18 @@ describeWorld('The life of an arbiter', {}, (world) => {
     await expectSplitDecided();
     await expect.poll(tests, SOON).toMatchObject({ standby: { ready: true } });
     expect(await runningQnetds(world().lab.arbiter)).toBe(0);
+  });
+
+  it('would not start on the old host if its name leads to another qnetd (invariant 26)', THOROUGH, async () => {
+    const { arbiter, spareArbiter } = world().lab;
+    const guardIfAt = async ({ address }: LabHost): Promise<number> => {
+      await arbiter.run(
+        `sed -i /qnetd.example/d /etc/hosts; echo '${address} qnetd.example' >>/etc/hosts; rm -f /run/umpire/unrivalled`,
+      );
+      return (await arbiter.run(`perl /etc/umpire-guard/check ${SHARED} qnetd.example`, { allowFailure: true }))
+        .exitCode;
+    };
+    expect([await guardIfAt(spareArbiter), await guardIfAt(arbiter)]).toEqual([75, 0]);
   });
 
   it('stops an old host that still answers before the standby starts (invariants 1, 26)', THOROUGH, async () => {
