@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import {
   campaignDone,
+  hasVote,
   hostOf,
   neverAtBoth,
   untilVoted,
@@ -23,23 +24,25 @@ const COUNT = Number(process.env['UMPIRE_BENCH_CLUSTERS'] ?? 20);
 const CLUSTERS = Array.from({ length: COUNT }, (_, index) => `f${index + 1}`);
 const PATIENTLY = { withinMs: 900_000, everyMs: 1_000 };
 
-/** From the call until the last node has the vote, by the samples on the nodes. */
+/** Sampling 80 nodes takes half of a machine with two cores, so a larger fleet is sampled in part. */
+const SAMPLED = COUNT <= 20 ? CLUSTERS : CLUSTERS.filter((_, index) => index % 8 === 0);
+
+/** From the call until every node has said that it has the vote. */
 const timed = async (lab: Lab, call: () => Promise<unknown>) => {
   const nodes = lab.clusters.flatMap((cluster) => cluster.nodes);
-  const sampler = lab.sampler();
+  const sampler = lab.sampler(SAMPLED);
   await sampler.start();
   const hasNoVote = async (): Promise<boolean> => {
-    const record = await sampler.record();
-    return record.nodes.every((node) => record.samples(node).at(-1)?.quorum?.deviceVotes === 0);
+    for (const node of nodes) if (await hasVote(node)) return false;
+    return true;
   };
   await until('all nodes have noticed the loss', hasNoVote, PATIENTLY);
   const begun = Date.now();
-  await call();
-  await untilVoted(nodes);
+  const seconds = untilVoted(nodes).then(() => (Date.now() - begun) / 1_000);
+  await Promise.all([call(), seconds]);
   const record = await sampler.stop();
   if (record.inquorate().length > 0) throw new Error(`inquorate: ${JSON.stringify(record.inquorate())}`);
-  const seconds = (Math.max(...record.withoutDeviceVote().map(({ end }) => end)) - begun) / 1_000;
-  return { seconds, samples: record.count(), largestGapMs: Math.round(record.largestGapMs()) };
+  return { seconds: await seconds, samples: record.count(), largestGapMs: Math.round(record.largestGapMs()) };
 };
 
 const measure = async (): Promise<void> => {

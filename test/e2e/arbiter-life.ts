@@ -33,13 +33,12 @@ export const campaignDone = async (client: Client, id: string): Promise<void> =>
   throw new Error(`the campaign is ${state}: ${JSON.stringify({ stoppedBecause, members })}`);
 };
 
-/** Asks the nodes themselves. */
+/** Asks the node itself. */
+export const hasVote = async (node: LabHost): Promise<boolean> =>
+  (await node.run('corosync-qdevice-tool -s -v', { allowFailure: true })).stdout.includes('(cast vote)');
+
 export const untilVoted = async (nodes: readonly LabHost[]): Promise<void> => {
-  for (const node of nodes) {
-    const hasVote = async (): Promise<boolean> =>
-      (await node.run('corosync-qdevice-tool -s -v', { allowFailure: true })).stdout.includes('(cast vote)');
-    await until(`${node.name} has the vote`, hasVote, { withinMs: 120_000, everyMs: 200 });
-  }
+  for (const node of nodes) await until(`${node.name} has the vote`, () => hasVote(node), PATIENTLY);
 };
 
 export const runningQnetds = async (host: LabHost): Promise<number> =>
