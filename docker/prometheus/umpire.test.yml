@@ -201,6 +201,8 @@ tests:
         values: '0+1x120'
       - series: 'umpire_ssh_login_duration_seconds_count{instance="w4:8750",job="umpire",outcome="ok"}'
         values: '0+10x120'
+      - series: 'umpire_backup_overdue_seconds{instance="w4:8750",job="umpire"}'
+        values: '3500+60x120'
     alert_rule_test:
       - eval_time: 2m
         alertname: UmpireAway
@@ -230,3 +232,10 @@ tests:
             exp_annotations:
               summary: 'Many operations of Umpire at w3:8750 over SSH are failing'
               description: 'umpire_ssh_failures_total has the codes; docs/troubleshooting.md says what each means.'
+      - eval_time: 25m
+        alertname: UmpireBackupOverdue
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: 'w4:8750', job: umpire }
+            exp_annotations:
+              summary: 'Umpire at w4:8750 cannot make its regular backup'
+              description: 'Its log says why. See docs/backups.md.'

@@ -24,7 +24,7 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     log: this.log,
     run: () => this.run(),
   });
-  private dueAt = 0;
+  private dueAt = Infinity;
 
   constructor(
     private readonly metrics: Metrics,
@@ -33,8 +33,6 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
   ) {}
 
   onApplicationBootstrap(): void {
-    if (this.config.backups === null || this.config.role === 'api') return;
-    this.dueAt = this.clock.now();
     const overdueS = (): number => Math.max(0, this.clock.now() - this.dueAt) / SECOND_MS;
     this.metrics.gauge({
       name: 'umpire_backup_overdue_seconds',
@@ -43,6 +41,8 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
         this.set(overdueS());
       },
     });
+    if (this.config.backups === null || this.config.role === 'api') return;
+    this.dueAt = this.clock.now();
     this.repeat.start();
     void this.backUpIfDue();
   }

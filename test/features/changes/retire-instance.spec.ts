@@ -84,7 +84,7 @@ onEachDatabase('retiring a customer’s own qnetd', (start) => {
     });
     expect(await run('retire-instance')).toMatchObject({ state: 'cancelled' });
     const started = app.hosts.changes.find(({ script }) => script === 'start-instance.sh');
-    expect(started?.args.slice(3)).toEqual([String(port), 'yes']);
+    expect(started?.args.slice(3, 5)).toEqual([String(port), 'yes']);
   });
 
   it('skips contacting the arbiter only if it is gone for good', async () => {

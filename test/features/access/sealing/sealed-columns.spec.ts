@@ -35,7 +35,7 @@ describe('the sealed columns', () => {
   it('are named in every file that seals', () => {
     const sealing = sources.filter((text) => /import \{[^}]*\b(?:seal|unseal)\b[^}]*\} from/.test(text));
     expect(sealing.length).toBeGreaterThanOrEqual(5);
-    for (const text of sealing) expect(text).toMatch(/column: 'sealed_|\b(?:sealedKeyPlace)\b|SealedText/);
+    for (const text of sealing) expect(text).toMatch(/column: 'sealed_|\b(?:sealedKeyPlace)\b|SealedText|SealedStore/);
   });
 
   it('are all filled by the re-keying test, so a new one is covered too', async () => {

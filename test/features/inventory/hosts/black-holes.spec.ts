@@ -7,6 +7,8 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { HostSession } from '../../../../src/inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import { probeQnetd } from '../../../../src/corosync/probe/qnetd-probe.ts';
+import { splitStandIns } from '../../../../src/corosync/probe/split-stand-ins.ts';
+import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { HostConnections } from '../../../../src/platform/ssh/host-connections.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
@@ -181,6 +183,18 @@ describe('a host that swallows what it is sent (invariant 28)', () => {
     },
   );
 
+  it.concurrent.each(Object.entries(BEFORE_THE_LOGIN))(
+    '%s: a proof ends in time, with a finding',
+    async (_, [open]) => {
+      await using hole = await open();
+      const begun = performance.now();
+      const cluster = { name: 'stand-in', certificate: '', privateKey: new Secret(''), trustedCas: [] };
+      const proved = await splitStandIns({ host: LOOPBACK, port: hole.target.port }, cluster);
+      expect(proved).toMatchObject({ ok: false, findings: [{ severity: 'error' }] });
+      expect(performance.now() - begun).toBeLessThan(BOUND_MS);
+    },
+  );
+
   it('cannot exhaust memory, however much data arrives from however many hosts', async () => {
     const before = held();
     let most = before;
@@ -216,6 +230,7 @@ describe('outgoing connections', () => {
     expect(dialling.toSorted()).toEqual([
       'changes/steps/probe-qnetd.ts',
       'corosync/probe/qnetd-probe.ts',
+      'corosync/probe/split-stand-ins.ts',
       'inventory/hosts/host-keys.ts',
       'inventory/hosts/reach-hosts.ts',
       // Connects to one configured address, with its own deadline: test/features/access/oidc.spec.ts.
