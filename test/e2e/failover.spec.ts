@@ -323,8 +323,10 @@ describeWorld('The life of an arbiter', {}, (world) => {
 
   it('is removed once it is empty', THOROUGH, async () => {
     const { client } = world();
-    for (const options of [own, {}]) done(await run('retire-instance', options));
-    expect(await client.ask('DELETE', path(), undefined, { 'if-match': '*' })).toMatchObject({ status: 204 });
+    done(await run('retire-instance', own));
+    await client.post(path('/forget'));
+    expect(await client.ask('GET', path())).toMatchObject({ status: 404 });
+    await untilVoted(nodes());
   });
 
   const moveAll = async (body: object): Promise<void> => {
