@@ -197,6 +197,9 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     expect(check).toMatchObject({ result: 'failed', mend: expect.stringMatching(RECONCILE) as string });
     const command = /reload it with (.+?)\./.exec(check?.mend ?? '')?.[1];
     if (command) await second().run(command);
+    // Earlier tests have restarted qnetd by hand.
+    const plan = () => world().client.post('/v1/jobs', { kind: 'reconcile', clusterId, dryRun: true });
+    await expect.poll(plan, { timeout: 90_000, interval: 1_000 }).toMatchObject({ allowed: true });
     const job = await world().client.run({ kind: 'reconcile', clusterId });
     expect(job.state, stepsOf(job)).toBe('done');
     expect(failedIn(await look('clusters'))).toEqual([]);

@@ -82,18 +82,22 @@ describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, 
     expectAdvice(findings, { pve_not_in_step: /read-only/ });
   });
 
-  it('are not changed while Proxmox VE holds its lock on corosync.conf', { tags: 'thorough' }, async () => {
-    const { lab, inventory } = world();
-    const [node, lock] = [lab.host('new-1'), '/etc/pve/priv/lock/file-corosync_conf'];
-    const before = await node.readFile(CONF);
-    await node.run(['mkdir', lock]);
-    expect(await inventory.onboard(ids[1] ?? '')).toMatchObject({
-      state: 'undone',
-      finding: { code: 'config_being_edited' },
-    });
-    expect(await node.readFile(CONF)).toBe(before);
-    await node.run(['rmdir', lock]);
-  });
+  it(
+    'are changed under the lock of Proxmox VE, and not while somebody else holds it',
+    { tags: 'thorough' },
+    async () => {
+      const { lab, client, inventory } = world();
+      const [node, locks, clusterId = ''] = [lab.host('new-1'), '/etc/pve/priv/lock', ids[1]];
+      await node.run(`mkdir ${locks}/file-corosync_conf`);
+      const refusal = await client.ask<{ findings: Finding[] }>('POST', '/v1/jobs', { kind: 'onboard', clusterId });
+      await node.run(`rmdir ${locks}/file-corosync_conf && touch -d @0 ${locks}`);
+      expectAdvice(refusal.body.findings, { config_being_edited: /file-corosync_conf/ });
+      done(await inventory.onboard(clusterId));
+      // Taking and releasing the lock leaves only a new time on its directory.
+      expect((await node.run(`find ${locks} -newermt @1`)).stdout).toBe(`${locks}\n`);
+      done(await inventory.offboard(clusterId));
+    },
+  );
 
   it('say so when sshd blocks the service after failed logins', { tags: 'thorough' }, async () => {
     const { lab, client } = world();

@@ -324,7 +324,8 @@ describeWorld('The life of an arbiter', {}, (world) => {
   it('is removed once it is empty', THOROUGH, async () => {
     const { client } = world();
     done(await run('retire-instance', own));
-    await client.post(path('/forget'));
+    // The last reading may still show its clients.
+    await expect.poll(async () => (await client.ask('POST', path('/forget'), {})).status, SOON).toBe(200);
     expect(await client.ask('GET', path())).toMatchObject({ status: 404 });
     await untilVoted(nodes());
   });
