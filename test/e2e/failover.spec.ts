@@ -13,6 +13,7 @@ import {
 } from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
 import { differences, treesOf } from './refusal.ts';
+import { release } from './restoring.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { openAlerts } from './watched-alerts.ts';
 import { describeWorld, stepsOf, watched } from './world.ts';
@@ -256,9 +257,12 @@ describeWorld('The life of an arbiter', {}, (world) => {
       client,
       (await client.post<Replacement>(path('/promote-standby'), { oldHostIsOff: true })).campaignId,
     );
+    // Otherwise the old host may be parked before the devices have found it again.
+    await client.post('/v1/freeze', { reason: 'a test' });
     await lab.arbiter.powerOn();
     await lab.heal();
     await untilVoted(nodes());
+    await release(client);
     const asked = { kind: 'sync-standby', arbiterId: inventory.arbiterId, dryRun: true };
     expectAdvice((await client.post<{ findings: Finding[] }>('/v1/jobs', asked)).findings, {
       standby_in_use: RECONCILE,
