@@ -89,14 +89,14 @@ describeWorld('The life of an arbiter', {}, (world) => {
       /Nodes: +1\n[^]*Quorate: +Yes/.test((await node.run('corosync-quorumtool -s', { allowFailure: true })).stdout);
     await expect.poll(() => Promise.all(nodes().map(isQuorateAlone)), SOON).toEqual([true, false, true, false]);
     const record = await sampler.stop();
+    await lab.heal();
+    await untilVoted(nodes());
     for (const name of CLUSTERS)
       expect(
         record
           .samples(`${name}-2`)
           .filter(({ quorum }) => quorum?.quorate && quorum.totalVotes - quorum.deviceVotes === 1),
       ).toEqual([]);
-    await lab.heal();
-    await untilVoted(nodes());
   };
 
   it('begins with a shared qnetd and a firewalled one of a customer, each with a cluster', async () => {

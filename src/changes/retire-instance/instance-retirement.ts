@@ -19,7 +19,7 @@ interface Input {
 }
 
 /** See `startQnetd`: when the last instance stops, Debian's own service runs again. */
-type StopInput = Pick<RunInput, 'quietStock'>;
+type StopInput = Pick<RunInput, 'quietStock' | 'address'>;
 
 export const stopInstance = (subject: string, hostId: string, input: StopInput) =>
   planned('stop-instance', subject, hostId, input);

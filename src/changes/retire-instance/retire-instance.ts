@@ -53,7 +53,7 @@ export class RetireInstance implements JobKind<Options> {
     if (hasError(findings)) return refusal(findings);
     const shared = await this.arbiters.instanceFor(this.database.read, id, null);
     const steps = inStages(
-      [stopInstance(name, id, { quietStock: shared === null })],
+      [stopInstance(name, id, { quietStock: shared === null, address: arbiter.address })],
       recorded,
       // There is no way back from here.
       [deleteInstance(name, id)],
