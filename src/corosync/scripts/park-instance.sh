@@ -8,7 +8,9 @@ for _ in 1 2 3 4 5 6 7 8 9 10; do
   [ "${clients:-0}" -ne 0 ] || break
   sleep 0.2
 done
-[ "${clients:-0}" -eq 0 ] || refuse standby_in_use "$clients clients are connected to $qnetd_unit on the standby"
+# A qnetd that runs but does not answer may have clients too.
+[ "$clients" = 0 ] || ! systemctl -q is-active "$qnetd_unit" ||
+  refuse standby_in_use "$qnetd_unit on the standby has ${clients:-an unknown number of} clients"
 rm -f "/etc/systemd/system/multi-user.target.wants/$qnetd_unit"
 systemctl stop "$qnetd_unit" "umpire-test-$1.timer" 2>/dev/null
 ! systemctl -q is-active "$qnetd_unit" || refuse qnetd_not_stopped "systemctl stop $qnetd_unit failed"
