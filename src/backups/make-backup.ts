@@ -24,7 +24,7 @@ export const timeOfBackup = (name: string): Instant | null => {
 export const makeBackup = async (place: DatabasePlace, directory: string, at: Instant): Promise<string> => {
   if (resolve(directory) === dirname(resolve(place.kekFile)))
     throw new Error(
-      `${directory} holds the key file. Whoever has both can read all secrets, so choose another directory`,
+      `${directory} holds the key file. Choose another directory: a backup and its key together reveal every secret`,
     );
   const path = join(directory, backupName(at));
   await writeBackup(place, path);

@@ -72,7 +72,7 @@ export const ownRuleSymptom = ({ owner, checks, checkedAt }: JudgedConformance, 
     verdict: failed.length > 0 ? 'bad' : own.some(hadFailed) ? 'unclear' : 'fine',
     since: earliestOf(failed.map(({ since }) => since)) ?? checkedAt,
     summary: `${owner}: ${OWN_RULES[rule].problem}.`,
-    findings: failed.slice(0, MAX_FINDINGS).map(({ code, subject, mend }) => error(code, subject, mend ?? '')),
+    findings: failed.slice(0, MAX_FINDINGS).map(({ code, subject, mend: fix }) => error(code, subject, fix ?? '')),
     details: {},
   };
 };

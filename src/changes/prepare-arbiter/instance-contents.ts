@@ -26,7 +26,7 @@ import { forgetPackages, installPackages } from '../steps/install-packages.ts';
 import { publishRevocations } from '../steps/publish-revocations.ts';
 
 /** What it takes to give a host an instance, up to the start of its qnetd. */
-export interface Furnishing {
+export interface InstanceStages {
   readonly packages: Stage;
   readonly contents: readonly Stage[];
   readonly tidying: Stage;
@@ -65,7 +65,7 @@ export class InstanceContents {
     return built.find(({ purpose, state }) => purpose === 'server' && state === 'issued') ?? null;
   }
 
-  async plan(request: PlanRequest<unknown>, host: Arbiter, facts: ArbiterFacts): Promise<Furnishing> {
+  async plan(request: PlanRequest<unknown>, host: Arbiter, facts: ArbiterFacts): Promise<InstanceStages> {
     const { jobId, target } = request;
     const { instance } = target;
     const needed = ['corosync-qnetd', 'libnss3-tools', ...(instance.firewalled ? ['nftables'] : [])];

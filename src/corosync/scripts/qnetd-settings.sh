@@ -15,7 +15,7 @@ qnetd_options='COROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"'
 # fails the script.
 renew_settings() {
   (
-    is_unrivalled
+    waive_guard
     if [ "$qnetd_unit" != corosync-qnetd.service ]; then
       [ ! -e "$qnetd_template" ] || put_template
     elif grep -qxF -e 'COROSYNC_QNETD_OPTIONS="-s req"' -e "$qnetd_options" "$qnetd_defaults"; then
@@ -30,7 +30,7 @@ guard_condition() {
 }
 
 # The service has just reached this host as the arbiter, so the check is not needed before the next boot.
-is_unrivalled() {
+waive_guard() {
   : >/run/umpire/unrivalled
 }
 

@@ -12,7 +12,7 @@ run_qnetd() {
   ln -sf "$1" "/etc/systemd/system/multi-user.target.wants/$qnetd_unit" ||
     refuse qnetd_not_started 'the link that starts it at boot cannot be created'
   systemctl reset-failed "$qnetd_unit" 2>/dev/null || true
-  is_unrivalled
+  waive_guard
   # A promoted standby may have been in the middle of a test.
   systemctl stop "umpire-test-$qnetd_key.timer" 2>/dev/null
   # It reads its certificate and its options only when it starts.

@@ -9,6 +9,6 @@ done
 systemctl stop "umpire-test-$1.timer" 2>/dev/null
 systemd-run -q --collect --unit "umpire-test-$1" --on-active 60 --timer-property AccuracySec=1 systemctl stop "$qnetd_unit" ||
   refuse qnetd_not_started 'the timer that would stop it again cannot be set'
-is_unrivalled
+waive_guard
 systemctl reset-failed "$qnetd_unit" 2>/dev/null
 systemctl restart "$qnetd_unit" || refuse qnetd_not_started "systemctl restart $qnetd_unit failed; see its messages in syslog"
