@@ -88,15 +88,17 @@ describeWorld('The life of an arbiter', {}, (world) => {
     const isQuorateAlone = async (node: LabHost): Promise<boolean> =>
       /Nodes: +1\n[^]*Quorate: +Yes/.test((await node.run('corosync-quorumtool -s', { allowFailure: true })).stdout);
     await expect.poll(() => Promise.all(nodes().map(isQuorateAlone)), SOON).toEqual([true, false, true, false]);
+    await expect.poll(async () => (await sampler.record()).inquorate().length, SOON).toBeGreaterThanOrEqual(2);
     const record = await sampler.stop();
     await lab.heal();
     await untilVoted(nodes());
-    for (const name of CLUSTERS)
-      expect(
-        record
-          .samples(`${name}-2`)
-          .filter(({ quorum }) => quorum?.quorate && quorum.totalVotes - quorum.deviceVotes === 1),
-      ).toEqual([]);
+    // While it forms a membership, corosync already counts the other node as dead, but keeps the previous vote until the
+    // device polls (`votequorum_sync_init`). A sample can fall into that moment. The verdict comes after it, and is final.
+    for (const name of CLUSTERS) {
+      const quorums = record.samples(`${name}-2`).map(({ quorum }) => quorum);
+      const alone = quorums.filter((quorum) => quorum !== null && quorum.totalVotes - quorum.deviceVotes === 1);
+      expect(alone.map((quorum) => (quorum?.quorate ? 'q' : '-')).join('')).toMatch(/^q{0,10}-+$/);
+    }
   };
 
   it('begins with a shared qnetd and a firewalled one of a customer, each with a cluster', async () => {
