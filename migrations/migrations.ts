@@ -30,6 +30,7 @@ import { WhoIsLetIn1764000035000 } from './1764000035000-who-is-let-in.ts';
 import { FoundRevocations1764000036000 } from './1764000036000-found-revocations.ts';
 import { KeyRotation1764000037000 } from './1764000037000-key-rotation.ts';
 import { FailoverAndRestores1764000038000 } from './1764000038000-failover-and-restores.ts';
+import { Overview1764000039000 } from './1764000039000-overview.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -65,4 +66,5 @@ export const MIGRATIONS = [
   FoundRevocations1764000036000,
   KeyRotation1764000037000,
   FailoverAndRestores1764000038000,
+  Overview1764000039000,
 ];

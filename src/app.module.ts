@@ -30,6 +30,7 @@ import { SealingModule } from './access/sealing/sealing.module.ts';
 import { VotesModule } from './votes/votes.module.ts';
 import { FailoverModule } from './failover/failover.module.ts';
 import { BackupsModule } from './backups/backups.module.ts';
+import { OverviewModule } from './overview/overview.module.ts';
 
 /** The rooms, in dependency order. */
 const ROOMS = [
@@ -50,6 +51,7 @@ const ROOMS = [
     FleetModule,
     ReportsModule,
     ErasureModule,
+    OverviewModule,
   ],
 ];
 

@@ -20,6 +20,9 @@ import { openLog } from './platform/log/log.module.ts';
 import { Ssh2Connector } from './platform/ssh/ssh2-connector.ts';
 import type { Ssh } from './platform/ssh/ssh.ts';
 import { sealingKey } from './sealing-key.ts';
+import { NamesInterceptor } from './inventory/names/names.interceptor.ts';
+import { JobKinds } from './changes/job-kinds.ts';
+import { newJob, newJobOfKinds } from './changes/job-requests.schema.ts';
 
 /** Dependencies that tests replace. */
 export interface Overrides {
@@ -64,8 +67,9 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   serveHttp(app, {
     role: config.role,
     trustProxy: config.access.trustProxy,
-    interceptor: app.get(IdempotencyInterceptor),
+    interceptors: [app.get(IdempotencyInterceptor), app.get(NamesInterceptor)],
     filter: new ReplayFilter(),
+    detailedSchemas: () => new Map([[newJob, newJobOfKinds(app.get(JobKinds).all())]]),
   });
   await app.init();
   const madeToken = config.role === 'worker' ? null : await app.get(BootToken).ensure(config.adminToken);

@@ -22,6 +22,7 @@ const main = async (): Promise<void> => {
     process.exitCode = EXIT_BAD_CONFIGURATION;
     return;
   }
+  for (const warning of read.warnings) complain(warning);
   try {
     await run(read.config);
   } catch (thrown) {
@@ -42,7 +43,11 @@ const run = async (config: Config): Promise<void> => {
 };
 
 const endOnSignal = (umpire: Umpire, flush: () => void): void => {
+  let isEnding = false;
   const end = async (): Promise<void> => {
+    // Under `umpire serve`, Ctrl-C arrives twice: from the terminal, and passed on.
+    if (isEnding) return;
+    isEnding = true;
     setTimeout(() => {
       complain('the shutdown took too long and was cut off; the next start continues the unfinished work');
       process.exit(0);
@@ -51,7 +56,7 @@ const endOnSignal = (umpire: Umpire, flush: () => void): void => {
     flush();
     process.exit(0);
   };
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void end());
+  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void end());
 };
 
 const exitCodeOf = (thrown: unknown): number => {

@@ -10,7 +10,14 @@ RELEASE=24.21.0
 SHA256_X64=6e1db87ef58b8819e5d5402eff1536491b18edd8eb7bee5ef7897876e88dc5ff
 SHA256_ARM64=724282c3b43aec998aa9527380465b45d229e021b58035f5f4f63095eabfe5d5
 
+is_new_enough() { "$1" --eval "process.exit(parseInt(process.versions.node) < $MAJOR ? 1 : 0)" 2>/dev/null; }
+
 modules=$(cd "$(dirname "$0")/.." && pwd)/node_modules
+# Somebody who may not write to an installed package gets a Node of their own.
+if [ -d "$modules" ] && [ ! -w "$modules" ] && ! is_new_enough "$modules/.bin/node"; then
+  modules=${XDG_CACHE_HOME:-$HOME/.cache}/umpire
+  mkdir -p "$modules/.bin"
+fi
 # npm puts this directory before all others in the PATH of what it runs, so that whatever is started from here finds the same.
 node=$modules/.bin/node
 own=$modules/.node
@@ -19,8 +26,6 @@ give_up() {
   printf 'Umpire runs on Node %s. %s\nInstall Node %s or newer, or micromamba, and try again.\n' "$MAJOR" "$1" "$MAJOR" >&2
   exit 1
 }
-
-is_new_enough() { "$1" --eval "process.exit(parseInt(process.versions.node) < $MAJOR ? 1 : 0)" 2>/dev/null; }
 
 from_conda_forge() {
   "$1" create --yes --quiet --prefix "$own" --override-channels --channel conda-forge "nodejs=$MAJOR" >&2

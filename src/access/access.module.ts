@@ -22,10 +22,11 @@ import { TokenUse } from './token-use.ts';
 import { TokensController } from './tokens.controller.ts';
 import { TokensStore } from './tokens.store.ts';
 import { Tokens } from './tokens.ts';
+import { MeController } from './me.controller.ts';
 
 @Module({
   imports: [CustomersModule],
-  controllers: [TokensController, RefusedSubjectsController],
+  controllers: [MeController, TokensController, RefusedSubjectsController],
   providers: [
     ...[TokensStore, Tokens, BootToken, TokenUse],
     ...[Authenticate, OpaqueTokens, OidcTokens, Lockout, RateLimits],

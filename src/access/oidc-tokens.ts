@@ -64,6 +64,7 @@ export class OidcTokens {
       id,
       bearer: { id, lineage: [] },
       scopes,
+      expiresAt,
       person: { issuer, subject },
       scope: customerId === null ? EVERYTHING : onlyCustomer(customerId),
       isStillValid: async () => expiresAt > this.clock.now() && !(await this.isRefused(id)),

@@ -35,10 +35,10 @@ export class OpaqueTokens {
     }
     if (hasExpired(token, now)) throw unauthenticated('token_expired', 'This token has expired. Request a new one.');
     this.use.note(token);
-    const { id, lineage, scopes, customerId, origin } = token;
+    const { id, lineage, scopes, customerId, origin, expiresAt } = token;
     const bearer = { id: origin === 'boot' ? FIRST_ADMIN_TOKEN : id, lineage };
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
-    return { id, bearer, scopes, scope, person: null, isStillValid: () => this.isStillValid(id, shown) };
+    return { id, bearer, scopes, scope, expiresAt, person: null, isStillValid: () => this.isStillValid(id, shown) };
   }
 
   private async isStillValid(id: string, shown: string): Promise<boolean> {

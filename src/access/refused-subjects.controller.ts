@@ -1,10 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
@@ -22,7 +21,6 @@ import {
 } from './refused-subjects.schema.ts';
 import { RefusedSubjectsStore } from './refused-subjects.store.ts';
 
-@ApiTags('access')
 @Controller('v1/refused-subjects')
 export class RefusedSubjectsController {
   constructor(
@@ -32,6 +30,11 @@ export class RefusedSubjectsController {
   ) {}
 
   @Post()
+  @Operation(
+    'refusedSubjects.create',
+    'Block a user of the identity provider',
+    "Takes effect at once, even if the user's token is still valid.",
+  )
   @Requires('admin')
   @Answers(
     201,
@@ -50,6 +53,7 @@ export class RefusedSubjectsController {
   }
 
   @Get()
+  @Operation('refusedSubjects.list', 'List blocked users', 'Needs a token that is not restricted to a customer.')
   @Requires('admin')
   @Answers(200, 'The blocked users of the identity provider, newest first.', refusedSubjectPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
@@ -59,6 +63,7 @@ export class RefusedSubjectsController {
   }
 
   @Get(':id')
+  @Operation('refusedSubjects.get', 'Get a blocked user', 'Shows the reason that was given.')
   @Requires('admin')
   @Answers(200, 'The blocked user, and why they are blocked.', refusedSubjectSchema)
   async one(
@@ -73,6 +78,7 @@ export class RefusedSubjectsController {
   }
 
   @Delete(':id')
+  @Operation('refusedSubjects.delete', 'Unblock a user', 'Their groups decide again what they may do.')
   @Requires('admin')
   @Answers(204, 'The user is no longer blocked.')
   async takeBack(

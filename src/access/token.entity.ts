@@ -52,3 +52,16 @@ export class Token {
   @Column(instant({ name: 'created_at' }))
   createdAt!: Instant;
 }
+
+/** The name of a token that no longer exists, so that the audit log can still say who did what. */
+@Entity('revoked_tokens')
+export class RevokedToken {
+  @PrimaryColumn(id())
+  id!: string;
+
+  @Column(word())
+  name!: string;
+
+  @Column(id({ name: 'customer_id', nullable: true }))
+  customerId!: string | null;
+}

@@ -3,9 +3,14 @@ import { Reflector } from '@nestjs/core';
 import type { Response } from 'express';
 import type { FromAgent } from '../platform/http/agent.ts';
 import { callerOf, type Authenticated } from '../platform/http/caller.ts';
-import { type TokenScope } from '../kernel/token-scopes.ts';
 import { forbidden } from '../kernel/refusal.ts';
-import { ALSO_WITHOUT_TOKEN, FOR_AGENTS, OPEN_TO_ALL, REQUIRED_SCOPE } from '../platform/http/requires.ts';
+import {
+  ALSO_WITHOUT_TOKEN,
+  FOR_AGENTS,
+  OPEN_TO_ALL,
+  REQUIRED_SCOPE,
+  type NeededScope,
+} from '../platform/http/requires.ts';
 import { Authenticate } from './authenticate.ts';
 import { mayDo } from './rules/permission.ts';
 import { RateLimits } from './rate-limits.ts';
@@ -29,10 +34,10 @@ export class TokenGuard implements CanActivate {
     if (this.metadata<boolean>(FOR_AGENTS, context)) return this.letAgentIn(request, response);
     const identity = await this.authenticate.run(request);
     this.limits.takeRequest(identity.id, response);
-    const needed = this.metadata<TokenScope>(REQUIRED_SCOPE, context);
+    const needed = this.metadata<NeededScope>(REQUIRED_SCOPE, context);
     if (needed === undefined)
       throw forbidden('forbidden', 'This route declares no required scope, so nobody can use it.');
-    if (!mayDo(identity.scopes, needed)) {
+    if (needed !== 'any' && !mayDo(identity.scopes, needed)) {
       throw forbidden('missing_scope', `This request needs a token with the scope "${needed}".`);
     }
     request.umpireCaller = callerOf(request, identity);

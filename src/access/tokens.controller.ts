@@ -1,10 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
@@ -25,7 +24,6 @@ import {
 import { TokensStore } from './tokens.store.ts';
 import { Tokens } from './tokens.ts';
 
-@ApiTags('access')
 @Controller('v1/tokens')
 export class TokensController {
   constructor(
@@ -35,6 +33,7 @@ export class TokensController {
   ) {}
 
   @Post()
+  @Operation('tokens.create', 'Create a token', 'A token can have no rights that the caller lacks.')
   @Requires('admin')
   @Answers(201, 'The token. Its text is shown only this once.', issuedTokenSchema)
   async issue(
@@ -48,6 +47,7 @@ export class TokensController {
   }
 
   @Get()
+  @Operation('tokens.list', 'List tokens', 'Shows when each was last used, but never its secret.')
   @Requires('admin')
   @Answers(200, 'The tokens, newest first.', tokenPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
@@ -57,6 +57,7 @@ export class TokensController {
   }
 
   @Get(':id')
+  @Operation('tokens.get', 'Get a token', 'Shows its scopes and when it expires.')
   @Requires('admin')
   @Answers(200, 'The token, without its text.', tokenSchema)
   async one(
@@ -70,6 +71,11 @@ export class TokensController {
   }
 
   @Post(':id/rotate')
+  @Operation(
+    'tokens.rotate',
+    'Give a token a new secret',
+    'The previous secret stays valid for a while, so that you can update your tools.',
+  )
   @Requires('admin')
   @Answers(200, 'The token with a new secret, which is shown only this once.', issuedTokenSchema)
   async rotate(
@@ -83,6 +89,7 @@ export class TokensController {
   }
 
   @Delete(':id')
+  @Operation('tokens.delete', 'Revoke a token', 'It stops working at once. Its name stays in the audit log.')
   @Requires('admin')
   @Answers(204, 'The token was revoked. It is refused from now on.')
   async revoke(

@@ -4,27 +4,30 @@ import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { label, time, uuid } from '../platform/http/schemas.ts';
 import type { Token } from './token.entity.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const scope = z.enum(TOKEN_SCOPES);
 
-export const newToken = z.strictObject({
-  name: label,
-  scopes: z
-    .array(scope)
-    .min(1)
-    .max(TOKEN_SCOPES.length)
-    .refine((scopes) => new Set(scopes).size === scopes.length, 'names a scope twice')
-    .describe(
-      'What the token can do. admin: everything; operate: operate and read; read: only read; report: only reports.',
-    ),
-  customerId: uuid
-    .optional()
-    .describe('Restricts the token to one customer. Without it, the token covers all customers.'),
-  expiresAt: time.optional().describe('When the token expires. Without it, the token never expires.'),
-});
+export const newToken = z
+  .strictObject({
+    name: label,
+    scopes: z
+      .array(scope)
+      .min(1)
+      .max(TOKEN_SCOPES.length)
+      .refine((scopes) => new Set(scopes).size === scopes.length, 'names a scope twice')
+      .describe(
+        'What the token can do. admin: everything; operate: operate and read; read: only read; report: only reports.',
+      ),
+    customerId: uuid
+      .optional()
+      .describe('Restricts the token to one customer. Without it, the token covers all customers.'),
+    expiresAt: time.optional().describe('When the token expires. Without it, the token never expires.'),
+  })
+  .meta({ id: 'NewToken' });
 export type NewToken = z.output<typeof newToken>;
 
-export const tokenSchema = z.object({
+export const tokenSchema = resource('Token', {
   id: uuid,
   name: z.string(),
   scopes: z.array(scope),
@@ -40,19 +43,23 @@ export const tokenSchema = z.object({
 });
 const LONGEST_OVERLAP_MINUTES = 7 * 24 * 60;
 
-export const tokenRotation = z.strictObject({
-  overlapMinutes: z
-    .int()
-    .min(0)
-    .max(LONGEST_OVERLAP_MINUTES)
-    .default(60)
-    .describe('How long the previous secret stays valid; 0 ends it at once.'),
-});
+export const tokenRotation = z
+  .strictObject({
+    overlapMinutes: z
+      .int()
+      .min(0)
+      .max(LONGEST_OVERLAP_MINUTES)
+      .default(60)
+      .describe('How long the previous secret stays valid; 0 ends it at once.'),
+  })
+  .meta({ id: 'TokenRotation' });
 export type TokenRotation = z.output<typeof tokenRotation>;
 
-export const issuedTokenSchema = tokenSchema.extend({
-  token: z.string().describe('Send it as `Authorization: Bearer …`. It is shown only this once.'),
-});
+export const issuedTokenSchema = tokenSchema
+  .extend({
+    token: z.string().describe('Send it as `Authorization: Bearer …`. It is shown only this once.'),
+  })
+  .meta({ id: 'IssuedToken' });
 export const tokenPageSchema = pageOf(tokenSchema);
 
 /** Leaves out the hashes. */

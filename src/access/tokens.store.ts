@@ -6,7 +6,7 @@ import { insertRows } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../kernel/scope.ts';
 import { IdempotentAnswer } from './idempotency.entity.ts';
-import { Token } from './token.entity.ts';
+import { RevokedToken, Token } from './token.entity.ts';
 
 @Injectable()
 export class TokensStore {
@@ -50,10 +50,13 @@ export class TokensStore {
     return (await tx.manager.update(Token, { id, version: expectedVersion }, change)).affected === 1;
   }
 
-  /** Deletes a token and its stored answers. @returns false when the row no longer has the version that was read */
+  /** Deletes a token and its stored answers, and keeps its name. @returns false when the row no longer has the version that was read */
   async delete(tx: Transaction, id: string, expectedVersion: number): Promise<boolean> {
     await tx.manager.delete(IdempotentAnswer, { tokenId: id });
+    const token = await tx.manager.findOneBy(Token, { id });
     const result = await tx.manager.delete(Token, { id, version: expectedVersion });
-    return result.affected === 1;
+    if (!token || result.affected !== 1) return false;
+    await insertRows(tx, RevokedToken, { id, name: token.name, customerId: token.customerId });
+    return true;
   }
 }

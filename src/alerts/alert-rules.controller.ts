@@ -1,9 +1,8 @@
 import { Body, Controller, Delete, Get, Headers, Param, Put, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
@@ -24,12 +23,16 @@ import { AlertRules } from './alert-rules.ts';
 
 type RuleParam = z.output<typeof ruleParam>;
 
-@ApiTags('alerts')
 @Controller('v1/alert-rules')
 export class AlertRulesController {
   constructor(private readonly rules: AlertRules) {}
 
   @Get()
+  @Operation(
+    'alertRules.list',
+    'List alert rules',
+    'With `customerId`, shows the settings that apply to that customer.',
+  )
   @Requires('read')
   @Answers(200, 'The rules that apply, most severe first.', alertRulePageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: rulePageQuery }) query: z.output<typeof rulePageQuery>) {
@@ -38,6 +41,7 @@ export class AlertRulesController {
   }
 
   @Get(':rule')
+  @Operation('alertRules.get', 'Get an alert rule', 'Explains why it matters and what to do about it.')
   @Requires('read')
   @Answers(200, 'The rule that applies.', alertRuleSchema)
   async one(
@@ -51,6 +55,7 @@ export class AlertRulesController {
   }
 
   @Put(':rule')
+  @Operation('alertRules.set', 'Set an alert rule', 'Sets its severity and delays, for one customer or for everybody.')
   @Requires('admin')
   @Answers(200, 'The changed rule. Open alerts follow it within seconds.', alertRuleSchema)
   async set(
@@ -67,6 +72,7 @@ export class AlertRulesController {
   }
 
   @Delete(':rule')
+  @Operation('alertRules.reset', 'Reset an alert rule', 'Removes the settings of one customer, or those for everybody.')
   @Requires('admin')
   @Answers(204, 'The settings are deleted. The default applies again or, for a customer, the settings for everybody.')
   async reset(

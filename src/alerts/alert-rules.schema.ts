@@ -5,6 +5,7 @@ import { iso, type Instant } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import { ruleName, severity } from './alerts.schema.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const A_WEEK = 7 * 86_400;
 const seconds = z.int().min(0).max(A_WEEK);
@@ -17,17 +18,19 @@ export type RuleQuery = z.output<typeof ruleQuery>;
 
 export const rulePageQuery = pageQuery.extend(ruleQuery.shape);
 
-export const newRuleSettings = z.strictObject({
-  enabled: z.boolean(),
-  severity,
-  afterSeconds: seconds.describe('How long the problem must last before an alert is opened; 0 opens it at once.'),
-  resolveAfterSeconds: seconds.describe(
-    'How long everything must be healthy before the alert is resolved; 0 resolves it at once.',
-  ),
-});
+export const newRuleSettings = z
+  .strictObject({
+    enabled: z.boolean(),
+    severity,
+    afterSeconds: seconds.describe('How long the problem must last before an alert is opened; 0 opens it at once.'),
+    resolveAfterSeconds: seconds.describe(
+      'How long everything must be healthy before the alert is resolved; 0 resolves it at once.',
+    ),
+  })
+  .meta({ id: 'AlertRuleSettings' });
 export type NewRuleSettings = z.output<typeof newRuleSettings>;
 
-export const alertRuleSchema = z.object({
+export const alertRuleSchema = resource('AlertRule', {
   rule: ruleName,
   title: z.string(),
   about: z.array(z.enum(['cluster', 'instance', 'arbiter', 'job'])),

@@ -5,6 +5,7 @@ import type { AlertRuleName, AlertSeverity, SubjectKind } from './rules/rule.ts'
 import type { Finding } from '../kernel/finding.ts';
 import type { Instant } from '../kernel/time.ts';
 import { count, flag, id, instant, json, text, word } from '../platform/database/columns.ts';
+import type { Actor } from '../kernel/actor.ts';
 
 /** A problem that someone has to deal with. Kept as history after it is resolved. */
 @Entity('alerts')
@@ -105,6 +106,20 @@ export class Alert {
 
   @Column(json({ nullable: true }))
   ticket!: Ticket | null;
+
+  /** Who is working on it. */
+  @Column(json({ name: 'taken_by', nullable: true }))
+  takenBy!: Actor | null;
+
+  @Column(instant({ name: 'taken_at', nullable: true }))
+  takenAt!: Instant | null;
+
+  @Column(text({ nullable: true }))
+  note!: string | null;
+
+  /** No update is sent before this. */
+  @Column(instant({ name: 'muted_until', nullable: true }))
+  mutedUntil!: Instant | null;
 
   @Column(count())
   version!: number;

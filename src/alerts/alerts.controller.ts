@@ -1,10 +1,9 @@
 import { Body, Controller, Get, Headers, Param, Patch, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
@@ -16,13 +15,12 @@ import {
   alertQuery,
   alertSchema,
   presentAlert,
-  ticketChange,
-  type TicketChange,
+  alertNotes,
+  type AlertNotes,
 } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
 import { Alerts } from './alerts.ts';
 
-@ApiTags('alerts')
 @Controller('v1/alerts')
 export class AlertsController {
   constructor(
@@ -32,6 +30,7 @@ export class AlertsController {
   ) {}
 
   @Get()
+  @Operation('alerts.list', 'List alerts', 'Filter by `state=open` to see what needs attention.')
   @Requires('read')
   @Answers(200, 'The alerts, open and resolved, newest first.', alertPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: alertQuery }) query: z.output<typeof alertQuery>) {
@@ -41,6 +40,7 @@ export class AlertsController {
   }
 
   @Get(':id')
+  @Operation('alerts.get', 'Get an alert', 'Its findings say what is wrong and what to do.')
   @Requires('read')
   @Answers(200, 'The alert.', alertSchema)
   async one(
@@ -52,15 +52,20 @@ export class AlertsController {
   }
 
   @Patch(':id')
+  @Operation(
+    'alerts.update',
+    'Take, mute or annotate an alert',
+    'Fields that you leave out keep their values. No notice is sent for this change.',
+  )
   @Requires('operate')
   @Answers(200, 'The changed alert.', alertSchema)
   async change(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
-    @Body({ schema: ticketChange }) change: TicketChange,
+    @Body({ schema: alertNotes }) change: AlertNotes,
     @Res({ passthrough: true }) response: Response,
   ) {
-    return withEtag(response, presentAlert(await this.alerts.setTicket(caller, id, ifMatch, change)));
+    return withEtag(response, presentAlert(await this.alerts.change(caller, id, ifMatch, change)));
   }
 }

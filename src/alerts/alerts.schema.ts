@@ -4,6 +4,8 @@ import { iso, isoOrNull } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
 import type { Alert } from './alert.entity.ts';
+import { resource } from '../platform/http/resource.ts';
+import { actorSchema } from '../audit/audit.schema.ts';
 
 export const ruleName = z.enum(ALERT_RULE_NAMES);
 export const severity = z.enum(ALERT_SEVERITIES);
@@ -23,12 +25,21 @@ const ticket = z.strictObject({
   id: label,
 });
 
-export const ticketChange = z.strictObject({
-  ticket: ticket.nullable().describe('The ticket for this alert; null removes the link.'),
-});
-export type TicketChange = z.output<typeof ticketChange>;
+export const alertNotes = z
+  .strictObject({
+    ticket: ticket.nullable().describe('The ticket for this alert; null removes the link.'),
+    taken: z.boolean().describe('true: you are working on it; false: nobody is.'),
+    note: z.string().trim().min(1).max(2_000).nullable().describe('Visible to everybody who can see the alert.'),
+    mutedUntil: time
+      .nullable()
+      .describe('No update is sent before this. The notice that it is resolved is always sent.'),
+  })
+  .partial()
+  .refine((notes) => Object.keys(notes).length > 0, 'give at least one of ticket, taken, note and mutedUntil')
+  .meta({ id: 'AlertChange' });
+export type AlertNotes = z.output<typeof alertNotes>;
 
-export const alertSchema = z.object({
+export const alertSchema = resource('Alert', {
   id: uuid,
   dedupKey: z.string().describe('Identifies the rule and the subject. At most one alert with the same key is open.'),
   rule: ruleName,
@@ -58,6 +69,10 @@ export const alertSchema = z.object({
   updates: z.int().describe('How many updates were sent.'),
   recurrences: z.int().describe('How often the problem returned before the alert was resolved.'),
   ticket: ticket.nullable(),
+  takenBy: actorSchema.nullable().describe('Who is working on it.'),
+  takenAt: time.nullable(),
+  note: z.string().nullable(),
+  mutedUntil: time.nullable(),
   version: z.int(),
 });
 export const alertPageSchema = pageOf(alertSchema);
@@ -70,4 +85,6 @@ export const presentAlert = (alert: Alert) => ({
   updatedAt: iso(alert.updatedAt),
   clearedAt: isoOrNull(alert.clearedAt),
   resolvedAt: isoOrNull(alert.resolvedAt),
+  takenAt: isoOrNull(alert.takenAt),
+  mutedUntil: isoOrNull(alert.mutedUntil),
 });

@@ -79,12 +79,6 @@ export class AlertsStore {
     return result.affected === 1;
   }
 
-  /** @returns false when the row no longer has the expected version */
-  async changeTicket(tx: Transaction, { id, ticket, version }: Alert, expectedVersion: number): Promise<boolean> {
-    const result = await tx.manager.update(Alert, { id, version: expectedVersion }, { ticket, version });
-    return result.affected === 1;
-  }
-
   /** Deletes alerts of all customers. @returns how many */
   async pruneResolved(tx: Transaction, before: Instant, limit: number): Promise<number> {
     const old = await tx.manager.find(Alert, {

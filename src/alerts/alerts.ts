@@ -7,8 +7,11 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import { PruneHistory } from '../votes/prune-history.ts';
 import type { Alert } from './alert.entity.ts';
-import type { TicketChange } from './alerts.schema.ts';
+import type { AlertNotes } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
+import type { AuditEvent } from '../audit/rules/event.ts';
+import { parseInstant, type Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
 
 @Injectable()
 export class Alerts implements OnModuleInit {
@@ -18,6 +21,7 @@ export class Alerts implements OnModuleInit {
     private readonly audit: AuditStore,
     private readonly history: PruneHistory,
     @Inject(CONFIG) private readonly config: Config,
+    @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   /** Resolved alerts are deleted together with the vote history that explains them. */
@@ -33,18 +37,30 @@ export class Alerts implements OnModuleInit {
     return alert;
   }
 
-  /** Links an open or resolved alert to its ticket. Sends no notice, because the ticket system already knows. */
-  async setTicket(caller: Caller, id: string, ifMatch: string | undefined, { ticket }: TicketChange): Promise<Alert> {
+  /** Changes what people note on an open or resolved alert. Sends no notice, because they already know. */
+  async change(caller: Caller, id: string, ifMatch: string | undefined, change: AlertNotes): Promise<Alert> {
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
       demandMatch(ifMatch, before.version);
-      const after = { ...before, ticket, version: before.version + 1 };
-      demandWritten(await this.alerts.changeTicket(tx, after, before.version));
-      await this.audit.record(tx, caller.actor, before.customerId, {
-        kind: 'alert.ticket-changed',
-        data: { alertId: id, ticket: ticket && `${ticket.system} ${ticket.id}` },
-      });
+      const { ticket = before.ticket, note = before.note, taken, mutedUntil } = change;
+      const after = { ...before, ticket, note, version: before.version + 1 };
+      if (taken !== undefined) [after.takenBy, after.takenAt] = taken ? [caller.actor, this.clock.now()] : [null, null];
+      if (mutedUntil !== undefined) after.mutedUntil = parseInstant(mutedUntil ?? '');
+      demandWritten(await this.alerts.update(tx, after, before.version));
+      const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
+      await this.audit.recordAll(tx, caller.actor, events);
       return after;
     });
   }
 }
+
+/** The text of a note stays out of the audit log, from which it could never be erased. */
+const eventsOf = (alertId: string, { ticket, taken, note, mutedUntil: until }: AlertNotes): AuditEvent[] => {
+  const events: AuditEvent[] = [];
+  if (ticket !== undefined)
+    events.push({ kind: 'alert.ticket-changed', data: { alertId, ticket: ticket && `${ticket.system} ${ticket.id}` } });
+  if (taken !== undefined) events.push({ kind: taken ? 'alert.taken' : 'alert.given-back', data: { alertId } });
+  if (note !== undefined) events.push({ kind: 'alert.note-changed', data: { alertId } });
+  if (until !== undefined) events.push({ kind: 'alert.muted', data: { alertId, until } });
+  return events;
+};

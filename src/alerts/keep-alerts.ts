@@ -118,6 +118,10 @@ const openedBy = (
     told: essence,
     toldAt: now,
     ticket: null,
+    takenBy: null,
+    takenAt: null,
+    note: null,
+    mutedUntil: null,
     version: 1,
   };
 };

@@ -1,8 +1,7 @@
 import { Controller, Get, Query } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
@@ -11,7 +10,6 @@ import { timeBound, auditPageSchema, auditQuery, presentAuditEvent } from './aud
 import { AuditStore } from './audit.store.ts';
 import type { z } from 'zod';
 
-@ApiTags('audit')
 @Controller('v1/audit/events')
 export class AuditController {
   constructor(
@@ -20,6 +18,11 @@ export class AuditController {
   ) {}
 
   @Get()
+  @Operation(
+    'audit.list',
+    'List audit events',
+    'Who did what, and when. Each change is recorded in the transaction that makes it.',
+  )
   @Requires('read')
   @Answers(200, 'The events, newest first.', auditPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: auditQuery }) query: z.output<typeof auditQuery>) {

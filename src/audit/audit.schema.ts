@@ -4,25 +4,21 @@ import { parseInstant, type Instant, iso } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { AuditEventRow } from './audit-event.entity.ts';
+import { resource, withNames } from '../platform/http/resource.ts';
 
 const kinds = z.enum(AUDIT_KINDS);
 
 export const auditQuery = pageQuery.extend({
   kind: kinds.optional(),
   customerId: uuid.optional(),
+  tokenId: uuid.optional().describe('Only what was done with this token, or by this user of the identity provider.'),
   from: time.optional(),
   to: time.optional(),
 });
 
-export const auditEventSchema = z.object({
-  id: uuid,
-  seq: z.int().describe('Its position in the log: 0, 1, 2 … without gaps.'),
-  leafHash: z.string().describe('The hash of its leaf in the log’s Merkle tree, in base64; see docs/audit.md.'),
-  at: time,
-  kind: kinds,
-  customerId: uuid.nullable(),
-  actor: z.discriminatedUnion('kind', [
-    z.object({
+export const actorSchema = z
+  .discriminatedUnion('kind', [
+    withNames({
       kind: z.literal('token'),
       tokenId: z.string(),
       requestId: z.string(),
@@ -33,7 +29,17 @@ export const auditEventSchema = z.object({
     }),
     z.object({ kind: z.literal('job'), jobId: uuid }),
     z.object({ kind: z.literal('service') }),
-  ]),
+  ])
+  .meta({ id: 'Actor', description: 'A token, a job, or the service itself.' });
+
+export const auditEventSchema = resource('AuditEvent', {
+  id: uuid,
+  seq: z.int().describe('Its position in the log: 0, 1, 2 … without gaps.'),
+  leafHash: z.string().describe('The hash of its leaf in the log’s Merkle tree, in base64; see docs/audit.md.'),
+  at: time,
+  kind: kinds,
+  customerId: uuid.nullable(),
+  actor: actorSchema,
   data: z.record(z.string(), z.unknown()),
 });
 

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { Between, LessThanOrEqual, MoreThanOrEqual, type FindOptionsWhere } from 'typeorm';
+import { Between, LessThanOrEqual, Raw, MoreThanOrEqual, type FindOptionsWhere } from 'typeorm';
 import type { Actor } from '../kernel/actor.ts';
 import type { AuditEvent } from './rules/event.ts';
 import { canonicalJson, hashedOf, leafText } from './rules/leaf.ts';
@@ -19,6 +19,7 @@ import { AuditTreeStore } from './audit-tree.store.ts';
 export interface AuditFilter {
   readonly kind?: string | undefined;
   readonly customerId?: string | undefined;
+  readonly tokenId?: string | undefined;
   readonly from?: Instant | undefined;
   readonly to?: Instant | undefined;
 }
@@ -28,6 +29,9 @@ const within = ({ from, to }: AuditFilter): FindOptionsWhere<AuditEventRow> => {
   if (from !== undefined) return { at: MoreThanOrEqual(from) };
   return to === undefined ? {} : { at: LessThanOrEqual(to) };
 };
+
+const byToken = ({ tokenId }: AuditFilter): FindOptionsWhere<AuditEventRow> =>
+  tokenId === undefined ? {} : { actor: Raw((actor) => `${actor} LIKE :by`, { by: `%"tokenId":"${tokenId}"%` }) };
 
 /** Plain SQL for speed: an event on one arbiter can affect hundreds of clusters at once. */
 const INSERT = 'INSERT INTO audit_events (id, at, kind, customer_id, actor, data, seq, leaf_hash)';
@@ -124,6 +128,7 @@ export class AuditStore {
     const visible = narrowed(scope, filter.customerId);
     if (visible === null) return { items: [], next: null };
     const kind = filter.kind === undefined ? {} : { kind: filter.kind };
-    return findPage(session.manager, AuditEventRow, { ...within(filter), ...kind, ...ownedBy(visible) }, request);
+    const where = { ...within(filter), ...kind, ...byToken(filter), ...ownedBy(visible) };
+    return findPage(session.manager, AuditEventRow, where, request);
   }
 }

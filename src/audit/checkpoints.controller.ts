@@ -1,10 +1,9 @@
 import { Controller, Get, Query, Req, StreamableFile } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Request } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { pageQuery, pageRequest, presentPage } from '../platform/http/paging.ts';
@@ -26,7 +25,6 @@ import { LogKey } from './log-key.ts';
 import { Prove } from './prove.ts';
 
 /** Proofs that the log was not rewritten. Checkpoints and hashes reveal nothing about the events, so every customer can read them. */
-@ApiTags('audit')
 @Controller('v1/audit')
 export class CheckpointsController {
   constructor(
@@ -38,6 +36,11 @@ export class CheckpointsController {
   ) {}
 
   @Get('key')
+  @Operation(
+    'audit.key',
+    'Get the key of the audit log',
+    'Keep it outside the service. `umpire audit verify` needs it.',
+  )
   @Requires('read')
   @Answers(200, 'The key to verify checkpoints with.', logKeySchema)
   async verifier() {
@@ -45,6 +48,11 @@ export class CheckpointsController {
   }
 
   @Get('checkpoint')
+  @Operation(
+    'audit.checkpoint',
+    'Get a checkpoint of the audit log',
+    'A signed statement of the size and content of the log. Store it elsewhere to prove later that nothing was rewritten.',
+  )
   @Requires('read')
   @Answers(
     200,
@@ -58,6 +66,7 @@ export class CheckpointsController {
   }
 
   @Get('checkpoints')
+  @Operation('audit.checkpoints', 'List stored checkpoints', 'The service stores one at regular intervals.')
   @Requires('read')
   @Answers(200, 'The stored checkpoints, newest first.', keptCheckpointPageSchema)
   async list(@Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
@@ -65,6 +74,11 @@ export class CheckpointsController {
   }
 
   @Get('proofs/inclusion')
+  @Operation(
+    'audit.proveInclusion',
+    'Prove that an event is in the log',
+    'Returns the Merkle path from the event to a checkpoint (RFC 9162).',
+  )
   @Requires('read')
   @Answers(200, 'Proof that an event is in the log.', inclusionSchema)
   inclusion(
@@ -75,6 +89,11 @@ export class CheckpointsController {
   }
 
   @Get('proofs/consistency')
+  @Operation(
+    'audit.proveConsistency',
+    'Prove that the log has only grown',
+    'Returns the Merkle proof between two sizes of the log (RFC 9162).',
+  )
   @Requires('read')
   @Answers(200, 'Proof that the log has only grown between two sizes.', consistencySchema)
   consistency(@Query({ schema: consistencyQuery }) { from, to }: z.output<typeof consistencyQuery>) {

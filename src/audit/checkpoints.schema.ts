@@ -5,13 +5,14 @@ import { ed25519Pem } from '../platform/crypto/ed25519.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const size = z.coerce.number().int().min(1).max(Number.MAX_SAFE_INTEGER);
 const hash = z.string().describe('SHA-256, base64.');
 const note = z.string().describe('The checkpoint: a signed note in the format of C2SP tlog-checkpoint.');
 
 export const inclusionQuery = z.strictObject({
-  eventId: z.uuid(),
+  eventId: uuid,
   size: size.optional().describe('The size of the tree; by default that of the whole log.'),
 });
 export const consistencyQuery = z.strictObject({
@@ -19,22 +20,28 @@ export const consistencyQuery = z.strictObject({
   to: size.optional().describe('By default the size of the whole log.'),
 });
 
-export const logKeySchema = z.object({
+export const logKeySchema = resource('AuditKey', {
   origin: z.string().describe('The log’s name and the first line of each checkpoint.'),
   keyId: z.string(),
   vkey: z.string().describe('Name, id and key in one string, as tools for signed notes expect it.'),
   publicKey: z.string().describe('The Ed25519 key: SubjectPublicKeyInfo in PEM.'),
 });
-export const checkpointSchema = z.object({
+export const checkpointSchema = resource('Checkpoint', {
   origin: z.string(),
   size: z.int().describe('How many events it covers.'),
   rootHash: hash,
   text: note,
 });
-export const keptCheckpointSchema = z.object({ id: uuid, size: z.int(), rootHash: hash, text: note, createdAt: time });
+export const keptCheckpointSchema = resource('StoredCheckpoint', {
+  id: uuid,
+  size: z.int(),
+  rootHash: hash,
+  text: note,
+  createdAt: time,
+});
 export const keptCheckpointPageSchema = pageOf(keptCheckpointSchema);
 
-export const inclusionSchema = z.object({
+export const inclusionSchema = resource('InclusionProof', {
   eventId: uuid,
   seq: z.int(),
   size: z.int(),
@@ -44,7 +51,7 @@ export const inclusionSchema = z.object({
   rootHash: hash,
   checkpoint: note,
 });
-export const consistencySchema = z.object({
+export const consistencySchema = resource('ConsistencyProof', {
   from: z.int(),
   to: z.int(),
   fromRootHash: hash,

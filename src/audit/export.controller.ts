@@ -1,10 +1,9 @@
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { Controller, Get, Logger, Query, Res } from '@nestjs/common';
-import { ApiProduces, ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import { z } from 'zod';
-import { Answers } from '../platform/http/answers.ts';
+import { AnswersWithFile, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { Requires } from '../platform/http/requires.ts';
@@ -26,7 +25,6 @@ const TYPES: Readonly<Record<ExportFormat, string>> = {
   cef: 'text/plain; charset=utf-8',
 };
 
-@ApiTags('audit')
 @Controller('v1/audit/export')
 export class ExportController {
   private readonly log = new Logger('audit');
@@ -37,11 +35,17 @@ export class ExportController {
   ) {}
 
   @Get()
+  @Operation(
+    'audit.export',
+    'Export the audit log',
+    'NDJSON is for verifying, CSV for spreadsheets, and CEF for a SIEM.',
+  )
   @Requires('read')
-  @ApiProduces('application/x-ndjson', 'text/csv', 'text/plain')
-  @Answers(
-    200,
+  @AnswersWithFile(
     'The log as a file. NDJSON can be verified offline; it contains only hashes for events that the token cannot read or that you left out.',
+    'application/x-ndjson',
+    'text/csv',
+    'text/plain',
   )
   run(
     @TheCaller() caller: Caller,

@@ -1,20 +1,20 @@
 import { Controller, Get, Post } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import { z } from 'zod';
 import { demandMsp } from '../changes/freeze/freeze-switch.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { isoOrNull } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import { NoticeRestore } from './notice-restore.ts';
 import { RESTORE_CAUSES, type Restore } from './restore.entity.ts';
 import { RestoresStore } from './restores.store.ts';
+import { resource } from '../platform/http/resource.ts';
 
-const restoreSchema = z.object({
+const restoreSchema = resource('Restore', {
   id: uuid,
   cause: z
     .enum(RESTORE_CAUSES)
@@ -33,7 +33,6 @@ const present = (restore: Restore) => ({
   comparedAt: isoOrNull(restore.comparedAt),
 });
 
-@ApiTags('freeze')
 @Controller('v1/restore')
 export class RestoreController {
   constructor(
@@ -43,6 +42,7 @@ export class RestoreController {
   ) {}
 
   @Get()
+  @Operation('restore.get', 'Get the result of the last restore', 'Read it before you release the freeze.')
   @Requires('read')
   @Answers(200, 'How the hosts differed from the database after the last restore.', restoreSchema)
   async latest(@TheCaller() { scope }: Caller) {
@@ -52,6 +52,11 @@ export class RestoreController {
   }
 
   @Post()
+  @Operation(
+    'restore.compare',
+    'Compare the hosts with the database',
+    'Use it if you know that the database is out of date. No host is changed.',
+  )
   @Requires('admin')
   @Answers(
     202,

@@ -1,9 +1,8 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { z } from 'zod';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { pageQuery, pageRequest, presentPage } from '../platform/http/paging.ts';
@@ -19,7 +18,6 @@ import {
 } from './certificates.schema.ts';
 import { ListCertificates } from './list-certificates.ts';
 
-@ApiTags('certificates')
 @Controller('v1')
 export class CertificatesController {
   constructor(
@@ -29,6 +27,7 @@ export class CertificatesController {
   ) {}
 
   @Get('certificates')
+  @Operation('certificates.list', 'List certificates', 'Filter by `expiresBefore` to see what ends soon.')
   @Requires('read')
   @Answers(
     200,
@@ -43,6 +42,11 @@ export class CertificatesController {
   }
 
   @Get('clusters/:id/certificates')
+  @Operation(
+    'certificates.ofCluster',
+    'List the certificates of a cluster',
+    'Includes those that were replaced or revoked.',
+  )
   @Requires('read')
   @Answers(200, 'The certificates that were issued to one cluster, newest first.', certificatePageSchema)
   async ofCluster(
@@ -55,6 +59,11 @@ export class CertificatesController {
   }
 
   @Get('authorities')
+  @Operation(
+    'authorities.list',
+    'List certificate authorities',
+    'Each qnetd instance has its own. A rollover adds a generation.',
+  )
   @Requires('read')
   @Answers(
     200,

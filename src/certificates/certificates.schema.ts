@@ -8,6 +8,7 @@ import { describePem } from './x509/describe-certificate.ts';
 import type { Certificate, CertificateAuthority } from './certificate.entity.ts';
 import type { RevocationListRow } from './revocation-list.entity.ts';
 import type { SightedCertificate } from './sighted-certificate.entity.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const state = z.enum(['reserved', 'issued', 'installed', 'superseded', 'discarded', 'revoked', 'found']);
 const origin = z.enum(ORIGINS);
@@ -25,7 +26,7 @@ export const certificateQuery = pageQuery.extend({
 });
 export type CertificateQuery = z.output<typeof certificateQuery>;
 
-const sightingSchema = z.object({
+const sightingSchema = resource('Sighting', {
   hostId: uuid.describe('The id of a node or an arbiter.'),
   host: z.string().describe('Its address.'),
   nickname: z.string(),
@@ -35,7 +36,7 @@ const sightingSchema = z.object({
   goneAt: time.nullable().describe('When a scan first found it missing; null while it is there.'),
 });
 
-export const certificateSchema = z.object({
+export const certificateSchema = resource('Certificate', {
   id: uuid,
   customerId: uuid.nullable(),
   arbiterId: uuid,
@@ -63,7 +64,7 @@ export const certificateSchema = z.object({
 });
 export const certificatePageSchema = pageOf(certificateSchema);
 
-export const authoritySchema = z.object({
+export const authoritySchema = resource('Authority', {
   id: uuid,
   arbiterId: uuid.nullable(),
   instanceId: uuid,

@@ -12,7 +12,7 @@ import { Database, type Transaction } from '../platform/database/database.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { invalid, notFound } from '../kernel/refusal.ts';
 import type { Job } from './job.entity.ts';
-import type { NewJob } from './jobs.schema.ts';
+import type { NewJob } from './job-requests.schema.ts';
 
 /** Selects one of the arbiter's qnetd instances. */
 export const customerOption = {
@@ -28,7 +28,7 @@ export const customerOption = {
 export const instanceOptions = ({ customerId }: QnetdInstance): Readonly<Record<string, unknown>> =>
   customerId === null ? {} : { customerId };
 
-const named = z.object({ customerId: z.uuid().optional() });
+const named = z.object({ customerId: z.uuid().toLowerCase().optional() });
 
 /** Finds the qnetd instance that a job about an arbiter is for. */
 @Injectable()

@@ -13,7 +13,8 @@ import { invalid, conflict, notFound } from '../kernel/refusal.ts';
 import type { JobKind, JobTarget } from './job-kind.ts';
 import type { Job, JobStep } from './job.entity.ts';
 import { InstanceOfJob } from './instance-of-job.ts';
-import { presentJob, type NewJob } from './jobs.schema.ts';
+import { presentJob } from './jobs.schema.ts';
+import { type NewJob } from './job-requests.schema.ts';
 import { JobsStore } from './jobs.store.ts';
 
 /** Finds the target of a job within the caller's scope, and locks it for the job. */

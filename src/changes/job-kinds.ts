@@ -1,7 +1,7 @@
 import { Injectable, type Type } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { JobKind } from './job-kind.ts';
-import type { JobKindName } from './jobs.schema.ts';
+import type { JobKindName } from './job-requests.schema.ts';
 import { DistrustCa } from './ca-trust/distrust-ca.ts';
 import { Firewall } from './firewall/firewall.ts';
 import { InstallAgentKind } from './agent/install-agent.ts';
@@ -47,5 +47,9 @@ export class JobKinds {
 
   named(name: JobKindName): JobKind {
     return this.providers.get(KINDS[name]);
+  }
+
+  all(): JobKind[] {
+    return KIND_PROVIDERS.map((kind) => this.providers.get(kind));
   }
 }

@@ -10,12 +10,10 @@ import { JobsStore } from './jobs.store.ts';
 const EVERY_MS = 500;
 const GATHER_MS = 15;
 const BATCH = 200;
-/** Proxies close a stream that stays silent for a minute. */
-const HEARTBEAT_MS = 15_000;
 
 const ENDED = new Set(['done', 'undone', 'frozen', 'cancelled']);
 
-/** One job's events as text/event-stream (WHATWG HTML, 9.2), from the reader's last event to the end of the job. */
+/** One job's events, from the reader's last event to the end of the job. */
 @Injectable()
 export class JobStream {
   constructor(
@@ -33,30 +31,22 @@ export class JobStream {
     after: number,
     signal: AbortSignal,
     mayRead: () => Promise<boolean>,
-  ): AsyncGenerator<string> {
+  ): AsyncGenerator<JobEvent> {
     let last = after;
-    let silentMs = 0;
     for (;;) {
       // Start listening before reading, so that no change in between is missed.
       const rung = this.bell.wait(jobId, EVERY_MS, signal);
-      const begun = performance.now();
       const isOver = await this.isOver(jobId);
       for await (const event of this.since(jobId, last)) {
         last = event.sequence;
-        silentMs = 0;
-        yield frame(event);
+        yield event;
       }
       // The job was read before its events, so if it had ended by then, they were complete.
       if (isOver) return;
-      if (silentMs >= HEARTBEAT_MS) {
-        silentMs = 0;
-        yield ': keep-alive\n\n';
-      }
       await rung;
       if (signal.aborted || !(await mayRead())) return;
       // Steps often end together. A short pause gathers their events into one read.
       await wait(GATHER_MS);
-      silentMs += performance.now() - begun;
     }
   }
 
@@ -74,6 +64,3 @@ export class JobStream {
     }
   }
 }
-
-const frame = ({ sequence, kind, data }: JobEvent): string =>
-  `id: ${sequence}\nevent: ${kind}\ndata: ${JSON.stringify(data)}\n\n`;

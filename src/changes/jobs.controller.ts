@@ -1,13 +1,13 @@
-import { Body, Controller, Get, Headers, Inject, Param, Post, Query, Req, Res } from '@nestjs/common';
-import { ApiProduces, ApiTags } from '@nestjs/swagger';
-import type { Request, Response } from 'express';
+import { Body, Controller, Get, Headers, Inject, Param, Post, Query, Res } from '@nestjs/common';
+import { ApiHeader } from '@nestjs/swagger';
+import type { Response } from 'express';
 import type { z } from 'zod';
 import { approvalSchema, presentApproval } from '../access/approvals/approvals.schema.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, MayAlsoAnswer } from '../platform/http/answers.ts';
+import { Answers, MayAlsoAnswer, Operation, Streams } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
@@ -21,10 +21,10 @@ import { JobRecords } from './job-records.ts';
 import { JobStream } from './job-stream.ts';
 import type { Job } from './job.entity.ts';
 import {
+  jobEventSchema,
   jobPageSchema,
   jobQuery,
   jobSchema,
-  newJob,
   planSchema,
   presentJob,
   presentJobHead,
@@ -32,11 +32,12 @@ import {
   presentTranscriptEntry,
   transcriptQuery,
   transcriptSchema,
-  type NewJob,
 } from './jobs.schema.ts';
+import { newJob, type NewJob } from './job-requests.schema.ts';
 import { JobsStore } from './jobs.store.ts';
+import { NamesInterceptor } from '../inventory/names/names.interceptor.ts';
+import { sendEvents, type ServerEvent } from '../platform/http/event-stream.ts';
 
-@ApiTags('jobs')
 @Controller('v1/jobs')
 export class JobsController {
   constructor(
@@ -47,9 +48,15 @@ export class JobsController {
     private readonly control: JobControl,
     private readonly stream: JobStream,
     private readonly records: JobRecords,
+    private readonly names: NamesInterceptor,
   ) {}
 
   @Post()
+  @Operation(
+    'jobs.create',
+    'Plan or start a job',
+    'Every change on a host is a job. Send `dryRun` first to see its steps, their undo and the change of `corosync.conf`. Planning reads the hosts, which can take up to 25 s.',
+  )
   @Requires('operate')
   @Answers(
     202,
@@ -78,6 +85,7 @@ export class JobsController {
   }
 
   @Get()
+  @Operation('jobs.list', 'List jobs', 'Filter by `state=frozen` to see those that need a person.')
   @Requires('read')
   @Answers(200, 'The jobs without their steps, newest first.', jobPageSchema)
   async list(
@@ -89,6 +97,7 @@ export class JobsController {
   }
 
   @Get(':id')
+  @Operation('jobs.get', 'Get a job', 'If it did not end as `done`, `finding` says why.')
   @Requires('read')
   @Answers(200, 'The job with its steps.', jobSchema)
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -97,33 +106,25 @@ export class JobsController {
   }
 
   @Get(':id/events')
+  @Operation('jobs.events', 'Follow a job', 'Begins with what has already happened, so you cannot miss anything.')
   @Requires('read')
-  @ApiProduces('text/event-stream')
-  @Answers(
-    200,
+  @ApiHeader({ name: 'last-event-id', required: false, description: 'The id of the last event that you received.' })
+  @Streams(
     'Server-sent events `job` and `step`, each with the current state, until the job ends or the token expires. Resumes after Last-Event-ID.',
+    jobEventSchema,
   )
   async events(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('last-event-id') lastEventId: string | undefined,
-    @Req() request: Request,
     @Res() response: Response,
   ) {
     await this.demand(caller, id);
-    const gone = new AbortController();
-    request.on('close', () => gone.abort());
-    response.writeHead(200, {
-      'Content-Type': 'text/event-stream',
-      'Cache-Control': 'no-cache, no-transform',
-      'X-Accel-Buffering': 'no',
-    });
-    const mayRead = () => caller.isStillValid();
-    for await (const text of this.stream.of(id, sequenceOf(lastEventId), gone.signal, mayRead)) response.write(text);
-    response.end();
+    await sendEvents(response, (signal) => this.eventsOf(caller, id, sequenceOf(lastEventId), signal));
   }
 
   @Get(':id/transcript')
+  @Operation('jobs.transcript', 'List the commands of a job', 'Secrets are masked.')
   @Requires('read')
   @Answers(
     200,
@@ -140,6 +141,11 @@ export class JobsController {
   }
 
   @Get(':id/evidence')
+  @Operation(
+    'jobs.evidence',
+    'Get the evidence of a job',
+    'Its digest is in the audit log, so an auditor can check it.',
+  )
   @Requires('read')
   @Answers(
     200,
@@ -151,6 +157,7 @@ export class JobsController {
   }
 
   @Post(':id/cancel')
+  @Operation('jobs.cancel', 'Stop a job', 'Refused once the job has begun a step that cannot be undone.')
   @Requires('operate')
   @Answers(
     202,
@@ -163,6 +170,7 @@ export class JobsController {
   }
 
   @Post(':id/retry')
+  @Operation('jobs.retry', 'Continue a frozen job', 'Fix what its finding says first.')
   @Requires('operate')
   @Answers(202, 'The frozen job continues where it stopped, in the same direction.', jobSchema)
   async retry(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -171,11 +179,20 @@ export class JobsController {
   }
 
   @Post(':id/undo')
+  @Operation('jobs.undo', 'Undo a frozen job', 'Fix what its finding says first.')
   @Requires('operate')
   @Answers(202, 'The frozen job undoes its changes and ends `undone`.', jobSchema)
   async undo(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const { job, steps } = await this.control.undo(caller, id);
     return presentJob(job, steps);
+  }
+
+  private async *eventsOf(caller: Caller, id: string, after: number, signal: AbortSignal): AsyncGenerator<ServerEvent> {
+    for await (const { sequence, kind, data } of this.stream.of(id, after, signal, () => caller.isStillValid())) {
+      // Events that older versions stored lack some fields, and are sent as they are.
+      const complete = jobEventSchema.safeParse({ event: kind, data }).data?.data ?? data;
+      yield { id: String(sequence), event: kind, data: await this.names.fill(caller.scope, complete) };
+    }
   }
 
   private async demand({ scope }: Caller, id: string): Promise<Job> {

@@ -42,9 +42,11 @@ import { InspectCluster } from './reconcile/inspect-cluster.ts';
 import { AbandonJob } from './abandon-job.ts';
 import { HostWork } from './host-work.ts';
 import { InstanceContents } from './prepare-arbiter/instance-contents.ts';
+import { NamesModule } from '../inventory/names/names.module.ts';
 
 @Module({
   imports: [
+    NamesModule,
     ...[AccessModule, ApprovalsModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule],
     ...[CertificatesModule, VotesModule, FreezeModule],
   ],

@@ -5,62 +5,13 @@ import { iso, isoOrNull } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
-import { revocationOptions } from './revocation-options.ts';
+import { kind } from './job-requests.schema.ts';
+import { configChangesIn } from './steps/config-diff.ts';
+import { wordsFor } from './rules/jobs/step-words.ts';
+import { actorSchema } from '../audit/audit.schema.ts';
+import { resource } from '../platform/http/resource.ts';
 
-export const JOB_KINDS = [
-  'prepare-arbiter',
-  'retire-instance',
-  'firewall',
-  'onboard',
-  'offboard',
-  'move',
-  'rotate',
-  'verify',
-  'install-agent',
-  'remove-agent',
-  'revoke',
-  'trust-ca',
-  'distrust-ca',
-  'reconcile',
-  'prove-arbiter',
-  'sync-standby',
-] as const;
-export type JobKindName = (typeof JOB_KINDS)[number];
-
-const kind = z.enum(JOB_KINDS);
 const state = z.enum(['queued', 'running', 'done', 'undone', 'frozen', 'cancelled']);
-
-export const newJob = z
-  .strictObject({
-    kind,
-    clusterId: uuid.optional(),
-    arbiterId: uuid.optional(),
-    options: z
-      .record(z.string(), z.unknown())
-      .default({})
-      .describe(
-        'Depends on the kind. onboard: acceptOddNodeRisk; reconcile: deadNodes, addresses, hostKeys, nodesWillChange, to, toArbiterId, keepStockQnetd, acceptOddNodeRisk; offboard: removePackages, absentNodes, arbiterGone; move: to; rotate: proof; install-agent: reportTo; revoke: certificateId or nodeId, reason, now; trust-ca and distrust-ca: caId; firewall: on, admit; retire-instance: arbiterGone. Jobs about an arbiter also take customerId.',
-      ),
-    dryRun: z.boolean().default(false).describe('Answer with the plan (200), and change nothing.'),
-  })
-  .refine(
-    (body) => (body.clusterId === undefined) !== (body.arbiterId === undefined),
-    'give either clusterId or arbiterId',
-  )
-  .meta({
-    example: {
-      kind: 'rotate',
-      clusterId: '019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17',
-      options: { proof: 'auto' },
-      dryRun: true,
-    },
-  });
-export type NewJob = z.output<typeof newJob>;
-
-/** The body of POST /v1/certificates/{id}/revoke, where the path names the certificate. */
-export const newRevocation = revocationOptions.extend({
-  dryRun: z.boolean().default(false).describe('Answer with the plan (200), and change nothing.'),
-});
 
 export const jobQuery = pageQuery.extend({
   clusterId: uuid.optional(),
@@ -69,7 +20,7 @@ export const jobQuery = pageQuery.extend({
   state: state.optional(),
 });
 
-const figures = z.object({
+const figures = resource('QuorumFigures', {
   expectedVotes: z.int(),
   quorum: z.int(),
   nodeVotes: z.int(),
@@ -77,23 +28,35 @@ const figures = z.object({
   nodeLossesSurvived: z.int(),
 });
 
-export const planSchema = z.object({
-  steps: z.array(
-    z.object({
-      name: z.string(),
-      subject: z.string(),
-      stage: z.int().describe('Steps of one stage run in parallel.'),
-      lasting: z.boolean().describe('The step cannot be undone: once it has begun, the job can only move forward.'),
+const plannedStep = resource('PlannedStep', {
+  name: z.string(),
+  title: z.string().describe('What the step does.'),
+  undo: z.string().nullable().describe('How it is undone; null if there is nothing to undo, or no way to.'),
+  subject: z.string(),
+  stage: z.int().describe('Steps of one stage run in parallel.'),
+  lasting: z.boolean().describe('The step cannot be undone: once it has begun, the job can only move forward.'),
+});
+
+const changes = z
+  .array(
+    resource('FileChange', {
+      path: z.string(),
+      hosts: z.array(z.string()),
+      diff: z.string().describe('In unified format.'),
     }),
-  ),
+  )
+  .describe('How corosync.conf changes.');
+
+export const planSchema = resource('Plan', {
+  steps: z.array(plannedStep),
+  changes,
   findings: z.array(findingSchema),
   quorum: z.object({ now: figures, after: figures, afterWithoutQdevice: figures }).nullable(),
   allowed: z.boolean(),
 });
 
-const stepSchema = z.object({
-  name: z.string(),
-  subject: z.string(),
+const stepSchema = resource('Step', {
+  ...plannedStep.shape,
   state: z.enum(['pending', 'running', 'done', 'failed', 'undoing', 'undone', 'undo-failed']),
   startedAt: time.nullable(),
   endedAt: time.nullable(),
@@ -101,7 +64,7 @@ const stepSchema = z.object({
   finding: findingSchema.nullable().describe('Why the step failed, or a warning from a step that is done.'),
 });
 
-export const jobSchema = z.object({
+export const jobSchema = resource('Job', {
   id: uuid,
   kind,
   customerId: uuid.nullable(),
@@ -113,12 +76,22 @@ export const jobSchema = z.object({
   findings: z.array(findingSchema).describe('The findings of the plan.'),
   quorum: planSchema.shape.quorum,
   cancelRequested: z.boolean(),
+  askedBy: actorSchema.nullable().describe('null for jobs from before this was recorded.'),
   steps: z.array(stepSchema),
+  changes,
   createdAt: time,
   startedAt: time.nullable(),
   endedAt: time.nullable(),
 });
-export const jobPageSchema = pageOf(jobSchema.omit({ steps: true }));
+const jobSummary = jobSchema.omit({ steps: true, changes: true }).meta({ id: 'JobSummary' });
+export const jobPageSchema = pageOf(jobSummary);
+
+export const jobEventSchema = z
+  .discriminatedUnion('event', [
+    z.object({ event: z.literal('job'), data: jobSchema }),
+    z.object({ event: z.literal('step'), data: stepSchema }),
+  ])
+  .meta({ id: 'JobEvent' });
 
 export const transcriptQuery = z.strictObject({
   limit: z.coerce.number().int().min(1).max(500).default(100),
@@ -126,7 +99,7 @@ export const transcriptQuery = z.strictObject({
 });
 
 export const transcriptSchema = pageOf(
-  z.object({
+  resource('Command', {
     id: uuid,
     host: z.string(),
     step: z.string().nullable(),
@@ -143,14 +116,18 @@ export const transcriptSchema = pageOf(
 export const presentPlan = (plan: Plan) => ({
   findings: plan.findings,
   quorum: plan.quorum,
-  steps: plan.steps.map((step) => ({ ...step, lasting: step.lasting === true })),
+  steps: plan.steps.map((step) => ({ ...step, ...wordsFor(step.name), lasting: step.lasting === true })),
+  changes: configChangesIn(plan.steps),
   allowed: isAllowed(plan),
 });
 
-export const presentStep = ({ name, subject, state: stepState, attempts, finding, startedAt, endedAt }: JobStep) => ({
+export const presentStep = ({ name, subject, stage, attempts, finding, startedAt, endedAt, ...step }: JobStep) => ({
   name,
+  ...wordsFor(name),
   subject,
-  state: stepState,
+  stage,
+  lasting: step.lasting === true,
+  state: step.state,
   attempts,
   finding,
   startedAt: isoOrNull(startedAt),
@@ -169,6 +146,7 @@ export const presentJobHead = ({ id, kind: name, customerId, clusterId, arbiterI
   findings: job.plan.findings,
   quorum: job.plan.quorum,
   cancelRequested: job.cancelRequested,
+  askedBy: job.askedBy,
   createdAt: iso(job.createdAt),
   startedAt: isoOrNull(job.startedAt),
   endedAt: isoOrNull(job.endedAt),
@@ -177,6 +155,7 @@ export const presentJobHead = ({ id, kind: name, customerId, clusterId, arbiterI
 export const presentJob = (job: Job, steps: readonly JobStep[]) => ({
   ...presentJobHead(job),
   steps: steps.map(presentStep),
+  changes: configChangesIn(steps),
 });
 
 export const presentTranscriptEntry = ({ jobId: _, ...entry }: TranscriptEntry) => ({

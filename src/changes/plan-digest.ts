@@ -1,6 +1,6 @@
 import type { Plan } from './rules/jobs/plan.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
-import type { NewJob } from './jobs.schema.ts';
+import type { NewJob } from './job-requests.schema.ts';
 
 /**
  * Identifies an approved plan: the request, each step with its input, the quorum forecast and the codes of the findings. Two plans with the

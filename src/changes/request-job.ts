@@ -13,7 +13,7 @@ import { hostsOf, type JobKind, type JobTarget } from './job-kind.ts';
 import { ConnectionShelf, type JobConnections } from './connection-shelf.ts';
 import { JobKinds } from './job-kinds.ts';
 import type { Job, JobStep } from './job.entity.ts';
-import type { NewJob } from './jobs.schema.ts';
+import type { NewJob } from './job-requests.schema.ts';
 import { planDigest } from './plan-digest.ts';
 import { JobContext } from './job-context.ts';
 import { Transcriber } from './transcriber.ts';

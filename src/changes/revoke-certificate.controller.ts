@@ -1,20 +1,19 @@
 import { Body, Controller, Param, Post, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
 import { error } from '../kernel/finding.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, MayAlsoAnswer } from '../platform/http/answers.ts';
+import { Answers, MayAlsoAnswer, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { notFound, refused } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
-import { jobSchema, newRevocation, planSchema, presentJob, presentPlan } from './jobs.schema.ts';
+import { jobSchema, planSchema, presentJob, presentPlan } from './jobs.schema.ts';
+import { newRevocation } from './job-requests.schema.ts';
 import { RequestJob } from './request-job.ts';
 
-@ApiTags('certificates')
 @Controller('v1/certificates')
 export class RevokeCertificateController {
   constructor(
@@ -24,6 +23,11 @@ export class RevokeCertificateController {
   ) {}
 
   @Post(':id/revoke')
+  @Operation(
+    'certificates.revoke',
+    'Revoke a certificate',
+    'The same as a `revoke` job, for a certificate whose id you know.',
+  )
   @Requires('operate')
   @Answers(
     202,

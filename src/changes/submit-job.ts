@@ -9,7 +9,8 @@ import { refused } from '../kernel/refusal.ts';
 import type { JobTarget } from './job-kind.ts';
 import { JobKinds } from './job-kinds.ts';
 import { JobContext } from './job-context.ts';
-import { newJob, presentPlan, type NewJob } from './jobs.schema.ts';
+import { presentPlan } from './jobs.schema.ts';
+import { newJob, type NewJob } from './job-requests.schema.ts';
 import { planDigest } from './plan-digest.ts';
 import { RequestJob, type Requested } from './request-job.ts';
 

@@ -1,6 +1,5 @@
 import { Controller, Get, Param, Post } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { Requires } from '../platform/http/requires.ts';
@@ -8,12 +7,12 @@ import { idParam } from '../platform/http/schemas.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { conformanceSchema, presentConformance } from './conformance.schema.ts';
 
-@ApiTags('conformance')
 @Controller('v1')
 export class ConformanceController {
   constructor(private readonly checks: ConformanceChecks) {}
 
   @Get('arbiters/:id/conformance')
+  @Operation('conformance.ofArbiter', 'Get the conformance of an arbiter', 'Each failed check says how to fix it.')
   @Requires('read')
   @Answers(200, 'The last result of each check of an arbiter and its qnetd instances.', conformanceSchema)
   async ofArbiter(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -21,6 +20,11 @@ export class ConformanceController {
   }
 
   @Post('arbiters/:id/conformance')
+  @Operation(
+    'conformance.checkArbiter',
+    'Check an arbiter now',
+    'Use it to confirm a fix without waiting for the next scheduled check.',
+  )
   @Requires('operate')
   @Answers(200, 'Checks the arbiter now. Changes nothing on any host.', conformanceSchema)
   async lookAtArbiter(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -28,6 +32,7 @@ export class ConformanceController {
   }
 
   @Get('clusters/:id/conformance')
+  @Operation('conformance.ofCluster', 'Get the conformance of a cluster', 'Each failed check says how to fix it.')
   @Requires('read')
   @Answers(200, 'The last result of each check of a cluster’s nodes and the qnetd that serves it.', conformanceSchema)
   async ofCluster(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -35,6 +40,11 @@ export class ConformanceController {
   }
 
   @Post('clusters/:id/conformance')
+  @Operation(
+    'conformance.checkCluster',
+    'Check a cluster now',
+    'Use it to confirm a fix without waiting for the next scheduled check.',
+  )
   @Requires('operate')
   @Answers(200, 'Checks the nodes now; qnetd is shown as last checked. Changes nothing on any host.', conformanceSchema)
   async lookAtCluster(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {

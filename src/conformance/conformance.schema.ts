@@ -5,8 +5,9 @@ import { iso } from '../kernel/time.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { ConformanceRow } from './conformance.entity.ts';
 import type { CheckedQnetd } from './serving-qnetd.ts';
+import { resource } from '../platform/http/resource.ts';
 
-const checkSchema = z.object({
+const checkSchema = resource('Check', {
   code: z.string().describe('Stable. Describes what is true if the check is met.'),
   title: z.string(),
   result: z.enum(CHECK_RESULTS).describe('unknown: it could not be checked.'),
@@ -21,7 +22,7 @@ const checkSchema = z.object({
   since: time.describe('Since when the check has had this result.'),
 });
 
-export const conformanceSchema = z.object({
+export const conformanceSchema = resource('Conformance', {
   subject: z.object({ kind: z.enum(['cluster', 'arbiter']), id: uuid, name: z.string() }),
   checkedAt: time.nullable().describe('null before the first check.'),
   state: z.enum(CONFORMANCE_STATES).describe('The overall result of these checks.'),

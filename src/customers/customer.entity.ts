@@ -1,6 +1,6 @@
 import { Column, Entity, Index, PrimaryColumn, Unique } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
-import { count, flag, id, instant, word } from '../platform/database/columns.ts';
+import { count, flag, id, instant, text, word } from '../platform/database/columns.ts';
 
 @Entity('customers')
 export class Customer {
@@ -9,6 +9,10 @@ export class Customer {
 
   @Column(word())
   name!: string;
+
+  /** For searching and sorting. The store sets it. */
+  @Column(text({ name: 'folded_name', nullable: true }))
+  foldedName?: string;
 
   /** Changes of many clusters, and changes that cannot be undone, need a second person's approval. */
   @Column(flag({ name: 'requires_approval', default: false }))

@@ -1,10 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
@@ -25,7 +24,6 @@ import {
 import { CustomersStore, type CustomerWithRefs } from './customers.store.ts';
 import { Customers } from './customers.ts';
 
-@ApiTags('customers')
 @Controller('v1/customers')
 export class CustomersController {
   constructor(
@@ -35,6 +33,11 @@ export class CustomersController {
   ) {}
 
   @Post()
+  @Operation(
+    'customers.create',
+    'Add a customer',
+    'A customer owns clusters. By default it gets a qnetd and a CA of its own on each arbiter.',
+  )
   @Requires('admin')
   @Answers(201, 'The customer.', customerSchema)
   async create(
@@ -48,6 +51,7 @@ export class CustomersController {
   }
 
   @Get()
+  @Operation('customers.list', 'List customers', 'To find one by its name, use `search.find`.')
   @Requires('read')
   @Answers(200, 'The customers, newest first.', customerPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
@@ -57,6 +61,11 @@ export class CustomersController {
   }
 
   @Get('by-ref/:system/:id')
+  @Operation(
+    'customers.getByRef',
+    'Find a customer by an external reference',
+    'Uses the id that the customer has in your ticket system or inventory.',
+  )
   @Requires('read')
   @Answers(200, 'The customer with this id in another system.', customerSchema)
   async byRef(
@@ -70,6 +79,7 @@ export class CustomersController {
   }
 
   @Get(':id')
+  @Operation('customers.get', 'Get a customer', 'Includes its references in other systems.')
   @Requires('read')
   @Answers(200, 'The customer.', customerSchema)
   async one(
@@ -83,6 +93,11 @@ export class CustomersController {
   }
 
   @Patch(':id')
+  @Operation(
+    'customers.update',
+    'Change a customer',
+    'Fields that you leave out keep their values. `externalRefs` replaces the whole list.',
+  )
   @Requires('admin')
   @Answers(200, 'The customer as it is now.', customerSchema)
   async change(
@@ -96,6 +111,11 @@ export class CustomersController {
   }
 
   @Delete(':id')
+  @Operation(
+    'customers.delete',
+    'Delete a customer',
+    'Refused while it has clusters, credentials, tokens or recipients.',
+  )
   @Requires('admin')
   @Answers(204, 'The customer was deleted. Its history stays until you erase it with POST …/erasure.')
   async remove(

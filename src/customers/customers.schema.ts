@@ -4,6 +4,7 @@ import { iso } from '../kernel/time.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
 import type { CustomerWithRefs } from './customers.store.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const externalRef = z.strictObject({
   system: z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'is 1 to 63 lower-case letters, digits or "-"'),
@@ -24,19 +25,23 @@ const requiresApproval = z
     'A second person must approve off-boardings and campaigns of this customer’s clusters, and switching this off.',
   );
 
-export const newCustomer = z.strictObject({
-  name: label,
-  externalRefs: externalRefs.default([]),
-  requiresApproval: requiresApproval.default(false),
-});
-export const customerChange = z.strictObject({
-  name: label.optional(),
-  externalRefs: externalRefs.optional(),
-  requiresApproval: requiresApproval.optional(),
-});
+export const newCustomer = z
+  .strictObject({
+    name: label,
+    externalRefs: externalRefs.default([]),
+    requiresApproval: requiresApproval.default(false),
+  })
+  .meta({ id: 'NewCustomer' });
+export const customerChange = z
+  .strictObject({
+    name: label.optional(),
+    externalRefs: externalRefs.optional(),
+    requiresApproval: requiresApproval.optional(),
+  })
+  .meta({ id: 'CustomerChange' });
 export const refParams = z.strictObject({ system: externalRef.shape.system, id: label });
 
-export const customerSchema = z.object({
+export const customerSchema = resource('Customer', {
   id: uuid,
   name: z.string(),
   externalRefs: z.array(z.object({ system: z.string(), id: z.string() })),

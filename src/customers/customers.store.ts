@@ -7,6 +7,7 @@ import { insertRows } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { Customer, CustomerRef } from './customer.entity.ts';
+import { folded } from '../kernel/folded.ts';
 
 export interface ExternalRef {
   readonly system: string;
@@ -58,7 +59,7 @@ export class CustomersStore {
   }
 
   async insert(tx: Transaction, customer: Customer, refs: readonly ExternalRef[]): Promise<void> {
-    await insertRows(tx, Customer, customer);
+    await insertRows(tx, Customer, { ...customer, foldedName: folded(customer.name) });
     await this.replaceRefs(tx, customer.id, refs);
   }
 
@@ -68,7 +69,7 @@ export class CustomersStore {
     const result = await tx.manager.update(
       Customer,
       { id, version: expectedVersion },
-      { name, requiresApproval, version, updatedAt },
+      { name, foldedName: folded(name), requiresApproval, version, updatedAt },
     );
     return result.affected === 1;
   }

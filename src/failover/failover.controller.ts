@@ -1,11 +1,10 @@
 import { Body, Controller, Get, Param, Post, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
@@ -22,7 +21,6 @@ import {
 } from './failover.schema.ts';
 import { ReplaceHost } from './replace-host.ts';
 
-@ApiTags('arbiters')
 @Controller('v1/arbiters/:id')
 export class FailoverController {
   constructor(
@@ -33,6 +31,11 @@ export class FailoverController {
   ) {}
 
   @Post('rebuild')
+  @Operation(
+    'arbiters.rebuild',
+    'Rebuild a lost arbiter',
+    'Recreates its qnetd instances on a fresh host. If the address stays the same, no node is changed.',
+  )
   @Requires('admin')
   @Answers(202, 'The arbiter has the new host, and a campaign is starting its instances there.', replacementSchema)
   @Answers(200, 'With `dryRun`: the plan.', replacementSchema)
@@ -46,6 +49,11 @@ export class FailoverController {
   }
 
   @Post('promote-standby')
+  @Operation(
+    'arbiters.promoteStandby',
+    'Replace an arbiter with its standby',
+    'The old host is stopped first. If it cannot be reached, confirm with `oldHostIsOff` that it is off.',
+  )
   @Requires('admin')
   @Answers(202, 'The standby is the arbiter’s host now, and a campaign is starting its instances.', replacementSchema)
   @Answers(200, 'With `dryRun`: the plan.', replacementSchema)
@@ -59,6 +67,11 @@ export class FailoverController {
   }
 
   @Get('tests')
+  @Operation(
+    'arbiters.tests',
+    'Get the test results of an arbiter',
+    'Every night each qnetd has to decide the split of a stand-in cluster.',
+  )
   @Requires('read')
   @Answers(200, 'The latest proof of each instance, and whether the standby would work.', testsSchema)
   async results(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {

@@ -6,6 +6,7 @@ import { iso } from '../kernel/time.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { ArbiterTest } from './arbiter-test.entity.ts';
 import type { TestKind } from './rules/test-result.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const asked = {
   oldHostIsOff: z
@@ -15,13 +16,13 @@ const asked = {
   dryRun: z.boolean().default(false).describe('Answer with the plan (200), and change nothing.'),
 };
 
-export const promotion = z.strictObject(asked).prefault({});
+export const promotion = z.strictObject(asked).prefault({}).meta({ id: 'Promotion' });
 export type Promotion = z.output<typeof promotion>;
 
-export const rebuild = hostChange.extend(asked).prefault({});
+export const rebuild = hostChange.extend(asked).prefault({}).meta({ id: 'Rebuild' });
 export type Rebuild = z.output<typeof rebuild>;
 
-export const replacementSchema = z.object({
+export const replacementSchema = resource('Replacement', {
   allowed: z.boolean(),
   findings: z.array(findingSchema),
   campaignId: uuid.nullable().describe('The campaign that does the work; null in a dry run.'),
@@ -38,7 +39,7 @@ const testSchema = z
   .nullable()
   .describe('The latest result; null before the first.');
 
-export const testsSchema = z.object({
+export const testsSchema = resource('ArbiterTests', {
   standby: z
     .object({
       id: uuid,

@@ -1,10 +1,10 @@
+import { readFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { Controller, Get, Header, Inject, Req, StreamableFile } from '@nestjs/common';
-import { ApiProduces, ApiTags } from '@nestjs/swagger';
 import { z } from 'zod';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, AnswersWithFile, Operation } from '../platform/http/answers.ts';
 import type { Authenticated } from '../platform/http/caller.ts';
 import { Refusal } from '../kernel/refusal.ts';
 import { cameFrom } from '../platform/http/remote-address.ts';
@@ -12,11 +12,13 @@ import { OpenToAll, problemAnswer, OptionalToken } from '../platform/http/requir
 import { Metrics } from '../platform/metrics/metrics.ts';
 import { AllowedRanges } from '../platform/webhook/addresses.ts';
 import { Readiness } from './readiness.ts';
+import { resource } from '../platform/http/resource.ts';
+import { packageFile } from '../platform/files/package-file.ts';
+import { VERSION } from '../platform/version.ts';
 
-const alive = z.object({ status: z.literal('alive') });
-const ready = z.object({ status: z.literal('ready'), checked: z.array(z.string()) });
+const alive = resource('Health', { status: z.literal('alive'), version: z.string() });
+const ready = resource('Readiness', { status: z.literal('ready'), checked: z.array(z.string()) });
 
-@ApiTags('health')
 @Controller()
 export class HealthController {
   private readonly scrapers: AllowedRanges;
@@ -30,13 +32,23 @@ export class HealthController {
   }
 
   @Get('healthz')
+  @Operation(
+    'service.health',
+    'Check that the process is alive',
+    'Answers as long as the process runs, and names its version. Use it as a liveness probe.',
+  )
   @OpenToAll()
   @Answers(200, 'The process is alive.', alive)
   healthz() {
-    return { status: 'alive' };
+    return { status: 'alive', version: VERSION };
   }
 
   @Get('readyz')
+  @Operation(
+    'service.readiness',
+    'Check that the service is ready',
+    'Tests the database and the queue. Use it in a load balancer.',
+  )
   @OpenToAll()
   @Header('Cache-Control', 'no-store')
   @Answers(200, 'Everything that the service needs is available.', ready)
@@ -48,15 +60,34 @@ export class HealthController {
   }
 
   @Get('metrics')
+  @Operation(
+    'service.metrics',
+    'Get Prometheus metrics',
+    'Includes the vote state of every cluster that the caller may see.',
+  )
   @OptionalToken('read')
-  @ApiProduces('text/plain')
-  @Answers(
-    200,
+  @AnswersWithFile(
     'Metrics in Prometheus’ text format: those of this process, and of the clusters that the token may see. Addresses in `UMPIRE_METRICS_ALLOW` need no token and get those of all clusters.',
+    'text/plain',
   )
   async prometheus(@Req() request: Authenticated): Promise<StreamableFile> {
     const parts = await this.metrics.parts(this.visibleTo(request));
     return new StreamableFile(Readable.from(parts, { objectMode: false }), { type: this.metrics.contentType });
+  }
+
+  @Get('cli')
+  @Operation(
+    'service.cli',
+    'Download the umpire command',
+    'One file of the same version as the service. It runs on Node 20 or newer.',
+  )
+  @OpenToAll()
+  @AnswersWithFile('The program. Make it executable.', 'text/javascript')
+  async cli(): Promise<StreamableFile> {
+    return new StreamableFile(await readFile(packageFile('dist/umpire.cjs')), {
+      type: 'text/javascript',
+      disposition: 'attachment; filename="umpire"',
+    });
   }
 
   private visibleTo(request: Authenticated): Scope | null {

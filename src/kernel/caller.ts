@@ -3,6 +3,7 @@ import type { Bearer } from './bearer.ts';
 import { notFound } from './refusal.ts';
 import { covers, EVERYTHING, type Scope } from './scope.ts';
 import type { TokenScope } from './token-scopes.ts';
+import type { Instant } from './time.ts';
 
 /** Who sent a request, and what they may do and see. */
 export interface Caller {
@@ -17,12 +18,14 @@ export interface Caller {
    * crash finds what the first attempt created. null without a key.
    */
   readonly newResourceId: string | null;
+  /** When the token expires, if it does. */
+  readonly expiresAt?: Instant | null;
   /** Whether the token is still valid. Long responses must check this. */
   isStillValid(): Promise<boolean>;
 }
 
 /** The owner of the token in a request. */
-export interface Identity extends Pick<Caller, 'bearer' | 'scopes' | 'scope' | 'isStillValid'> {
+export interface Identity extends Pick<Caller, 'bearer' | 'scopes' | 'scope' | 'expiresAt' | 'isStillValid'> {
   readonly id: string;
   /** The user of an OIDC token. */
   readonly person: Person | null;

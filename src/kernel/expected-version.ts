@@ -16,7 +16,8 @@ export const demandMatch = (expected: string | undefined, version: number): void
     );
   }
   const tags = expected.split(',').map((tag) => tag.trim().replace(/^W\//, ''));
-  if (!tags.includes('*') && !tags.includes(versionTag(version))) throw changedSince();
+  // People copy the `version` field, and shells remove quotes.
+  if (!['*', versionTag(version), String(version)].some((tag) => tags.includes(tag))) throw changedSince();
 };
 
 /**

@@ -1,5 +1,5 @@
 import { type Finding, error, fail, succeed, type Result } from './finding.ts';
-import { ipAddress } from './ip-address.ts';
+import { addressText, ipAddress } from './ip-address.ts';
 
 /**
  * Validated names. Every name in a command line, a certificate or a configuration file has one of these types, and only these functions
@@ -55,6 +55,18 @@ const isIpv6 = (text: string): boolean => {
 /** Resolvers read such a name as an IPv4 address in an unusual notation (WHATWG URL, 3.5, "ends in a number"). */
 const ENDS_IN_NUMBER = /(^|\.)(\d+|0x[0-9a-f]*)$/i;
 
+/** An address in its usual notation: without a final dot, in lower case, `xn--…` for other letters, IPv6 as in RFC 5952. */
+export const usualAddress = (written: string): string => {
+  const text = written
+    .trim()
+    .toLowerCase()
+    .replace(/(?<=[^.\d])\.$/, '');
+  const ip = isIpv6(text) ? ipAddress(text) : null;
+  if (ip) return addressText(ip);
+  const isInternational = /^[\p{L}\p{M}\d.-]+$/u.test(text) && /[^ -~]/.test(text);
+  return isInternational && URL.canParse(`http://${text}`) ? new URL(`http://${text}`).hostname : text;
+};
+
 /** A host's address: a DNS name, an IPv4 address or an IPv6 address without brackets or zone. Lower-cased. */
 export const hostAddress = (text: string): Result<HostAddress> => {
   const valid = IPV4.test(text) || isIpv6(text) || (!ENDS_IN_NUMBER.test(text) && DNS_NAME.test(text));
@@ -69,10 +81,14 @@ export const hostAddress = (text: string): Result<HostAddress> => {
       );
 };
 
-/** A login name as `useradd` allows it. */
+/** A login name of POSIX's portable characters, or `user@domain` as a directory service has it. */
 export const userName = matching<UserName>(
-  /^[a-z_][a-z0-9_-]{0,31}$/,
-  error('invalid_user', 'user', 'A user name is 1 to 32 lower-case letters, digits, "-" or "_", as useradd allows.'),
+  /^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,63}$/,
+  error(
+    'invalid_user',
+    'user',
+    'A user name is 1 to 64 letters, digits, ".", "-", "_" or "@", and begins with a letter, a digit or "_".',
+  ),
 );
 
 /** A host key's fingerprint as `ssh-keygen -lf` prints it. */

@@ -1,4 +1,4 @@
-import type { JobKindName } from '../changes/jobs.schema.ts';
+import type { JobKindName } from '../changes/job-requests.schema.ts';
 import { Injectable } from '@nestjs/common';
 import { In, Not } from 'typeorm';
 import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';

@@ -1,9 +1,8 @@
 import { Body, Controller, Delete, Get, Headers, Param, Patch, Put, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
@@ -25,12 +24,16 @@ import {
 
 type PolicyParam = z.output<typeof policyParam>;
 
-@ApiTags('renewal')
 @Controller('v1/renewal-policies')
 export class RenewalPoliciesController {
   constructor(private readonly policies: RenewalPolicies) {}
 
   @Get()
+  @Operation(
+    'renewalPolicies.list',
+    'List renewal policies',
+    'There is one for the certificates of nodes, and one for those of arbiters.',
+  )
   @Requires('read')
   @Answers(200, 'The policies in force.', policyPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: policyPageQuery }) query: z.output<typeof policyPageQuery>) {
@@ -39,6 +42,11 @@ export class RenewalPoliciesController {
   }
 
   @Get(':certificates')
+  @Operation(
+    'renewalPolicies.get',
+    'Get a renewal policy',
+    'Says how long certificates last, and when they are renewed.',
+  )
   @Requires('read')
   @Answers(200, 'The policy in force.', policySchema)
   async one(
@@ -51,6 +59,7 @@ export class RenewalPoliciesController {
   }
 
   @Put(':certificates')
+  @Operation('renewalPolicies.set', 'Set a renewal policy', 'Applies to one customer or to everybody.')
   @Requires('admin')
   @Answers(200, 'The policy now in force. Certificates that live longer than it allows are replaced.', policySchema)
   async set(
@@ -67,6 +76,7 @@ export class RenewalPoliciesController {
   }
 
   @Patch(':certificates')
+  @Operation('renewalPolicies.update', 'Change a renewal policy', 'Use this to change one of its two durations.')
   @Requires('admin')
   @Answers(200, 'The policy now in force. Settings that you left out keep their values.', policySchema)
   async change(
@@ -83,6 +93,11 @@ export class RenewalPoliciesController {
   }
 
   @Delete(':certificates')
+  @Operation(
+    'renewalPolicies.reset',
+    'Reset a renewal policy',
+    'Removes the policy of one customer, or that for everybody.',
+  )
   @Requires('admin')
   @Answers(204, 'The policy was reset to the default, or for a customer to the policy for everybody.')
   async reset(

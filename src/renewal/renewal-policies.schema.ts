@@ -4,6 +4,7 @@ import type { PolicyInForce } from './rules/settings.ts';
 import { iso, MINUTE_MS, type Instant } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const certificates = z.enum(RENEWED_KINDS);
 
@@ -28,13 +29,18 @@ const renewBeforeMinutes = z
     'The renewal window: how long before it expires a certificate is renewed at the latest. null means a third of its validity. At most three quarters of the validity; at least a sixth of it, or a week.',
   );
 
-export const newPolicy = z.strictObject({ validityMinutes, renewBeforeMinutes: renewBeforeMinutes.default(null) });
-export const policyChange = z.strictObject({ validityMinutes, renewBeforeMinutes }).partial();
+export const newPolicy = z
+  .strictObject({ validityMinutes, renewBeforeMinutes: renewBeforeMinutes.default(null) })
+  .meta({ id: 'NewRenewalPolicy' });
+export const policyChange = z
+  .strictObject({ validityMinutes, renewBeforeMinutes })
+  .partial()
+  .meta({ id: 'RenewalPolicyChange' });
 export type PolicyChange = z.output<typeof policyChange>;
 
 const settingsSchema = z.object({ validityMinutes, renewBeforeMinutes });
 
-export const policySchema = z.object({
+export const policySchema = resource('RenewalPolicy', {
   certificates,
   ...settingsSchema.shape,
   windowMinutes: z

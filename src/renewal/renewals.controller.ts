@@ -1,9 +1,8 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
@@ -13,7 +12,6 @@ import { idParam } from '../platform/http/schemas.ts';
 import { presentRenewal, renewalPageSchema, renewalQuery, renewalSchema } from './renewals.schema.ts';
 import { RenewalsStore } from './renewals.store.ts';
 
-@ApiTags('renewal')
 @Controller('v1/renewals')
 export class RenewalsController {
   constructor(
@@ -22,6 +20,7 @@ export class RenewalsController {
   ) {}
 
   @Get()
+  @Operation('renewals.list', 'List renewals', 'An entry with `failures` needs attention before `endsAt`.')
   @Requires('read')
   @Answers(
     200,
@@ -35,6 +34,7 @@ export class RenewalsController {
   }
 
   @Get(':id')
+  @Operation('renewals.get', 'Get a renewal', 'Says what the renewal waits for, if it is due.')
   @Requires('read')
   @Answers(200, 'The renewal of one cluster or qnetd instance.', renewalSchema)
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {

@@ -4,6 +4,7 @@ import { RENEWAL_REASONS } from './rules/reasons.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { Renewal } from './renewal.entity.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const reason = z.enum(RENEWAL_REASONS);
 const state = z.enum(['resting', 'due', 'asked']);
@@ -18,9 +19,10 @@ export const renewalQuery = pageQuery.extend({
     .describe('resting: no certificate needs replacing; due: at least one does; asked: a job was requested.'),
 });
 
-export const renewalSchema = z.object({
+export const renewalSchema = resource('Renewal', {
   id: uuid.describe('The id of the cluster or of the qnetd instance.'),
   subject: z.object({ kind: z.enum(['cluster', 'instance']), id: uuid }),
+  clusterId: uuid.nullable().describe('null for a qnetd instance.'),
   customerId: uuid.nullable(),
   arbiterId: uuid,
   state,
@@ -48,4 +50,5 @@ export const renewalPageSchema = pageOf(renewalSchema);
 export const presentRenewal = (row: Renewal) => ({
   ...withIsoTimes(row, 'since', 'dueAt', 'endsAt', 'lastCallAt', 'readyAt', 'updatedAt'),
   subject: { kind: row.kind, id: row.id },
+  clusterId: row.kind === 'cluster' ? row.id : null,
 });

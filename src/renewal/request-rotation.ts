@@ -6,7 +6,7 @@ import { error, type Finding } from '../kernel/finding.ts';
 import { afterFailure, type Due } from './rules/progress.ts';
 import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
 import { instanceOptions } from '../changes/instance-of-job.ts';
-import type { NewJob } from '../changes/jobs.schema.ts';
+import type { NewJob } from '../changes/job-requests.schema.ts';
 import { RequestJob } from '../changes/request-job.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';

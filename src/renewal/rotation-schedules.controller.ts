@@ -1,12 +1,11 @@
 import { Body, Controller, Delete, Get, Headers, Inject, Param, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
@@ -25,7 +24,6 @@ import {
   type NewSchedule,
 } from './rotation-schedules.schema.ts';
 
-@ApiTags('renewal')
 @Controller('v1/rotation-schedules')
 export class RotationSchedulesController {
   constructor(
@@ -36,6 +34,11 @@ export class RotationSchedulesController {
   ) {}
 
   @Post()
+  @Operation(
+    'rotationSchedules.create',
+    'Limit renewals to certain hours',
+    'Applies to one customer, cluster or arbiter.',
+  )
   @Requires('operate')
   @Answers(
     201,
@@ -53,6 +56,7 @@ export class RotationSchedulesController {
   }
 
   @Get()
+  @Operation('rotationSchedules.list', 'List rotation schedules', 'Each has the time at which it next opens.')
   @Requires('read')
   @Answers(200, 'The schedules, newest first.', schedulePageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: scheduleQuery }) query: z.output<typeof scheduleQuery>) {
@@ -62,6 +66,7 @@ export class RotationSchedulesController {
   }
 
   @Get(':id')
+  @Operation('rotationSchedules.get', 'Get a rotation schedule', 'Includes the time at which it next opens.')
   @Requires('read')
   @Answers(200, 'The schedule.', scheduleSchema)
   async one(
@@ -75,6 +80,11 @@ export class RotationSchedulesController {
   }
 
   @Delete(':id')
+  @Operation(
+    'rotationSchedules.delete',
+    'Delete a rotation schedule',
+    'Without a schedule, renewals may begin at any time.',
+  )
   @Requires('operate')
   @Answers(204, 'The schedule was deleted. Rotations under way continue.')
   async delete(

@@ -6,6 +6,7 @@ import { readSchedule } from '../platform/clock/cron.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { RotationSchedule } from './rotation-schedule.entity.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const fields = {
   cron: z
@@ -27,12 +28,13 @@ export const newSchedule = z
   .refine(
     (body) => countSubjects(body) <= 1,
     'must name at most one of customerId, clusterId and arbiterId; without any it applies to everything',
-  );
+  )
+  .meta({ id: 'NewRotationSchedule' });
 export type NewSchedule = z.output<typeof newSchedule>;
 
 export const scheduleQuery = pageQuery.extend(subjects);
 
-export const scheduleSchema = z.object({
+export const scheduleSchema = resource('RotationSchedule', {
   id: uuid,
   customerId: uuid
     .nullable()

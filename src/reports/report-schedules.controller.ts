@@ -1,10 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
@@ -22,7 +21,6 @@ import {
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { ReportSchedules } from './report-schedules.ts';
 
-@ApiTags('reports')
 @Controller('v1/report-schedules')
 export class ReportSchedulesController {
   constructor(
@@ -32,6 +30,7 @@ export class ReportSchedulesController {
   ) {}
 
   @Post()
+  @Operation('reportSchedules.create', 'Schedule a report', 'Each run covers the previous day, week or month.')
   @Requires('report')
   @Answers(201, 'The schedule.', reportScheduleSchema)
   async create(
@@ -45,6 +44,7 @@ export class ReportSchedulesController {
   }
 
   @Get()
+  @Operation('reportSchedules.list', 'List report schedules', 'Each has the time of its next run.')
   @Requires('report')
   @Answers(200, 'The schedules, newest first.', reportSchedulePageSchema)
   async list(
@@ -56,6 +56,7 @@ export class ReportSchedulesController {
   }
 
   @Get(':id')
+  @Operation('reportSchedules.get', 'Get a report schedule', 'Includes the time of its next run.')
   @Requires('report')
   @Answers(200, 'The schedule.', reportScheduleSchema)
   async one(
@@ -67,6 +68,7 @@ export class ReportSchedulesController {
   }
 
   @Delete(':id')
+  @Operation('reportSchedules.delete', 'Delete a report schedule', 'No further report is made.')
   @Requires('report')
   @Answers(204, 'The schedule is deleted. Its reports stay.')
   async delete(

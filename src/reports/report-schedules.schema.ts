@@ -6,6 +6,7 @@ import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { ReportSchedule } from './report.entity.ts';
 import { reportOptions } from './reports.schema.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const fields = {
   covers: z.enum(COVERED).describe('The last complete day, week (from Monday) or month in UTC.'),
@@ -24,17 +25,19 @@ const deliver = z
     'Who gets the report: webhooks that subscribe to `report.ready`, and mail recipients with the file attached.',
   );
 
-export const newReportSchedule = z.strictObject({
-  ...reportOptions,
-  customerId: uuid.optional().describe('Only this customer. Default: all customers.'),
-  ...fields,
-  deliver: deliver.default([]),
-});
+export const newReportSchedule = z
+  .strictObject({
+    ...reportOptions,
+    customerId: uuid.optional().describe('Only this customer. Default: all customers.'),
+    ...fields,
+    deliver: deliver.default([]),
+  })
+  .meta({ id: 'NewReportSchedule' });
 export type NewReportSchedule = z.output<typeof newReportSchedule>;
 
 export const reportScheduleQuery = pageQuery.extend({ customerId: uuid.optional() });
 
-export const reportScheduleSchema = z.object({
+export const reportScheduleSchema = resource('ReportSchedule', {
   id: uuid,
   customerId: uuid.nullable(),
   kind: reportOptions.kind,

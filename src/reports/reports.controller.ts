@@ -1,11 +1,10 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res, StreamableFile } from '@nestjs/common';
-import { ApiProduces, ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { MEDIA_TYPES } from './rules/report-kind.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, AnswersWithFile, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
@@ -26,7 +25,6 @@ import { ReportsStore } from './reports.store.ts';
 import { Reports } from './reports.ts';
 import { WorkReports } from './work-reports.ts';
 
-@ApiTags('reports')
 @Controller('v1/reports')
 export class ReportsController {
   constructor(
@@ -37,6 +35,7 @@ export class ReportsController {
   ) {}
 
   @Post()
+  @Operation('reports.create', 'Make a report', 'Covers a past period, for one customer or for all.')
   @Requires('report')
   @Answers(202, 'The queued report. Within seconds or minutes its file is available at …/file.', reportSchema)
   async create(
@@ -51,6 +50,7 @@ export class ReportsController {
   }
 
   @Get()
+  @Operation('reports.list', 'List reports', 'Includes those that schedules have made.')
   @Requires('report')
   @Answers(200, 'The reports, newest first.', reportPageSchema)
   async list(
@@ -62,6 +62,7 @@ export class ReportsController {
   }
 
   @Get(':id')
+  @Operation('reports.get', 'Get a report', 'Its file is ready when the state is `done`.')
   @Requires('report')
   @Answers(200, 'The report and its state.', reportSchema)
   async one(
@@ -73,9 +74,14 @@ export class ReportsController {
   }
 
   @Get(':id/file')
+  @Operation('reports.file', 'Download a report', 'The content type depends on the format of the report.')
   @Requires('report')
-  @ApiProduces('application/pdf', 'application/json', 'text/csv')
-  @Answers(200, 'The file; 409 `report_not_ready` until it is done, 409 `report_failed` if it failed.')
+  @AnswersWithFile(
+    'The file; 409 `report_not_ready` until it is done, 409 `report_failed` if it failed.',
+    'application/pdf',
+    'application/json',
+    'text/csv',
+  )
   async file(
     @TheCaller() { scope }: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
@@ -91,6 +97,11 @@ export class ReportsController {
   }
 
   @Get(':id/signature')
+  @Operation(
+    'reports.signature',
+    'Get the signature of a report',
+    'Lets the recipient verify that the file is unchanged.',
+  )
   @Requires('report')
   @Answers(200, 'The signature of the file by the key of the audit log.', signatureSchema)
   async signature(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -98,6 +109,7 @@ export class ReportsController {
   }
 
   @Delete(':id')
+  @Operation('reports.delete', 'Delete a report', 'Old reports are also deleted automatically.')
   @Requires('report')
   @Answers(204, 'The report and its file are deleted.')
   async delete(

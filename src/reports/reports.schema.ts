@@ -4,6 +4,7 @@ import { iso, isoOrNull } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { FinishedReport, Report } from './report.entity.ts';
+import { resource } from '../platform/http/resource.ts';
 
 const kind = z.enum(REPORT_KINDS);
 const format = z.enum(REPORT_FORMATS);
@@ -30,7 +31,8 @@ export const newReport = z
   })
   .meta({
     example: { kind: 'availability', format: 'pdf', from: '2026-10-01T00:00:00Z', to: '2026-11-01T00:00:00Z' },
-  });
+  })
+  .meta({ id: 'NewReport' });
 export type NewReport = z.output<typeof newReport>;
 
 export const reportQuery = pageQuery.extend({
@@ -40,7 +42,7 @@ export const reportQuery = pageQuery.extend({
   scheduleId: uuid.optional(),
 });
 
-export const reportSchema = z.object({
+export const reportSchema = resource('Report', {
   id: uuid,
   kind,
   format,
@@ -67,7 +69,7 @@ const checkpoint = z.object({
   rootHash: z.string(),
 });
 
-export const signatureSchema = z.object({
+export const signatureSchema = resource('ReportSignature', {
   reportId: uuid,
   fileName: z.string(),
   sha256: z.string(),

@@ -10,17 +10,19 @@ const toolOutput = z.strictObject({
   stderr: z.string().max(4096).default(''),
 });
 
-export const report = z.strictObject({
-  sequence: z
-    .int()
-    .min(1)
-    .describe(
-      'Must increase with each report of this node. A report whose number does not is ignored as a repetition.',
-    ),
-  sentAt: time.describe('By the clock of the node. For information only: the time of receipt is what counts.'),
-  tools: z.strictObject({
-    quorum: toolOutput.describe('corosync-quorumtool -s'),
-    device: toolOutput.describe('corosync-qdevice-tool -sv'),
-  }),
-});
+export const report = z
+  .strictObject({
+    sequence: z
+      .int()
+      .min(1)
+      .describe(
+        'Must increase with each report of this node. A report whose number does not is ignored as a repetition.',
+      ),
+    sentAt: time.describe('By the clock of the node. For information only: the time of receipt is what counts.'),
+    tools: z.strictObject({
+      quorum: toolOutput.describe('corosync-quorumtool -s'),
+      device: toolOutput.describe('corosync-qdevice-tool -sv'),
+    }),
+  })
+  .meta({ id: 'AgentReport' });
 export type Report = z.output<typeof report>;

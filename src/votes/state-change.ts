@@ -34,7 +34,7 @@ export const stateChange = (
 };
 
 const rowOf = (known: VoteStateRow | undefined, { cluster, vote, at, freshUntil }: Judgement): VoteStateRow => {
-  const { state, presence, findings, arbiter, lossesSurvived } = vote;
+  const { state, presence, findings, arbiter, lossesSurvived, votes } = vote;
   return {
     clusterId: cluster.id,
     customerId: cluster.customerId,
@@ -45,6 +45,7 @@ const rowOf = (known: VoteStateRow | undefined, { cluster, vote, at, freshUntil 
     arbiterVote: arbiter.vote,
     lossesWithArbiter: lossesSurvived.withArbiter,
     lossesWithoutArbiter: lossesSurvived.withoutArbiter,
+    votes,
     judgedAt: at,
     freshUntil,
     evaluateAt: at,
@@ -91,4 +92,5 @@ const differs = (known: VoteStateRow, now: VoteStateRow): boolean =>
   known.lossesWithArbiter !== now.lossesWithArbiter ||
   known.lossesWithoutArbiter !== now.lossesWithoutArbiter ||
   known.arbiterVote !== now.arbiterVote ||
+  JSON.stringify(known.votes) !== JSON.stringify(now.votes) ||
   findingsKey(known.findings) !== findingsKey(now.findings);

@@ -3,7 +3,7 @@ import type { Instant } from '../kernel/time.ts';
 import type { Finding } from '../kernel/finding.ts';
 import type { InstanceCondition } from './rules/instance-state.ts';
 import type { Presence } from './rules/presence.ts';
-import type { ArbiterVote, State } from './rules/vote-state.ts';
+import type { ArbiterVote, State, VoteState } from './rules/vote-state.ts';
 import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
 
 /**
@@ -93,6 +93,12 @@ export class VoteStateRow {
   @Column(count({ name: 'losses_without_arbiter', nullable: true }))
   lossesWithoutArbiter!: number | null;
 
+  /** null until a judgement has set them. */
+  @Column(json({ nullable: true }))
+  votes?: VoteState['votes'] | null;
+
+  /** When anything above last changed. */
+  @Index('vote_states_judged_at')
   @Column(instant({ name: 'judged_at', default: 0 }))
   judgedAt!: Instant;
 

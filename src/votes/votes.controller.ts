@@ -1,11 +1,10 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { z } from 'zod';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { parseInstant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers } from '../platform/http/answers.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
@@ -17,7 +16,6 @@ import { historyQuery, historySchema, presentTransition, presentVote, voteSchema
 import { VotesStore } from './votes.store.ts';
 import { WatchVotes } from './watch-votes.ts';
 
-@ApiTags('votes')
 @Controller('v1/clusters/:id')
 export class VotesController {
   constructor(
@@ -29,6 +27,11 @@ export class VotesController {
   ) {}
 
   @Get('vote')
+  @Operation(
+    'votes.get',
+    'Get the vote of a cluster',
+    'The state is `ok` only if the nodes and the arbiter have both confirmed it recently.',
+  )
   @Requires('read')
   @Answers(
     200,
@@ -45,6 +48,11 @@ export class VotesController {
   }
 
   @Get('vote-history')
+  @Operation(
+    'votes.history',
+    'List the changes of a vote',
+    'Time in which the service was not watching appears as `unknown`.',
+  )
   @Requires('read')
   @Answers(200, 'The changes of the vote state with their reasons, newest first.', historySchema)
   async history(

@@ -4,17 +4,19 @@ import { iso, type Instant } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { VoteTransition } from './vote.entity.ts';
+import { resource } from '../platform/http/resource.ts';
 
-const state = z.enum(['ok', 'at-risk', 'lost', 'unknown']);
-const votes = z.int().nullable();
+export const state = z.enum(['ok', 'at-risk', 'lost', 'unknown']).meta({ id: 'VoteState' });
+export const presence = z.enum(['present', 'degraded', 'absent', 'unknown']);
+const count = z.int().nullable();
 
-export const voteSchema = z.object({
+export const voteSchema = resource('Vote', {
   state,
   since: time.nullable().describe('null until the cluster is onboarded and has been read.'),
   findings: z.array(findingSchema),
-  votes: z
-    .object({ expected: votes, total: votes, quorum: votes, qdevice: votes })
-    .describe('null if no node has a fresh view.'),
+  votes: resource('VoteCount', { expected: count, total: count, quorum: count, qdevice: count }).describe(
+    'Each is null if no node has a fresh view.',
+  ),
   nodes: z.array(
     z.object({
       nodeId: z.int().nullable(),
@@ -39,14 +41,14 @@ export const presentVote = ({ sources, ...vote }: VoteState, since: Instant | nu
 export const historyQuery = pageQuery.extend({ from: time.optional(), to: time.optional() });
 
 export const historySchema = pageOf(
-  z.object({
+  resource('VoteChange', {
     id: uuid,
     at: time,
     from: state.nullable(),
     to: state,
-    presence: z
-      .enum(['present', 'degraded', 'absent', 'unknown'])
-      .describe('Whether the external vote was present from then on. It can change while the state stays the same.'),
+    presence: presence.describe(
+      'Whether the external vote was present from then on. It can change while the state stays the same.',
+    ),
     findings: z.array(findingSchema).describe('The reasons for the new state.'),
   }),
 );

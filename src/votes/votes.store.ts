@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
 import { Between, In, LessThan, Like, type FindOptionsWhere } from 'typeorm';
-import type { Finding } from '../kernel/finding.ts';
 import { instant, type Instant, type Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../platform/database/each-row.ts';
@@ -23,7 +22,7 @@ const STATE_COLUMNS = [
   ...[['since', 'since'] as const, ['presence', 'presence'] as const, ['findings', 'findings'] as const],
   ...[['arbiterVote', 'arbiter_vote'] as const, ['lossesWithArbiter', 'losses_with_arbiter'] as const],
   ...[['lossesWithoutArbiter', 'losses_without_arbiter'] as const, ['judgedAt', 'judged_at'] as const],
-  ...[['freshUntil', 'fresh_until'] as const, ['evaluateAt', 'evaluate_at'] as const],
+  ...[['freshUntil', 'fresh_until'] as const, ['evaluateAt', 'evaluate_at'] as const, ['votes', 'votes'] as const],
 ];
 
 const TRANSITION_COLUMNS = [
@@ -58,7 +57,7 @@ const PUT_INSTANCE_STATE = `${insertInto(INSTANCE_COLUMNS, 'instance_states')} $
   INSTANCE_COLUMNS.slice(0, -1),
 )}, evaluate_at = COALESCE(excluded.evaluate_at, instance_states.evaluate_at)`;
 
-const bound = (value: Bound | readonly Finding[]): Bound =>
+const bound = (value: Bound | object = null): Bound =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
 
 export type RepeatedReading = Pick<Reading, 'id' | 'lastAt' | 'looks'>;

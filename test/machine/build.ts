@@ -9,7 +9,15 @@ export const PROJECT = join(import.meta.dirname, '../..');
 export const COMPILE_CACHE = join(PROJECT, 'node_modules/.cache/compiled');
 
 /** The inputs of the build; `npm start` checks the same. */
-const SOURCES = ['src', 'migrations', 'package.json', 'tsconfig.json', 'tsconfig.build.json', 'nest-cli.json'];
+const SOURCES = [
+  'src',
+  'client',
+  'migrations',
+  'package.json',
+  'tsconfig.json',
+  'tsconfig.build.json',
+  'nest-cli.json',
+];
 /** Touched after each build that succeeded. */
 const BUILT = 'dist/.built';
 

@@ -1,11 +1,10 @@
 import { Body, Controller, Get, Inject, Param, Post, Query } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { z } from 'zod';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { pageRequest, presentPage } from '../../platform/http/paging.ts';
@@ -16,7 +15,6 @@ import { approvalPageSchema, approvalQuery, approvalSchema, presentApproval, rej
 import { ApprovalsStore } from './approvals.store.ts';
 import { DecideApproval } from './decide-approval.ts';
 
-@ApiTags('approvals')
 @Controller('v1/approvals')
 export class ApprovalsController {
   constructor(
@@ -27,6 +25,7 @@ export class ApprovalsController {
   ) {}
 
   @Get()
+  @Operation('approvals.list', 'List approvals', 'Filter by `state=awaiting` to see what needs a decision.')
   @Requires('read')
   @Answers(200, 'The approvals, newest first.', approvalPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: approvalQuery }) query: z.output<typeof approvalQuery>) {
@@ -37,6 +36,7 @@ export class ApprovalsController {
   }
 
   @Get(':id')
+  @Operation('approvals.get', 'Get an approval', 'Shows who asked for what, and the plan that would run.')
   @Requires('read')
   @Answers(200, 'The approval with its plan.', approvalSchema)
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -46,6 +46,7 @@ export class ApprovalsController {
   }
 
   @Post(':id/approve')
+  @Operation('approvals.approve', 'Approve a change', 'The job or campaign gets the id of the approval.')
   @Requires('operate')
   @Answers(
     200,
@@ -57,6 +58,7 @@ export class ApprovalsController {
   }
 
   @Post(':id/reject')
+  @Operation('approvals.reject', 'Reject a change', 'Nothing is changed on any host.')
   @Requires('operate')
   @Answers(200, 'The change was rejected. The person who requested it can also reject it.', approvalSchema)
   async reject(

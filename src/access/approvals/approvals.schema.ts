@@ -4,16 +4,19 @@ import { iso, type Instant } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { Approval, Party } from './approval.entity.ts';
+import { resource } from '../../platform/http/resource.ts';
 
 const state = z.enum([...APPROVAL_STATES, 'expired']);
 
 export const approvalQuery = pageQuery.extend({ state: state.optional(), customerId: uuid.optional() });
 
-export const rejection = z.strictObject({
-  reason: z.string().trim().min(1).max(500).describe('Why, for the person who requested the change.'),
-});
+export const rejection = z
+  .strictObject({
+    reason: z.string().trim().min(1).max(500).describe('Why, for the person who requested the change.'),
+  })
+  .meta({ id: 'Rejection' });
 
-const party = z.object({
+const party = resource('Party', {
   tokenId: z.string(),
   issuer: z.string().nullable().describe('Only for tokens from an identity provider.'),
   subject: z.string().nullable(),
@@ -21,7 +24,7 @@ const party = z.object({
   remoteAddress: z.string(),
 });
 
-export const approvalSchema = z.object({
+export const approvalSchema = resource('Approval', {
   id: uuid.describe('The job or campaign that it starts has the same id.'),
   kind: z.enum(APPROVED_KINDS),
   customerId: uuid.nullable(),

@@ -1,9 +1,8 @@
 import { Controller, Inject, Param, Post, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
@@ -11,7 +10,6 @@ import { idParam } from '../../platform/http/schemas.ts';
 import { approvalSchema, presentApproval } from './approvals.schema.ts';
 import { WaiveApprovals } from './waive-approvals.ts';
 
-@ApiTags('customers')
 @Controller('v1/customers')
 export class WaiverController {
   constructor(
@@ -20,6 +18,11 @@ export class WaiverController {
   ) {}
 
   @Post(':id/waive-approvals')
+  @Operation(
+    'customers.waiveApprovals',
+    'Ask to switch off approvals for a customer',
+    'One person alone cannot switch them off.',
+  )
   @Requires('admin')
   @Answers(
     201,

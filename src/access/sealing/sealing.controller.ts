@@ -1,6 +1,5 @@
 import { Controller, Get, Post } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { forbidden } from '../../kernel/refusal.ts';
@@ -9,7 +8,6 @@ import { Rekey } from './rekey.ts';
 import { rekeyedSchema, sealingSchema } from './sealing.schema.ts';
 import { ReadSealing } from './read-sealing.ts';
 
-@ApiTags('sealing')
 @Controller('v1/sealing')
 export class SealingController {
   constructor(
@@ -18,6 +16,11 @@ export class SealingController {
   ) {}
 
   @Get()
+  @Operation(
+    'sealing.get',
+    'Get the key-encryption keys',
+    'Tells you whether an old key can be removed from the key file.',
+  )
   @Requires('admin')
   @Answers(200, 'The key-encryption keys, and how many secrets need each.', sealingSchema)
   one(@TheCaller() { scope }: Caller) {
@@ -27,6 +30,11 @@ export class SealingController {
   }
 
   @Post('rekey')
+  @Operation(
+    'sealing.rekey',
+    'Encrypt all secrets with the newest key',
+    'Put the new key first in the key file of every process, then call this.',
+  )
   @Requires('admin')
   @Answers(200, 'All readable secrets are now sealed with the first key of the key file.', rekeyedSchema)
   run(@TheCaller() caller: Caller) {

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { findingSchema } from '../../platform/http/schemas.ts';
+import { resource } from '../../platform/http/resource.ts';
 
-export const sealingSchema = z.object({
+export const sealingSchema = resource('Sealing', {
   keyId: z.string().describe('The key that seals new secrets: the first one in the key file.'),
   keys: z.array(
     z.object({
@@ -17,11 +18,13 @@ export const sealingSchema = z.object({
   findings: z.array(findingSchema),
 });
 
-export const rekeyedSchema = sealingSchema.extend({
-  resealed: z.record(z.string(), z.int()).describe('How many secrets were sealed again, by table and column.'),
-  unreadable: z.int().describe('How many secrets no available key can open. They were left unchanged.'),
-});
+export const rekeyedSchema = sealingSchema
+  .extend({
+    resealed: z.record(z.string(), z.int()).describe('How many secrets were sealed again, by table and column.'),
+    unreadable: z.int().describe('How many secrets no available key can open. They were left unchanged.'),
+  })
+  .meta({ id: 'Rekeyed' });
 
-export type Sealing = z.output<typeof sealingSchema>;
+export type Sealing = z.input<typeof sealingSchema>;
 export type SealingKeyState = Sealing['keys'][number];
-export type Rekeyed = z.output<typeof rekeyedSchema>;
+export type Rekeyed = z.input<typeof rekeyedSchema>;

@@ -4,7 +4,7 @@ import type { Response } from 'express';
 import type { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { Requires } from '../../platform/http/requires.ts';
@@ -28,6 +28,7 @@ abstract class DeliveriesOfTarget {
   protected abstract readonly channel: Channel;
 
   @Post(':id/test')
+  @Operation('test', 'Send a test notice', 'It goes the same way as a real one.')
   @Answers(202, 'The test delivery. Its log shows the outcome.', deliverySchema)
   async test(
     @TheCaller() caller: Caller,
@@ -40,6 +41,7 @@ abstract class DeliveriesOfTarget {
   }
 
   @Get(':id/deliveries')
+  @Operation('deliveries', 'List deliveries', 'A failed delivery is retried for 24 hours.')
   @Answers(200, 'The deliveries, newest first; kept for 30 days.', deliveryPageSchema)
   async list(
     @TheCaller() caller: Caller,
@@ -51,6 +53,7 @@ abstract class DeliveriesOfTarget {
   }
 
   @Get(':id/deliveries/:deliveryId')
+  @Operation('delivery', 'Get a delivery', 'Includes each attempt with its answer.')
   @Answers(200, 'The delivery.', deliverySchema)
   async one(
     @TheCaller() caller: Caller,
@@ -60,6 +63,7 @@ abstract class DeliveriesOfTarget {
   }
 
   @Post(':id/deliveries/:deliveryId/redeliver')
+  @Operation('redeliver', 'Deliver a notice again', 'For a delivery that has ended, whether it succeeded or not.')
   @Answers(202, 'The delivery, which is pending again.', deliverySchema)
   async again(
     @TheCaller() caller: Caller,
@@ -69,7 +73,7 @@ abstract class DeliveriesOfTarget {
   }
 }
 
-@ApiTags('notifications')
+@ApiTags('webhooks')
 @Controller('v1/webhooks')
 @Requires('admin')
 export class WebhookDeliveriesController extends DeliveriesOfTarget {
@@ -77,7 +81,7 @@ export class WebhookDeliveriesController extends DeliveriesOfTarget {
   protected readonly channel = 'webhook';
 }
 
-@ApiTags('notifications')
+@ApiTags('mailRecipients')
 @Controller('v1/mail-recipients')
 @Requires('admin')
 export class MailDeliveriesController extends DeliveriesOfTarget {

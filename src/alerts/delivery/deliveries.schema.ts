@@ -4,13 +4,14 @@ import { iso, isoOrNull } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { DeliveryWithLog } from './deliveries.ts';
+import { resource } from '../../platform/http/resource.ts';
 
 const state = z.enum(['pending', 'delivered', 'failed', 'cancelled']);
 
-export const deliveryParams = z.strictObject({ id: z.uuid(), deliveryId: z.uuid() });
+export const deliveryParams = z.strictObject({ id: uuid, deliveryId: uuid });
 export const deliveryQuery = pageQuery.extend({ state: state.optional() });
 
-export const deliverySchema = z.object({
+export const deliverySchema = resource('Delivery', {
   id: uuid,
   noticeId: uuid.describe('The `webhook-id` of the message, the same in every attempt.'),
   event: z.enum(NOTICE_EVENTS),

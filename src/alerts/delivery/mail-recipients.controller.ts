@@ -1,10 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
@@ -21,7 +20,6 @@ import {
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { MailRecipients } from './mail-recipients.ts';
 
-@ApiTags('notifications')
 @Controller('v1/mail-recipients')
 @Requires('admin')
 export class MailRecipientsController {
@@ -32,6 +30,7 @@ export class MailRecipientsController {
   ) {}
 
   @Post()
+  @Operation('mailRecipients.create', 'Add a mail recipient', 'Needs a mail server in `UMPIRE_SMTP_URL`.')
   @Answers(201, 'The recipient.', mailRecipientSchema)
   async add(
     @TheCaller() caller: Caller,
@@ -44,6 +43,11 @@ export class MailRecipientsController {
   }
 
   @Get()
+  @Operation(
+    'mailRecipients.list',
+    'List mail recipients',
+    'A recipient without a customer gets the notices of all customers.',
+  )
   @Answers(200, 'The recipients, newest first.', mailRecipientPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
     const page = await this.store.page(this.database.read, scope, pageRequest(query));
@@ -51,6 +55,7 @@ export class MailRecipientsController {
   }
 
   @Get(':id')
+  @Operation('mailRecipients.get', 'Get a mail recipient', 'Shows which events are sent to it.')
   @Answers(200, 'The recipient.', mailRecipientSchema)
   async one(
     @TheCaller() caller: Caller,
@@ -61,6 +66,7 @@ export class MailRecipientsController {
   }
 
   @Delete(':id')
+  @Operation('mailRecipients.delete', 'Delete a mail recipient', 'Pending mails are not sent.')
   @Answers(204, 'The recipient and its deliveries are deleted.')
   async remove(
     @TheCaller() caller: Caller,

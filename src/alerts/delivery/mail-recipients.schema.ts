@@ -7,15 +7,18 @@ import { pageOf } from '../../platform/http/paging.ts';
 import { time, uuid } from '../../platform/http/schemas.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
 import { chosenEvents } from './webhooks.schema.ts';
+import { resource } from '../../platform/http/resource.ts';
 
-export const newMailRecipient = z.strictObject({
-  address: named(mailAddress, 'name@domain.example'),
-  customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
-  events: chosenEvents.optional().describe('Default: all events.'),
-});
+export const newMailRecipient = z
+  .strictObject({
+    address: named(mailAddress, 'name@domain.example'),
+    customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
+    events: chosenEvents.optional().describe('Default: all events.'),
+  })
+  .meta({ id: 'NewMailRecipient' });
 export type NewMailRecipient = z.output<typeof newMailRecipient>;
 
-export const mailRecipientSchema = z.object({
+export const mailRecipientSchema = resource('MailRecipient', {
   id: uuid,
   address: z.string(),
   customerId: uuid.nullable(),

@@ -1,10 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
@@ -27,7 +26,6 @@ import { WebhooksStore } from './webhooks.store.ts';
 import { Webhooks } from './webhooks.ts';
 
 /** Reading needs admin too, because a webhook's URL is often a secret. */
-@ApiTags('notifications')
 @Controller('v1/webhooks')
 @Requires('admin')
 export class WebhooksController {
@@ -38,6 +36,7 @@ export class WebhooksController {
   ) {}
 
   @Post()
+  @Operation('webhooks.create', 'Add a webhook', 'Its requests are signed as Standard Webhooks describes.')
   @Answers(201, 'The webhook with its signing secret, which is shown only once.', webhookWithSecretSchema)
   async create(
     @TheCaller() caller: Caller,
@@ -50,12 +49,14 @@ export class WebhooksController {
   }
 
   @Get()
+  @Operation('webhooks.list', 'List webhooks', 'A webhook without a customer gets the notices of all customers.')
   @Answers(200, 'The webhooks, newest first.', webhookPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
     return presentPage(mapPage(await this.store.page(this.database.read, scope, pageRequest(query)), presentWebhook));
   }
 
   @Get(':id')
+  @Operation('webhooks.get', 'Get a webhook', 'If it was disabled automatically, `disabledBy` says why.')
   @Answers(200, 'The webhook, without its secret.', webhookSchema)
   async one(
     @TheCaller() caller: Caller,
@@ -66,6 +67,7 @@ export class WebhooksController {
   }
 
   @Patch(':id')
+  @Operation('webhooks.update', 'Change a webhook', 'Set `state` to disable it, or to enable it again.')
   @Answers(200, 'The changed webhook.', webhookSchema)
   async change(
     @TheCaller() caller: Caller,
@@ -78,6 +80,7 @@ export class WebhooksController {
   }
 
   @Delete(':id')
+  @Operation('webhooks.delete', 'Delete a webhook', 'Pending deliveries are not sent.')
   @Answers(204, 'The webhook and its deliveries are deleted.')
   async remove(
     @TheCaller() caller: Caller,
@@ -88,6 +91,11 @@ export class WebhooksController {
   }
 
   @Post(':id/rotate-secret')
+  @Operation(
+    'webhooks.rotateSecret',
+    'Give a webhook a new secret',
+    'For a while, requests are signed with both secrets.',
+  )
   @Answers(200, 'The webhook with its new secret, which is shown only once.', webhookWithSecretSchema)
   async rotate(
     @TheCaller() caller: Caller,

@@ -4,6 +4,7 @@ import { iso } from '../../kernel/time.ts';
 import { pageOf } from '../../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
 import type { Webhook } from './webhook.entity.ts';
+import { resource } from '../../platform/http/resource.ts';
 
 export const chosenEvents = z
   .array(z.enum(CHOSEN_EVENTS))
@@ -12,35 +13,41 @@ export const chosenEvents = z
 
 const url = z.string().min(1).max(2_000).describe('An https:// URL with a public address. Redirects are not followed.');
 
-export const newWebhook = z.strictObject({
-  name: label,
-  url,
-  customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
-  events: chosenEvents.optional().describe('Default: all events.'),
-});
+export const newWebhook = z
+  .strictObject({
+    name: label,
+    url,
+    customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
+    events: chosenEvents.optional().describe('Default: all events.'),
+  })
+  .meta({ id: 'NewWebhook' });
 export type NewWebhook = z.output<typeof newWebhook>;
 
-export const webhookChange = z.strictObject({
-  name: label.optional(),
-  url: url.optional(),
-  events: chosenEvents.nullable().optional().describe('null: all events.'),
-  state: z.enum(['active', 'disabled']).optional(),
-});
+export const webhookChange = z
+  .strictObject({
+    name: label.optional(),
+    url: url.optional(),
+    events: chosenEvents.nullable().optional().describe('null: all events.'),
+    state: z.enum(['active', 'disabled']).optional(),
+  })
+  .meta({ id: 'WebhookChange' });
 export type WebhookChange = z.output<typeof webhookChange>;
 
 const LONGEST_OVERLAP_HOURS = 30 * 24;
 
-export const secretRotation = z.strictObject({
-  overlapHours: z
-    .int()
-    .min(0)
-    .max(LONGEST_OVERLAP_HOURS)
-    .default(24)
-    .describe('How long the previous secret keeps signing too; 0 stops it at once.'),
-});
+export const secretRotation = z
+  .strictObject({
+    overlapHours: z
+      .int()
+      .min(0)
+      .max(LONGEST_OVERLAP_HOURS)
+      .default(24)
+      .describe('How long the previous secret keeps signing too; 0 stops it at once.'),
+  })
+  .meta({ id: 'SecretRotation' });
 export type SecretRotation = z.output<typeof secretRotation>;
 
-export const webhookSchema = z.object({
+export const webhookSchema = resource('Webhook', {
   id: uuid,
   name: z.string(),
   customerId: uuid.nullable(),
@@ -53,9 +60,11 @@ export const webhookSchema = z.object({
   createdAt: time,
   updatedAt: time,
 });
-export const webhookWithSecretSchema = webhookSchema.extend({
-  secret: z.string().describe('whsec_…, for checking signatures. Shown only once.'),
-});
+export const webhookWithSecretSchema = webhookSchema
+  .extend({
+    secret: z.string().describe('whsec_…, for checking signatures. Shown only once.'),
+  })
+  .meta({ id: 'WebhookWithSecret' });
 export const webhookPageSchema = pageOf(webhookSchema);
 
 /** Leaves out the sealed secrets. */

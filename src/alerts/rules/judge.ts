@@ -18,6 +18,7 @@ export type OnRecord =
       readonly essence: string;
       readonly told: string;
       readonly toldAt: Instant;
+      readonly mutedUntil?: Instant | null;
     };
 
 /** `gone`: the subject is no longer monitored. `disabled`: the rule was disabled. */
@@ -56,7 +57,7 @@ export interface Circumstances {
 
 /** The shortest time between notices about one alert, so that a flapping one does not cause a flood. */
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
-/** How often to check suppressed problems, because a maintenance window can end early. */
+/** How often to check suppressed problems, because a maintenance window or a mute can end early. */
 export const SUPPRESSED_CHECK_MS = MINUTE_MS;
 
 const NOTHING: Judgement = { change: null, next: null };
@@ -130,7 +131,9 @@ const whileBad = (symptom: Symptom, open: Open, circumstances: Circumstances): J
   const essence = essenceOf(symptom, rule.severity, recurrences);
   const isNews = essence !== open.told;
   const mayNotifyAt = plus(open.toldAt, UPDATE_EVERY_MS);
-  const notBefore = now < mayNotifyAt ? mayNotifyAt : suppressedUntil(open.since, circumstances);
+  const isMuted = now < (open.mutedUntil ?? now);
+  const quietUntil = isMuted ? plus(now, SUPPRESSED_CHECK_MS) : suppressedUntil(open.since, circumstances);
+  const notBefore = now < mayNotifyAt ? mayNotifyAt : quietUntil;
   const notify = isNews && notBefore === null;
   const hasChanged = essence !== open.essence || open.clearedAt !== null || notify;
   return {

@@ -132,6 +132,8 @@ const EVENTS = [
     resolution: string | null;
   }>(),
   events('alert.ticket-changed').with<{ alertId: string; ticket: string | null }>(),
+  events('alert.taken', 'alert.given-back', 'alert.note-changed').with<{ alertId: string }>(),
+  events('alert.muted').with<{ alertId: string; until: string | null }>(),
   events('alert-rule.set').with<{
     rule: string;
     enabled: boolean;

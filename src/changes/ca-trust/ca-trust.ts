@@ -18,7 +18,7 @@ import { probeCaTrust, probeArbiter, probeCluster } from '../probe-hosts.ts';
 import { instancePlace, nodePlace } from '../nss-places.ts';
 
 export const caOptions = z.strictObject({
-  caId: z.uuid().describe('The id of the CA generation, from GET /v1/authorities.'),
+  caId: z.uuid().toLowerCase().describe('The id of the CA generation, from GET /v1/authorities.'),
   ...customerOption,
 });
 export type CaOptions = z.output<typeof caOptions>;

@@ -1,8 +1,7 @@
 import { Body, Controller, Delete, Get, Headers, Post, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import { Database } from '../../platform/database/database.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
@@ -11,7 +10,6 @@ import { freezeSchema, newFreeze, presentFreeze, type NewFreeze } from './freeze
 import { FreezeStore } from './freeze.store.ts';
 import { FreezeSwitch } from './freeze-switch.ts';
 
-@ApiTags('freeze')
 @Controller('v1/freeze')
 export class FreezeController {
   constructor(
@@ -21,6 +19,7 @@ export class FreezeController {
   ) {}
 
   @Post()
+  @Operation('freeze.set', 'Stop all changes on hosts', 'The emergency stop. Votes continue, and are still watched.')
   @Requires('admin')
   @Answers(
     200,
@@ -36,6 +35,7 @@ export class FreezeController {
   }
 
   @Get()
+  @Operation('freeze.get', 'Get the state of the freeze', 'A service that starts from a restored backup is frozen too.')
   @Requires('read')
   @Answers(200, 'Whether all work on hosts is frozen, and why.', freezeSchema)
   async one(@TheCaller() { scope }: Caller, @Res({ passthrough: true }) response: Response) {
@@ -43,6 +43,7 @@ export class FreezeController {
   }
 
   @Delete()
+  @Operation('freeze.release', 'Release the freeze', 'Cancel the queued jobs that you no longer want first.')
   @Requires('admin')
   @Answers(204, 'Released: queued jobs continue by themselves; frozen ones continue when they are retried or undone.')
   async release(@TheCaller() caller: Caller, @Headers('if-match') ifMatch: string | undefined): Promise<void> {

@@ -3,25 +3,27 @@ import { iso } from '../../kernel/time.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { time } from '../../platform/http/schemas.ts';
 import type { Freeze } from './freeze.entity.ts';
+import { resource, withNames } from '../../platform/http/resource.ts';
 
-export const newFreeze = z.strictObject({
-  reason: z
-    .string()
-    .trim()
-    .min(1)
-    .max(500)
-    .describe('The reason, shown to everyone whose request is refused in the meantime.'),
-});
+export const newFreeze = z
+  .strictObject({
+    reason: z
+      .string()
+      .trim()
+      .min(1)
+      .max(500)
+      .describe('The reason, shown to everyone whose request is refused in the meantime.'),
+  })
+  .meta({ id: 'NewFreeze' });
 export type NewFreeze = z.output<typeof newFreeze>;
 
 const nullUnlessMsp = 'null while nothing is frozen, and for customers’ tokens.';
 
-export const freezeSchema = z.object({
+export const freezeSchema = resource('Freeze', {
   frozen: z.boolean(),
   reason: z.string().nullable().describe('null while nothing is frozen.'),
   since: time.nullable(),
-  by: z
-    .object({ tokenId: z.string(), requestId: z.string(), remoteAddress: z.string() })
+  by: withNames({ tokenId: z.string(), requestId: z.string(), remoteAddress: z.string() })
     .nullable()
     .describe(nullUnlessMsp),
   version: z.int(),

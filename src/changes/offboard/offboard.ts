@@ -34,7 +34,7 @@ import { watchdogOptions, watchdogsWithoutDevice } from '../watchdogs/watchdogs.
 const options = z.strictObject({
   removePackages: z.boolean().default(false).describe('Also purge the packages that the onboarding installed.'),
   absentNodes: z
-    .array(z.uuid())
+    .array(z.uuid().toLowerCase())
     .max(32)
     .default([])
     .describe(

@@ -14,7 +14,7 @@ import { connectedFindings, stillUsed } from './rules/obstacles.ts';
 import { deleteInstance, recordRetirement, stopInstance } from './instance-retirement.ts';
 
 const options = z.strictObject({
-  customerId: z.uuid().describe('The customer whose qnetd instance on this arbiter is retired.'),
+  customerId: z.uuid().toLowerCase().describe('The customer whose qnetd instance on this arbiter is retired.'),
   arbiterGone,
 });
 type Options = z.output<typeof options>;

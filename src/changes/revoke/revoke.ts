@@ -26,7 +26,7 @@ import { proveAcceptance, trialOf } from '../steps/try-certificate.ts';
 
 const options = revocationOptions
   .extend({
-    certificateId: z.uuid().optional(),
+    certificateId: z.uuid().toLowerCase().optional(),
     nodeId: z.int().positive().optional().describe('Selects the certificate that the node with this Corosync id uses.'),
   })
   .refine(

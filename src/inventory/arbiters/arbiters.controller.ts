@@ -1,9 +1,8 @@
 import { Body, Controller, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
@@ -24,7 +23,6 @@ import {
 import { ArbitersStore } from './arbiters.store.ts';
 import { Arbiters } from './arbiters.ts';
 
-@ApiTags('arbiters')
 @Controller('v1/arbiters')
 export class ArbitersController {
   constructor(
@@ -34,6 +32,7 @@ export class ArbitersController {
   ) {}
 
   @Post()
+  @Operation('arbiters.create', 'Register an arbiter', 'Afterwards, a `prepare-arbiter` job starts a qnetd on it.')
   @Requires('admin')
   @Answers(201, 'The arbiter. The host was not changed.', arbiterSchema)
   async create(
@@ -47,6 +46,7 @@ export class ArbitersController {
   }
 
   @Get()
+  @Operation('arbiters.list', 'List arbiters', "A customer's token sees none.")
   @Requires('read')
   @Answers(200, 'The arbiters, newest first.', arbiterPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
@@ -60,6 +60,7 @@ export class ArbitersController {
   }
 
   @Get(':id')
+  @Operation('arbiters.get', 'Get an arbiter', 'Includes its qnetd instances and their ports.')
   @Requires('read')
   @Answers(200, 'The arbiter.', arbiterSchema)
   async one(
@@ -73,6 +74,7 @@ export class ArbitersController {
   }
 
   @Patch(':id')
+  @Operation('arbiters.update', 'Change an arbiter', 'After a change of address, a `move` campaign tells the clusters.')
   @Requires('admin')
   @Answers(200, 'The arbiter as it is now, and what is left to do. No host was changed.', changedArbiterSchema)
   async change(

@@ -1,32 +1,34 @@
 import { z } from 'zod';
-import { hostAddress } from '../../kernel/names.ts';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import { iso } from '../../kernel/time.ts';
-import { hostChange, named, sshAccess } from '../hosts/hosts.schema.ts';
+import { addressField, hostChange, sshAccess } from '../hosts/hosts.schema.ts';
 import { pageOf } from '../../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
+import { resource } from '../../platform/http/resource.ts';
 
-export const newArbiter = z.strictObject({
-  name: label,
-  address: named(hostAddress, 'The address for SSH from the service and for qnetd connections from the nodes.'),
-  ...sshAccess,
-  isolation: z
-    .enum(['shared', 'per-customer'])
-    .default('per-customer')
-    .describe('per-customer: each customer gets a qnetd process with its own port, CA and database.'),
-  standbyFor: uuid
-    .optional()
-    .describe(
-      'Makes this host the standby of that arbiter. Its copies of the instances are then set up automatically.',
-    ),
-});
+export const newArbiter = z
+  .strictObject({
+    name: label,
+    address: addressField('The address for SSH from the service and for qnetd connections from the nodes.'),
+    ...sshAccess,
+    isolation: z
+      .enum(['shared', 'per-customer'])
+      .default('per-customer')
+      .describe('per-customer: each customer gets a qnetd process with its own port, CA and database.'),
+    standbyFor: uuid
+      .optional()
+      .describe(
+        'Makes this host the standby of that arbiter. Its copies of the instances are then set up automatically.',
+      ),
+  })
+  .meta({ id: 'NewArbiter' });
 export type NewArbiter = z.output<typeof newArbiter>;
 
-export const arbiterChange = hostChange.extend({ name: label.optional() });
+export const arbiterChange = hostChange.extend({ name: label.optional() }).meta({ id: 'ArbiterChange' });
 export type ArbiterChange = z.output<typeof arbiterChange>;
 
-const instanceSchema = z.object({
+const instanceSchema = resource('Instance', {
   id: uuid,
   customerId: uuid.nullable().describe('The customer whose clusters it serves; null for the shared instance.'),
   name: z.string(),
@@ -39,7 +41,7 @@ const instanceSchema = z.object({
     .describe('Other addresses that its firewall admits, as configured by the last `firewall` job.'),
 });
 
-export const arbiterSchema = z.object({
+export const arbiterSchema = resource('Arbiter', {
   id: uuid,
   name: z.string(),
   address: z.string(),
@@ -52,7 +54,9 @@ export const arbiterSchema = z.object({
   version: z.int(),
   createdAt: time,
 });
-export const changedArbiterSchema = arbiterSchema.extend({ findings: z.array(findingSchema) });
+export const changedArbiterSchema = arbiterSchema
+  .extend({ findings: z.array(findingSchema) })
+  .meta({ id: 'ChangedArbiter' });
 export const arbiterPageSchema = pageOf(arbiterSchema);
 
 export const presentArbiter = (arbiter: Arbiter, instances: readonly QnetdInstance[]) => ({

@@ -1,22 +1,16 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
-import type { z } from 'zod';
 import type { Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
-import { mapPage } from '../../platform/database/page.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
-import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { hostChange, type HostChange } from '../hosts/hosts.schema.ts';
 import {
   clusterChange,
-  clusterPageSchema,
-  clusterQuery,
   clusterSchema,
   discoverySchema,
   newCluster,
@@ -35,7 +29,6 @@ import { DiscoverCluster } from './discover-cluster.ts';
 import { DuplicatesStore } from './duplicates.store.ts';
 import { Nodes, type NodePath } from './nodes.ts';
 
-@ApiTags('clusters')
 @Controller('v1/clusters')
 export class ClustersController {
   constructor(
@@ -48,6 +41,11 @@ export class ClustersController {
   ) {}
 
   @Post()
+  @Operation(
+    'clusters.create',
+    'Register a cluster',
+    'Give the address of one node, or list all nodes. Afterwards, an `onboard` job gives the cluster its vote.',
+  )
   @Requires('operate')
   @Answers(201, 'The cluster. Its nodes were not changed.', clusterSchema)
   async create(
@@ -60,17 +58,8 @@ export class ClustersController {
     return this.present(caller, response, cluster, findings);
   }
 
-  @Get()
-  @Requires('read')
-  @Answers(200, 'The clusters, newest first.', clusterPageSchema)
-  async list(@TheCaller() { scope }: Caller, @Query({ schema: clusterQuery }) query: z.output<typeof clusterQuery>) {
-    const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
-    const ids = page.items.map(({ id }) => id);
-    const findingsOf = await this.duplicates.ofClusters(this.database.read, scope, ids);
-    return presentPage(mapPage(page, (cluster) => presentCluster(cluster, findingsOf(cluster.id))));
-  }
-
   @Get(':id')
+  @Operation('clusters.get', 'Get a cluster', 'Includes its nodes. For its vote, use `votes.get`.')
   @Requires('read')
   @Answers(200, 'The cluster.', clusterSchema)
   async one(
@@ -82,6 +71,11 @@ export class ClustersController {
   }
 
   @Patch(':id')
+  @Operation(
+    'clusters.update',
+    'Rename a cluster',
+    'Only before onboarding. Afterwards, rename it on its nodes and run a `reconcile` job.',
+  )
   @Requires('operate')
   @Answers(200, 'The cluster as it is now.', clusterSchema)
   async change(
@@ -95,6 +89,11 @@ export class ClustersController {
   }
 
   @Delete(':id')
+  @Operation(
+    'clusters.delete',
+    'Delete a cluster',
+    'Off-board it first. For a cluster that no longer exists, use `clusters.forget`.',
+  )
   @Requires('operate')
   @Answers(204, 'The cluster was deleted here. Its nodes were not changed.')
   async remove(
@@ -106,6 +105,11 @@ export class ClustersController {
   }
 
   @Post('discovery')
+  @Operation(
+    'clusters.discover',
+    'Discover a cluster from one node',
+    'Logs in to that node and reads the name, the kind and the other nodes.',
+  )
   @Requires('operate')
   @Answers(200, 'The cluster that this node belongs to. Nothing was changed or stored.', discoverySchema)
   async discover(@TheCaller() caller: Caller, @Body({ schema: newDiscovery }) body: NewDiscovery) {
@@ -116,6 +120,11 @@ export class ClustersController {
   }
 
   @Post(':id/nodes')
+  @Operation(
+    'clusters.addNode',
+    'Add a node to the record',
+    'A `reconcile` job finds new nodes by itself. Use this if it cannot guess the address.',
+  )
   @Requires('operate')
   @Answers(201, 'The cluster, with the new node last. No host was changed.', clusterSchema)
   async addNode(
@@ -128,6 +137,11 @@ export class ClustersController {
   }
 
   @Patch(':id/nodes/:nodeId')
+  @Operation(
+    'clusters.updateNode',
+    'Change how a node is reached',
+    'Sets its SSH address, port, credential or host key. Takes the ETag of the cluster.',
+  )
   @Requires('operate')
   @Answers(200, 'The cluster as it is now. No host was changed.', clusterSchema)
   async changeNode(

@@ -1,40 +1,44 @@
 import { z } from 'zod';
 import type { Finding } from '../../kernel/finding.ts';
-import { clusterName, hostAddress } from '../../kernel/names.ts';
-import { fingerprintField, hostChange, hostKeySchema, named, sshAccess } from '../hosts/hosts.schema.ts';
-import { pageOf, pageQuery } from '../../platform/http/paging.ts';
+import { clusterName } from '../../kernel/names.ts';
+import { addressField, fingerprintField, hostChange, hostKeySchema, named, sshAccess } from '../hosts/hosts.schema.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Node } from './cluster.entity.ts';
 import type { ClusterWithNodes } from './clusters.store.ts';
 import { MAX_NODES } from './rules/discovery.ts';
+import { resource } from '../../platform/http/resource.ts';
 
-export const newNode = z.strictObject({
-  address: named(hostAddress, 'Where the service reaches the node by SSH.').toLowerCase(),
-  ...sshAccess,
-  credentialId: uuid.optional().describe('Can be left out if only one credential fits.'),
-});
+export const newNode = z
+  .strictObject({
+    address: addressField('Where the service reaches the node by SSH.'),
+    ...sshAccess,
+    credentialId: uuid.optional().describe('Can be left out if only one credential fits.'),
+  })
+  .meta({ id: 'NewNode' });
 export type NewNode = z.output<typeof newNode>;
-export const nodeParams = z.strictObject({ id: z.uuid(), nodeId: z.uuid() });
+export const nodeParams = z.strictObject({ id: uuid, nodeId: uuid });
 
 const distinct = (nodes: readonly { address: string; sshPort: number }[]): boolean =>
   new Set(nodes.map((node) => `${node.address.toLowerCase()} ${node.sshPort}`)).size === nodes.length;
 
 const name = named(clusterName, 'totem.cluster_name from its corosync.conf, exactly as written there.');
 
-const kind = z.enum(['pve', 'corosync']);
+export const kind = z.enum(['pve', 'corosync']);
 
-export const newDiscovery = z.strictObject({
-  customerId: uuid,
-  address: newNode.shape.address.describe('The SSH address of any one node. The rest is read from that node.'),
-  sshPort: hostChange.shape.sshPort.describe('For all nodes; 22 by default.'),
-  credentialId: newNode.shape.credentialId,
-  hostKeys: z
-    .array(fingerprintField)
-    .max(MAX_NODES)
-    .optional()
-    .describe('The fingerprints that you compared on the nodes, in any order.'),
-});
+export const newDiscovery = z
+  .strictObject({
+    customerId: uuid,
+    address: newNode.shape.address.describe('The SSH address of any one node. The rest is read from that node.'),
+    sshPort: hostChange.shape.sshPort.describe('For all nodes; 22 by default.'),
+    credentialId: newNode.shape.credentialId,
+    hostKeys: z
+      .array(fingerprintField)
+      .max(MAX_NODES)
+      .optional()
+      .describe('The fingerprints that you compared on the nodes, in any order.'),
+  })
+  .meta({ id: 'NewDiscovery' });
 export type NewDiscovery = z.output<typeof newDiscovery>;
 
 const LISTED = ['name', 'kind', 'nodes'] as const;
@@ -59,24 +63,24 @@ export const newCluster = newDiscovery
       : [...LISTED.filter((field) => !has(field)), ...DISCOVERED.filter(has)];
     const message = 'give either name, kind and nodes, or the address of one node';
     for (const field of wrong) context.addIssue({ code: 'custom', path: [field], message });
-  });
+  })
+  .meta({ id: 'NewCluster' });
 export type NewCluster = z.output<typeof newCluster>;
 
-export const clusterChange = z.strictObject({ name: name.optional() });
+export const clusterChange = z.strictObject({ name: name.optional() }).meta({ id: 'ClusterChange' });
 export type ClusterChange = z.output<typeof clusterChange>;
 
-export const clusterQuery = pageQuery.extend({ customerId: uuid.optional(), arbiterId: uuid.optional() });
-
-export const clusterSchema = z.object({
+export const clusterSchema = resource('Cluster', {
   id: uuid,
   customerId: uuid,
   arbiterId: uuid,
+  instanceId: uuid.describe('The qnetd instance of that arbiter which serves it.'),
   name: z.string(),
   kind,
   state: z.enum(['registered', 'onboarded']),
   device: z.object({ algorithm: z.enum(['ffsplit', 'lms']), votes: z.int() }).nullable(),
   nodes: z.array(
-    z.object({
+    resource('Node', {
       id: uuid,
       address: z.string(),
       sshPort: z.int(),
@@ -105,9 +109,8 @@ export const clusterSchema = z.object({
   createdAt: time,
   updatedAt: time,
 });
-export const clusterPageSchema = pageOf(clusterSchema);
 
-export const discoverySchema = z.object({
+export const discoverySchema = resource('Discovery', {
   name: z.string(),
   kind,
   nodes: z.array(

@@ -1,10 +1,9 @@
 import { Body, Controller, Get, Param, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
@@ -13,10 +12,17 @@ import { notFound } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { HostKeys } from './host-keys.ts';
-import { confirmation, hostKeyPageSchema, hostKeyQuery, hostKeySchema, presentHostKey } from './hosts.schema.ts';
+import {
+  confirmation,
+  hostKeyPageSchema,
+  hostKeyQuery,
+  hostKeySchema,
+  newScan,
+  presentHostKey,
+  scanSchema,
+} from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
 
-@ApiTags('hosts')
 @Controller('v1/host-keys')
 export class HostKeysController {
   constructor(
@@ -26,6 +32,7 @@ export class HostKeysController {
   ) {}
 
   @Get()
+  @Operation('hostKeys.list', 'List SSH host keys', 'The service runs nothing on a host until its key is confirmed.')
   @Requires('read')
   @Answers(200, 'The SSH host keys, newest first.', hostKeyPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: hostKeyQuery }) query: z.output<typeof hostKeyQuery>) {
@@ -34,6 +41,7 @@ export class HostKeysController {
   }
 
   @Get(':id')
+  @Operation('hostKeys.get', 'Get an SSH host key', 'Compare its fingerprint with `ssh-keygen -lf` on the host.')
   @Requires('read')
   @Answers(200, 'The SSH host key.', hostKeySchema)
   async one(
@@ -46,7 +54,25 @@ export class HostKeysController {
     return withEtag(response, presentHostKey(hostKey));
   }
 
+  @Post('scan')
+  @Operation(
+    'hostKeys.scan',
+    'Read the SSH host key of any host',
+    'Shows the key as the service sees it, so that you can compare it before you register the host.',
+  )
+  @Requires('operate')
+  @Answers(200, 'The key that the host presents. The service did not log in, and stored nothing.', scanSchema)
+  async scan(@Body({ schema: newScan }) { address, sshPort: port }: z.output<typeof newScan>) {
+    const key = await this.hostKeys.offeredBy({ address, port });
+    return { fingerprint: key?.fingerprint ?? null, publicKey: key?.base64 ? `${key.keyType} ${key.base64}` : null };
+  }
+
   @Post(':id/confirm')
+  @Operation(
+    'hostKeys.confirm',
+    'Confirm an SSH host key',
+    'Send the fingerprint that you compared. This also accepts the new key of a reinstalled host.',
+  )
   @Requires('operate')
   @Answers(200, 'The confirmed host key. The service can now run commands on the host.', hostKeySchema)
   async confirm(

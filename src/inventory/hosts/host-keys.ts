@@ -14,6 +14,7 @@ import { Database, type Transaction } from '../../platform/database/database.ts'
 import { SSH, type Ssh } from '../../platform/ssh/ssh.ts';
 import type { HostKey } from './host-key.entity.ts';
 import { HostsStore } from './hosts.store.ts';
+import type { OfferedHostKey } from '../../platform/ssh/host-key.ts';
 
 interface HostToRegister {
   readonly address: string;
@@ -91,9 +92,13 @@ export class HostKeys {
   }
 
   /** The fingerprint that the host presents, or null when it cannot be reached in time. */
-  async read({ address, port }: Pick<HostKey, 'address' | 'port'>): Promise<HostKeyFingerprint | null> {
+  async read(host: Pick<HostKey, 'address' | 'port'>): Promise<HostKeyFingerprint | null> {
+    return (await this.offeredBy(host))?.fingerprint ?? null;
+  }
+
+  async offeredBy({ address, port }: Pick<HostKey, 'address' | 'port'>): Promise<OfferedHostKey | null> {
     try {
-      return (await this.ssh.readHostKey(address as HostAddress, port, { deadlineMs: READ_MS })).fingerprint;
+      return await this.ssh.readHostKey(address as HostAddress, port, { deadlineMs: READ_MS });
     } catch {
       return null;
     }

@@ -1,11 +1,12 @@
 import { z } from 'zod';
-import { hostAddress, hostKeyFingerprint, userName } from '../../kernel/names.ts';
+import { hostAddress, hostKeyFingerprint, userName, usualAddress } from '../../kernel/names.ts';
 import type { Result } from '../../kernel/finding.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { HostKey } from './host-key.entity.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
+import { resource } from '../../platform/http/resource.ts';
 
 /** A field that is checked by one of the functions in `kernel/names.ts`. */
 export const named = <T>(make: (text: string) => Result<T>, description: string) =>
@@ -16,6 +17,10 @@ export const named = <T>(make: (text: string) => Result<T>, description: string)
       const made = make(text);
       if (!made.ok) context.addIssue({ code: 'custom', message: made.findings[0]?.message ?? 'is not allowed' });
     });
+
+/** Takes an address as people write it, and gives the one form in which it is stored. */
+export const addressField = (description: string) =>
+  z.string().overwrite(usualAddress).pipe(named(hostAddress, description)).describe(description);
 
 export const fingerprintField = named(hostKeyFingerprint, 'In OpenSSH’s format: SHA256: and unpadded base64.');
 
@@ -32,14 +37,15 @@ export const sshAccess = {
 
 export const hostChange = z
   .strictObject({
-    address: named(hostAddress, 'Where the service reaches the host.').toLowerCase(),
+    address: addressField('Where the service reaches the host.'),
     sshPort,
     credentialId: uuid,
     hostKeyFingerprint: fingerprintField.describe(
       'Confirms this key. Without it, the host must present the same key as before.',
     ),
   })
-  .partial();
+  .partial()
+  .meta({ id: 'HostChange' });
 export type HostChange = z.output<typeof hostChange>;
 
 export const newCredential = z
@@ -57,15 +63,17 @@ export const newCredential = z
   .refine(
     (body) => (body.privateKey === undefined) !== (body.generate === undefined),
     'give either privateKey or "generate": true',
-  );
+  )
+  .meta({ id: 'NewCredential' });
 export type NewCredential = z.output<typeof newCredential>;
 
 export const credentialChange = z
   .strictObject({ name: label, user: newCredential.shape.user, privateKey: newCredential.shape.privateKey })
-  .partial();
+  .partial()
+  .meta({ id: 'CredentialChange' });
 export type CredentialChange = z.output<typeof credentialChange>;
 
-const rotationSchema = z.object({
+const rotationSchema = resource('KeyRotation', {
   phase: z
     .enum(['installing', 'removing', 'withdrawing'])
     .describe('Installing the new key, removing the old one, or withdrawing the new one after a cancellation.'),
@@ -75,7 +83,7 @@ const rotationSchema = z.object({
   nextAttemptAt: time,
 });
 
-export const credentialSchema = z.object({
+export const credentialSchema = resource('Credential', {
   id: uuid,
   name: z.string(),
   customerId: uuid.nullable(),
@@ -107,9 +115,19 @@ export const confirmation = z
       .optional()
       .describe('The fingerprint that you compared on the host. The request is refused if it differs.'),
   })
-  .optional();
+  .optional()
+  .meta({ id: 'HostKeyConfirmation' });
 
-export const hostKeySchema = z.object({
+export const newScan = z
+  .strictObject({ address: addressField('Where the service reaches the host.'), sshPort: sshAccess.sshPort })
+  .meta({ id: 'NewScan' });
+
+export const scanSchema = resource('Scan', {
+  fingerprint: z.string().nullable().describe('null if no SSH server answers.'),
+  publicKey: z.string().nullable().describe('The type and the key, as in `known_hosts`.'),
+});
+
+export const hostKeySchema = resource('HostKey', {
   id: uuid,
   customerId: uuid.nullable(),
   address: z.string(),

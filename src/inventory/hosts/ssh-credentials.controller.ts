@@ -1,10 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
@@ -24,7 +23,6 @@ import {
 import type { NewCredential } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
 
-@ApiTags('hosts')
 @Controller('v1/ssh-credentials')
 export class SshCredentialsController {
   constructor(
@@ -34,6 +32,11 @@ export class SshCredentialsController {
   ) {}
 
   @Post()
+  @Operation(
+    'credentials.create',
+    'Add an SSH credential',
+    'Let the service generate the key, and add its public key to `authorized_keys` on your hosts.',
+  )
   @Requires('admin')
   @Answers(201, 'The credential: its public key and fingerprint, never its private key.', credentialSchema)
   async create(
@@ -47,6 +50,7 @@ export class SshCredentialsController {
   }
 
   @Get()
+  @Operation('credentials.list', 'List SSH credentials', 'A credential without a customer can be used for all hosts.')
   @Requires('read')
   @Answers(200, 'The SSH credentials, newest first.', credentialPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
@@ -55,6 +59,7 @@ export class SshCredentialsController {
   }
 
   @Get(':id')
+  @Operation('credentials.get', 'Get an SSH credential', 'Includes the progress of a key rotation.')
   @Requires('read')
   @Answers(200, 'The SSH credential.', credentialSchema)
   async one(
@@ -68,6 +73,11 @@ export class SshCredentialsController {
   }
 
   @Patch(':id')
+  @Operation(
+    'credentials.update',
+    'Change an SSH credential',
+    'Use this if you have already changed the user or the key on the hosts.',
+  )
   @Requires('admin')
   @Answers(200, 'The credential as it is now. No host was changed: POST …/rotation does that.', credentialSchema)
   async change(
@@ -81,6 +91,7 @@ export class SshCredentialsController {
   }
 
   @Delete(':id')
+  @Operation('credentials.delete', 'Delete an SSH credential', 'Refused while a host uses it.')
   @Requires('admin')
   @Answers(204, 'The credential and its private key were deleted.')
   async remove(

@@ -1,10 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
@@ -23,7 +22,6 @@ import {
 } from './maintenance.schema.ts';
 import { MaintenanceStore } from './maintenance.store.ts';
 
-@ApiTags('maintenance')
 @Controller('v1/maintenance-windows')
 export class MaintenanceController {
   constructor(
@@ -33,6 +31,11 @@ export class MaintenanceController {
   ) {}
 
   @Post()
+  @Operation(
+    'maintenanceWindows.create',
+    'Plan a maintenance window',
+    'Outages in it do not count against availability, and most alerts stay quiet.',
+  )
   @Requires('operate')
   @Answers(201, 'The window. It excuses only outages that begin from now on.', windowSchema)
   async create(
@@ -46,6 +49,7 @@ export class MaintenanceController {
   }
 
   @Get()
+  @Operation('maintenanceWindows.list', 'List maintenance windows', 'Includes those that are over.')
   @Requires('read')
   @Answers(200, 'The maintenance windows, newest first.', windowPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: windowQuery }) query: z.output<typeof windowQuery>) {
@@ -55,6 +59,7 @@ export class MaintenanceController {
   }
 
   @Get(':id')
+  @Operation('maintenanceWindows.get', 'Get a maintenance window', 'It covers one customer, cluster or arbiter.')
   @Requires('read')
   @Answers(200, 'The window.', windowSchema)
   async one(
@@ -68,6 +73,11 @@ export class MaintenanceController {
   }
 
   @Delete(':id')
+  @Operation(
+    'maintenanceWindows.delete',
+    'End or cancel a maintenance window',
+    'The part that has already passed stays in the history.',
+  )
   @Requires('operate')
   @Answers(204, 'The window has ended, or was deleted if it had not begun.')
   async end(

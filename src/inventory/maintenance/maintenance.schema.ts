@@ -4,6 +4,7 @@ import { time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Subject } from './find-subject.ts';
 import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
+import { resource } from '../../platform/http/resource.ts';
 
 export const subjects = { customerId: uuid.optional(), clusterId: uuid.optional(), arbiterId: uuid.optional() };
 
@@ -17,12 +18,13 @@ export const newWindow = z
     to: time.describe('Exclusive; at most 30 days after `from`, and in the future.'),
     reason: z.string().trim().min(1).max(500).describe('What work is planned, for readers of the history.'),
   })
-  .refine((body) => countSubjects(body) === 1, 'must name exactly one of customerId, clusterId and arbiterId');
+  .refine((body) => countSubjects(body) === 1, 'must name exactly one of customerId, clusterId and arbiterId')
+  .meta({ id: 'NewMaintenanceWindow' });
 export type NewWindow = z.output<typeof newWindow>;
 
 export const windowQuery = pageQuery.extend(subjects);
 
-export const windowSchema = z.object({
+export const windowSchema = resource('MaintenanceWindow', {
   id: uuid,
   customerId: uuid.nullable().describe('The customer that it belongs to; null for the window of an arbiter.'),
   clusterId: uuid.nullable(),

@@ -7,6 +7,7 @@ import type { SettingsResult } from './settings.ts';
 import { readSmtp, type SmtpConfig } from './smtp-config.ts';
 import type { Cadence } from '../../kernel/cadence.ts';
 import { cidrs, isCronOrOff, listen, ports, seconds, url, whole } from './values.ts';
+import { slipsIn, strangersIn } from './slips.ts';
 
 /** The service's configuration, read once at boot from the environment. */
 export interface Config {
@@ -89,6 +90,7 @@ const environment = z.object({
   UMPIRE_REQUIRE_APPROVAL: z.string().pipe(approvalTopics).optional(),
   UMPIRE_OIDC_ISSUER: z.string().optional(),
   UMPIRE_OIDC_AUDIENCE: z.string().optional(),
+  UMPIRE_OIDC_CLIENT_ID: z.string().optional(),
   UMPIRE_OIDC_GROUPS_CLAIM: z.string().optional(),
   UMPIRE_OIDC_MAPPING_FILE: z.string().optional(),
   UMPIRE_ARBITER_EVERY_SECONDS: z.string().default('5').pipe(seconds(1, 300)),
@@ -120,7 +122,7 @@ const environment = z.object({
   UMPIRE_REPORTS_ISSUER: z.string().max(100, 'must have at most 100 characters').optional(),
 });
 
-export type ConfigResult = SettingsResult<{ config: Config }>;
+export type ConfigResult = SettingsResult<{ config: Config; warnings: readonly string[] }>;
 
 /**
  * Reads the configuration.
@@ -128,7 +130,10 @@ export type ConfigResult = SettingsResult<{ config: Config }>;
  * @returns the configuration, or every problem found, one sentence each; a value that may be secret is never repeated
  */
 export const readConfig = (env: Readonly<Record<string, string | undefined>>): ConfigResult => {
-  const given = Object.fromEntries(Object.entries(env).filter(([, value]) => value !== undefined && value !== ''));
+  const given = Object.fromEntries(Object.entries(env).filter((entry): entry is [string, string] => Boolean(entry[1])));
+  const known = Object.keys(environment.shape);
+  const slips = slipsIn(given, known);
+  if (slips.length > 0) return { ok: false, problems: slips };
   const parsed = environment.safeParse(given);
   if (!parsed.success) {
     const problems = parsed.error.issues.map((issue) => `${issue.path.join('.')} ${issue.message}`);
@@ -142,6 +147,7 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
   if (problems.length > 0 || !mail.ok || !token.ok || !oidc.ok) return { ok: false, problems };
   return {
     ok: true,
+    warnings: strangersIn(given, known),
     config: {
       dataDirectory: values.UMPIRE_DATA,
       listen: values.UMPIRE_LISTEN,

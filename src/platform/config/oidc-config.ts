@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import type { GroupMapping } from '../../kernel/group-mapping.ts';
-import { parseJson } from '../../kernel/json.ts';
+import { savedText } from '../../kernel/saved-text.ts';
 import { TOKEN_SCOPES } from '../../kernel/token-scopes.ts';
 import type { SettingsResult, Variables } from './settings.ts';
 
@@ -10,6 +10,8 @@ export interface OidcConfig {
   /** Exactly as in the `iss` claim of its tokens. */
   readonly issuer: string;
   readonly audience: string;
+  /** Under which the command line is registered there, if that is not the audience. */
+  readonly clientId?: string;
   readonly groupsClaim: string;
   readonly mapping: readonly GroupMapping[];
 }
@@ -18,6 +20,7 @@ type OidcVariables = Variables<
   | 'UMPIRE_ADMIN_TOKEN'
   | 'UMPIRE_OIDC_ISSUER'
   | 'UMPIRE_OIDC_AUDIENCE'
+  | 'UMPIRE_OIDC_CLIENT_ID'
   | 'UMPIRE_OIDC_GROUPS_CLAIM'
   | 'UMPIRE_OIDC_MAPPING_FILE'
 >;
@@ -27,7 +30,7 @@ const mappingFile = z
     z.strictObject({
       group: z.string().min(1),
       scopes: z.array(z.enum(TOKEN_SCOPES)).min(1),
-      customerId: z.uuid().nullable().default(null),
+      customerId: z.uuid().toLowerCase().nullable().default(null),
     }),
   )
   .min(1);
@@ -68,17 +71,27 @@ export const readOidc = (given: OidcVariables): SettingsResult<{ oidc: OidcConfi
   ];
   if (problems.length > 0 || typeof mapping === 'string') return { ok: false, problems };
   const groupsClaim = given.UMPIRE_OIDC_GROUPS_CLAIM ?? 'groups';
-  return { ok: true, oidc: { issuer, audience, groupsClaim, mapping } };
+  return { ok: true, oidc: { issuer, audience, clientId: given.UMPIRE_OIDC_CLIENT_ID, groupsClaim, mapping } };
 };
 
 const readMapping = (file: string): readonly GroupMapping[] | string => {
   let text: string;
   try {
-    text = readFileSync(file, 'utf8');
+    text = savedText(readFileSync(file));
   } catch {
     return `UMPIRE_OIDC_MAPPING_FILE cannot be read: ${file}`;
   }
-  const parsed = mappingFile.safeParse(parseJson(text) ?? null);
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch (thrown) {
+    const comma = /,\s*[\]}]/.exec(text);
+    const why = comma
+      ? `there is a comma too many in line ${text.slice(0, comma.index).split('\n').length}`
+      : (thrown as Error).message;
+    return `UMPIRE_OIDC_MAPPING_FILE is not valid JSON: ${why}`;
+  }
+  const parsed = mappingFile.safeParse(json);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   const where = issue?.path.join('.') ?? '';

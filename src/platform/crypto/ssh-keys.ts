@@ -1,4 +1,4 @@
-import { createPublicKey, generateKeyPair, hash } from 'node:crypto';
+import { createPrivateKey, createPublicKey, generateKeyPair, hash, type KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
 import ssh2, { type ParsedKey } from 'ssh2';
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
@@ -33,24 +33,42 @@ export const fingerprintOfKey = (base64: string): string => fingerprintOf(Buffer
 export const generateSshKey = async (comment: string): Promise<SshKeyPair> => {
   if (!/^[\x20-\x7e]{0,100}$/.test(comment)) throw new RangeError('a comment that does not fit on its line');
   const { privateKey } = await generate('ed25519');
-  const { d = '', x = '' } = privateKey.export({ format: 'jwk' });
-  const text = inOpenSshForm(Buffer.from(d, 'base64url'), Buffer.from(x, 'base64url'), comment);
-  const made = readSshKey(new Secret(text), 'generated key');
+  const made = readSshKey(new Secret(ed25519Text(privateKey, comment)), 'generated key');
   if (!made.ok) throw new Error('a fresh SSH key cannot be read');
   return made.value;
 };
 
+const ed25519Text = (key: KeyObject, comment: string): string => {
+  const { d = '', x = '' } = key.export({ format: 'jwk' });
+  return inOpenSshForm(Buffer.from(d, 'base64url'), Buffer.from(x, 'base64url'), comment);
+};
+
+/** `openssl genpkey` writes PKCS#8, which ssh2 cannot read. Any other text is returned as it is. */
+const fromPkcs8 = (text: string): string => {
+  if (!text.startsWith('-----BEGIN PRIVATE KEY-----') || text.length > MAX_KEY_CHARACTERS) return text;
+  try {
+    const key = createPrivateKey(text);
+    if (key.asymmetricKeyType === 'ed25519') return ed25519Text(key, '').trim();
+    return key
+      .export({ format: 'pem', type: key.asymmetricKeyType === 'rsa' ? 'pkcs1' : 'sec1' })
+      .toString()
+      .trim();
+  } catch {
+    return text;
+  }
+};
+
 /**
  * Reads a person's private key, and derives what may be shown of it.
- * @param privateKey OpenSSH's format, or PEM of type RSA or EC; not encrypted
+ * @param privateKey OpenSSH's format, PKCS#8, or PEM of type RSA or EC; not encrypted
  * @param subject whom a finding should name
  * @returns the pair; or `ssh_key_encrypted`, `ssh_key_unreadable`, `ssh_key_public`, `ssh_key_inconsistent`,
  *   `ssh_key_too_weak`. No finding repeats anything of what was given.
  */
 export const readSshKey = (privateKey: Secret, subject: string): Result<SshKeyPair> => {
-  const text = privateKey.reveal().replaceAll('\r\n', '\n').trim();
+  const text = fromPkcs8(privateKey.reveal().replaceAll('\r\n', '\n').trim());
   const parsed = parseSshKey(text);
-  if (parsed instanceof Error) return fail(unreadable(parsed, subject));
+  if (parsed instanceof Error) return fail(unreadable(text, parsed, subject));
   const refusal = judge(parsed, subject);
   if (refusal !== null) return fail(refusal);
   const blob = parsed.getPublicSSH();
@@ -73,14 +91,25 @@ export const parseSshKey = (text: string): ParsedKey | Error => {
   }
 };
 
-const unreadable = (problem: Error, subject: string): Finding =>
-  problem.message.startsWith('Encrypted')
-    ? error('ssh_key_encrypted', subject, 'The private key has a passphrase. Remove it with `ssh-keygen -p -N ""`.')
-    : error(
-        'ssh_key_unreadable',
-        subject,
-        "This is not a private key in OpenSSH's format. `ssh-keygen -p -f FILE` converts a key.",
-      );
+const unreadable = (text: string, problem: Error, subject: string): Finding => {
+  if (text.startsWith('PuTTY-User-Key-File'))
+    return error(
+      'ssh_key_unreadable',
+      subject,
+      'This key is in PuTTY’s format. Convert it with `puttygen FILE -O private-openssh -o NEW`, or in PuTTYgen with Conversions, Export OpenSSH key.',
+    );
+  if (problem.message.startsWith('Encrypted') || text.startsWith('-----BEGIN ENCRYPTED'))
+    return error(
+      'ssh_key_encrypted',
+      subject,
+      'The private key has a passphrase. Remove it with `ssh-keygen -p -N ""`.',
+    );
+  return error(
+    'ssh_key_unreadable',
+    subject,
+    'This is not a complete private key in OpenSSH’s format or PEM. Send the whole file, with its BEGIN and END lines.',
+  );
+};
 
 const judge = (key: ParsedKey, subject: string): Finding | null => {
   if (!key.isPrivateKey()) {

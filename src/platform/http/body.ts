@@ -1,7 +1,8 @@
+import { isUtf8 } from 'node:buffer';
 import type { INestApplication } from '@nestjs/common';
-import type { NestExpressApplication } from '@nestjs/platform-express';
-import type { NextFunction, Request, Response } from 'express';
+import { json, type NextFunction, type Request, type Response } from 'express';
 import { Problem } from './problem.ts';
+import { isReport } from './reports-in-turn.ts';
 
 export const MAX_BODY_BYTES = 256 * 1024;
 
@@ -17,6 +18,11 @@ const isUnreadable = (thrown: unknown): thrown is Unreadable =>
 const PROBLEMS: Readonly<Record<string, Problem>> = {
   'entity.too.large': new Problem(413, 'body_too_large', 'The body is larger than 256 KiB.'),
   'entity.parse.failed': new Problem(400, 'invalid_json', 'The body is not a JSON object.'),
+  'entity.verify.failed': new Problem(
+    415,
+    'unsupported_encoding',
+    'The body is not valid UTF-8. Convert it, for example with `iconv -f WINDOWS-1252 -t UTF-8`.',
+  ),
   'charset.unsupported': new Problem(415, 'unsupported_encoding', 'Send the body in UTF-8.'),
   'encoding.unsupported': new Problem(
     415,
@@ -26,10 +32,11 @@ const PROBLEMS: Readonly<Record<string, Problem>> = {
 };
 
 /** Accepts JSON bodies only. A problem about an unreadable body never quotes it. */
-export const readJsonBodies = (app: INestApplication & NestExpressApplication): void => {
+export const readJsonBodies = (app: INestApplication): void => {
   app.use(demandJson);
-  app.useBodyParser('json', { limit: MAX_BODY_BYTES });
+  app.use(json({ limit: MAX_BODY_BYTES, verify: demandUtf8 }));
   app.use(explainUnreadable);
+  app.use(demandStorableText);
 };
 
 const demandJson = (request: Request, _: Response, next: NextFunction): void => {
@@ -37,6 +44,32 @@ const demandJson = (request: Request, _: Response, next: NextFunction): void => 
   const isOther = request.is('application/json') === false && request.header('content-length') !== '0';
   next(isOther ? new Problem(415, 'unsupported_media_type', 'Send the body as application/json.') : undefined);
 };
+
+/** The parser would silently replace each invalid byte. */
+const demandUtf8 = (_request: unknown, _response: unknown, body: Buffer, charset: string): void => {
+  if (charset === 'utf-8' && !isUtf8(body)) throw new Error('not UTF-8');
+};
+
+/** PostgreSQL cannot store U+0000, and neither database can store half of a surrogate pair. */
+const hasUnstorable = (body: unknown): boolean => {
+  // Not recursive, because a body can be nested deeper than the stack.
+  const values = [body];
+  for (const value of values) {
+    if (typeof value === 'string' && (value.includes('\0') || !value.isWellFormed())) return true;
+    if (typeof value === 'object' && value !== null) for (const inner of Object.values(value)) values.push(inner);
+  }
+  return false;
+};
+
+const UNSTORABLE = new Problem(
+  400,
+  'invalid_character',
+  'The request contains the character U+0000, or half of a surrogate pair. Remove it.',
+);
+
+const demandStorableText = (request: Request, _: Response, next: NextFunction): void =>
+  // Agents pass on whatever their tools printed, and it is stored as JSON.
+  next(request.url.includes('%00') || (!isReport(request) && hasUnstorable(request.body)) ? UNSTORABLE : undefined);
 
 // Express recognises an error handler by its four parameters.
 const explainUnreadable = (thrown: unknown, _request: Request, _response: Response, next: NextFunction): void => {

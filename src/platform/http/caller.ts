@@ -13,6 +13,7 @@ export const callerOf = (request: Request, { id, bearer, scopes, scope, person, 
   bearer,
   scopes,
   scope,
+  expiresAt: identity.expiresAt,
   newResourceId: null,
   actor: {
     kind: 'token',

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Refusal, RefusalReason } from '../../kernel/refusal.ts';
-import type { problemSchema } from './schemas.ts';
+import { problemSchema } from './schemas.ts';
 
 /** An answer that says why a request failed: RFC 9457, with a stable code. The problem filter writes it. */
 export class Problem extends Error {
@@ -37,12 +37,13 @@ export const problemOfRefusal = ({ reason, code, detail, findings, retryAfter }:
 /** `unknown_field` reads "Unknown field". */
 export const titleOf = (code: string): string => code.charAt(0).toUpperCase() + code.slice(1).replaceAll('_', ' ');
 
-export const documentOf = (problem: Problem, requestId: string): z.output<typeof problemSchema> => ({
-  type: `urn:umpire:problem:${problem.code}`,
-  title: titleOf(problem.code),
-  status: problem.status,
-  detail: problem.detail,
-  code: problem.code,
-  requestId,
-  ...(problem.findings.length > 0 ? { findings: [...problem.findings] } : {}),
-});
+export const documentOf = (problem: Problem, requestId: string): z.output<typeof problemSchema> =>
+  problemSchema.parse({
+    type: `urn:umpire:problem:${problem.code}`,
+    title: titleOf(problem.code),
+    status: problem.status,
+    detail: problem.detail,
+    code: problem.code,
+    requestId,
+    ...(problem.findings.length > 0 ? { findings: [...problem.findings] } : {}),
+  });

@@ -1,5 +1,5 @@
 import { applyDecorators, SetMetadata } from '@nestjs/common';
-import { ApiBearerAuth, ApiResponse, ApiSecurity } from '@nestjs/swagger';
+import { ApiBearerAuth, ApiExtension, ApiResponse, ApiSecurity } from '@nestjs/swagger';
 import type { TokenScope } from '../../kernel/token-scopes.ts';
 
 export const REQUIRED_SCOPE = 'umpire:required-scope';
@@ -13,13 +13,17 @@ export const PROBLEM_CONTENT = { 'application/problem+json': { schema: { $ref: '
 export const problemAnswer = (status: number, description: string): MethodDecorator & ClassDecorator =>
   ApiResponse({ status, description, content: PROBLEM_CONTENT });
 
+/** `any`: a valid token is enough. */
+export type NeededScope = TokenScope | 'any';
+
 /** The scope that a token needs for this route. Routes without it are refused unless they are open to all. */
-export const Requires = (scope: TokenScope): MethodDecorator & ClassDecorator =>
+export const Requires = (scope: NeededScope): MethodDecorator & ClassDecorator =>
   applyDecorators(
     SetMetadata(REQUIRED_SCOPE, scope),
+    ApiExtension('x-scope', scope),
     ApiBearerAuth(),
     problemAnswer(401, 'The token is missing or invalid.'),
-    problemAnswer(403, `The token lacks the scope "${scope}".`),
+    problemAnswer(403, scope === 'any' ? 'The user has no access.' : `The token lacks the scope "${scope}".`),
     problemAnswer(404, 'It does not exist, or belongs to another customer.'),
     problemAnswer(
       429,
@@ -35,6 +39,7 @@ export const OptionalToken = (scope: TokenScope): MethodDecorator & ClassDecorat
 export const RequiresAgent = (): MethodDecorator & ClassDecorator =>
   applyDecorators(
     SetMetadata(FOR_AGENTS, true),
+    ApiExtension('x-scope', 'agent'),
     ApiBearerAuth(),
     problemAnswer(401, 'The token is missing or no longer valid.'),
     problemAnswer(403, "This is not an agent's token."),

@@ -1,25 +1,40 @@
 import { z } from 'zod';
+import { remedyFor } from './remedies.ts';
 
 /** Small schemas that the resources' schemas share. */
-export const uuid = z.uuid().describe('A UUIDv7.');
-export const idParam = z.strictObject({ id: z.uuid() });
-export const time = z.iso.datetime().describe('ISO 8601, UTC.');
+export const uuid = z.uuid().toLowerCase();
+export const idParam = z.strictObject({ id: uuid });
+export const time = z.iso.datetime({
+  offset: true,
+  error: 'must be a date and a time with its zone, such as 2026-11-22T10:00:00Z or 2026-11-22T11:00:00+01:00',
+});
 export const label = z.string().trim().min(1).max(200);
 
-export const findingSchema = z.object({
-  code: z.string().describe('Stable. Programs can rely on it.'),
-  severity: z.enum(['error', 'warning', 'info']),
-  subject: z.string(),
-  message: z.string(),
-  params: z.record(z.string(), z.unknown()),
-});
+const remedy = z.string().nullable().default(null).describe('What to do about it.');
+const withRemedy = <T extends { code: string }>(found: T): T => ({ ...found, remedy: remedyFor(found.code) });
 
-export const problemSchema = z.object({
-  type: z.string(),
-  title: z.string(),
-  status: z.int(),
-  detail: z.string(),
-  code: z.string(),
-  requestId: z.string(),
-  findings: z.array(findingSchema).optional(),
-});
+export const findingSchema = z
+  .object({
+    code: z.string().describe('Stable. Programs can rely on it.'),
+    severity: z.enum(['error', 'warning', 'info']),
+    subject: z.string().describe('What it is about: a host, a cluster or a field.'),
+    message: z.string().describe('What was found.'),
+    remedy,
+    params: z.record(z.string(), z.unknown()),
+  })
+  .overwrite(withRemedy)
+  .meta({ id: 'Finding' });
+
+export const problemSchema = z
+  .object({
+    type: z.string(),
+    title: z.string(),
+    status: z.int(),
+    detail: z.string(),
+    code: z.string().describe('Stable. Programs can rely on it.'),
+    remedy,
+    requestId: z.string().describe('Also appears in the log of the service.'),
+    findings: z.array(findingSchema).optional(),
+  })
+  .overwrite(withRemedy)
+  .meta({ id: 'Problem', description: 'Why a request failed (RFC 9457).' });

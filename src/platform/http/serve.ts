@@ -1,5 +1,6 @@
 import { Reflector } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
+import compression from 'compression';
 import helmet from 'helmet';
 import type { ExceptionFilter, NestInterceptor } from '@nestjs/common';
 import type { Role } from '../config/config.ts';
@@ -8,25 +9,29 @@ import { Metrics } from '../metrics/metrics.ts';
 import { AnswerCheck } from './answer-check.ts';
 import { readJsonBodies } from './body.ts';
 import { trustProxies } from './remote-address.ts';
+import { explainOversizedHeads } from './oversized-heads.ts';
 import { onlyHealth } from './only-health.ts';
-import { serveOpenApi } from './openapi.ts';
+import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
 import { reportsInTurn } from './reports-in-turn.ts';
 import { giveRequestId } from './request-id.ts';
 import { validationPipe } from './validation.ts';
+import type { Response } from 'express';
 
 export interface Around {
   readonly role: Role;
   /** The proxies in front, as ranges in CIDR. */
   readonly trustProxy: readonly string[];
-  /** Runs outside of the answer check, so it sees answers as they are sent. */
-  readonly interceptor: NestInterceptor;
+  /** They run outside of the answer check, the first one outermost. */
+  readonly interceptors: readonly NestInterceptor[];
   /** Runs before the problem filter. */
   readonly filter: ExceptionFilter;
+  readonly detailedSchemas: DetailedSchemas;
 }
 
 /** Sets up everything that a request passes through, in order. */
-export const serveHttp = (app: NestExpressApplication, { role, trustProxy, interceptor, filter }: Around): void => {
+export const serveHttp = (app: NestExpressApplication, around: Around): void => {
+  const { role, trustProxy, interceptors, filter, detailedSchemas } = around;
   app.disable('x-powered-by');
   // Our ETags are versions of single resources, not hashes of the answer.
   app.set('etag', false);
@@ -37,9 +42,16 @@ export const serveHttp = (app: NestExpressApplication, { role, trustProxy, inter
   app.use(reportsInTurn());
   // There may be no TLS in front of us, so our pages must not demand it.
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));
+  app.use(compression());
   readJsonBodies(app);
+  explainOversizedHeads(app.getHttpServer());
+  if (role !== 'worker')
+    app
+      .getHttpAdapter()
+      .getInstance()
+      .get('/', (_: unknown, response: Response) => response.redirect('docs'));
   app.useGlobalPipes(validationPipe());
-  app.useGlobalInterceptors(interceptor, new AnswerCheck(app.get(Reflector)));
+  app.useGlobalInterceptors(...interceptors, new AnswerCheck(app.get(Reflector)));
   app.useGlobalFilters(new ProblemFilter(), filter);
-  if (role !== 'worker') serveOpenApi(app);
+  if (role !== 'worker') serveOpenApi(app, detailedSchemas);
 };

@@ -3,13 +3,16 @@ import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { invalid, type Refusal } from '../../kernel/refusal.ts';
 
+const MOST_FINDINGS = 50;
+const MOST_ISSUES = 1_000;
+
 const pathOf = (issue: StandardSchemaV1.Issue): string =>
   (issue.path ?? []).map((part) => String(typeof part === 'object' ? part.key : part)).join('.') || 'body';
 
 /** zod lists unknown fields in the issue; the type of Standard Schema does not have them. */
 const unknownFields = (issue: StandardSchemaV1.Issue): readonly string[] =>
   'code' in issue && issue.code === 'unrecognized_keys' && 'keys' in issue && Array.isArray(issue.keys)
-    ? issue.keys.map(String)
+    ? issue.keys.slice(0, MOST_FINDINGS).map((key) => String(key).slice(0, 100))
     : [];
 
 const findingsOf = (issue: StandardSchemaV1.Issue): Finding[] => {
@@ -22,13 +25,14 @@ const findingsOf = (issue: StandardSchemaV1.Issue): Finding[] => {
 };
 
 const problemOf = (issues: readonly StandardSchemaV1.Issue[]): Refusal => {
-  const findings = issues.flatMap(findingsOf);
-  const unknown = findings.find((finding) => finding.code === 'unknown_field');
+  const all = issues.slice(0, MOST_ISSUES).flatMap(findingsOf);
+  const unknown = all.find((finding) => finding.code === 'unknown_field');
+  const findings = all.slice(0, MOST_FINDINGS);
   return unknown
     ? invalid('unknown_field', unknown.message, findings)
     : invalid('invalid_request', findings[0]?.message ?? 'The request does not match its schema.', findings);
 };
 
-/** Checks bodies, queries and path parameters against their schemas. Each mistake becomes a finding. */
+/** Checks bodies, queries and path parameters against their schemas. Each mistake becomes a finding, up to a limit. */
 export const validationPipe = (): StandardSchemaValidationPipe =>
   new StandardSchemaValidationPipe({ transform: true, exceptionFactory: problemOf });

@@ -5,7 +5,7 @@ import { IssuerKeys, IssuerUnavailable } from './issuer-keys.ts';
 
 /** Only asymmetric ones: with HS256 the public key would be the secret, and `none` is no signature. */
 const ALGORITHMS = ['RS256', 'ES256', 'EdDSA', 'Ed25519'];
-/** RFC 9068, section 2.1, and what most providers use. This excludes, for example, logout tokens. */
+/** RFC 9068, section 2.1, and what most providers use; Okta, Cognito and Dex send no type. Logout tokens have another type, or the claim `events`. */
 const TYPES = ['jwt', 'at+jwt', 'application/at+jwt'];
 const TOLERANCE_SECONDS = 30;
 /** The token lists a person's groups, so a long-lived one would grant access after they left a group. */
@@ -38,7 +38,7 @@ export class OidcVerifier {
         requiredClaims: ['exp', 'iat', 'sub'],
         currentDate: asDate(this.clock.now()),
       });
-      if (!TYPES.includes(protectedHeader.typ?.toLowerCase() ?? ''))
+      if (!TYPES.includes(protectedHeader.typ?.toLowerCase() ?? 'jwt') || 'events' in payload)
         return bad('its type is not that of an access token');
       return this.read(payload);
     } catch (thrown) {

@@ -1,5 +1,4 @@
 import { Body, Controller, Delete, Headers, Inject, Param, Post, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import { approvalSchema, presentApproval } from '../../access/approvals/approvals.schema.ts';
 import { nodeParams } from '../../inventory/clusters/clusters.schema.ts';
@@ -7,7 +6,7 @@ import type { NodePath } from '../../inventory/clusters/nodes.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Answers, MayAlsoAnswer } from '../../platform/http/answers.ts';
+import { Answers, MayAlsoAnswer, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
@@ -30,7 +29,11 @@ export class ForgetController {
   ) {}
 
   @Post('clusters/:id/forget')
-  @ApiTags('clusters')
+  @Operation(
+    'clusters.forget',
+    'Forget a cluster that no longer exists',
+    'For a cluster that cannot be off-boarded, for example because it was reinstalled.',
+  )
   @Requires('operate')
   @Answers(200, 'The cluster was removed from the records, unless this is a dry run.', removalSchema)
   @MayAlsoAnswer(201, 'A second person must approve; nothing was changed yet.', approvalSchema)
@@ -44,7 +47,11 @@ export class ForgetController {
   }
 
   @Post('arbiters/:id/forget')
-  @ApiTags('arbiters')
+  @Operation(
+    'arbiters.forget',
+    'Forget an arbiter that no longer exists',
+    'For a host whose qnetd instances cannot be retired.',
+  )
   @Requires('admin')
   @Answers(200, 'The arbiter was removed from the records, unless this is a dry run.', removalSchema)
   @MayAlsoAnswer(201, 'A second person must approve; nothing was changed yet.', approvalSchema)
@@ -58,7 +65,11 @@ export class ForgetController {
   }
 
   @Delete('arbiters/:id')
-  @ApiTags('arbiters')
+  @Operation(
+    'arbiters.delete',
+    'Delete an arbiter',
+    'Refused while it has clusters or a running qnetd. For a host that is gone, use `arbiters.forget`.',
+  )
   @Requires('admin')
   @Answers(204, 'The arbiter was deleted here. The host was not changed.')
   async removeArbiter(
@@ -70,7 +81,11 @@ export class ForgetController {
   }
 
   @Delete('clusters/:id/nodes/:nodeId')
-  @ApiTags('clusters')
+  @Operation(
+    'clusters.deleteNode',
+    'Delete a node from the record',
+    'For a node that has left the cluster. Takes the ETag of the cluster.',
+  )
   @Requires('operate')
   @Answers(200, 'The node was deleted here. No node was changed.', removalSchema)
   removeNode(

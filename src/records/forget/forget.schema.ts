@@ -1,23 +1,28 @@
 import { z } from 'zod';
 import { findingSchema, uuid } from '../../platform/http/schemas.ts';
+import { resource } from '../../platform/http/resource.ts';
 
-export const forgetCluster = z.strictObject({
-  dryRun: z.boolean().optional().describe('Only say what would happen.'),
-  force: z.boolean().optional().describe('Also if the vote is still in use. This can cost a cluster its quorum.'),
-});
-export const forgetArbiter = forgetCluster.extend({
-  withClusters: z.boolean().optional().describe('Also forget the clusters that are registered for this arbiter.'),
-});
+export const forgetCluster = z
+  .strictObject({
+    dryRun: z.boolean().optional().describe('Only say what would happen.'),
+    force: z.boolean().optional().describe('Also if the vote is still in use. This can cost a cluster its quorum.'),
+  })
+  .meta({ id: 'ForgetCluster' });
+export const forgetArbiter = forgetCluster
+  .extend({
+    withClusters: z.boolean().optional().describe('Also forget the clusters that are registered for this arbiter.'),
+  })
+  .meta({ id: 'ForgetArbiter' });
 export type ForgetOptions = z.output<typeof forgetArbiter>;
 
 /** As it is stored with an approval. */
-export const forgetRequest = forgetArbiter.extend({ about: z.enum(['cluster', 'arbiter']), id: z.uuid() });
+export const forgetRequest = forgetArbiter.extend({ about: z.enum(['cluster', 'arbiter']), id: uuid });
 export type ForgetRequest = z.output<typeof forgetRequest>;
 
-export const removalSchema = z.object({
+export const removalSchema = resource('Removal', {
   allowed: z.boolean().describe('false only in a dry run.'),
   clusterIds: z.array(uuid).describe('The clusters that are removed from the records.'),
   certificateIds: z.array(uuid).describe('The certificates that are revoked.'),
   findings: z.array(findingSchema).describe('What is left behind, or why the request is refused.'),
 });
-export type RemovalReport = z.output<typeof removalSchema>;
+export type RemovalReport = z.input<typeof removalSchema>;

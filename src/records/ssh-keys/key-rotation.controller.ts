@@ -1,21 +1,24 @@
 import { Controller, Delete, Headers, Param, Post, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import { credentialSchema, presentCredential } from '../../inventory/hosts/hosts.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { KeyRotations } from './key-rotations.ts';
 
-@ApiTags('hosts')
 @Controller('v1/ssh-credentials/:id/rotation')
 export class KeyRotationController {
   constructor(private readonly rotations: KeyRotations) {}
 
   @Post()
+  @Operation(
+    'credentials.rotate',
+    'Replace an SSH key on all hosts',
+    'The old key is removed only after the new one works everywhere.',
+  )
   @Requires('admin')
   @Answers(
     202,
@@ -33,6 +36,11 @@ export class KeyRotationController {
   }
 
   @Delete()
+  @Operation(
+    'credentials.cancelRotation',
+    'Cancel the rotation of an SSH key',
+    'Possible while the new key is still being installed.',
+  )
   @Requires('admin')
   @Answers(202, 'The old key stays in use, and the new one is being removed from the hosts.', credentialSchema)
   async cancel(

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { instanceOptions } from '../../changes/instance-of-job.ts';
-import type { NewJob } from '../../changes/jobs.schema.ts';
+import type { NewJob } from '../../changes/job-requests.schema.ts';
 import { RequestJob } from '../../changes/request-job.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { theServiceAsCaller } from '../../kernel/caller.ts';

@@ -1,5 +1,4 @@
 import { Body, Controller, Get, Inject, Param, Post, Query, Res } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { approvalSchema, presentApproval } from '../../access/approvals/approvals.schema.ts';
@@ -7,7 +6,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, MayAlsoAnswer } from '../../platform/http/answers.ts';
+import { Answers, MayAlsoAnswer, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { withEtag } from '../../platform/http/etag.ts';
@@ -35,7 +34,6 @@ import { CampaignsStore } from './campaigns.store.ts';
 import { ChangeCampaign, type CampaignOrder } from './change-campaign.ts';
 import { RolloversStore } from './rollovers.store.ts';
 
-@ApiTags('campaigns')
 @Controller('v1/campaigns')
 export class CampaignsController {
   constructor(
@@ -48,6 +46,11 @@ export class CampaignsController {
   ) {}
 
   @Post()
+  @Operation(
+    'campaigns.create',
+    'Plan or start a campaign',
+    'Changes many clusters in waves, canaries first, and stops at the first failure.',
+  )
   @Requires('operate')
   @Answers(202, 'The campaign. It begins automatically.', campaignSchema)
   @Answers(200, 'With `dryRun`: the waves.', wavesSchema)
@@ -72,6 +75,7 @@ export class CampaignsController {
   }
 
   @Get()
+  @Operation('campaigns.list', 'List campaigns', 'Filter by `state=stopped` to see those that need a person.')
   @Requires('read')
   @Answers(200, 'The campaigns, newest first.', campaignPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: campaignQuery }) query: z.output<typeof campaignQuery>) {
@@ -81,6 +85,7 @@ export class CampaignsController {
   }
 
   @Get(':id')
+  @Operation('campaigns.get', 'Get a campaign', 'Includes an estimate of the remaining time.')
   @Requires('read')
   @Answers(200, 'The campaign and its progress.', campaignSchema)
   async one(
@@ -92,6 +97,7 @@ export class CampaignsController {
   }
 
   @Get(':id/members')
+  @Operation('campaigns.members', 'List the members of a campaign', 'Each has its wave, its state and its job.')
   @Requires('read')
   @Answers(200, 'The clusters and arbiters that the campaign changes.', memberPageSchema)
   async members(
@@ -105,6 +111,7 @@ export class CampaignsController {
   }
 
   @Post(':id/pause')
+  @Operation('campaigns.pause', 'Pause a campaign', 'No further job begins until you resume it.')
   @Requires('operate')
   @Answers(200, 'The campaign is paused. Changes under way are completed.', campaignSchema)
   pause(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -112,6 +119,7 @@ export class CampaignsController {
   }
 
   @Post(':id/resume')
+  @Operation('campaigns.resume', 'Resume a campaign', 'For one that was paused, or has stopped after a failure.')
   @Requires('operate')
   @Answers(200, 'The campaign continues. Targets that failed or were refused are tried again.', campaignSchema)
   resume(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -119,6 +127,7 @@ export class CampaignsController {
   }
 
   @Post(':id/abort')
+  @Operation('campaigns.abort', 'Abort a campaign', 'What it has already changed stays changed.')
   @Requires('operate')
   @Answers(200, 'The campaign is over. Changes under way are completed.', campaignSchema)
   abort(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {

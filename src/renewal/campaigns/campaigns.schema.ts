@@ -17,6 +17,7 @@ import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { Campaign, CampaignMember } from './campaign.entity.ts';
 import type { Rollover } from './rollover.entity.ts';
 import type { Turn } from './members.ts';
+import { resource, withNames } from '../../platform/http/resource.ts';
 
 const selector = z
   .strictObject({
@@ -98,7 +99,9 @@ const newRollover = z.strictObject({
   ...asked,
 });
 
-export const newCampaign = z.discriminatedUnion('kind', [newRotation, newRollover, newMove]);
+export const newCampaign = z
+  .discriminatedUnion('kind', [newRotation, newRollover, newMove])
+  .meta({ id: 'NewCampaign' });
 export type NewCampaign = z.output<typeof newCampaign>;
 export type NewRotation = z.output<typeof newRotation>;
 export type NewMove = z.output<typeof newMove>;
@@ -112,11 +115,11 @@ const phase = z.enum(ROLLOVER_PHASES);
 const memberPhase = z.enum(MEMBER_PHASES);
 export const memberQuery = pageQuery.extend({ state: memberState.optional(), phase: memberPhase.optional() });
 
-export const wavesSchema = z.object({
+export const wavesSchema = resource('Waves', {
   waves: z.array(z.object({ wave: z.int(), clusters: z.array(z.object({ clusterId: uuid, name: z.string() })) })),
 });
 
-export const campaignSchema = z.object({
+export const campaignSchema = resource('Campaign', {
   id: uuid,
   kind: z.enum(CAMPAIGN_KINDS),
   customerId: uuid.nullable(),
@@ -131,30 +134,25 @@ export const campaignSchema = z.object({
     perCustomer: z.int(),
   }),
   options: z.record(z.string(), z.unknown()),
-  rollover: z
-    .object({
-      arbiterId: uuid,
-      instanceId: uuid,
-      fromCaId: uuid,
-      toCaId: uuid,
-      clients: z.enum(CLIENT_MODES),
-      restMinutes: z.int(),
-      phase,
-      phaseSince: time,
-      overSince: time
-        .nullable()
-        .describe('When the phase was completed. The next one begins after the configured wait.'),
-      waitsFor: z
-        .array(findingSchema)
-        .describe('What the next phase waits for: clusters, jobs, or the configured wait.'),
-      phases: z.array(
-        z.object({
-          phase,
-          state: z.enum(['done', 'current', 'ahead']),
-          members: z.record(memberState, z.int()),
-        }),
-      ),
-    })
+  rollover: withNames({
+    arbiterId: uuid,
+    instanceId: uuid,
+    fromCaId: uuid,
+    toCaId: uuid,
+    clients: z.enum(CLIENT_MODES),
+    restMinutes: z.int(),
+    phase,
+    phaseSince: time,
+    overSince: time.nullable().describe('When the phase was completed. The next one begins after the configured wait.'),
+    waitsFor: z.array(findingSchema).describe('What the next phase waits for: clusters, jobs, or the configured wait.'),
+    phases: z.array(
+      z.object({
+        phase,
+        state: z.enum(['done', 'current', 'ahead']),
+        members: z.record(memberState, z.int()),
+      }),
+    ),
+  })
     .nullable()
     .describe('Only for campaigns of kind `ca-rollover`.'),
   progress: z.object({
@@ -167,9 +165,11 @@ export const campaignSchema = z.object({
   createdAt: time,
   endedAt: time.nullable(),
 });
-export const campaignPageSchema = pageOf(campaignSchema.omit({ progress: true, rollover: true }));
+export const campaignPageSchema = pageOf(
+  campaignSchema.omit({ progress: true, rollover: true }).meta({ id: 'CampaignSummary' }),
+);
 
-export const memberSchema = z.object({
+export const memberSchema = resource('CampaignMember', {
   id: uuid,
   clusterId: uuid.nullable().describe('null if the target is the arbiter itself.'),
   customerId: uuid.nullable(),

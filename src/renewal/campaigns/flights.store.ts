@@ -4,7 +4,7 @@ import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import type { Pace } from './rules/campaign.ts';
 import { hasRoom, type InFlight } from './rules/in-flight.ts';
 import { Job } from '../../changes/job.entity.ts';
-import type { JobKindName } from '../../changes/jobs.schema.ts';
+import type { JobKindName } from '../../changes/job-requests.schema.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { CampaignMember } from './campaign.entity.ts';
 

@@ -6,7 +6,7 @@ import { Certificate, CertificateAuthority } from '../../certificates/certificat
 import type { RolloverPhase } from './rules/campaign.ts';
 import type { PhaseTarget } from './rules/rollover.ts';
 import { Job } from '../../changes/job.entity.ts';
-import type { JobKindName } from '../../changes/jobs.schema.ts';
+import type { JobKindName } from '../../changes/job-requests.schema.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { insertRows } from '../../platform/database/rows.ts';

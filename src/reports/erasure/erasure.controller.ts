@@ -1,9 +1,8 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { demandApprovalsWaived } from '../../customers/requires-approval.ts';
 import { Database } from '../../platform/database/database.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
@@ -11,7 +10,6 @@ import { idParam } from '../../platform/http/schemas.ts';
 import { EraseCustomer } from './erase-customer.ts';
 import { erasureRequest, erasureSchema, presentErasure, type ErasureRequest } from './erasure.schema.ts';
 
-@ApiTags('customers')
 @Controller('v1/customers')
 export class ErasureController {
   constructor(
@@ -21,6 +19,11 @@ export class ErasureController {
   ) {}
 
   @Post(':id/erasure')
+  @Operation(
+    'customers.erase',
+    'Erase the history of a customer',
+    "For a request to be forgotten. Repeat the customer's name to confirm.",
+  )
   @HttpCode(200)
   @Requires('admin')
   @Answers(200, 'What was erased and what is kept. This cannot be undone.', erasureSchema)

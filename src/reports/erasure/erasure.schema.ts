@@ -3,13 +3,16 @@ import { iso } from '../../kernel/time.ts';
 import { time, uuid } from '../../platform/http/schemas.ts';
 import type { Erased } from './erase-customer.ts';
 import { ERASURE_RULES } from './rules/erasure-rules.ts';
+import { resource } from '../../platform/http/resource.ts';
 
-export const erasureRequest = z.strictObject({
-  name: z.string().max(255).describe('The customer’s name, as a safeguard against a wrong id.'),
-});
+export const erasureRequest = z
+  .strictObject({
+    name: z.string().max(255).describe('The customer’s name, as a safeguard against a wrong id.'),
+  })
+  .meta({ id: 'NewErasure' });
 export type ErasureRequest = z.output<typeof erasureRequest>;
 
-export const erasureSchema = z.object({
+export const erasureSchema = resource('Erasure', {
   customerId: uuid,
   erasedAt: time,
   erased: z

@@ -1,18 +1,17 @@
 import { Controller, Get, Header } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { fleetSummarySchema, presentFleet } from './fleet.schema.ts';
 import { SummariseFleet } from './summarise-fleet.ts';
 
-@ApiTags('fleet')
 @Controller('v1/fleet')
 export class FleetController {
   constructor(private readonly fleet: SummariseFleet) {}
 
   @Get('summary')
+  @Operation('fleet.summary', 'Get an overview of the fleet', 'One request for a status page or a wall display.')
   @Requires('read')
   @Header('Cache-Control', 'no-store')
   @Answers(

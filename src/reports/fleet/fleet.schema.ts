@@ -4,12 +4,12 @@ import { iso, isoOrNull } from '../../kernel/time.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { BadCluster, InstanceHealth } from './fleet.store.ts';
 import type { FleetSummary } from './summarise-fleet.ts';
+import { resource } from '../../platform/http/resource.ts';
+import { presence, state } from '../../votes/votes.schema.ts';
 
 const count = z.int().min(0);
-const state = z.enum(['ok', 'at-risk', 'lost', 'unknown']);
-const presence = z.enum(['present', 'degraded', 'absent', 'unknown']);
 
-const badClusterSchema = z.object({
+const badClusterSchema = resource('ClusterInTrouble', {
   clusterId: uuid,
   name: z.string(),
   customerId: uuid,
@@ -22,7 +22,7 @@ const badClusterSchema = z.object({
   lossesSurvived: z.object({ withArbiter: z.int().nullable(), withoutArbiter: z.int().nullable() }),
 });
 
-const instanceSchema = z.object({
+const instanceSchema = resource('InstanceHealth', {
   instanceId: uuid,
   instance: z.string(),
   arbiterId: uuid,
@@ -35,7 +35,7 @@ const instanceSchema = z.object({
   findings: z.array(findingSchema),
 });
 
-export const fleetSummarySchema = z.object({
+export const fleetSummarySchema = resource('FleetSummary', {
   at: time,
   clusters: z.object({
     onboarded: count.describe('Clusters whose vote is monitored.'),

@@ -1,8 +1,7 @@
 import { Controller, Get, Inject, Param, Query } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
@@ -16,7 +15,6 @@ import {
 } from './availability.schema.ts';
 import { ReportAvailability } from './report-availability.ts';
 
-@ApiTags('votes')
 @Controller('v1/clusters/:id/availability')
 export class AvailabilityController {
   constructor(
@@ -25,6 +23,7 @@ export class AvailabilityController {
   ) {}
 
   @Get()
+  @Operation('votes.availability', 'Get the availability of a vote', 'Give either `month`, or `from` and `to`.')
   @Requires('read')
   @Answers(200, 'How long the vote was present in a month or another period, and the incidents.', availabilitySchema)
   async one(

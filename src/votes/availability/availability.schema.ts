@@ -13,6 +13,7 @@ import {
 import { invalid } from '../../kernel/refusal.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { AvailabilityReport } from './report-availability.ts';
+import { resource } from '../../platform/http/resource.ts';
 
 const LONGEST_PERIOD_MS = 366 * DAY_MS;
 
@@ -44,7 +45,7 @@ const seconds = z.number().min(0);
 
 const timesSchema = z.object({ present: seconds, degraded: seconds, absent: seconds, unknown: seconds });
 
-export const availabilitySchema = z.object({
+export const availabilitySchema = resource('Availability', {
   clusterId: uuid,
   from: time,
   to: time,

@@ -1,8 +1,7 @@
 import { Controller, Get, Inject, Param, Query } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
@@ -11,7 +10,6 @@ import { clientPageSchema, clientQuery, presentClients, type ClientQuery } from 
 import { ArbiterRisk } from './arbiter-risk.ts';
 import { presentRestartImpact, restartImpactSchema } from './risk.schema.ts';
 
-@ApiTags('arbiters')
 @Controller('v1/arbiters/:id')
 export class ArbiterRiskController {
   constructor(
@@ -20,6 +18,11 @@ export class ArbiterRiskController {
   ) {}
 
   @Get('restart-impact')
+  @Operation(
+    'arbiters.restartImpact',
+    'Ask whether an arbiter may be restarted',
+    'Check this before each reboot. A cluster whose state is unknown counts as unsafe.',
+  )
   @Requires('read')
   @Answers(200, 'Which clusters would lose quorum if qnetd stopped now.', restartImpactSchema)
   async impact(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -27,6 +30,11 @@ export class ArbiterRiskController {
   }
 
   @Get('clients')
+  @Operation(
+    'arbiters.clients',
+    'List the nodes connected to an arbiter',
+    'Includes clients of clusters that are not registered.',
+  )
   @Requires('read')
   @Answers(200, 'The clients connected to qnetd when it was last read, by cluster and node id.', clientPageSchema)
   async clients(

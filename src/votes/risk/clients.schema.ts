@@ -8,11 +8,12 @@ import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import { clientPage } from './client-page.ts';
 import type { ClientRow, ListedClients } from './arbiter-risk.ts';
 import type { InstanceView } from './instance-views.ts';
+import { resource } from '../../platform/http/resource.ts';
 
 export const clientQuery = pageQuery.extend({ cursor: z.string().max(1_000).optional() });
 export type ClientQuery = z.output<typeof clientQuery>;
 
-const clientSchema = z.object({
+const clientSchema = resource('ArbiterClient', {
   instanceId: uuid,
   clusterName: z.string().describe('As given by the client.'),
   clusterId: uuid.nullable().describe('The registered cluster of this name; null if there is none.'),
@@ -31,7 +32,7 @@ const clientSchema = z.object({
   heartbeatMs: z.number(),
 });
 
-export const clientPageSchema = pageOf(clientSchema).extend({
+export const clientPageSchema = pageOf(clientSchema, {
   instances: z.array(
     z.object({
       instanceId: uuid,

@@ -2,15 +2,16 @@ import { z } from 'zod';
 import { iso } from '../../kernel/time.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import { withImpact, type ArbiterImpact, type InstanceImpact } from './arbiter-risk.ts';
+import { resource } from '../../platform/http/resource.ts';
 
-const impactSchema = z.object({
+const impactSchema = resource('ClusterImpact', {
   clusterId: uuid.nullable().describe('null for a connected cluster that is not registered.'),
   customerId: uuid.nullable(),
   name: z.string(),
   reason: findingSchema,
 });
 
-export const restartImpactSchema = z.object({
+export const restartImpactSchema = resource('RestartImpact', {
   arbiterId: uuid,
   at: time,
   safe: z.boolean().describe('True only if every cluster is known to keep quorum.'),

@@ -1,6 +1,5 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
-import { Answers } from '../../platform/http/answers.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
@@ -8,12 +7,16 @@ import { idParam } from '../../platform/http/schemas.ts';
 import { AnswerWhatIf } from './answer-what-if.ts';
 import { whatIfQuery, whatIfSchema, type WhatIfQuery } from './what-if.schema.ts';
 
-@ApiTags('votes')
 @Controller('v1/clusters/:id/what-if')
 export class WhatIfController {
   constructor(private readonly whatIf: AnswerWhatIf) {}
 
   @Get()
+  @Operation(
+    'votes.whatIf',
+    'Ask what a failure would do',
+    'Name the nodes that are down, whether the arbiter is, and how the network is split.',
+  )
   @Requires('read')
   @Answers(200, 'Who would stay quorate, and why. This is calculated; no host is contacted.', whatIfSchema)
   async answer(

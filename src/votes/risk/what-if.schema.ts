@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { NodeId } from '../../kernel/names.ts';
 import type { Partition } from '../rules/device-vote.ts';
 import type { WhatIf } from '../rules/what-if.ts';
+import { resource } from '../../platform/http/resource.ts';
 
 const ids = String.raw`\d{1,10}(?:,\d{1,10})*`;
 
@@ -36,7 +37,7 @@ export const partitionsIn = ({ partitions }: WhatIfQuery): Partition[] | undefin
 
 const nodeIds = z.array(z.int());
 
-export const whatIfSchema = z.object({
+export const whatIfSchema = resource('WhatIf', {
   expectedVotes: z.int(),
   quorum: z.int(),
   quorate: nodeIds.describe('The nodes that stay quorate.'),

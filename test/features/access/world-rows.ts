@@ -235,6 +235,10 @@ const putAlert = (tx: Transaction, { clock }: TestApp, whose: Whose, { alertId }
     told: '',
     toldAt: at,
     ticket: null,
+    takenBy: null,
+    takenAt: null,
+    note: null,
+    mutedUntil: null,
     version: 1,
   });
 };

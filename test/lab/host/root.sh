@@ -18,7 +18,8 @@ fi
 
 # An interrupted run leaves half a root, but never under the final name.
 rm -rf "$root.new"
-packages=$(paste -sd, "$(dirname "$0")/packages")
+# The agent needs curl, which hosts of the machine's own release get from the machine.
+packages=$(paste -sd, "$(dirname "$0")/packages"),curl
 # shellcheck disable=SC2016 # apt replaces it
 mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Identifier: Packages' | head -n 1)
 if ! debootstrap --variant=minbase --include="$packages" "$suite" "$root.new" "$mirror" >"$root.log" 2>&1; then

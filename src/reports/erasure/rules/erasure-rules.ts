@@ -116,6 +116,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
     because: 'encrypted answers to the MSP’s own tokens can contain data about the customer for one day',
   },
   { table: 'tokens', action: 'delete', where: OWN },
+  { table: 'revoked_tokens', action: 'delete', where: OWN },
   {
     table: 'refused_subjects',
     action: 'keep',

@@ -1,0 +1,630 @@
+// Generated from the API document by `npm run client`. Do not edit.
+import type { CallOptions, Connection, Ref, StreamOptions } from '../connection.ts';
+import type * as T from './types.ts';
+
+export const operationsOn = (connection: Connection) => ({
+  alertRules: {
+    /** Get an alert rule. Explains why it matters and what to do about it. Needs the scope `read`. */
+    get: (rule: Ref, query?: T.AlertRulesGetData['query'], options?: CallOptions) =>
+      connection.json<T.AlertRule>('GET', '/v1/alert-rules/{rule}', { ...options, refs: [rule], query }),
+    /** List alert rules. With `customerId`, shows the settings that apply to that customer. Needs the scope `read`. */
+    list: (query?: T.AlertRulesListData['query'], options?: CallOptions) =>
+      connection.json<T.AlertRulePage>('GET', '/v1/alert-rules', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.AlertRulesListData['query'], options?: CallOptions) =>
+      connection.all<T.AlertRulePage['items'][number]>('/v1/alert-rules', { ...options, query }),
+    /** Reset an alert rule. Removes the settings of one customer, or those for everybody. Needs the scope `admin`. */
+    reset: (rule: Ref, query?: T.AlertRulesResetData['query'], options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/alert-rules/{rule}', { ...options, refs: [rule], query }),
+    /** Set an alert rule. Sets its severity and delays, for one customer or for everybody. Needs the scope `admin`. */
+    set: (rule: Ref, body: T.AlertRuleSettings, query?: T.AlertRulesSetData['query'], options?: CallOptions) =>
+      connection.json<T.AlertRule>('PUT', '/v1/alert-rules/{rule}', { ...options, refs: [rule], body, query }),
+  },
+  alerts: {
+    /** Get an alert. Its findings say what is wrong and what to do. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Alert>('GET', '/v1/alerts/{id}', { ...options, refs: [id] }),
+    /** List alerts. Filter by `state=open` to see what needs attention. Needs the scope `read`. */
+    list: (query?: T.AlertsListData['query'], options?: CallOptions) =>
+      connection.json<T.AlertPage>('GET', '/v1/alerts', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.AlertsListData['query'], options?: CallOptions) =>
+      connection.all<T.AlertPage['items'][number]>('/v1/alerts', { ...options, query }),
+    /** Take, mute or annotate an alert. Fields that you leave out keep their values. No notice is sent for this change. Needs the scope `operate`. */
+    update: (id: Ref, body: T.AlertChange = {}, options?: CallOptions) =>
+      connection.json<T.Alert>('PATCH', '/v1/alerts/{id}', { ...options, refs: [id], body }),
+  },
+  approvals: {
+    /** Approve a change. The job or campaign gets the id of the approval. Needs the scope `operate`. */
+    approve: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Approval>('POST', '/v1/approvals/{id}/approve', { ...options, refs: [id] }),
+    /** Get an approval. Shows who asked for what, and the plan that would run. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Approval>('GET', '/v1/approvals/{id}', { ...options, refs: [id] }),
+    /** List approvals. Filter by `state=awaiting` to see what needs a decision. Needs the scope `read`. */
+    list: (query?: T.ApprovalsListData['query'], options?: CallOptions) =>
+      connection.json<T.ApprovalPage>('GET', '/v1/approvals', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.ApprovalsListData['query'], options?: CallOptions) =>
+      connection.all<T.ApprovalPage['items'][number]>('/v1/approvals', { ...options, query }),
+    /** Reject a change. Nothing is changed on any host. Needs the scope `operate`. */
+    reject: (id: Ref, body: T.Rejection, options?: CallOptions) =>
+      connection.json<T.Approval>('POST', '/v1/approvals/{id}/reject', { ...options, refs: [id], body }),
+  },
+  arbiters: {
+    /** List the nodes connected to an arbiter. Includes clients of clusters that are not registered. Needs the scope `read`. */
+    clients: (id: Ref, query?: T.ArbitersClientsData['query'], options?: CallOptions) =>
+      connection.json<T.ArbiterClientPage>('GET', '/v1/arbiters/{id}/clients', { ...options, refs: [id], query }),
+    /** The items of all pages of `clients`. */
+    allClients: (id: Ref, query?: T.ArbitersClientsData['query'], options?: CallOptions) =>
+      connection.all<T.ArbiterClientPage['items'][number]>('/v1/arbiters/{id}/clients', { ...options, refs: [id], query }),
+    /** Register an arbiter. Afterwards, a `prepare-arbiter` job starts a qnetd on it. Needs the scope `admin`. */
+    create: (body: T.NewArbiter, options?: CallOptions) =>
+      connection.json<T.Arbiter>('POST', '/v1/arbiters', { ...options, body }),
+    /** Delete an arbiter. Refused while it has clusters or a running qnetd. For a host that is gone, use `arbiters.forget`. Needs the scope `admin`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/arbiters/{id}', { ...options, refs: [id] }),
+    /** Forget an arbiter that no longer exists. For a host whose qnetd instances cannot be retired. Needs the scope `admin`. */
+    forget: (id: Ref, body: T.ForgetArbiter = {}, options?: CallOptions) =>
+      connection.json<T.Removal | T.Approval>('POST', '/v1/arbiters/{id}/forget', { ...options, refs: [id], body }),
+    /** Get an arbiter. Includes its qnetd instances and their ports. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Arbiter>('GET', '/v1/arbiters/{id}', { ...options, refs: [id] }),
+    /** List arbiters. A customer's token sees none. Needs the scope `read`. */
+    list: (query?: T.ArbitersListData['query'], options?: CallOptions) =>
+      connection.json<T.ArbiterPage>('GET', '/v1/arbiters', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.ArbitersListData['query'], options?: CallOptions) =>
+      connection.all<T.ArbiterPage['items'][number]>('/v1/arbiters', { ...options, query }),
+    /** Replace an arbiter with its standby. The old host is stopped first. If it cannot be reached, confirm with `oldHostIsOff` that it is off. Needs the scope `admin`. */
+    promoteStandby: (id: Ref, body: T.Promotion = {}, options?: CallOptions) =>
+      connection.json<T.Replacement | T.Replacement>('POST', '/v1/arbiters/{id}/promote-standby', { ...options, refs: [id], body }),
+    /** Rebuild a lost arbiter. Recreates its qnetd instances on a fresh host. If the address stays the same, no node is changed. Needs the scope `admin`. */
+    rebuild: (id: Ref, body: T.Rebuild = {}, options?: CallOptions) =>
+      connection.json<T.Replacement | T.Replacement>('POST', '/v1/arbiters/{id}/rebuild', { ...options, refs: [id], body }),
+    /** Ask whether an arbiter may be restarted. Check this before each reboot. A cluster whose state is unknown counts as unsafe. Needs the scope `read`. */
+    restartImpact: (id: Ref, options?: CallOptions) =>
+      connection.json<T.RestartImpact>('GET', '/v1/arbiters/{id}/restart-impact', { ...options, refs: [id] }),
+    /** Get the test results of an arbiter. Every night each qnetd has to decide the split of a stand-in cluster. Needs the scope `read`. */
+    tests: (id: Ref, options?: CallOptions) =>
+      connection.json<T.ArbiterTests>('GET', '/v1/arbiters/{id}/tests', { ...options, refs: [id] }),
+    /** Change an arbiter. After a change of address, a `move` campaign tells the clusters. Needs the scope `admin`. */
+    update: (id: Ref, body: T.ArbiterChange = {}, options?: CallOptions) =>
+      connection.json<T.ChangedArbiter>('PATCH', '/v1/arbiters/{id}', { ...options, refs: [id], body }),
+  },
+  audit: {
+    /** Get a checkpoint of the audit log. A signed statement of the size and content of the log. Store it elsewhere to prove later that nothing was rewritten. Needs the scope `read`. */
+    checkpoint: (options?: CallOptions) =>
+      connection.json<T.Checkpoint>('GET', '/v1/audit/checkpoint', { ...options }),
+    /** List stored checkpoints. The service stores one at regular intervals. Needs the scope `read`. */
+    checkpoints: (query?: T.AuditCheckpointsData['query'], options?: CallOptions) =>
+      connection.json<T.StoredCheckpointPage>('GET', '/v1/audit/checkpoints', { ...options, query }),
+    /** The items of all pages of `checkpoints`. */
+    allCheckpoints: (query?: T.AuditCheckpointsData['query'], options?: CallOptions) =>
+      connection.all<T.StoredCheckpointPage['items'][number]>('/v1/audit/checkpoints', { ...options, query }),
+    /** Export the audit log. NDJSON is for verifying, CSV for spreadsheets, and CEF for a SIEM. Needs the scope `read`. */
+    export: (query?: T.AuditExportData['query'], options?: CallOptions) =>
+      connection.send('GET', '/v1/audit/export', { ...options, query }),
+    /** Get the key of the audit log. Keep it outside the service. `umpire audit verify` needs it. Needs the scope `read`. */
+    key: (options?: CallOptions) =>
+      connection.json<T.AuditKey>('GET', '/v1/audit/key', { ...options }),
+    /** List audit events. Who did what, and when. Each change is recorded in the transaction that makes it. Needs the scope `read`. */
+    list: (query?: T.AuditListData['query'], options?: CallOptions) =>
+      connection.json<T.AuditEventPage>('GET', '/v1/audit/events', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.AuditListData['query'], options?: CallOptions) =>
+      connection.all<T.AuditEventPage['items'][number]>('/v1/audit/events', { ...options, query }),
+    /** Prove that the log has only grown. Returns the Merkle proof between two sizes of the log (RFC 9162). Needs the scope `read`. */
+    proveConsistency: (query: T.AuditProveConsistencyData['query'], options?: CallOptions) =>
+      connection.json<T.ConsistencyProof>('GET', '/v1/audit/proofs/consistency', { ...options, query }),
+    /** Prove that an event is in the log. Returns the Merkle path from the event to a checkpoint (RFC 9162). Needs the scope `read`. */
+    proveInclusion: (query: T.AuditProveInclusionData['query'], options?: CallOptions) =>
+      connection.json<T.InclusionProof>('GET', '/v1/audit/proofs/inclusion', { ...options, query }),
+  },
+  authorities: {
+    /** List certificate authorities. Each qnetd instance has its own. A rollover adds a generation. Needs the scope `read`. */
+    list: (query?: T.AuthoritiesListData['query'], options?: CallOptions) =>
+      connection.json<T.AuthorityPage>('GET', '/v1/authorities', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.AuthoritiesListData['query'], options?: CallOptions) =>
+      connection.all<T.AuthorityPage['items'][number]>('/v1/authorities', { ...options, query }),
+  },
+  campaigns: {
+    /** Abort a campaign. What it has already changed stays changed. Needs the scope `operate`. */
+    abort: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Campaign>('POST', '/v1/campaigns/{id}/abort', { ...options, refs: [id] }),
+    /** Plan or start a campaign. Changes many clusters in waves, canaries first, and stops at the first failure. Needs the scope `operate`. */
+    create: (body: T.NewCampaign, options?: CallOptions) =>
+      connection.json<T.Waves | T.Approval | T.Campaign>('POST', '/v1/campaigns', { ...options, body }),
+    /** Get a campaign. Includes an estimate of the remaining time. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Campaign>('GET', '/v1/campaigns/{id}', { ...options, refs: [id] }),
+    /** List campaigns. Filter by `state=stopped` to see those that need a person. Needs the scope `read`. */
+    list: (query?: T.CampaignsListData['query'], options?: CallOptions) =>
+      connection.json<T.CampaignSummaryPage>('GET', '/v1/campaigns', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.CampaignsListData['query'], options?: CallOptions) =>
+      connection.all<T.CampaignSummaryPage['items'][number]>('/v1/campaigns', { ...options, query }),
+    /** List the members of a campaign. Each has its wave, its state and its job. Needs the scope `read`. */
+    members: (id: Ref, query?: T.CampaignsMembersData['query'], options?: CallOptions) =>
+      connection.json<T.CampaignMemberPage>('GET', '/v1/campaigns/{id}/members', { ...options, refs: [id], query }),
+    /** The items of all pages of `members`. */
+    allMembers: (id: Ref, query?: T.CampaignsMembersData['query'], options?: CallOptions) =>
+      connection.all<T.CampaignMemberPage['items'][number]>('/v1/campaigns/{id}/members', { ...options, refs: [id], query }),
+    /** Pause a campaign. No further job begins until you resume it. Needs the scope `operate`. */
+    pause: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Campaign>('POST', '/v1/campaigns/{id}/pause', { ...options, refs: [id] }),
+    /** Resume a campaign. For one that was paused, or has stopped after a failure. Needs the scope `operate`. */
+    resume: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Campaign>('POST', '/v1/campaigns/{id}/resume', { ...options, refs: [id] }),
+  },
+  certificates: {
+    /** List certificates. Filter by `expiresBefore` to see what ends soon. Needs the scope `read`. */
+    list: (query?: T.CertificatesListData['query'], options?: CallOptions) =>
+      connection.json<T.CertificatePage>('GET', '/v1/certificates', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.CertificatesListData['query'], options?: CallOptions) =>
+      connection.all<T.CertificatePage['items'][number]>('/v1/certificates', { ...options, query }),
+    /** List the certificates of a cluster. Includes those that were replaced or revoked. Needs the scope `read`. */
+    ofCluster: (id: Ref, query?: T.CertificatesOfClusterData['query'], options?: CallOptions) =>
+      connection.json<T.CertificatePage>('GET', '/v1/clusters/{id}/certificates', { ...options, refs: [id], query }),
+    /** The items of all pages of `ofCluster`. */
+    allOfCluster: (id: Ref, query?: T.CertificatesOfClusterData['query'], options?: CallOptions) =>
+      connection.all<T.CertificatePage['items'][number]>('/v1/clusters/{id}/certificates', { ...options, refs: [id], query }),
+    /** Revoke a certificate. The same as a `revoke` job, for a certificate whose id you know. Needs the scope `operate`. */
+    revoke: (id: Ref, body: T.NewRevocation = {}, options?: CallOptions) =>
+      connection.json<T.Plan | T.Job>('POST', '/v1/certificates/{id}/revoke', { ...options, refs: [id], body }),
+  },
+  clusters: {
+    /** Add a node to the record. A `reconcile` job finds new nodes by itself. Use this if it cannot guess the address. Needs the scope `operate`. */
+    addNode: (id: Ref, body: T.NewNode, options?: CallOptions) =>
+      connection.json<T.Cluster>('POST', '/v1/clusters/{id}/nodes', { ...options, refs: [id], body }),
+    /** Register a cluster. Give the address of one node, or list all nodes. Afterwards, an `onboard` job gives the cluster its vote. Needs the scope `operate`. */
+    create: (body: T.NewCluster, options?: CallOptions) =>
+      connection.json<T.Cluster>('POST', '/v1/clusters', { ...options, body }),
+    /** Delete a cluster. Off-board it first. For a cluster that no longer exists, use `clusters.forget`. Needs the scope `operate`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/clusters/{id}', { ...options, refs: [id] }),
+    /** Delete a node from the record. For a node that has left the cluster. Takes the ETag of the cluster. Needs the scope `operate`. */
+    deleteNode: (id: Ref, nodeId: Ref, options?: CallOptions) =>
+      connection.json<T.Removal>('DELETE', '/v1/clusters/{id}/nodes/{nodeId}', { ...options, refs: [id, nodeId] }),
+    /** Discover a cluster from one node. Logs in to that node and reads the name, the kind and the other nodes. Needs the scope `operate`. */
+    discover: (body: T.NewDiscovery, options?: CallOptions) =>
+      connection.json<T.Discovery>('POST', '/v1/clusters/discovery', { ...options, body }),
+    /** Forget a cluster that no longer exists. For a cluster that cannot be off-boarded, for example because it was reinstalled. Needs the scope `operate`. */
+    forget: (id: Ref, body: T.ForgetCluster = {}, options?: CallOptions) =>
+      connection.json<T.Removal | T.Approval>('POST', '/v1/clusters/{id}/forget', { ...options, refs: [id], body }),
+    /** Get a cluster. Includes its nodes. For its vote, use `votes.get`. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Cluster>('GET', '/v1/clusters/{id}', { ...options, refs: [id] }),
+    /** List clusters with their votes. To see what needs attention, ask for `state=not-ok&sort=trouble`. Needs the scope `read`. */
+    list: (query?: T.ClustersListData['query'], options?: CallOptions) =>
+      connection.json<T.ClusterWithVotePage>('GET', '/v1/clusters', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.ClustersListData['query'], options?: CallOptions) =>
+      connection.all<T.ClusterWithVotePage['items'][number]>('/v1/clusters', { ...options, query }),
+    /** Rename a cluster. Only before onboarding. Afterwards, rename it on its nodes and run a `reconcile` job. Needs the scope `operate`. */
+    update: (id: Ref, body: T.ClusterChange = {}, options?: CallOptions) =>
+      connection.json<T.Cluster>('PATCH', '/v1/clusters/{id}', { ...options, refs: [id], body }),
+    /** Change how a node is reached. Sets its SSH address, port, credential or host key. Takes the ETag of the cluster. Needs the scope `operate`. */
+    updateNode: (id: Ref, nodeId: Ref, body: T.HostChange = {}, options?: CallOptions) =>
+      connection.json<T.Cluster>('PATCH', '/v1/clusters/{id}/nodes/{nodeId}', { ...options, refs: [id, nodeId], body }),
+  },
+  conformance: {
+    /** Check an arbiter now. Use it to confirm a fix without waiting for the next scheduled check. Needs the scope `operate`. */
+    checkArbiter: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Conformance>('POST', '/v1/arbiters/{id}/conformance', { ...options, refs: [id] }),
+    /** Check a cluster now. Use it to confirm a fix without waiting for the next scheduled check. Needs the scope `operate`. */
+    checkCluster: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Conformance>('POST', '/v1/clusters/{id}/conformance', { ...options, refs: [id] }),
+    /** Get the conformance of an arbiter. Each failed check says how to fix it. Needs the scope `read`. */
+    ofArbiter: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Conformance>('GET', '/v1/arbiters/{id}/conformance', { ...options, refs: [id] }),
+    /** Get the conformance of a cluster. Each failed check says how to fix it. Needs the scope `read`. */
+    ofCluster: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Conformance>('GET', '/v1/clusters/{id}/conformance', { ...options, refs: [id] }),
+  },
+  credentials: {
+    /** Cancel the rotation of an SSH key. Possible while the new key is still being installed. Needs the scope `admin`. */
+    cancelRotation: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Credential>('DELETE', '/v1/ssh-credentials/{id}/rotation', { ...options, refs: [id] }),
+    /** Add an SSH credential. Let the service generate the key, and add its public key to `authorized_keys` on your hosts. Needs the scope `admin`. */
+    create: (body: T.NewCredential, options?: CallOptions) =>
+      connection.json<T.Credential>('POST', '/v1/ssh-credentials', { ...options, body }),
+    /** Delete an SSH credential. Refused while a host uses it. Needs the scope `admin`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/ssh-credentials/{id}', { ...options, refs: [id] }),
+    /** Get an SSH credential. Includes the progress of a key rotation. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Credential>('GET', '/v1/ssh-credentials/{id}', { ...options, refs: [id] }),
+    /** List SSH credentials. A credential without a customer can be used for all hosts. Needs the scope `read`. */
+    list: (query?: T.CredentialsListData['query'], options?: CallOptions) =>
+      connection.json<T.CredentialPage>('GET', '/v1/ssh-credentials', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.CredentialsListData['query'], options?: CallOptions) =>
+      connection.all<T.CredentialPage['items'][number]>('/v1/ssh-credentials', { ...options, query }),
+    /** Replace an SSH key on all hosts. The old key is removed only after the new one works everywhere. Needs the scope `admin`. */
+    rotate: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Credential>('POST', '/v1/ssh-credentials/{id}/rotation', { ...options, refs: [id] }),
+    /** Change an SSH credential. Use this if you have already changed the user or the key on the hosts. Needs the scope `admin`. */
+    update: (id: Ref, body: T.CredentialChange = {}, options?: CallOptions) =>
+      connection.json<T.Credential>('PATCH', '/v1/ssh-credentials/{id}', { ...options, refs: [id], body }),
+  },
+  customers: {
+    /** Add a customer. A customer owns clusters. By default it gets a qnetd and a CA of its own on each arbiter. Needs the scope `admin`. */
+    create: (body: T.NewCustomer, options?: CallOptions) =>
+      connection.json<T.Customer>('POST', '/v1/customers', { ...options, body }),
+    /** Delete a customer. Refused while it has clusters, credentials, tokens or recipients. Needs the scope `admin`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/customers/{id}', { ...options, refs: [id] }),
+    /** Erase the history of a customer. For a request to be forgotten. Repeat the customer's name to confirm. Needs the scope `admin`. */
+    erase: (id: Ref, body: T.NewErasure, options?: CallOptions) =>
+      connection.json<T.Erasure>('POST', '/v1/customers/{id}/erasure', { ...options, refs: [id], body }),
+    /** Get a customer. Includes its references in other systems. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Customer>('GET', '/v1/customers/{id}', { ...options, refs: [id] }),
+    /** Find a customer by an external reference. Uses the id that the customer has in your ticket system or inventory. Needs the scope `read`. */
+    getByRef: (system: Ref, id: Ref, options?: CallOptions) =>
+      connection.json<T.Customer>('GET', '/v1/customers/by-ref/{system}/{id}', { ...options, refs: [system, id] }),
+    /** List customers. To find one by its name, use `search.find`. Needs the scope `read`. */
+    list: (query?: T.CustomersListData['query'], options?: CallOptions) =>
+      connection.json<T.CustomerPage>('GET', '/v1/customers', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.CustomersListData['query'], options?: CallOptions) =>
+      connection.all<T.CustomerPage['items'][number]>('/v1/customers', { ...options, query }),
+    /** Change a customer. Fields that you leave out keep their values. `externalRefs` replaces the whole list. Needs the scope `admin`. */
+    update: (id: Ref, body: T.CustomerChange = {}, options?: CallOptions) =>
+      connection.json<T.Customer>('PATCH', '/v1/customers/{id}', { ...options, refs: [id], body }),
+    /** Ask to switch off approvals for a customer. One person alone cannot switch them off. Needs the scope `admin`. */
+    waiveApprovals: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Approval>('POST', '/v1/customers/{id}/waive-approvals', { ...options, refs: [id] }),
+  },
+  events: {
+    /** Follow everything that changes. Each event has the whole thing as it is now, and may arrive twice. A new stream begins with `resync`: read your lists after that, and you miss nothing. Needs the scope `read`. */
+    follow: (query?: T.EventsFollowData['query'], options?: StreamOptions) =>
+      connection.events<T.Event>('/v1/events', { ...options, query }),
+  },
+  fleet: {
+    /** Get an overview of the fleet. One request for a status page or a wall display. Needs the scope `read`. */
+    summary: (options?: CallOptions) =>
+      connection.json<T.FleetSummary>('GET', '/v1/fleet/summary', { ...options }),
+  },
+  freeze: {
+    /** Get the state of the freeze. A service that starts from a restored backup is frozen too. Needs the scope `read`. */
+    get: (options?: CallOptions) =>
+      connection.json<T.Freeze>('GET', '/v1/freeze', { ...options }),
+    /** Release the freeze. Cancel the queued jobs that you no longer want first. Needs the scope `admin`. */
+    release: (options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/freeze', { ...options }),
+    /** Stop all changes on hosts. The emergency stop. Votes continue, and are still watched. Needs the scope `admin`. */
+    set: (body: T.NewFreeze, options?: CallOptions) =>
+      connection.json<T.Freeze>('POST', '/v1/freeze', { ...options, body }),
+  },
+  hostKeys: {
+    /** Confirm an SSH host key. Send the fingerprint that you compared. This also accepts the new key of a reinstalled host. Needs the scope `operate`. */
+    confirm: (id: Ref, body: T.HostKeyConfirmation = {}, options?: CallOptions) =>
+      connection.json<T.HostKey>('POST', '/v1/host-keys/{id}/confirm', { ...options, refs: [id], body }),
+    /** Get an SSH host key. Compare its fingerprint with `ssh-keygen -lf` on the host. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.HostKey>('GET', '/v1/host-keys/{id}', { ...options, refs: [id] }),
+    /** List SSH host keys. The service runs nothing on a host until its key is confirmed. Needs the scope `read`. */
+    list: (query?: T.HostKeysListData['query'], options?: CallOptions) =>
+      connection.json<T.HostKeyPage>('GET', '/v1/host-keys', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.HostKeysListData['query'], options?: CallOptions) =>
+      connection.all<T.HostKeyPage['items'][number]>('/v1/host-keys', { ...options, query }),
+    /** Read the SSH host key of any host. Shows the key as the service sees it, so that you can compare it before you register the host. Needs the scope `operate`. */
+    scan: (body: T.NewScan, options?: CallOptions) =>
+      connection.json<T.Scan>('POST', '/v1/host-keys/scan', { ...options, body }),
+  },
+  jobs: {
+    /** Stop a job. Refused once the job has begun a step that cannot be undone. Needs the scope `operate`. */
+    cancel: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Job>('POST', '/v1/jobs/{id}/cancel', { ...options, refs: [id] }),
+    /** Plan or start a job. Every change on a host is a job. Send `dryRun` first to see its steps, their undo and the change of `corosync.conf`. Planning reads the hosts, which can take up to 25 s. Needs the scope `operate`. */
+    create: (body: T.NewJob, options?: CallOptions) =>
+      connection.json<T.Plan | T.Approval | T.Job>('POST', '/v1/jobs', { ...options, body }),
+    /** Follow a job. Begins with what has already happened, so you cannot miss anything. Needs the scope `read`. */
+    events: (id: Ref, options?: StreamOptions) =>
+      connection.events<T.JobEvent>('/v1/jobs/{id}/events', { ...options, refs: [id] }),
+    /** Get the evidence of a job. Its digest is in the audit log, so an auditor can check it. Needs the scope `read`. */
+    evidence: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Evidence>('GET', '/v1/jobs/{id}/evidence', { ...options, refs: [id] }),
+    /** Get a job. If it did not end as `done`, `finding` says why. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Job>('GET', '/v1/jobs/{id}', { ...options, refs: [id] }),
+    /** List jobs. Filter by `state=frozen` to see those that need a person. Needs the scope `read`. */
+    list: (query?: T.JobsListData['query'], options?: CallOptions) =>
+      connection.json<T.JobSummaryPage>('GET', '/v1/jobs', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.JobsListData['query'], options?: CallOptions) =>
+      connection.all<T.JobSummaryPage['items'][number]>('/v1/jobs', { ...options, query }),
+    /** Continue a frozen job. Fix what its finding says first. Needs the scope `operate`. */
+    retry: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Job>('POST', '/v1/jobs/{id}/retry', { ...options, refs: [id] }),
+    /** List the commands of a job. Secrets are masked. Needs the scope `read`. */
+    transcript: (id: Ref, query?: T.JobsTranscriptData['query'], options?: CallOptions) =>
+      connection.json<T.CommandPage>('GET', '/v1/jobs/{id}/transcript', { ...options, refs: [id], query }),
+    /** The items of all pages of `transcript`. */
+    allTranscript: (id: Ref, query?: T.JobsTranscriptData['query'], options?: CallOptions) =>
+      connection.all<T.CommandPage['items'][number]>('/v1/jobs/{id}/transcript', { ...options, refs: [id], query }),
+    /** Undo a frozen job. Fix what its finding says first. Needs the scope `operate`. */
+    undo: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Job>('POST', '/v1/jobs/{id}/undo', { ...options, refs: [id] }),
+  },
+  mailRecipients: {
+    /** Add a mail recipient. Needs a mail server in `UMPIRE_SMTP_URL`. Needs the scope `admin`. */
+    create: (body: T.NewMailRecipient, options?: CallOptions) =>
+      connection.json<T.MailRecipient>('POST', '/v1/mail-recipients', { ...options, body }),
+    /** Delete a mail recipient. Pending mails are not sent. Needs the scope `admin`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/mail-recipients/{id}', { ...options, refs: [id] }),
+    /** List deliveries. A failed delivery is retried for 24 hours. Needs no token. */
+    deliveries: (id: Ref, query?: T.MailRecipientsDeliveriesData['query'], options?: CallOptions) =>
+      connection.json<T.DeliveryPage>('GET', '/v1/mail-recipients/{id}/deliveries', { ...options, refs: [id], query }),
+    /** The items of all pages of `deliveries`. */
+    allDeliveries: (id: Ref, query?: T.MailRecipientsDeliveriesData['query'], options?: CallOptions) =>
+      connection.all<T.DeliveryPage['items'][number]>('/v1/mail-recipients/{id}/deliveries', { ...options, refs: [id], query }),
+    /** Get a delivery. Includes each attempt with its answer. Needs no token. */
+    delivery: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
+      connection.json<T.Delivery>('GET', '/v1/mail-recipients/{id}/deliveries/{deliveryId}', { ...options, refs: [id, deliveryId] }),
+    /** Get a mail recipient. Shows which events are sent to it. Needs the scope `admin`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.MailRecipient>('GET', '/v1/mail-recipients/{id}', { ...options, refs: [id] }),
+    /** List mail recipients. A recipient without a customer gets the notices of all customers. Needs the scope `admin`. */
+    list: (query?: T.MailRecipientsListData['query'], options?: CallOptions) =>
+      connection.json<T.MailRecipientPage>('GET', '/v1/mail-recipients', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.MailRecipientsListData['query'], options?: CallOptions) =>
+      connection.all<T.MailRecipientPage['items'][number]>('/v1/mail-recipients', { ...options, query }),
+    /** Deliver a notice again. For a delivery that has ended, whether it succeeded or not. Needs no token. */
+    redeliver: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
+      connection.json<T.Delivery>('POST', '/v1/mail-recipients/{id}/deliveries/{deliveryId}/redeliver', { ...options, refs: [id, deliveryId] }),
+    /** Send a test notice. It goes the same way as a real one. Needs no token. */
+    test: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Delivery>('POST', '/v1/mail-recipients/{id}/test', { ...options, refs: [id] }),
+  },
+  maintenanceWindows: {
+    /** Plan a maintenance window. Outages in it do not count against availability, and most alerts stay quiet. Needs the scope `operate`. */
+    create: (body: T.NewMaintenanceWindow, options?: CallOptions) =>
+      connection.json<T.MaintenanceWindow>('POST', '/v1/maintenance-windows', { ...options, body }),
+    /** End or cancel a maintenance window. The part that has already passed stays in the history. Needs the scope `operate`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/maintenance-windows/{id}', { ...options, refs: [id] }),
+    /** Get a maintenance window. It covers one customer, cluster or arbiter. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.MaintenanceWindow>('GET', '/v1/maintenance-windows/{id}', { ...options, refs: [id] }),
+    /** List maintenance windows. Includes those that are over. Needs the scope `read`. */
+    list: (query?: T.MaintenanceWindowsListData['query'], options?: CallOptions) =>
+      connection.json<T.MaintenanceWindowPage>('GET', '/v1/maintenance-windows', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.MaintenanceWindowsListData['query'], options?: CallOptions) =>
+      connection.all<T.MaintenanceWindowPage['items'][number]>('/v1/maintenance-windows', { ...options, query }),
+  },
+  me: {
+    /** Ask who you are. Use it to test a token, and to offer only what the token may do. Works with any valid token. */
+    get: (options?: CallOptions) =>
+      connection.json<T.Me>('GET', '/v1/me', { ...options }),
+    /** Ask how to sign in. Names the identity provider from which `umpire login --sso` gets its token. Needs no token. */
+    signIn: (options?: CallOptions) =>
+      connection.json<T.SignIn>('GET', '/v1/sign-in', { ...options }),
+  },
+  refusedSubjects: {
+    /** Block a user of the identity provider. Takes effect at once, even if the user's token is still valid. Needs the scope `admin`. */
+    create: (body: T.NewRefusedSubject, options?: CallOptions) =>
+      connection.json<T.RefusedSubject>('POST', '/v1/refused-subjects', { ...options, body }),
+    /** Unblock a user. Their groups decide again what they may do. Needs the scope `admin`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/refused-subjects/{id}', { ...options, refs: [id] }),
+    /** Get a blocked user. Shows the reason that was given. Needs the scope `admin`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.RefusedSubject>('GET', '/v1/refused-subjects/{id}', { ...options, refs: [id] }),
+    /** List blocked users. Needs a token that is not restricted to a customer. Needs the scope `admin`. */
+    list: (query?: T.RefusedSubjectsListData['query'], options?: CallOptions) =>
+      connection.json<T.RefusedSubjectPage>('GET', '/v1/refused-subjects', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.RefusedSubjectsListData['query'], options?: CallOptions) =>
+      connection.all<T.RefusedSubjectPage['items'][number]>('/v1/refused-subjects', { ...options, query }),
+  },
+  renewalPolicies: {
+    /** Get a renewal policy. Says how long certificates last, and when they are renewed. Needs the scope `read`. */
+    get: (certificates: Ref, query?: T.RenewalPoliciesGetData['query'], options?: CallOptions) =>
+      connection.json<T.RenewalPolicy>('GET', '/v1/renewal-policies/{certificates}', { ...options, refs: [certificates], query }),
+    /** List renewal policies. There is one for the certificates of nodes, and one for those of arbiters. Needs the scope `read`. */
+    list: (query?: T.RenewalPoliciesListData['query'], options?: CallOptions) =>
+      connection.json<T.RenewalPolicyPage>('GET', '/v1/renewal-policies', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.RenewalPoliciesListData['query'], options?: CallOptions) =>
+      connection.all<T.RenewalPolicyPage['items'][number]>('/v1/renewal-policies', { ...options, query }),
+    /** Reset a renewal policy. Removes the policy of one customer, or that for everybody. Needs the scope `admin`. */
+    reset: (certificates: Ref, query?: T.RenewalPoliciesResetData['query'], options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/renewal-policies/{certificates}', { ...options, refs: [certificates], query }),
+    /** Set a renewal policy. Applies to one customer or to everybody. Needs the scope `admin`. */
+    set: (certificates: Ref, body: T.NewRenewalPolicy, query?: T.RenewalPoliciesSetData['query'], options?: CallOptions) =>
+      connection.json<T.RenewalPolicy>('PUT', '/v1/renewal-policies/{certificates}', { ...options, refs: [certificates], body, query }),
+    /** Change a renewal policy. Use this to change one of its two durations. Needs the scope `admin`. */
+    update: (certificates: Ref, body: T.RenewalPolicyChange = {}, query?: T.RenewalPoliciesUpdateData['query'], options?: CallOptions) =>
+      connection.json<T.RenewalPolicy>('PATCH', '/v1/renewal-policies/{certificates}', { ...options, refs: [certificates], body, query }),
+  },
+  renewals: {
+    /** Get a renewal. Says what the renewal waits for, if it is due. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Renewal>('GET', '/v1/renewals/{id}', { ...options, refs: [id] }),
+    /** List renewals. An entry with `failures` needs attention before `endsAt`. Needs the scope `read`. */
+    list: (query?: T.RenewalsListData['query'], options?: CallOptions) =>
+      connection.json<T.RenewalPage>('GET', '/v1/renewals', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.RenewalsListData['query'], options?: CallOptions) =>
+      connection.all<T.RenewalPage['items'][number]>('/v1/renewals', { ...options, query }),
+  },
+  reportSchedules: {
+    /** Schedule a report. Each run covers the previous day, week or month. Needs the scope `report`. */
+    create: (body: T.NewReportSchedule, options?: CallOptions) =>
+      connection.json<T.ReportSchedule>('POST', '/v1/report-schedules', { ...options, body }),
+    /** Delete a report schedule. No further report is made. Needs the scope `report`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/report-schedules/{id}', { ...options, refs: [id] }),
+    /** Get a report schedule. Includes the time of its next run. Needs the scope `report`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.ReportSchedule>('GET', '/v1/report-schedules/{id}', { ...options, refs: [id] }),
+    /** List report schedules. Each has the time of its next run. Needs the scope `report`. */
+    list: (query?: T.ReportSchedulesListData['query'], options?: CallOptions) =>
+      connection.json<T.ReportSchedulePage>('GET', '/v1/report-schedules', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.ReportSchedulesListData['query'], options?: CallOptions) =>
+      connection.all<T.ReportSchedulePage['items'][number]>('/v1/report-schedules', { ...options, query }),
+  },
+  reports: {
+    /** Make a report. Covers a past period, for one customer or for all. Needs the scope `report`. */
+    create: (body: T.NewReport, options?: CallOptions) =>
+      connection.json<T.Report>('POST', '/v1/reports', { ...options, body }),
+    /** Delete a report. Old reports are also deleted automatically. Needs the scope `report`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/reports/{id}', { ...options, refs: [id] }),
+    /** Download a report. The content type depends on the format of the report. Needs the scope `report`. */
+    file: (id: Ref, options?: CallOptions) =>
+      connection.send('GET', '/v1/reports/{id}/file', { ...options, refs: [id] }),
+    /** Get a report. Its file is ready when the state is `done`. Needs the scope `report`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Report>('GET', '/v1/reports/{id}', { ...options, refs: [id] }),
+    /** List reports. Includes those that schedules have made. Needs the scope `report`. */
+    list: (query?: T.ReportsListData['query'], options?: CallOptions) =>
+      connection.json<T.ReportPage>('GET', '/v1/reports', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.ReportsListData['query'], options?: CallOptions) =>
+      connection.all<T.ReportPage['items'][number]>('/v1/reports', { ...options, query }),
+    /** Get the signature of a report. Lets the recipient verify that the file is unchanged. Needs the scope `report`. */
+    signature: (id: Ref, options?: CallOptions) =>
+      connection.json<T.ReportSignature>('GET', '/v1/reports/{id}/signature', { ...options, refs: [id] }),
+  },
+  restore: {
+    /** Compare the hosts with the database. Use it if you know that the database is out of date. No host is changed. Needs the scope `admin`. */
+    compare: (options?: CallOptions) =>
+      connection.json<T.Restore>('POST', '/v1/restore', { ...options }),
+    /** Get the result of the last restore. Read it before you release the freeze. Needs the scope `read`. */
+    get: (options?: CallOptions) =>
+      connection.json<T.Restore>('GET', '/v1/restore', { ...options }),
+  },
+  rotationSchedules: {
+    /** Limit renewals to certain hours. Applies to one customer, cluster or arbiter. Needs the scope `operate`. */
+    create: (body: T.NewRotationSchedule, options?: CallOptions) =>
+      connection.json<T.RotationSchedule>('POST', '/v1/rotation-schedules', { ...options, body }),
+    /** Delete a rotation schedule. Without a schedule, renewals may begin at any time. Needs the scope `operate`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/rotation-schedules/{id}', { ...options, refs: [id] }),
+    /** Get a rotation schedule. Includes the time at which it next opens. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.RotationSchedule>('GET', '/v1/rotation-schedules/{id}', { ...options, refs: [id] }),
+    /** List rotation schedules. Each has the time at which it next opens. Needs the scope `read`. */
+    list: (query?: T.RotationSchedulesListData['query'], options?: CallOptions) =>
+      connection.json<T.RotationSchedulePage>('GET', '/v1/rotation-schedules', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.RotationSchedulesListData['query'], options?: CallOptions) =>
+      connection.all<T.RotationSchedulePage['items'][number]>('/v1/rotation-schedules', { ...options, query }),
+  },
+  sealing: {
+    /** Get the key-encryption keys. Tells you whether an old key can be removed from the key file. Needs the scope `admin`. */
+    get: (options?: CallOptions) =>
+      connection.json<T.Sealing>('GET', '/v1/sealing', { ...options }),
+    /** Encrypt all secrets with the newest key. Put the new key first in the key file of every process, then call this. Needs the scope `admin`. */
+    rekey: (options?: CallOptions) =>
+      connection.json<T.Rekeyed>('POST', '/v1/sealing/rekey', { ...options }),
+  },
+  search: {
+    /** Find a cluster, customer or arbiter. Ignores letter case and accents. Needs the scope `read`. */
+    find: (query: T.SearchFindData['query'], options?: CallOptions) =>
+      connection.json<T.Hits>('GET', '/v1/search', { ...options, query }),
+  },
+  service: {
+    /** Download the umpire command. One file of the same version as the service. It runs on Node 20 or newer. Needs no token. */
+    cli: (options?: CallOptions) =>
+      connection.send('GET', '/cli', { ...options }),
+    /** Check that the process is alive. Answers as long as the process runs, and names its version. Use it as a liveness probe. Needs no token. */
+    health: (options?: CallOptions) =>
+      connection.json<T.Health>('GET', '/healthz', { ...options }),
+    /** Get Prometheus metrics. Includes the vote state of every cluster that the caller may see. Needs the scope `read`. */
+    metrics: (options?: CallOptions) =>
+      connection.send('GET', '/metrics', { ...options }),
+    /** Check that the service is ready. Tests the database and the queue. Use it in a load balancer. Needs no token. */
+    readiness: (options?: CallOptions) =>
+      connection.json<T.Readiness>('GET', '/readyz', { ...options }),
+  },
+  tokens: {
+    /** Create a token. A token can have no rights that the caller lacks. Needs the scope `admin`. */
+    create: (body: T.NewToken, options?: CallOptions) =>
+      connection.json<T.IssuedToken>('POST', '/v1/tokens', { ...options, body }),
+    /** Revoke a token. It stops working at once. Its name stays in the audit log. Needs the scope `admin`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/tokens/{id}', { ...options, refs: [id] }),
+    /** Get a token. Shows its scopes and when it expires. Needs the scope `admin`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Token>('GET', '/v1/tokens/{id}', { ...options, refs: [id] }),
+    /** List tokens. Shows when each was last used, but never its secret. Needs the scope `admin`. */
+    list: (query?: T.TokensListData['query'], options?: CallOptions) =>
+      connection.json<T.TokenPage>('GET', '/v1/tokens', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.TokensListData['query'], options?: CallOptions) =>
+      connection.all<T.TokenPage['items'][number]>('/v1/tokens', { ...options, query }),
+    /** Give a token a new secret. The previous secret stays valid for a while, so that you can update your tools. Needs the scope `admin`. */
+    rotate: (id: Ref, body: T.TokenRotation = {}, options?: CallOptions) =>
+      connection.json<T.IssuedToken>('POST', '/v1/tokens/{id}/rotate', { ...options, refs: [id], body }),
+  },
+  votes: {
+    /** Get the availability of a vote. Give either `month`, or `from` and `to`. Needs the scope `read`. */
+    availability: (id: Ref, query?: T.VotesAvailabilityData['query'], options?: CallOptions) =>
+      connection.json<T.Availability>('GET', '/v1/clusters/{id}/availability', { ...options, refs: [id], query }),
+    /** Get the vote of a cluster. The state is `ok` only if the nodes and the arbiter have both confirmed it recently. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Vote>('GET', '/v1/clusters/{id}/vote', { ...options, refs: [id] }),
+    /** List the changes of a vote. Time in which the service was not watching appears as `unknown`. Needs the scope `read`. */
+    history: (id: Ref, query?: T.VotesHistoryData['query'], options?: CallOptions) =>
+      connection.json<T.VoteChangePage>('GET', '/v1/clusters/{id}/vote-history', { ...options, refs: [id], query }),
+    /** The items of all pages of `history`. */
+    allHistory: (id: Ref, query?: T.VotesHistoryData['query'], options?: CallOptions) =>
+      connection.all<T.VoteChangePage['items'][number]>('/v1/clusters/{id}/vote-history', { ...options, refs: [id], query }),
+    /** Send the report of an agent. Only for the agents that an `install-agent` job puts on nodes. Needs the token of an agent. */
+    report: (id: Ref, body: T.AgentReport, options?: CallOptions) =>
+      connection.json<void>('POST', '/v1/clusters/{id}/readings', { ...options, refs: [id], body }),
+    /** Ask what a failure would do. Name the nodes that are down, whether the arbiter is, and how the network is split. Needs the scope `read`. */
+    whatIf: (id: Ref, query?: T.VotesWhatIfData['query'], options?: CallOptions) =>
+      connection.json<T.WhatIf>('GET', '/v1/clusters/{id}/what-if', { ...options, refs: [id], query }),
+  },
+  webhooks: {
+    /** Add a webhook. Its requests are signed as Standard Webhooks describes. Needs the scope `admin`. */
+    create: (body: T.NewWebhook, options?: CallOptions) =>
+      connection.json<T.WebhookWithSecret>('POST', '/v1/webhooks', { ...options, body }),
+    /** Delete a webhook. Pending deliveries are not sent. Needs the scope `admin`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/webhooks/{id}', { ...options, refs: [id] }),
+    /** List deliveries. A failed delivery is retried for 24 hours. Needs no token. */
+    deliveries: (id: Ref, query?: T.WebhooksDeliveriesData['query'], options?: CallOptions) =>
+      connection.json<T.DeliveryPage>('GET', '/v1/webhooks/{id}/deliveries', { ...options, refs: [id], query }),
+    /** The items of all pages of `deliveries`. */
+    allDeliveries: (id: Ref, query?: T.WebhooksDeliveriesData['query'], options?: CallOptions) =>
+      connection.all<T.DeliveryPage['items'][number]>('/v1/webhooks/{id}/deliveries', { ...options, refs: [id], query }),
+    /** Get a delivery. Includes each attempt with its answer. Needs no token. */
+    delivery: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
+      connection.json<T.Delivery>('GET', '/v1/webhooks/{id}/deliveries/{deliveryId}', { ...options, refs: [id, deliveryId] }),
+    /** Get a webhook. If it was disabled automatically, `disabledBy` says why. Needs the scope `admin`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Webhook>('GET', '/v1/webhooks/{id}', { ...options, refs: [id] }),
+    /** List webhooks. A webhook without a customer gets the notices of all customers. Needs the scope `admin`. */
+    list: (query?: T.WebhooksListData['query'], options?: CallOptions) =>
+      connection.json<T.WebhookPage>('GET', '/v1/webhooks', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.WebhooksListData['query'], options?: CallOptions) =>
+      connection.all<T.WebhookPage['items'][number]>('/v1/webhooks', { ...options, query }),
+    /** Deliver a notice again. For a delivery that has ended, whether it succeeded or not. Needs no token. */
+    redeliver: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
+      connection.json<T.Delivery>('POST', '/v1/webhooks/{id}/deliveries/{deliveryId}/redeliver', { ...options, refs: [id, deliveryId] }),
+    /** Give a webhook a new secret. For a while, requests are signed with both secrets. Needs the scope `admin`. */
+    rotateSecret: (id: Ref, body: T.SecretRotation = {}, options?: CallOptions) =>
+      connection.json<T.WebhookWithSecret>('POST', '/v1/webhooks/{id}/rotate-secret', { ...options, refs: [id], body }),
+    /** Send a test notice. It goes the same way as a real one. Needs no token. */
+    test: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Delivery>('POST', '/v1/webhooks/{id}/test', { ...options, refs: [id] }),
+    /** Change a webhook. Set `state` to disable it, or to enable it again. Needs the scope `admin`. */
+    update: (id: Ref, body: T.WebhookChange = {}, options?: CallOptions) =>
+      connection.json<T.Webhook>('PATCH', '/v1/webhooks/{id}', { ...options, refs: [id], body }),
+  },
+});

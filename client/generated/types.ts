@@ -1,0 +1,4483 @@
+// Generated from the API document by `npm run client`. Do not edit.
+
+export type ClientOptions = {
+    baseUrl: `${string}://${string}` | (string & {});
+};
+
+export type Health = {
+    status: 'alive';
+    version: string;
+};
+
+export type Readiness = {
+    status: 'ready';
+    checked: Array<string>;
+};
+
+export type AuditEventPage = {
+    items: Array<AuditEvent>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type AuditEvent = {
+    id: string;
+    /**
+     * Its position in the log: 0, 1, 2 … without gaps.
+     */
+    seq: number;
+    /**
+     * The hash of its leaf in the log’s Merkle tree, in base64; see docs/audit.md.
+     */
+    leafHash: string;
+    at: string;
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    actor: Actor;
+    data: {
+        [key: string]: unknown;
+    };
+};
+
+/**
+ * A token, a job, or the service itself.
+ */
+export type Actor = {
+    kind: 'token';
+    tokenId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    tokenName: string | null;
+    requestId: string;
+    remoteAddress: string;
+    /**
+     * Only for tokens from an identity provider.
+     */
+    issuer?: string;
+    subject?: string;
+    /**
+     * Only for what a campaign does on behalf of the person who requested it.
+     */
+    campaignId?: string;
+} | {
+    kind: 'job';
+    jobId: string;
+} | {
+    kind: 'service';
+};
+
+export type AuditKey = {
+    /**
+     * The log’s name and the first line of each checkpoint.
+     */
+    origin: string;
+    keyId: string;
+    /**
+     * Name, id and key in one string, as tools for signed notes expect it.
+     */
+    vkey: string;
+    /**
+     * The Ed25519 key: SubjectPublicKeyInfo in PEM.
+     */
+    publicKey: string;
+};
+
+export type Checkpoint = {
+    origin: string;
+    /**
+     * How many events it covers.
+     */
+    size: number;
+    /**
+     * SHA-256, base64.
+     */
+    rootHash: string;
+    /**
+     * The checkpoint: a signed note in the format of C2SP tlog-checkpoint.
+     */
+    text: string;
+};
+
+export type StoredCheckpointPage = {
+    items: Array<StoredCheckpoint>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type StoredCheckpoint = {
+    id: string;
+    size: number;
+    /**
+     * SHA-256, base64.
+     */
+    rootHash: string;
+    /**
+     * The checkpoint: a signed note in the format of C2SP tlog-checkpoint.
+     */
+    text: string;
+    createdAt: string;
+};
+
+export type InclusionProof = {
+    eventId: string;
+    seq: number;
+    size: number;
+    /**
+     * The canonical JSON of the event, which is hashed.
+     */
+    leaf: string;
+    /**
+     * SHA-256, base64.
+     */
+    leafHash: string;
+    /**
+     * PATH of RFC 6962, 2.1.1.
+     */
+    hashes: Array<string>;
+    /**
+     * SHA-256, base64.
+     */
+    rootHash: string;
+    /**
+     * The checkpoint: a signed note in the format of C2SP tlog-checkpoint.
+     */
+    checkpoint: string;
+};
+
+export type ConsistencyProof = {
+    from: number;
+    to: number;
+    /**
+     * SHA-256, base64.
+     */
+    fromRootHash: string;
+    /**
+     * SHA-256, base64.
+     */
+    toRootHash: string;
+    /**
+     * PROOF of RFC 6962, 2.1.2.
+     */
+    hashes: Array<string>;
+    /**
+     * The checkpoint: a signed note in the format of C2SP tlog-checkpoint.
+     */
+    checkpoint: string;
+};
+
+export type NewCustomer = {
+    name: string;
+    externalRefs?: Array<{
+        system: string;
+        id: string;
+    }>;
+    /**
+     * A second person must approve off-boardings and campaigns of this customer’s clusters, and switching this off.
+     */
+    requiresApproval?: boolean;
+};
+
+export type Customer = {
+    id: string;
+    name: string;
+    externalRefs: Array<{
+        system: string;
+        id: string;
+    }>;
+    /**
+     * A second person must approve off-boardings and campaigns of this customer’s clusters, and switching this off.
+     */
+    requiresApproval: boolean;
+    /**
+     * Warnings about this entry, such as another customer with the same name.
+     */
+    findings: Array<Finding>;
+    version: number;
+    createdAt: string;
+    updatedAt: string;
+};
+
+export type Finding = {
+    /**
+     * Stable. Programs can rely on it.
+     */
+    code: string;
+    severity: 'error' | 'warning' | 'info';
+    /**
+     * What it is about: a host, a cluster or a field.
+     */
+    subject: string;
+    /**
+     * What was found.
+     */
+    message: string;
+    /**
+     * What to do about it.
+     */
+    remedy: string | null;
+    params: {
+        [key: string]: unknown;
+    };
+};
+
+export type CustomerPage = {
+    items: Array<Customer>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type CustomerChange = {
+    name?: string;
+    externalRefs?: Array<{
+        system: string;
+        id: string;
+    }>;
+    /**
+     * A second person must approve off-boardings and campaigns of this customer’s clusters, and switching this off.
+     */
+    requiresApproval?: boolean;
+};
+
+export type Me = {
+    /**
+     * Appears as `tokenId` in the audit log.
+     */
+    id: string;
+    /**
+     * The name of the token, or the subject at the identity provider.
+     */
+    name: string;
+    /**
+     * Only for users of an identity provider.
+     */
+    issuer: string | null;
+    scopes: Array<'read' | 'operate' | 'admin' | 'report'>;
+    /**
+     * The scopes, together with those that they include.
+     */
+    can: Array<'read' | 'operate' | 'admin' | 'report'>;
+    /**
+     * null if the token covers all customers.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    expiresAt: string | null;
+};
+
+export type SignIn = {
+    /**
+     * null if there is none.
+     */
+    provider: {
+        issuer: string;
+        clientId: string;
+    } | null;
+};
+
+export type NewToken = {
+    name: string;
+    /**
+     * What the token can do. admin: everything; operate: operate and read; read: only read; report: only reports.
+     */
+    scopes: Array<'read' | 'operate' | 'admin' | 'report'>;
+    /**
+     * Restricts the token to one customer. Without it, the token covers all customers.
+     */
+    customerId?: string;
+    /**
+     * When the token expires. Without it, the token never expires.
+     */
+    expiresAt?: string;
+};
+
+export type IssuedToken = {
+    id: string;
+    name: string;
+    scopes: Array<'read' | 'operate' | 'admin' | 'report'>;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * boot: the first admin token, from the environment or created at the first start.
+     */
+    origin: 'issued' | 'boot';
+    expiresAt: string | null;
+    /**
+     * After a rotation, the previous secret stays valid until then.
+     */
+    oldSecretUntil: string | null;
+    /**
+     * To the minute.
+     */
+    lastUsedAt: string | null;
+    version: number;
+    createdAt: string;
+    /**
+     * Send it as `Authorization: Bearer …`. It is shown only this once.
+     */
+    token: string;
+};
+
+export type TokenPage = {
+    items: Array<Token>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Token = {
+    id: string;
+    name: string;
+    scopes: Array<'read' | 'operate' | 'admin' | 'report'>;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * boot: the first admin token, from the environment or created at the first start.
+     */
+    origin: 'issued' | 'boot';
+    expiresAt: string | null;
+    /**
+     * After a rotation, the previous secret stays valid until then.
+     */
+    oldSecretUntil: string | null;
+    /**
+     * To the minute.
+     */
+    lastUsedAt: string | null;
+    version: number;
+    createdAt: string;
+};
+
+export type TokenRotation = {
+    /**
+     * How long the previous secret stays valid; 0 ends it at once.
+     */
+    overlapMinutes?: number;
+};
+
+export type NewRefusedSubject = {
+    /**
+     * The `sub` claim of their tokens, exactly as written. The audit log shows it for everything they did.
+     */
+    subject: string;
+    /**
+     * Why, for other administrators.
+     */
+    reason: string;
+};
+
+export type RefusedSubject = {
+    id: string;
+    /**
+     * The id of all their tokens in the audit log and in approvals.
+     */
+    tokenId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    tokenName: string | null;
+    issuer: string;
+    subject: string;
+    reason: string;
+    version: number;
+    createdAt: string;
+};
+
+export type RefusedSubjectPage = {
+    items: Array<RefusedSubject>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Sealing = {
+    /**
+     * The key that seals new secrets: the first one in the key file.
+     */
+    keyId: string;
+    keys: Array<{
+        id: string;
+        /**
+         * seals: the first key in the key file. opens: another key in it. forgotten: no longer in the key file, but this process has it until it ends. missing: not available.
+         */
+        role: 'seals' | 'opens' | 'forgotten' | 'missing';
+        /**
+         * How many stored secrets need it. At 0 you can remove it.
+         */
+        sealed: number;
+    }>;
+    findings: Array<Finding>;
+};
+
+export type Rekeyed = {
+    /**
+     * The key that seals new secrets: the first one in the key file.
+     */
+    keyId: string;
+    keys: Array<{
+        id: string;
+        /**
+         * seals: the first key in the key file. opens: another key in it. forgotten: no longer in the key file, but this process has it until it ends. missing: not available.
+         */
+        role: 'seals' | 'opens' | 'forgotten' | 'missing';
+        /**
+         * How many stored secrets need it. At 0 you can remove it.
+         */
+        sealed: number;
+    }>;
+    findings: Array<Finding>;
+    /**
+     * How many secrets were sealed again, by table and column.
+     */
+    resealed: {
+        [key: string]: number;
+    };
+    /**
+     * How many secrets no available key can open. They were left unchanged.
+     */
+    unreadable: number;
+};
+
+export type NewCredential = {
+    name: string;
+    customerId?: string;
+    /**
+     * The login name on the hosts: root, or a user with NOPASSWD sudo.
+     */
+    user: string;
+    /**
+     * OpenSSH or PEM, without a passphrase. The API never returns it.
+     */
+    privateKey?: string;
+    /**
+     * Generate a new Ed25519 key instead of sending one.
+     */
+    generate?: true;
+};
+
+export type Credential = {
+    id: string;
+    name: string;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    user: string;
+    /**
+     * For the authorized_keys file of that user.
+     */
+    publicKey: string;
+    fingerprint: string;
+    /**
+     * null unless its key is being rotated.
+     */
+    rotation: KeyRotation | null;
+    version: number;
+    createdAt: string;
+};
+
+export type KeyRotation = {
+    /**
+     * Installing the new key, removing the old one, or withdrawing the new one after a cancellation.
+     */
+    phase: 'installing' | 'removing' | 'withdrawing';
+    /**
+     * The key that is being installed or removed.
+     */
+    publicKey: string;
+    fingerprint: string;
+    /**
+     * The hosts that it waits for, and why; at most 100.
+     */
+    findings: Array<Finding>;
+    nextAttemptAt: string;
+};
+
+export type CredentialPage = {
+    items: Array<Credential>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type CredentialChange = {
+    name?: string;
+    /**
+     * The login name on the hosts: root, or a user with NOPASSWD sudo.
+     */
+    user?: string;
+    /**
+     * OpenSSH or PEM, without a passphrase. The API never returns it.
+     */
+    privateKey?: string;
+};
+
+export type HostKeyPage = {
+    items: Array<HostKey>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type HostKey = {
+    id: string;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    address: string;
+    port: number;
+    status: 'unconfirmed' | 'confirmed';
+    /**
+     * null until the host was first reached.
+     */
+    fingerprint: string | null;
+    seenAt: string | null;
+    confirmedAt: string | null;
+    version: number;
+    createdAt: string;
+};
+
+export type NewScan = {
+    /**
+     * Where the service reaches the host.
+     */
+    address: string;
+    sshPort?: number;
+};
+
+export type Scan = {
+    /**
+     * null if no SSH server answers.
+     */
+    fingerprint: string | null;
+    /**
+     * The type and the key, as in `known_hosts`.
+     */
+    publicKey: string | null;
+};
+
+export type HostKeyConfirmation = {
+    /**
+     * The fingerprint that you compared on the host. The request is refused if it differs.
+     */
+    fingerprint?: string;
+};
+
+export type NewArbiter = {
+    name: string;
+    /**
+     * The address for SSH from the service and for qnetd connections from the nodes.
+     */
+    address: string;
+    sshPort?: number;
+    credentialId: string;
+    /**
+     * Without it, no command runs on the host until somebody confirms its key.
+     */
+    hostKeyFingerprint?: string;
+    /**
+     * per-customer: each customer gets a qnetd process with its own port, CA and database.
+     */
+    isolation?: 'shared' | 'per-customer';
+    /**
+     * Makes this host the standby of that arbiter. Its copies of the instances are then set up automatically.
+     */
+    standbyFor?: string;
+};
+
+export type Arbiter = {
+    id: string;
+    name: string;
+    address: string;
+    sshPort: number;
+    credentialId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    credentialName: string | null;
+    hostKeyId: string;
+    isolation: 'shared' | 'per-customer';
+    /**
+     * The arbiter that this host is kept ready to replace.
+     */
+    standbyFor: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    standbyForName: string | null;
+    instances: Array<Instance>;
+    version: number;
+    createdAt: string;
+};
+
+export type Instance = {
+    id: string;
+    /**
+     * The customer whose clusters it serves; null for the shared instance.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    name: string;
+    port: number;
+    /**
+     * Its systemd unit on the arbiter.
+     */
+    unit: string;
+    state: 'unprepared' | 'prepared';
+    /**
+     * Whether a firewall restricts its port to the nodes of its clusters.
+     */
+    firewalled: boolean;
+    /**
+     * Other addresses that its firewall admits, as configured by the last `firewall` job.
+     */
+    admit: Array<string>;
+};
+
+export type ArbiterPage = {
+    items: Array<Arbiter>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type ArbiterChange = {
+    /**
+     * Where the service reaches the host.
+     */
+    address?: string;
+    sshPort?: number;
+    credentialId?: string;
+    /**
+     * Confirms this key. Without it, the host must present the same key as before.
+     */
+    hostKeyFingerprint?: string;
+    name?: string;
+};
+
+export type ChangedArbiter = {
+    id: string;
+    name: string;
+    address: string;
+    sshPort: number;
+    credentialId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    credentialName: string | null;
+    hostKeyId: string;
+    isolation: 'shared' | 'per-customer';
+    /**
+     * The arbiter that this host is kept ready to replace.
+     */
+    standbyFor: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    standbyForName: string | null;
+    instances: Array<Instance>;
+    version: number;
+    createdAt: string;
+    findings: Array<Finding>;
+};
+
+export type NewCluster = {
+    customerId: string;
+    /**
+     * The SSH address of any one node. The rest is read from that node.
+     */
+    address?: string;
+    /**
+     * For all nodes; 22 by default.
+     */
+    sshPort?: number;
+    /**
+     * Can be left out if only one credential fits.
+     */
+    credentialId?: string;
+    /**
+     * The fingerprints that you compared on the nodes, in any order.
+     */
+    hostKeys?: Array<string>;
+    arbiterId: string;
+    /**
+     * totem.cluster_name from its corosync.conf, exactly as written there.
+     */
+    name?: string;
+    kind?: 'pve' | 'corosync';
+    nodes?: Array<NewNode>;
+};
+
+export type NewNode = {
+    /**
+     * Where the service reaches the node by SSH.
+     */
+    address: string;
+    sshPort?: number;
+    /**
+     * Can be left out if only one credential fits.
+     */
+    credentialId?: string;
+    /**
+     * Without it, no command runs on the host until somebody confirms its key.
+     */
+    hostKeyFingerprint?: string;
+};
+
+export type Cluster = {
+    id: string;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    /**
+     * The qnetd instance of that arbiter which serves it.
+     */
+    instanceId: string;
+    name: string;
+    kind: 'pve' | 'corosync';
+    state: 'registered' | 'onboarded';
+    device: {
+        algorithm: 'ffsplit' | 'lms';
+        votes: number;
+    } | null;
+    nodes: Array<Node>;
+    /**
+     * Warnings about this entry, such as a node that is also in another cluster.
+     */
+    findings: Array<Finding>;
+    version: number;
+    createdAt: string;
+    updatedAt: string;
+};
+
+export type Node = {
+    id: string;
+    address: string;
+    sshPort: number;
+    credentialId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    credentialName: string | null;
+    hostKeyId: string;
+    /**
+     * Corosync’s node id; null before the first contact.
+     */
+    nodeId: number | null;
+    name: string | null;
+    /**
+     * What offboarding could not remove from an unreachable node. Another `offboard` job removes it when the node is back.
+     */
+    leftovers: {
+        /**
+         * Its corosync.conf still contains the quorum device.
+         */
+        config: boolean;
+        /**
+         * corosync-qdevice still has to be stopped.
+         */
+        device: boolean;
+        /**
+         * The NSS database with the node’s key still has to be deleted.
+         */
+        database: boolean;
+        /**
+         * Packages that still have to be removed.
+         */
+        packages: Array<string>;
+        /**
+         * The agent still has to be removed. Its token is already revoked.
+         */
+        agent: boolean;
+    } | null;
+};
+
+export type ClusterChange = {
+    /**
+     * totem.cluster_name from its corosync.conf, exactly as written there.
+     */
+    name?: string;
+};
+
+export type NewDiscovery = {
+    customerId: string;
+    /**
+     * The SSH address of any one node. The rest is read from that node.
+     */
+    address: string;
+    /**
+     * For all nodes; 22 by default.
+     */
+    sshPort?: number;
+    /**
+     * Can be left out if only one credential fits.
+     */
+    credentialId?: string;
+    /**
+     * The fingerprints that you compared on the nodes, in any order.
+     */
+    hostKeys?: Array<string>;
+};
+
+export type Discovery = {
+    name: string;
+    kind: 'pve' | 'corosync';
+    nodes: Array<{
+        /**
+         * Corosync’s node id; null before the first contact.
+         */
+        nodeId: number | null;
+        name: string | null;
+        address: string;
+        sshPort: number;
+        credentialId: string;
+        hostKey: {
+            /**
+             * null until the host was first reached.
+             */
+            fingerprint: string | null;
+            status: 'unconfirmed' | 'confirmed';
+        };
+    }>;
+    findings: Array<Finding>;
+};
+
+export type HostChange = {
+    /**
+     * Where the service reaches the host.
+     */
+    address?: string;
+    sshPort?: number;
+    credentialId?: string;
+    /**
+     * Confirms this key. Without it, the host must present the same key as before.
+     */
+    hostKeyFingerprint?: string;
+};
+
+export type CertificatePage = {
+    items: Array<Certificate>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Certificate = {
+    id: string;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    /**
+     * The node that it belongs to; for a server certificate, the arbiter.
+     */
+    nodeId: string | null;
+    /**
+     * null if this service did not issue it.
+     */
+    caId: string | null;
+    origin: 'ours' | 'stock' | 'foreign';
+    purpose: 'server' | 'client' | 'ca' | 'unknown';
+    subject: string;
+    /**
+     * null until it is signed.
+     */
+    issuer: string | null;
+    /**
+     * Hexadecimal.
+     */
+    serial: string;
+    /**
+     * found: issued by somebody else, and seen in the places in `sightings`.
+     */
+    state: 'reserved' | 'issued' | 'installed' | 'superseded' | 'discarded' | 'revoked' | 'found';
+    /**
+     * Kind and size: `EC prime256v1`.
+     */
+    key: string | null;
+    sha256: string | null;
+    keySha256: string | null;
+    notBefore: string | null;
+    notAfter: string | null;
+    /**
+     * Since when it is on the revocation list of its CA.
+     */
+    revokedAt: string | null;
+    /**
+     * In the terms of RFC 5280, 5.3.1.
+     */
+    revocationReason: string | null;
+    /**
+     * When the service recorded its expiry.
+     */
+    expiredAt: string | null;
+    pem: string | null;
+    jobId: string | null;
+    /**
+     * For a certificate from somebody else: when it was first seen.
+     */
+    createdAt: string;
+    /**
+     * Where it was seen. Hosts are scanned daily and after each job.
+     */
+    sightings: Array<Sighting>;
+};
+
+export type Sighting = {
+    /**
+     * The id of a node or an arbiter.
+     */
+    hostId: string;
+    /**
+     * Its address.
+     */
+    host: string;
+    nickname: string;
+    /**
+     * As certutil -L shows it.
+     */
+    trust: string;
+    firstSeenAt: string;
+    lastSeenAt: string;
+    /**
+     * When a scan first found it missing; null while it is there.
+     */
+    goneAt: string | null;
+};
+
+export type AuthorityPage = {
+    items: Array<Authority>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Authority = {
+    id: string;
+    arbiterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    instanceId: string;
+    generation: number;
+    /**
+     * Also the issuer, because the CA is self-signed.
+     */
+    subject: string;
+    /**
+     * Hexadecimal.
+     */
+    serial: string;
+    /**
+     * Kind and size: `EC prime256v1`.
+     */
+    key: string;
+    /**
+     * The place of the private key in a token; null if the service stores the key.
+     */
+    keyUri: string | null;
+    sha256: string;
+    keySha256: string | null;
+    notBefore: string;
+    notAfter: string;
+    pem: string;
+    createdAt: string;
+    /**
+     * The newest generation with this set issues certificates; null while its hosts are still learning to trust it.
+     */
+    issuingSince: string | null;
+    /**
+     * Since when another generation issues, and certificates from this one are being replaced.
+     */
+    retiringAt: string | null;
+    /**
+     * Since when its hosts no longer trust it.
+     */
+    distrustedAt: string | null;
+    /**
+     * The newest revocation list; null if there is none.
+     */
+    revocationList: {
+        number: number;
+        thisUpdate: string;
+        nextUpdate: string;
+        entries: number;
+        sha256: string | null;
+        /**
+         * When it was installed in the arbiter’s NSS database; null before that.
+         */
+        publishedAt: string | null;
+        pem: string | null;
+    } | null;
+    sightings: Array<Sighting>;
+};
+
+export type Vote = {
+    state: VoteState;
+    /**
+     * null until the cluster is onboarded and has been read.
+     */
+    since: string | null;
+    findings: Array<Finding>;
+    /**
+     * Each is null if no node has a fresh view.
+     */
+    votes: VoteCount;
+    nodes: Array<{
+        nodeId: number | null;
+        name: string;
+        online: boolean | null;
+        qdevice: 'cast' | 'not-cast' | 'not-registered' | 'unknown';
+    }>;
+    arbiter: {
+        vote: 'ack' | 'nack' | 'ask-later' | 'wait-for-reply' | 'none' | 'unknown';
+    };
+    lossesSurvived: {
+        withArbiter: number | null;
+        withoutArbiter: number | null;
+    };
+    sources: Array<{
+        source: 'arbiter' | 'node' | 'push';
+        at: string;
+        ageMs: number;
+        fresh: boolean;
+    }>;
+};
+
+export type VoteState = 'ok' | 'at-risk' | 'lost' | 'unknown';
+
+export type VoteCount = {
+    expected: number | null;
+    total: number | null;
+    quorum: number | null;
+    qdevice: number | null;
+};
+
+export type VoteChangePage = {
+    items: Array<VoteChange>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type VoteChange = {
+    id: string;
+    at: string;
+    from: VoteState | null;
+    to: VoteState;
+    /**
+     * Whether the external vote was present from then on. It can change while the state stays the same.
+     */
+    presence: 'present' | 'degraded' | 'absent' | 'unknown';
+    /**
+     * The reasons for the new state.
+     */
+    findings: Array<Finding>;
+};
+
+export type AgentReport = {
+    /**
+     * Must increase with each report of this node. A report whose number does not is ignored as a repetition.
+     */
+    sequence: number;
+    /**
+     * By the clock of the node. For information only: the time of receipt is what counts.
+     */
+    sentAt: string;
+    tools: {
+        /**
+         * corosync-quorumtool -s
+         */
+        quorum: {
+            exitCode: number;
+            stdout: string;
+            stderr?: string;
+        };
+        /**
+         * corosync-qdevice-tool -sv
+         */
+        device: {
+            exitCode: number;
+            stdout: string;
+            stderr?: string;
+        };
+    };
+};
+
+export type NewMaintenanceWindow = {
+    customerId?: string;
+    clusterId?: string;
+    arbiterId?: string;
+    from: string;
+    /**
+     * Exclusive; at most 30 days after `from`, and in the future.
+     */
+    to: string;
+    /**
+     * What work is planned, for readers of the history.
+     */
+    reason: string;
+};
+
+export type MaintenanceWindow = {
+    id: string;
+    /**
+     * The customer that it belongs to; null for the window of an arbiter.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    arbiterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    from: string;
+    to: string;
+    reason: string;
+    version: number;
+    /**
+     * The window excuses only outages that began after this.
+     */
+    createdAt: string;
+};
+
+export type MaintenanceWindowPage = {
+    items: Array<MaintenanceWindow>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type WhatIf = {
+    expectedVotes: number;
+    quorum: number;
+    /**
+     * The nodes that stay quorate.
+     */
+    quorate: Array<number>;
+    outcomes: Array<{
+        nodeId: number;
+        /**
+         * The nodes it sees, itself included.
+         */
+        partition: Array<number>;
+        /**
+         * The votes of its partition, plus those of the device if it gets them.
+         */
+        votes: number;
+        quorate: boolean;
+    }>;
+    /**
+     * The reasoning, step by step.
+     */
+    reasons: Array<{
+        text: string;
+        source: string;
+    }>;
+    /**
+     * What the answer assumes.
+     */
+    assumed: {
+        device: {
+            algorithm: 'ffsplit' | 'lms';
+            votes: number;
+        } | null;
+        tieBreaker: 'lowest' | 'highest' | number;
+        /**
+         * True if qnetd reported it; otherwise it is Corosync’s default.
+         */
+        tieBreakerSeen: boolean;
+        twoNode: boolean;
+        /**
+         * The nodes that now hold the vote, if qnetd lets them keep it (keepActivePartitionTieBreaker).
+         */
+        activePartition: Array<number> | null;
+    };
+};
+
+export type RestartImpact = {
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    at: string;
+    /**
+     * True only if every cluster is known to keep quorum.
+     */
+    safe: boolean;
+    instances: Array<{
+        instanceId: string;
+        name: string;
+        port: number;
+        safe: boolean;
+        /**
+         * Why the list of connected clusters may be incomplete. If there are any, `safe` is false.
+         */
+        findings: Array<Finding>;
+        /**
+         * The number of clusters that would stay quorate.
+         */
+        staysQuorate: number;
+        wouldLose: Array<ClusterImpact>;
+        /**
+         * Treated as clusters that would lose quorum.
+         */
+        notKnown: Array<ClusterImpact>;
+        /**
+         * Clusters that have already lost quorum; they do not affect `safe`.
+         */
+        lost: Array<ClusterImpact>;
+    }>;
+};
+
+export type ClusterImpact = {
+    /**
+     * null for a connected cluster that is not registered.
+     */
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    name: string;
+    reason: Finding;
+};
+
+export type ArbiterClientPage = {
+    items: Array<ArbiterClient>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+    instances: Array<{
+        instanceId: string;
+        name: string;
+        port: number;
+        /**
+         * When qnetd was read; null before the first reading.
+         */
+        at: string | null;
+        ageMs: number | null;
+        fresh: boolean;
+        /**
+         * Why the clients are unknown.
+         */
+        finding: Finding | null;
+        /**
+         * All connections, including clients that never named a cluster; null for a customer’s token.
+         */
+        connected: number | null;
+    }>;
+};
+
+export type ArbiterClient = {
+    instanceId: string;
+    /**
+     * As given by the client.
+     */
+    clusterName: string;
+    /**
+     * The registered cluster of this name; null if there is none.
+     */
+    clusterId: string | null;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    nodeId: number;
+    address: string;
+    port: number;
+    tls: {
+        active: boolean;
+        certificateVerified: boolean;
+    };
+    /**
+     * null until qnetd has first answered the client.
+     */
+    vote: {
+        sent: 'ack' | 'nack' | 'askLater' | 'waitForReply' | 'noChange';
+        /**
+         * The vote now in force; qnetd prints it in brackets.
+         */
+        stands: 'ack' | 'nack';
+    } | null;
+    heartbeatMs: number;
+};
+
+export type Availability = {
+    clusterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    from: string;
+    to: string;
+    /**
+     * The end of the reported time: now, if the period has not ended.
+     */
+    until: string;
+    /**
+     * True if the whole period is covered.
+     */
+    complete: boolean;
+    /**
+     * The time for each presence of the vote. They add up to the time from `from` to `until`.
+     */
+    seconds: {
+        present: number;
+        degraded: number;
+        absent: number;
+        unknown: number;
+    };
+    /**
+     * How much of this time was covered by maintenance windows that were created before the incident began. Always 0 for `present`.
+     */
+    maintenanceSeconds: {
+        present: number;
+        degraded: number;
+        absent: number;
+        unknown: number;
+    };
+    incidentCount: number;
+    /**
+     * Continuous times in which the vote was not present, oldest first. If there are more than 500, only the last ones.
+     */
+    incidents: Array<{
+        /**
+         * When it began, even if that was before the period.
+         */
+        from: string;
+        /**
+         * null if it did not end within the period.
+         */
+        to: string | null;
+        /**
+         * The worst presence during the incident.
+         */
+        presence: 'degraded' | 'absent' | 'unknown';
+        /**
+         * The state at that time.
+         */
+        state: 'ok' | 'at-risk' | 'lost' | 'unknown';
+        /**
+         * The reasons at that time; empty if the views merely expired.
+         */
+        findings: Array<Finding>;
+        /**
+         * True if maintenance that was planned before the incident covers all of it.
+         */
+        inMaintenance: boolean;
+        /**
+         * Within the period.
+         */
+        seconds: number;
+        maintenanceSeconds: number;
+    }>;
+};
+
+export type NewFreeze = {
+    /**
+     * The reason, shown to everyone whose request is refused in the meantime.
+     */
+    reason: string;
+};
+
+export type Freeze = {
+    frozen: boolean;
+    /**
+     * null while nothing is frozen.
+     */
+    reason: string | null;
+    since: string | null;
+    /**
+     * null while nothing is frozen, and for customers’ tokens.
+     */
+    by: {
+        tokenId: string;
+        /**
+         * null if it no longer exists, or the token may not see it.
+         */
+        tokenName: string | null;
+        requestId: string;
+        remoteAddress: string;
+    } | null;
+    version: number;
+};
+
+export type ApprovalPage = {
+    items: Array<Approval>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Approval = {
+    /**
+     * The job or campaign that it starts has the same id.
+     */
+    id: string;
+    kind: 'offboard' | 'retire-instance' | 'trust-ca' | 'distrust-ca' | 'rotation' | 'ca-rollover' | 'move' | 'forget' | 'waive-approvals';
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    subject: string;
+    /**
+     * The original request.
+     */
+    request: {
+        [key: string]: unknown;
+    };
+    /**
+     * The result of the dry run.
+     */
+    plan: {
+        [key: string]: unknown;
+    };
+    /**
+     * SHA-256 of the plan. An approval is only valid for this plan.
+     */
+    digest: string;
+    /**
+     * `refused`: approved, but the change could not begin, for example because the plan has changed. `expired`: nobody decided in time.
+     */
+    state: 'awaiting' | 'approved' | 'rejected' | 'refused' | 'expired';
+    askedBy: Party;
+    askedAt: string;
+    expiresAt: string;
+    decidedBy: Party | null;
+    decidedAt: string | null;
+    reason: string | null;
+    /**
+     * The job or campaign that it started; the approval’s own id if it started neither.
+     */
+    resultId: string | null;
+    finding: Finding | null;
+    version: number;
+};
+
+export type Party = {
+    tokenId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    tokenName: string | null;
+    /**
+     * Only for tokens from an identity provider.
+     */
+    issuer: string | null;
+    subject: string | null;
+    requestId: string;
+    remoteAddress: string;
+};
+
+export type Rejection = {
+    /**
+     * Why, for the person who requested the change.
+     */
+    reason: string;
+};
+
+export type NewJob = PrepareArbiterJob | RetireInstanceJob | FirewallJob | ProveArbiterJob | SyncStandbyJob | OnboardJob | ReconcileJob | OffboardJob | MoveJob | RotateJob | VerifyJob | InstallAgentJob | RemoveAgentJob | RevokeJob | TrustCaJob | DistrustCaJob;
+
+export type PrepareArbiterJob = {
+    kind: 'prepare-arbiter';
+    arbiterId: string;
+    options?: {
+        /**
+         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         */
+        customerId?: string;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type RetireInstanceJob = {
+    kind: 'retire-instance';
+    arbiterId: string;
+    options?: {
+        /**
+         * The customer whose qnetd instance on this arbiter is retired.
+         */
+        customerId: string;
+        /**
+         * The arbiter is permanently dead, so nothing is done on it.
+         */
+        arbiterGone?: boolean;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type FirewallJob = {
+    kind: 'firewall';
+    arbiterId: string;
+    options?: {
+        /**
+         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         */
+        customerId?: string;
+        /**
+         * Whether the port should have a firewall. false opens it to everyone.
+         */
+        on?: boolean;
+        /**
+         * Addresses to admit in addition to the known ones of the nodes, for example of a NAT gateway. They are kept for later jobs. A new list replaces the previous one, and [] clears it.
+         */
+        admit?: Array<string>;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type ProveArbiterJob = {
+    kind: 'prove-arbiter';
+    arbiterId: string;
+    options?: {
+        /**
+         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         */
+        customerId?: string;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type SyncStandbyJob = {
+    kind: 'sync-standby';
+    arbiterId: string;
+    options?: {
+        /**
+         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         */
+        customerId?: string;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type OnboardJob = {
+    kind: 'onboard';
+    clusterId: string;
+    options?: {
+        /**
+         * Confirms that you have read the warnings about odd numbers of nodes.
+         */
+        acceptOddNodeRisk?: boolean;
+        /**
+         * How long a change of corosync.conf may stay unconfirmed before the nodes revert it by themselves. Defaults to five minutes plus one for each node.
+         */
+        restoreAfterSeconds?: number;
+        /**
+         * Raise the timeouts of diskless sbd and Pacemaker if they are too short for a device. Both restart on one node at a time, and resources keep running.
+         */
+        adjustSbd?: boolean;
+        /**
+         * Disarm HA while corosync.conf changes, if Proxmox VE can. Defaults to true.
+         */
+        disarmHa?: boolean;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type ReconcileJob = {
+    kind: 'reconcile';
+    clusterId: string;
+    options?: {
+        /**
+         * Nodes that are switched off and will never come back, each by its name, address, node id or inventory id. Their certificates are revoked, and they are taken out of corosync.conf if at least two nodes remain.
+         */
+        deadNodes?: Array<string | number>;
+        /**
+         * SSH addresses of nodes, where these are neither on record nor in corosync.conf.
+         */
+        addresses?: Array<string>;
+        /**
+         * The SSH host keys of new or reinstalled nodes, which you have compared on these nodes.
+         */
+        hostKeys?: Array<string>;
+        /**
+         * Prepares the device for a node that is about to join, leave or change its address.
+         */
+        nodesWillChange?: boolean;
+        /**
+         * Also moves the cluster to the customer’s own qnetd instance, or to the shared one.
+         */
+        to?: 'own' | 'shared';
+        /**
+         * Also moves the cluster to this arbiter: to the customer’s own instance there, if it has one.
+         */
+        toArbiterId?: string;
+        /**
+         * Keeps the stock qnetd and its CA on the arbiter, even if this cluster was its last client.
+         */
+        keepStockQnetd?: boolean;
+        /**
+         * Confirms that you have read the warnings about odd numbers of nodes.
+         */
+        acceptOddNodeRisk?: boolean;
+        /**
+         * How long a change of corosync.conf may stay unconfirmed before the nodes revert it by themselves. Defaults to five minutes plus one for each node.
+         */
+        restoreAfterSeconds?: number;
+        /**
+         * Raise the timeouts of diskless sbd and Pacemaker if they are too short for a device. Both restart on one node at a time, and resources keep running.
+         */
+        adjustSbd?: boolean;
+        /**
+         * Disarm HA while corosync.conf changes, if Proxmox VE can. Defaults to true.
+         */
+        disarmHa?: boolean;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type OffboardJob = {
+    kind: 'offboard';
+    clusterId: string;
+    options?: {
+        /**
+         * Also purge the packages that the onboarding installed.
+         */
+        removePackages?: boolean;
+        /**
+         * The inventory ids of nodes that are known to be dead. They are not contacted. What remains on them is listed as their leftovers.
+         */
+        absentNodes?: Array<string>;
+        /**
+         * The arbiter is permanently dead, so nothing is done on it.
+         */
+        arbiterGone?: boolean;
+        /**
+         * How long a change of corosync.conf may stay unconfirmed before the nodes revert it by themselves. Defaults to five minutes plus one for each node.
+         */
+        restoreAfterSeconds?: number;
+        /**
+         * Disarm HA while corosync.conf changes, if Proxmox VE can. Defaults to true.
+         */
+        disarmHa?: boolean;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type MoveJob = {
+    kind: 'move';
+    clusterId: string;
+    options?: {
+        /**
+         * The customer’s own qnetd instance, or the shared one, on the same arbiter.
+         */
+        to?: 'own' | 'shared';
+        /**
+         * How long a change of corosync.conf may stay unconfirmed before the nodes revert it by themselves. Defaults to five minutes plus one for each node.
+         */
+        restoreAfterSeconds?: number;
+        /**
+         * Disarm HA while corosync.conf changes, if Proxmox VE can. Defaults to true.
+         */
+        disarmHa?: boolean;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type RotateJob = {
+    kind: 'rotate';
+    clusterId?: string;
+    arbiterId?: string;
+    options?: {
+        /**
+         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         */
+        customerId?: string;
+        /**
+         * How to prove that qnetd accepts each node’s new certificate: `handshake` tests it on a separate connection, which costs no vote; `restart` restarts the device; `auto` uses a handshake where the node has the tools for it.
+         */
+        proof?: 'auto' | 'handshake' | 'restart';
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type VerifyJob = {
+    kind: 'verify';
+    clusterId: string;
+    options?: {
+        [key: string]: never;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type InstallAgentJob = {
+    kind: 'install-agent';
+    clusterId: string;
+    options?: {
+        /**
+         * The URL at which the nodes reach this service. It must use https; http is allowed only for private IP addresses.
+         */
+        reportTo: string;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type RemoveAgentJob = {
+    kind: 'remove-agent';
+    clusterId: string;
+    options?: {
+        [key: string]: never;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type RevokeJob = {
+    kind: 'revoke';
+    clusterId: string;
+    options?: {
+        /**
+         * A reason from RFC 5280, section 5.3.1.
+         */
+        reason?: 'unspecified' | 'keyCompromise' | 'affiliationChanged' | 'superseded' | 'cessationOfOperation' | 'privilegeWithdrawn';
+        /**
+         * Also end the open connection by restarting qdevice on that node. Refused if the cluster could need its vote for quorum.
+         */
+        now?: boolean;
+        certificateId?: string;
+        /**
+         * Selects the certificate that the node with this Corosync id uses.
+         */
+        nodeId?: number;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type TrustCaJob = {
+    kind: 'trust-ca';
+    clusterId?: string;
+    arbiterId?: string;
+    options?: {
+        /**
+         * The id of the CA generation, from GET /v1/authorities.
+         */
+        caId: string;
+        /**
+         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         */
+        customerId?: string;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type DistrustCaJob = {
+    kind: 'distrust-ca';
+    clusterId?: string;
+    arbiterId?: string;
+    options?: {
+        /**
+         * The id of the CA generation, from GET /v1/authorities.
+         */
+        caId: string;
+        /**
+         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         */
+        customerId?: string;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type Plan = {
+    steps: Array<PlannedStep>;
+    /**
+     * How corosync.conf changes.
+     */
+    changes: Array<FileChange>;
+    findings: Array<Finding>;
+    quorum: {
+        now: QuorumFigures;
+        after: QuorumFigures;
+        afterWithoutQdevice: QuorumFigures;
+    } | null;
+    allowed: boolean;
+};
+
+export type PlannedStep = {
+    name: string;
+    /**
+     * What the step does.
+     */
+    title: string;
+    /**
+     * How it is undone; null if there is nothing to undo, or no way to.
+     */
+    undo: string | null;
+    subject: string;
+    /**
+     * Steps of one stage run in parallel.
+     */
+    stage: number;
+    /**
+     * The step cannot be undone: once it has begun, the job can only move forward.
+     */
+    lasting: boolean;
+};
+
+export type FileChange = {
+    path: string;
+    hosts: Array<string>;
+    /**
+     * In unified format.
+     */
+    diff: string;
+};
+
+export type QuorumFigures = {
+    expectedVotes: number;
+    quorum: number;
+    nodeVotes: number;
+    qdeviceVotes: number;
+    nodeLossesSurvived: number;
+};
+
+export type Job = {
+    id: string;
+    kind: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby';
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    options: {
+        [key: string]: unknown;
+    };
+    state: 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
+    /**
+     * Why the job did not end done. For a frozen job it says what to do.
+     */
+    finding: Finding | null;
+    /**
+     * The findings of the plan.
+     */
+    findings: Array<Finding>;
+    quorum: {
+        now: QuorumFigures;
+        after: QuorumFigures;
+        afterWithoutQdevice: QuorumFigures;
+    } | null;
+    cancelRequested: boolean;
+    /**
+     * null for jobs from before this was recorded.
+     */
+    askedBy: Actor | null;
+    steps: Array<Step>;
+    /**
+     * How corosync.conf changes.
+     */
+    changes: Array<FileChange>;
+    createdAt: string;
+    startedAt: string | null;
+    endedAt: string | null;
+};
+
+export type Step = {
+    name: string;
+    /**
+     * What the step does.
+     */
+    title: string;
+    /**
+     * How it is undone; null if there is nothing to undo, or no way to.
+     */
+    undo: string | null;
+    subject: string;
+    /**
+     * Steps of one stage run in parallel.
+     */
+    stage: number;
+    /**
+     * The step cannot be undone: once it has begun, the job can only move forward.
+     */
+    lasting: boolean;
+    state: 'pending' | 'running' | 'done' | 'failed' | 'undoing' | 'undone' | 'undo-failed';
+    startedAt: string | null;
+    endedAt: string | null;
+    attempts: number;
+    /**
+     * Why the step failed, or a warning from a step that is done.
+     */
+    finding: Finding | null;
+};
+
+export type JobSummaryPage = {
+    items: Array<JobSummary>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type JobSummary = {
+    id: string;
+    kind: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby';
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    options: {
+        [key: string]: unknown;
+    };
+    state: 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
+    /**
+     * Why the job did not end done. For a frozen job it says what to do.
+     */
+    finding: Finding | null;
+    /**
+     * The findings of the plan.
+     */
+    findings: Array<Finding>;
+    quorum: {
+        now: QuorumFigures;
+        after: QuorumFigures;
+        afterWithoutQdevice: QuorumFigures;
+    } | null;
+    cancelRequested: boolean;
+    /**
+     * null for jobs from before this was recorded.
+     */
+    askedBy: Actor | null;
+    createdAt: string;
+    startedAt: string | null;
+    endedAt: string | null;
+};
+
+export type JobEvent = {
+    event: 'job';
+    data: Job;
+} | {
+    event: 'step';
+    data: Step;
+};
+
+export type CommandPage = {
+    items: Array<Command>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Command = {
+    id: string;
+    host: string;
+    step: string | null;
+    command: string;
+    /**
+     * null if the connection was lost before the command ended.
+     */
+    exitCode: number | null;
+    stdout: string;
+    stderr: string;
+    failure: string | null;
+    startedAt: string;
+    durationMs: number;
+};
+
+export type Evidence = {
+    jobId: string;
+    kind: string;
+    state: string;
+    createdAt: string;
+    endedAt: string | null;
+    /**
+     * The token, request and address that requested the job; null for old jobs, for which it was not recorded.
+     */
+    askedBy: {
+        [key: string]: unknown;
+    } | null;
+    /**
+     * The person who approved the job, if approval was required.
+     */
+    approvedBy: {
+        [key: string]: unknown;
+    } | null;
+    commands: Array<{
+        id: string;
+        startedAt: string;
+        durationMs: number;
+        host: string;
+        login: {
+            user: string;
+            /**
+             * Fingerprint of the login’s key, as printed by `ssh-keygen -lf`.
+             */
+            credential: string;
+            /**
+             * Fingerprint of the host’s key.
+             */
+            hostKey: string;
+        } | null;
+        step: string | null;
+        command: string;
+        scriptSha256: string | null;
+        exitCode: number | null;
+        /**
+         * Digest of the complete output, with secrets masked.
+         */
+        stdoutSha256: string | null;
+        stderrSha256: string | null;
+        failure: string | null;
+    }>;
+    /**
+     * Digest of all commands, computed as described in docs/audit.md. The audit event job.ended holds the digest at the job’s end and the number of commands it covers.
+     */
+    sha256: string;
+};
+
+export type NewRevocation = {
+    /**
+     * A reason from RFC 5280, section 5.3.1.
+     */
+    reason?: 'unspecified' | 'keyCompromise' | 'affiliationChanged' | 'superseded' | 'cessationOfOperation' | 'privilegeWithdrawn';
+    /**
+     * Also end the open connection by restarting qdevice on that node. Refused if the cluster could need its vote for quorum.
+     */
+    now?: boolean;
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type NewCampaign = {
+    /**
+     * New certificates for each cluster, with one `rotate` job per cluster.
+     */
+    kind: 'rotation';
+    selector: {
+        customerId?: string;
+        arbiterId?: string;
+        /**
+         * The first ones are the canaries.
+         */
+        clusterIds?: Array<string>;
+        /**
+         * Every onboarded cluster that the token can see.
+         */
+        everything?: true;
+    };
+    /**
+     * Why, for readers of the audit log.
+     */
+    reason: string;
+    pace?: {
+        /**
+         * How many targets are changed first, as a test.
+         */
+        canaries?: number;
+        /**
+         * How much larger each wave is than the one before.
+         */
+        growth?: number;
+        largestWave?: number;
+        /**
+         * How many changes run at once on one arbiter.
+         */
+        perArbiter?: number;
+        /**
+         * How many changes run at once for one customer.
+         */
+        perCustomer?: number;
+    };
+    /**
+     * Options for the job of each cluster.
+     */
+    options?: {
+        [key: string]: unknown;
+    };
+    /**
+     * Answer with the waves (200), and change nothing.
+     */
+    dryRun?: boolean;
+} | {
+    /**
+     * The next generation of the CA for a qnetd instance and all of its clusters, in phases.
+     */
+    kind: 'ca-rollover';
+    arbiterId: string;
+    /**
+     * The customer whose own qnetd instance is meant; without it, the shared instance.
+     */
+    customerId?: string;
+    /**
+     * How long to wait after each phase before the next one begins.
+     */
+    restMinutes?: number;
+    /**
+     * What replaces the node certificates: `waves`, the campaign; `renewal`, automatic renewal within each customer’s schedule.
+     */
+    clients?: 'waves' | 'renewal';
+    /**
+     * Why, for readers of the audit log.
+     */
+    reason: string;
+    pace?: {
+        /**
+         * How many targets are changed first, as a test.
+         */
+        canaries?: number;
+        /**
+         * How much larger each wave is than the one before.
+         */
+        growth?: number;
+        largestWave?: number;
+        /**
+         * How many changes run at once on one arbiter.
+         */
+        perArbiter?: number;
+        /**
+         * How many changes run at once for one customer.
+         */
+        perCustomer?: number;
+    };
+    /**
+     * Options for the job of each cluster.
+     */
+    options?: {
+        [key: string]: unknown;
+    };
+    /**
+     * Answer with the waves (200), and change nothing.
+     */
+    dryRun?: boolean;
+} | {
+    /**
+     * Moves each cluster with a `reconcile` job, in which it keeps its vote.
+     */
+    kind: 'move';
+    selector: {
+        customerId?: string;
+        arbiterId?: string;
+        /**
+         * The first ones are the canaries.
+         */
+        clusterIds?: Array<string>;
+        /**
+         * Every onboarded cluster that the token can see.
+         */
+        everything?: true;
+    };
+    /**
+     * Missing instances are prepared there first. Without it, each cluster goes to the present address of its own arbiter.
+     */
+    toArbiterId?: string;
+    /**
+     * Why, for readers of the audit log.
+     */
+    reason: string;
+    pace?: {
+        /**
+         * How many targets are changed first, as a test.
+         */
+        canaries?: number;
+        /**
+         * How much larger each wave is than the one before.
+         */
+        growth?: number;
+        largestWave?: number;
+        /**
+         * How many changes run at once on one arbiter.
+         */
+        perArbiter?: number;
+        /**
+         * How many changes run at once for one customer.
+         */
+        perCustomer?: number;
+    };
+    /**
+     * Options for the job of each cluster.
+     */
+    options?: {
+        [key: string]: unknown;
+    };
+    /**
+     * Answer with the waves (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type Waves = {
+    waves: Array<{
+        wave: number;
+        clusters: Array<{
+            clusterId: string;
+            name: string;
+        }>;
+    }>;
+};
+
+export type Campaign = {
+    id: string;
+    kind: 'rotation' | 'ca-rollover' | 'move' | 'rebuild';
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    reason: string;
+    /**
+     * `stopped`: something went wrong, and a user must decide. `paused`: a user paused it.
+     */
+    state: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
+    stoppedBecause: Finding | null;
+    pace: {
+        canaries: number;
+        growth: number;
+        largestWave: number;
+        perArbiter: number;
+        perCustomer: number;
+    };
+    options: {
+        [key: string]: unknown;
+    };
+    /**
+     * Only for campaigns of kind `ca-rollover`.
+     */
+    rollover: {
+        arbiterId: string;
+        /**
+         * null if it no longer exists, or the token may not see it.
+         */
+        arbiterName: string | null;
+        instanceId: string;
+        fromCaId: string;
+        toCaId: string;
+        clients: 'waves' | 'renewal';
+        restMinutes: number;
+        phase: 'trust' | 'clients' | 'server' | 'distrust';
+        phaseSince: string;
+        /**
+         * When the phase was completed. The next one begins after the configured wait.
+         */
+        overSince: string | null;
+        /**
+         * What the next phase waits for: clusters, jobs, or the configured wait.
+         */
+        waitsFor: Array<Finding>;
+        phases: Array<{
+            phase: 'trust' | 'clients' | 'server' | 'distrust';
+            state: 'done' | 'current' | 'ahead';
+            members: {
+                [key: string]: number;
+            };
+        }>;
+    } | null;
+    progress: {
+        /**
+         * For a rollover, the members of the current phase.
+         */
+        members: {
+            [key: string]: number;
+        };
+        waves: number;
+        /**
+         * The current wave. Wave 0 holds the canaries; null when all waves are over.
+         */
+        wave: number | null;
+        /**
+         * An estimate; null until the first target is done.
+         */
+        remainingMs: number | null;
+    };
+    version: number;
+    createdAt: string;
+    endedAt: string | null;
+};
+
+export type CampaignSummaryPage = {
+    items: Array<CampaignSummary>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type CampaignSummary = {
+    id: string;
+    kind: 'rotation' | 'ca-rollover' | 'move' | 'rebuild';
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    reason: string;
+    /**
+     * `stopped`: something went wrong, and a user must decide. `paused`: a user paused it.
+     */
+    state: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
+    stoppedBecause: Finding | null;
+    pace: {
+        canaries: number;
+        growth: number;
+        largestWave: number;
+        perArbiter: number;
+        perCustomer: number;
+    };
+    options: {
+        [key: string]: unknown;
+    };
+    version: number;
+    createdAt: string;
+    endedAt: string | null;
+};
+
+export type CampaignMemberPage = {
+    items: Array<CampaignMember>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type CampaignMember = {
+    id: string;
+    /**
+     * null if the target is the arbiter itself.
+     */
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    phase: 'rotation' | 'trust' | 'clients' | 'server' | 'distrust' | 'instances' | 'clusters' | 'firewalls';
+    wave: number;
+    state: 'waiting' | 'under-way' | 'done' | 'failed' | 'refused' | 'dropped';
+    jobId: string | null;
+    /**
+     * Why it failed, was refused or was postponed.
+     */
+    finding: Finding | null;
+    /**
+     * Until when it is postponed because of another change.
+     */
+    notBefore: string | null;
+    begunAt: string | null;
+    endedAt: string | null;
+};
+
+export type RenewalPage = {
+    items: Array<Renewal>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Renewal = {
+    /**
+     * The id of the cluster or of the qnetd instance.
+     */
+    id: string;
+    subject: {
+        kind: 'cluster' | 'instance';
+        id: string;
+    };
+    /**
+     * null for a qnetd instance.
+     */
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    state: 'resting' | 'due' | 'asked';
+    /**
+     * Why it is due; while it rests, why it will be.
+     */
+    reason: 'revoked' | 'latent_expiry' | 'ca_retiring' | 'key_too_weak' | 'profile_changed' | 'renewal_due';
+    /**
+     * The reason in words, with the host.
+     */
+    message: string | null;
+    /**
+     * Since when the reason has applied; null while it rests.
+     */
+    since: string | null;
+    /**
+     * When it became due; while it rests, when it will be due.
+     */
+    dueAt: string | null;
+    /**
+     * Serial numbers of the certificates that are due.
+     */
+    serials: Array<string>;
+    /**
+     * When the first of its certificates expires.
+     */
+    endsAt: string | null;
+    /**
+     * After this, it no longer waits for a schedule.
+     */
+    lastCallAt: string | null;
+    /**
+     * schedule: for its schedule to open; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.
+     */
+    waitsFor: 'schedule' | 'back_off' | 'turn' | 'job';
+    /**
+     * The earliest time at which a rotation can be requested.
+     */
+    readyAt: string | null;
+    /**
+     * Consecutive rotations that were refused or undone.
+     */
+    failures: number;
+    /**
+     * Why the last of them failed.
+     */
+    finding: Finding | null;
+    /**
+     * The last automatic rotation. One that was refused has no job.
+     */
+    jobId: string | null;
+    updatedAt: string;
+};
+
+export type NewRotationSchedule = {
+    customerId?: string;
+    clusterId?: string;
+    arbiterId?: string;
+    /**
+     * Five fields: minute, hour, day of the month, month, day of the week. `30 2 * * 6` is every Saturday at 02:30.
+     */
+    cron: string;
+    /**
+     * An IANA time zone such as Europe/Paris. A time that daylight saving skips begins right after the gap; a time that occurs twice begins once.
+     */
+    timeZone: string;
+    /**
+     * How long the window stays open: 15 minutes to a week.
+     */
+    durationMinutes: number;
+    /**
+     * Why at this time, for other readers.
+     */
+    reason: string;
+};
+
+export type RotationSchedule = {
+    id: string;
+    /**
+     * The customer that it belongs to; null for an arbiter’s schedule and for the general one.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    arbiterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    /**
+     * Five fields: minute, hour, day of the month, month, day of the week. `30 2 * * 6` is every Saturday at 02:30.
+     */
+    cron: string;
+    /**
+     * An IANA time zone such as Europe/Paris. A time that daylight saving skips begins right after the gap; a time that occurs twice begins once.
+     */
+    timeZone: string;
+    /**
+     * How long the window stays open: 15 minutes to a week.
+     */
+    durationMinutes: number;
+    /**
+     * Why at this time, for other readers.
+     */
+    reason: string;
+    /**
+     * When the window opens next.
+     */
+    nextAt: string | null;
+    version: number;
+    createdAt: string;
+};
+
+export type RotationSchedulePage = {
+    items: Array<RotationSchedule>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Rebuild = {
+    /**
+     * Where the service reaches the host.
+     */
+    address?: string;
+    sshPort?: number;
+    credentialId?: string;
+    /**
+     * Confirms this key. Without it, the host must present the same key as before.
+     */
+    hostKeyFingerprint?: string;
+    /**
+     * Confirms that the old host is switched off and stays off. Needed unless Umpire can reach and stop it.
+     */
+    oldHostIsOff?: boolean;
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type Replacement = {
+    allowed: boolean;
+    findings: Array<Finding>;
+    /**
+     * The campaign that does the work; null in a dry run.
+     */
+    campaignId: string | null;
+};
+
+export type Promotion = {
+    /**
+     * Confirms that the old host is switched off and stays off. Needed unless Umpire can reach and stop it.
+     */
+    oldHostIsOff?: boolean;
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+};
+
+export type ArbiterTests = {
+    standby: {
+        id: string;
+        name: string;
+        /**
+         * Whether every instance has passed its latest test there.
+         */
+        ready: boolean;
+    } | null;
+    instances: Array<{
+        id: string;
+        customerId: string | null;
+        port: number;
+        /**
+         * The latest result; null before the first.
+         */
+        proof: {
+            passed: boolean;
+            at: string;
+            jobId: string | null;
+            finding: Finding | null;
+        } | null;
+        /**
+         * The latest result; null before the first.
+         */
+        standby: {
+            passed: boolean;
+            at: string;
+            jobId: string | null;
+            finding: Finding | null;
+        } | null;
+    }>;
+};
+
+export type Conformance = {
+    subject: {
+        kind: 'cluster' | 'arbiter';
+        id: string;
+        name: string;
+    };
+    /**
+     * null before the first check.
+     */
+    checkedAt: string | null;
+    /**
+     * The overall result of these checks.
+     */
+    state: 'conformant' | 'not-conformant' | 'unknown';
+    /**
+     * The qnetd that serves an onboarded cluster. Its checks follow those of the nodes.
+     */
+    qnetd: {
+        /**
+         * `host:port`, as in the subject of its checks.
+         */
+        name: string;
+        /**
+         * It also serves other customers, so only checks of its process are shown.
+         */
+        shared: boolean;
+        /**
+         * When its arbiter was last checked; null before the first check.
+         */
+        checkedAt: string | null;
+    } | null;
+    checks: Array<Check>;
+};
+
+export type Check = {
+    /**
+     * Stable. Describes what is true if the check is met.
+     */
+    code: string;
+    title: string;
+    /**
+     * unknown: it could not be checked.
+     */
+    result: 'met' | 'failed' | 'unknown';
+    /**
+     * The host, or the qnetd instance as host:port.
+     */
+    subject: string;
+    /**
+     * The values that were found. Never contains secrets.
+     */
+    evidence: {
+        [key: string]: unknown;
+    };
+    /**
+     * How to fix a failed check. If it begins with #, paste all of it into a root shell on the host. null for customers if only the MSP can fix it.
+     */
+    mend: string | null;
+    /**
+     * Since when the check has had this result.
+     */
+    since: string;
+};
+
+export type NewWebhook = {
+    name: string;
+    /**
+     * An https:// URL with a public address. Redirects are not followed.
+     */
+    url: string;
+    /**
+     * Only notices about this customer. Default: notices about all customers.
+     */
+    customerId?: string;
+    /**
+     * Default: all events.
+     */
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+};
+
+export type WebhookWithSecret = {
+    id: string;
+    name: string;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    url: string;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    state: 'active' | 'disabled';
+    /**
+     * Why the service disabled it; null if a user did.
+     */
+    disabledBy: Finding | null;
+    /**
+     * When the previous secret stops signing.
+     */
+    oldSecretUntil: string | null;
+    version: number;
+    createdAt: string;
+    updatedAt: string;
+    /**
+     * whsec_…, for checking signatures. Shown only once.
+     */
+    secret: string;
+};
+
+export type WebhookPage = {
+    items: Array<Webhook>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Webhook = {
+    id: string;
+    name: string;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    url: string;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    state: 'active' | 'disabled';
+    /**
+     * Why the service disabled it; null if a user did.
+     */
+    disabledBy: Finding | null;
+    /**
+     * When the previous secret stops signing.
+     */
+    oldSecretUntil: string | null;
+    version: number;
+    createdAt: string;
+    updatedAt: string;
+};
+
+export type WebhookChange = {
+    name?: string;
+    /**
+     * An https:// URL with a public address. Redirects are not followed.
+     */
+    url?: string;
+    /**
+     * null: all events.
+     */
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    state?: 'active' | 'disabled';
+};
+
+export type SecretRotation = {
+    /**
+     * How long the previous secret keeps signing too; 0 stops it at once.
+     */
+    overlapHours?: number;
+};
+
+export type Delivery = {
+    id: string;
+    /**
+     * The `webhook-id` of the message, the same in every attempt.
+     */
+    noticeId: string;
+    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'test';
+    /**
+     * Counts the notices for this receiver.
+     */
+    sequence: number;
+    state: 'pending' | 'delivered' | 'failed' | 'cancelled';
+    /**
+     * Attempts since the delivery was created or last sent again.
+     */
+    attempts: number;
+    /**
+     * null during an attempt and after the delivery has ended.
+     */
+    nextAttemptAt: string | null;
+    createdAt: string;
+    endedAt: string | null;
+    log: Array<{
+        at: string;
+        durationMs: number;
+        /**
+         * HTTP or SMTP status; null if there was no answer.
+         */
+        status: number | null;
+        /**
+         * The beginning of the answer.
+         */
+        answer: string;
+        /**
+         * Why the attempt failed.
+         */
+        finding: Finding | null;
+    }>;
+};
+
+export type DeliveryPage = {
+    items: Array<Delivery>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type NewMailRecipient = {
+    /**
+     * name@domain.example
+     */
+    address: string;
+    /**
+     * Only notices about this customer. Default: notices about all customers.
+     */
+    customerId?: string;
+    /**
+     * Default: all events.
+     */
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+};
+
+export type MailRecipient = {
+    id: string;
+    address: string;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    version: number;
+    createdAt: string;
+};
+
+export type MailRecipientPage = {
+    items: Array<MailRecipient>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type AlertPage = {
+    items: Array<Alert>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Alert = {
+    id: string;
+    /**
+     * Identifies the rule and the subject. At most one alert with the same key is open.
+     */
+    dedupKey: string;
+    rule: 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    state: 'open' | 'resolved';
+    subject: {
+        kind: 'cluster' | 'instance' | 'arbiter' | 'job';
+        id: string;
+    };
+    /**
+     * null for an arbiter or a job on one, which belong to the MSP.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    arbiterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    jobId: string | null;
+    summary: string;
+    findings: Array<Finding>;
+    /**
+     * Data about the vote, instance, certificates or job, depending on the rule.
+     */
+    details: {
+        [key: string]: unknown;
+    };
+    /**
+     * When the problem began. The alert was opened after the delay of its rule.
+     */
+    since: string;
+    openedAt: string;
+    updatedAt: string;
+    /**
+     * Since when everything is healthy again.
+     */
+    clearedAt: string | null;
+    resolvedAt: string | null;
+    /**
+     * healthy: the problem is over; disabled: the rule was disabled; gone: the subject is no longer monitored.
+     */
+    resolution: 'healthy' | 'disabled' | 'gone';
+    /**
+     * How many updates were sent.
+     */
+    updates: number;
+    /**
+     * How often the problem returned before the alert was resolved.
+     */
+    recurrences: number;
+    ticket: {
+        system: string;
+        id: string;
+    } | null;
+    /**
+     * Who is working on it.
+     */
+    takenBy: Actor | null;
+    takenAt: string | null;
+    note: string | null;
+    mutedUntil: string | null;
+    version: number;
+};
+
+export type AlertChange = {
+    /**
+     * The ticket for this alert; null removes the link.
+     */
+    ticket?: {
+        system: string;
+        id: string;
+    } | null;
+    /**
+     * true: you are working on it; false: nobody is.
+     */
+    taken?: boolean;
+    /**
+     * Visible to everybody who can see the alert.
+     */
+    note?: string | null;
+    /**
+     * No update is sent before this. The notice that it is resolved is always sent.
+     */
+    mutedUntil?: string | null;
+};
+
+export type AlertRulePage = {
+    items: Array<AlertRule>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type AlertRule = {
+    rule: 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
+    title: string;
+    about: Array<'cluster' | 'instance' | 'arbiter' | 'job'>;
+    why: string;
+    remedy: string;
+    quietInMaintenance: boolean;
+    enabled: boolean;
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    /**
+     * How long the problem must last before an alert is opened; 0 opens it at once.
+     */
+    afterSeconds: number;
+    /**
+     * How long everything must be healthy before the alert is resolved; 0 resolves it at once.
+     */
+    resolveAfterSeconds: number;
+    /**
+     * Where these settings come from.
+     */
+    source: 'default' | 'everybody' | 'customer';
+    default: AlertRuleSettings;
+    /**
+     * 0 if nothing is set here.
+     */
+    version: number;
+    updatedAt: string | null;
+};
+
+export type AlertRuleSettings = {
+    enabled: boolean;
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    /**
+     * How long the problem must last before an alert is opened; 0 opens it at once.
+     */
+    afterSeconds: number;
+    /**
+     * How long everything must be healthy before the alert is resolved; 0 resolves it at once.
+     */
+    resolveAfterSeconds: number;
+};
+
+export type ForgetCluster = {
+    /**
+     * Only say what would happen.
+     */
+    dryRun?: boolean;
+    /**
+     * Also if the vote is still in use. This can cost a cluster its quorum.
+     */
+    force?: boolean;
+};
+
+export type Removal = {
+    /**
+     * false only in a dry run.
+     */
+    allowed: boolean;
+    /**
+     * The clusters that are removed from the records.
+     */
+    clusterIds: Array<string>;
+    /**
+     * The certificates that are revoked.
+     */
+    certificateIds: Array<string>;
+    /**
+     * What is left behind, or why the request is refused.
+     */
+    findings: Array<Finding>;
+};
+
+export type ForgetArbiter = {
+    /**
+     * Only say what would happen.
+     */
+    dryRun?: boolean;
+    /**
+     * Also if the vote is still in use. This can cost a cluster its quorum.
+     */
+    force?: boolean;
+    /**
+     * Also forget the clusters that are registered for this arbiter.
+     */
+    withClusters?: boolean;
+};
+
+export type Restore = {
+    id: string;
+    /**
+     * backup: the database came from `umpire backup`. hosts: an arbiter knew of later events. request: a person asked.
+     */
+    cause: 'backup' | 'hosts' | 'request';
+    noticedAt: string;
+    /**
+     * null while the hosts are being read. The freeze cannot be released before.
+     */
+    comparedAt: string | null;
+    /**
+     * What was changed in the records.
+     */
+    adopted: Array<Finding>;
+    /**
+     * What a person has to look at.
+     */
+    unresolved: Array<Finding>;
+};
+
+export type FleetSummary = {
+    at: string;
+    clusters: {
+        /**
+         * Clusters whose vote is monitored.
+         */
+        onboarded: number;
+        byState: {
+            ok: number;
+            'at-risk': number;
+            lost: number;
+            unknown: number;
+        };
+        byPresence: {
+            present: number;
+            degraded: number;
+            absent: number;
+            unknown: number;
+        };
+    };
+    /**
+     * Up to ten clusters with problems, most urgent first.
+     */
+    worst: Array<ClusterInTrouble>;
+    /**
+     * All active qnetd instances; null for a customer’s token.
+     */
+    arbiters: {
+        byState: {
+            ok: number;
+            degraded: number;
+            unreachable: number;
+            unknown: number;
+        };
+        notOk: Array<InstanceHealth>;
+    } | null;
+    jobs: {
+        queued: number;
+        running: number;
+        frozen: number;
+    };
+    /**
+     * Open alerts by severity.
+     */
+    alerts: {
+        critical: number;
+        error: number;
+        warning: number;
+        info: number;
+    };
+};
+
+export type ClusterInTrouble = {
+    clusterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    name: string;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    state: VoteState;
+    presence: 'present' | 'degraded' | 'absent' | 'unknown';
+    /**
+     * null before the first check.
+     */
+    since: string | null;
+    /**
+     * The reasons, most important first; empty if there were just no recent reports.
+     */
+    findings: Array<Finding>;
+    lossesSurvived: {
+        withArbiter: number | null;
+        withoutArbiter: number | null;
+    };
+};
+
+export type InstanceHealth = {
+    instanceId: string;
+    instance: string;
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    arbiter: string;
+    /**
+     * unknown before the first check, and if the last one is too old.
+     */
+    state: 'ok' | 'degraded' | 'unreachable' | 'unknown';
+    since: string | null;
+    clients: number | null;
+    findings: Array<Finding>;
+};
+
+export type NewReport = {
+    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes';
+    format: 'json' | 'csv' | 'pdf';
+    language?: 'en' | 'fr';
+    /**
+     * Adds a table of the requirements for which the report can serve as evidence.
+     */
+    frameworks?: Array<'iso27001' | 'soc2' | 'nis2'>;
+    /**
+     * Only this customer. Default: all customers.
+     */
+    customerId?: string;
+    from: string;
+    /**
+     * Exclusive. Not in the future, and at most 366 days after `from`.
+     */
+    to: string;
+};
+
+export type Report = {
+    id: string;
+    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes';
+    format: 'json' | 'csv' | 'pdf';
+    language: 'en' | 'fr';
+    frameworks: Array<'iso27001' | 'soc2' | 'nis2'>;
+    /**
+     * null: all customers.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    from: string;
+    to: string;
+    state: 'queued' | 'running' | 'done' | 'failed';
+    /**
+     * Why the report failed.
+     */
+    finding: Finding | null;
+    fileName: string;
+    /**
+     * The size of the file; null until it is done.
+     */
+    bytes: number | null;
+    /**
+     * Hexadecimal hash of the file.
+     */
+    sha256: string | null;
+    /**
+     * The schedule that created the report.
+     */
+    scheduleId: string | null;
+    version: number;
+    createdAt: string;
+    endedAt: string | null;
+};
+
+export type ReportPage = {
+    items: Array<Report>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type ReportSignature = {
+    reportId: string;
+    fileName: string;
+    sha256: string;
+    algorithm: 'Ed25519';
+    keyId: string;
+    /**
+     * The key of the audit log: SubjectPublicKeyInfo in PEM.
+     */
+    publicKey: string;
+    /**
+     * Signature of the file in base64.
+     */
+    signature: string;
+    /**
+     * The state of the audit log on which the report is based.
+     */
+    checkpoint: {
+        /**
+         * A signed note.
+         */
+        text: string;
+        size: number;
+        rootHash: string;
+    } | null;
+};
+
+export type NewReportSchedule = {
+    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes';
+    format: 'json' | 'csv' | 'pdf';
+    language?: 'en' | 'fr';
+    /**
+     * Adds a table of the requirements for which the report can serve as evidence.
+     */
+    frameworks?: Array<'iso27001' | 'soc2' | 'nis2'>;
+    /**
+     * Only this customer. Default: all customers.
+     */
+    customerId?: string;
+    /**
+     * The last complete day, week (from Monday) or month in UTC.
+     */
+    covers: 'day' | 'week' | 'month';
+    /**
+     * Minute, hour, day of the month, month and day of the week. `0 6 1 * *`: at 06:00 on the first of every month.
+     */
+    cron: string;
+    /**
+     * An IANA time zone, such as Europe/Paris.
+     */
+    timeZone: string;
+    /**
+     * Who gets the report: webhooks that subscribe to `report.ready`, and mail recipients with the file attached.
+     */
+    deliver?: Array<'webhook' | 'mail'>;
+};
+
+export type ReportSchedule = {
+    id: string;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes';
+    format: 'json' | 'csv' | 'pdf';
+    language: 'en' | 'fr';
+    frameworks: Array<'iso27001' | 'soc2' | 'nis2'>;
+    /**
+     * The last complete day, week (from Monday) or month in UTC.
+     */
+    covers: 'day' | 'week' | 'month';
+    /**
+     * Minute, hour, day of the month, month and day of the week. `0 6 1 * *`: at 06:00 on the first of every month.
+     */
+    cron: string;
+    /**
+     * An IANA time zone, such as Europe/Paris.
+     */
+    timeZone: string;
+    /**
+     * Who gets the report: webhooks that subscribe to `report.ready`, and mail recipients with the file attached.
+     */
+    deliver: Array<'webhook' | 'mail'>;
+    /**
+     * When the next report is created.
+     */
+    nextAt: string | null;
+    version: number;
+    createdAt: string;
+};
+
+export type ReportSchedulePage = {
+    items: Array<ReportSchedule>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type NewErasure = {
+    /**
+     * The customer’s name, as a safeguard against a wrong id.
+     */
+    name: string;
+};
+
+export type Erasure = {
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    erasedAt: string;
+    /**
+     * The number of rows in each table that this run deleted or overwrote.
+     */
+    erased: {
+        [key: string]: number;
+    };
+    /**
+     * The number of other runs of this erasure that were interrupted or ran at the same time. `erased` does not include their rows.
+     */
+    otherRuns: number;
+    /**
+     * What is kept, and why.
+     */
+    kept: Array<{
+        table: string;
+        because: string;
+    }>;
+};
+
+export type ClusterWithVotePage = {
+    items: Array<ClusterWithVote>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+    /**
+     * How many match, on all pages.
+     */
+    total: number;
+};
+
+export type ClusterWithVote = {
+    id: string;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    /**
+     * The qnetd instance of that arbiter which serves it.
+     */
+    instanceId: string;
+    name: string;
+    kind: 'pve' | 'corosync';
+    state: 'registered' | 'onboarded';
+    device: {
+        algorithm: 'ffsplit' | 'lms';
+        votes: number;
+    } | null;
+    nodes: Array<Node>;
+    /**
+     * Warnings about this entry, such as a node that is also in another cluster.
+     */
+    findings: Array<Finding>;
+    version: number;
+    createdAt: string;
+    updatedAt: string;
+    /**
+     * null unless it is onboarded.
+     */
+    vote: VoteSummary | null;
+};
+
+export type VoteSummary = {
+    state: VoteState;
+    /**
+     * null until the cluster is onboarded and has been read.
+     */
+    since: string | null;
+    findings: Array<Finding>;
+    /**
+     * Each is null if no node has a fresh view.
+     */
+    votes: VoteCount;
+    lossesSurvived: {
+        withArbiter: number | null;
+        withoutArbiter: number | null;
+    };
+    /**
+     * Whether the external vote is there.
+     */
+    presence: 'present' | 'degraded' | 'absent' | 'unknown';
+};
+
+export type Hits = {
+    items: Array<Hit>;
+};
+
+export type Hit = {
+    type: 'cluster' | 'customer' | 'arbiter';
+    id: string;
+    name: string;
+    /**
+     * The owner of a cluster.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    match: 'exact' | 'prefix' | 'part';
+    by: 'name' | 'node' | 'address' | 'reference' | 'ticket' | 'id';
+};
+
+export type Event = {
+    event: 'vote';
+    data: ClusterWithVote;
+} | {
+    event: 'cluster';
+    data: ClusterWithVote;
+} | {
+    event: 'customer';
+    data: Customer;
+} | {
+    event: 'arbiter';
+    data: Arbiter;
+} | {
+    event: 'job';
+    data: Job;
+} | {
+    event: 'alert';
+    data: Alert;
+} | {
+    event: 'approval';
+    data: Approval;
+} | {
+    event: 'freeze';
+    data: Freeze;
+} | {
+    event: 'audit';
+    data: AuditEvent;
+} | {
+    event: 'deleted';
+    data: {
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'approval' | 'freeze' | 'audit';
+        id: string;
+    };
+} | {
+    event: 'resync';
+    data: {
+        [key: string]: unknown;
+    };
+};
+
+export type RenewalPolicyPage = {
+    items: Array<RenewalPolicy>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type RenewalPolicy = {
+    certificates: 'client' | 'server';
+    /**
+     * How long a certificate is valid: 60 (an hour) to 1188000 (825 days). 525600 is a year, 20160 is two weeks.
+     */
+    validityMinutes: number;
+    /**
+     * The renewal window: how long before it expires a certificate is renewed at the latest. null means a third of its validity. At most three quarters of the validity; at least a sixth of it, or a week.
+     */
+    renewBeforeMinutes: number | null;
+    /**
+     * The renewal window in force. Renewals are spread over a tenth of the validity before it.
+     */
+    windowMinutes: number;
+    /**
+     * Where the settings in force come from.
+     */
+    source: 'default' | 'everybody' | 'customer';
+    default: {
+        /**
+         * How long a certificate is valid: 60 (an hour) to 1188000 (825 days). 525600 is a year, 20160 is two weeks.
+         */
+        validityMinutes: number;
+        /**
+         * The renewal window: how long before it expires a certificate is renewed at the latest. null means a third of its validity. At most three quarters of the validity; at least a sixth of it, or a week.
+         */
+        renewBeforeMinutes: number | null;
+    };
+    /**
+     * 0 while no such policy is set.
+     */
+    version: number;
+    updatedAt: string | null;
+};
+
+export type NewRenewalPolicy = {
+    /**
+     * How long a certificate is valid: 60 (an hour) to 1188000 (825 days). 525600 is a year, 20160 is two weeks.
+     */
+    validityMinutes: number;
+    /**
+     * The renewal window: how long before it expires a certificate is renewed at the latest. null means a third of its validity. At most three quarters of the validity; at least a sixth of it, or a week.
+     */
+    renewBeforeMinutes?: number | null;
+};
+
+export type RenewalPolicyChange = {
+    /**
+     * How long a certificate is valid: 60 (an hour) to 1188000 (825 days). 525600 is a year, 20160 is two weeks.
+     */
+    validityMinutes?: number;
+    /**
+     * The renewal window: how long before it expires a certificate is renewed at the latest. null means a third of its validity. At most three quarters of the validity; at least a sixth of it, or a week.
+     */
+    renewBeforeMinutes?: number | null;
+};
+
+/**
+ * Why a request failed (RFC 9457).
+ */
+export type Problem = {
+    type: string;
+    title: string;
+    status: number;
+    detail: string;
+    /**
+     * Stable. Programs can rely on it.
+     */
+    code: string;
+    /**
+     * What to do about it.
+     */
+    remedy: string | null;
+    /**
+     * Also appears in the log of the service.
+     */
+    requestId: string;
+    findings?: Array<Finding>;
+};
+
+export type AuditListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        customerId?: string;
+        /**
+         * Only what was done with this token, or by this user of the identity provider.
+         */
+        tokenId?: string;
+        from?: string;
+        to?: string;
+    };
+    url: '/v1/audit/events';
+};
+
+export type AuditCheckpointsData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/audit/checkpoints';
+};
+
+export type AuditProveInclusionData = {
+    body?: never;
+    path?: never;
+    query: {
+        eventId: string;
+        /**
+         * The size of the tree; by default that of the whole log.
+         */
+        size?: number;
+    };
+    url: '/v1/audit/proofs/inclusion';
+};
+
+export type AuditProveConsistencyData = {
+    body?: never;
+    path?: never;
+    query: {
+        from: number;
+        /**
+         * By default the size of the whole log.
+         */
+        to?: number;
+    };
+    url: '/v1/audit/proofs/consistency';
+};
+
+export type AuditExportData = {
+    body?: never;
+    path?: never;
+    query?: {
+        format?: 'ndjson' | 'csv' | 'cef';
+        customerId?: string;
+        from?: string;
+        to?: string;
+    };
+    url: '/v1/audit/export';
+};
+
+export type CustomersListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/customers';
+};
+
+export type TokensListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/tokens';
+};
+
+export type RefusedSubjectsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/refused-subjects';
+};
+
+export type CredentialsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/ssh-credentials';
+};
+
+export type HostKeysListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        status?: 'unconfirmed' | 'confirmed';
+    };
+    url: '/v1/host-keys';
+};
+
+export type ArbitersListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/arbiters';
+};
+
+export type ClustersListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        /**
+         * Each word must occur in the name of the cluster, its customer or a node, in an address or in a reference.
+         */
+        q?: string;
+        /**
+         * The state of the vote or of the record. `not-ok`: at risk, lost or unknown.
+         */
+        state?: 'ok' | 'at-risk' | 'lost' | 'unknown' | 'not-ok' | 'registered' | 'onboarded';
+        presence?: 'present' | 'degraded' | 'absent' | 'unknown';
+        kind?: 'pve' | 'corosync';
+        customerId?: string;
+        arbiterId?: string;
+        /**
+         * `trouble`: most urgent first. `since`: latest change of state first.
+         */
+        sort?: 'newest' | 'trouble' | 'name' | 'customer' | 'since';
+    };
+    url: '/v1/clusters';
+};
+
+export type CertificatesListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        clusterId?: string;
+        arbiterId?: string;
+        expiresBefore?: string;
+        state?: 'reserved' | 'issued' | 'installed' | 'superseded' | 'discarded' | 'revoked' | 'found';
+        /**
+         * Who issued it. ours: this service; stock: corosync-qnetd-certutil; foreign: anybody else.
+         */
+        origin?: 'ours' | 'stock' | 'foreign';
+        purpose?: 'server' | 'client' | 'ca' | 'unknown';
+    };
+    url: '/v1/certificates';
+};
+
+export type CertificatesOfClusterData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/clusters/{id}/certificates';
+};
+
+export type AuthoritiesListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        instanceId?: string;
+    };
+    url: '/v1/authorities';
+};
+
+export type VotesHistoryData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        from?: string;
+        to?: string;
+    };
+    url: '/v1/clusters/{id}/vote-history';
+};
+
+export type MaintenanceWindowsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+        clusterId?: string;
+        arbiterId?: string;
+    };
+    url: '/v1/maintenance-windows';
+};
+
+export type VotesWhatIfData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Node ids: `1,2`.
+         */
+        down?: string;
+        /**
+         * `down`: no node reaches qnetd.
+         */
+        arbiter?: 'up' | 'down';
+        /**
+         * How the running nodes are split: `1,2|3`. By default they all see each other.
+         */
+        partitions?: string;
+    };
+    url: '/v1/clusters/{id}/what-if';
+};
+
+export type ArbitersClientsData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        cursor?: string;
+    };
+    url: '/v1/arbiters/{id}/clients';
+};
+
+export type VotesAvailabilityData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * `2026-11`, in UTC. The default is the current month.
+         */
+        month?: string;
+        /**
+         * With `to`, instead of `month`.
+         */
+        from?: string;
+        /**
+         * Exclusive; at most 366 days after `from`.
+         */
+        to?: string;
+    };
+    url: '/v1/clusters/{id}/availability';
+};
+
+export type ApprovalsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        state?: 'awaiting' | 'approved' | 'rejected' | 'refused' | 'expired';
+        customerId?: string;
+    };
+    url: '/v1/approvals';
+};
+
+export type JobsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        clusterId?: string;
+        arbiterId?: string;
+        kind?: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby';
+        state?: 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
+    };
+    url: '/v1/jobs';
+};
+
+export type JobsTranscriptData = {
+    body?: never;
+    path?: never;
+    query?: {
+        limit?: number;
+        cursor?: string;
+    };
+    url: '/v1/jobs/{id}/transcript';
+};
+
+export type CampaignsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+        state?: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
+    };
+    url: '/v1/campaigns';
+};
+
+export type CampaignsMembersData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        state?: 'waiting' | 'under-way' | 'done' | 'failed' | 'refused' | 'dropped';
+        phase?: 'rotation' | 'trust' | 'clients' | 'server' | 'distrust' | 'instances' | 'clusters' | 'firewalls';
+    };
+    url: '/v1/campaigns/{id}/members';
+};
+
+export type RenewalsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+        clusterId?: string;
+        /**
+         * The qnetd instances of this arbiter, and every cluster that they serve.
+         */
+        arbiterId?: string;
+        reason?: 'revoked' | 'latent_expiry' | 'ca_retiring' | 'key_too_weak' | 'profile_changed' | 'renewal_due';
+        /**
+         * resting: no certificate needs replacing; due: at least one does; asked: a job was requested.
+         */
+        state?: 'resting' | 'due' | 'asked';
+    };
+    url: '/v1/renewals';
+};
+
+export type RotationSchedulesListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+        clusterId?: string;
+        arbiterId?: string;
+    };
+    url: '/v1/rotation-schedules';
+};
+
+export type WebhooksListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/webhooks';
+};
+
+export type WebhooksDeliveriesData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        state?: 'pending' | 'delivered' | 'failed' | 'cancelled';
+    };
+    url: '/v1/webhooks/{id}/deliveries';
+};
+
+export type MailRecipientsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/mail-recipients';
+};
+
+export type MailRecipientsDeliveriesData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        state?: 'pending' | 'delivered' | 'failed' | 'cancelled';
+    };
+    url: '/v1/mail-recipients/{id}/deliveries';
+};
+
+export type AlertsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        state?: 'open' | 'resolved';
+        rule?: 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
+        severity?: 'critical' | 'error' | 'warning' | 'info';
+        clusterId?: string;
+        arbiterId?: string;
+        customerId?: string;
+    };
+    url: '/v1/alerts';
+};
+
+export type AlertRulesListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        /**
+         * Only for this customer. Default: for everybody.
+         */
+        customerId?: string;
+    };
+    url: '/v1/alert-rules';
+};
+
+export type AlertRulesResetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer. Default: for everybody.
+         */
+        customerId?: string;
+    };
+    url: '/v1/alert-rules/{rule}';
+};
+
+export type AlertRulesGetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer. Default: for everybody.
+         */
+        customerId?: string;
+    };
+    url: '/v1/alert-rules/{rule}';
+};
+
+export type AlertRulesSetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer. Default: for everybody.
+         */
+        customerId?: string;
+    };
+    url: '/v1/alert-rules/{rule}';
+};
+
+export type ReportsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+        kind?: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes';
+        state?: 'queued' | 'running' | 'done' | 'failed';
+        scheduleId?: string;
+    };
+    url: '/v1/reports';
+};
+
+export type ReportSchedulesListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+    };
+    url: '/v1/report-schedules';
+};
+
+export type SearchFindData = {
+    body?: never;
+    path?: never;
+    query: {
+        /**
+         * A name, `customer/cluster`, a node, an address, a reference or ticket such as `psa:4711`, or an id.
+         */
+        q: string;
+        type?: 'cluster' | 'customer' | 'arbiter';
+    };
+    url: '/v1/search';
+};
+
+export type EventsFollowData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Some of vote, cluster, customer, arbiter, job, alert, approval, freeze, audit, separated by commas. By default all except audit.
+         */
+        types?: string;
+    };
+    url: '/v1/events';
+};
+
+export type RenewalPoliciesListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        /**
+         * Only for this customer’s certificates; for everybody’s if you leave it out.
+         */
+        customerId?: string;
+    };
+    url: '/v1/renewal-policies';
+};
+
+export type RenewalPoliciesResetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer’s certificates; for everybody’s if you leave it out.
+         */
+        customerId?: string;
+    };
+    url: '/v1/renewal-policies/{certificates}';
+};
+
+export type RenewalPoliciesGetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer’s certificates; for everybody’s if you leave it out.
+         */
+        customerId?: string;
+    };
+    url: '/v1/renewal-policies/{certificates}';
+};
+
+export type RenewalPoliciesUpdateData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer’s certificates; for everybody’s if you leave it out.
+         */
+        customerId?: string;
+    };
+    url: '/v1/renewal-policies/{certificates}';
+};
+
+export type RenewalPoliciesSetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer’s certificates; for everybody’s if you leave it out.
+         */
+        customerId?: string;
+    };
+    url: '/v1/renewal-policies/{certificates}';
+};

@@ -1,0 +1,70 @@
+import { Controller, Get, Inject } from '@nestjs/common';
+import { z } from 'zod';
+import type { Caller } from '../kernel/caller.ts';
+import { customerOf } from '../kernel/scope.ts';
+import { isoOrNull } from '../kernel/time.ts';
+import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Database } from '../platform/database/database.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
+import { TheCaller } from '../platform/http/caller.ts';
+import { OpenToAll, Requires } from '../platform/http/requires.ts';
+import { resource } from '../platform/http/resource.ts';
+import { time, uuid } from '../platform/http/schemas.ts';
+import { mayDo } from './rules/permission.ts';
+import { TokensStore } from './tokens.store.ts';
+
+const scopes = z.array(z.enum(TOKEN_SCOPES));
+
+const meSchema = resource('Me', {
+  id: uuid.describe('Appears as `tokenId` in the audit log.'),
+  name: z.string().describe('The name of the token, or the subject at the identity provider.'),
+  issuer: z.string().nullable().describe('Only for users of an identity provider.'),
+  scopes,
+  can: scopes.describe('The scopes, together with those that they include.'),
+  customerId: uuid.nullable().describe('null if the token covers all customers.'),
+  expiresAt: time.nullable(),
+});
+
+const signInSchema = resource('SignIn', {
+  provider: z.object({ issuer: z.string(), clientId: z.string() }).nullable().describe('null if there is none.'),
+});
+
+@Controller('v1')
+export class MeController {
+  constructor(
+    private readonly database: Database,
+    private readonly tokens: TokensStore,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  @Get('me')
+  @Operation('me.get', 'Ask who you are', 'Use it to test a token, and to offer only what the token may do.')
+  @Requires('any')
+  @Answers(200, 'The owner of the token, and their rights.', meSchema)
+  async me(@TheCaller() { tokenId: id, actor, scope, expiresAt = null, ...caller }: Caller) {
+    const { issuer = null, subject } = actor.kind === 'token' ? actor : {};
+    return {
+      id,
+      name: subject ?? (await this.tokens.find(this.database.read, scope, id))?.name ?? '',
+      issuer,
+      scopes: caller.scopes,
+      can: TOKEN_SCOPES.filter((needed) => mayDo(caller.scopes, needed)),
+      customerId: customerOf(scope),
+      expiresAt: isoOrNull(expiresAt),
+    };
+  }
+
+  @Get('sign-in')
+  @Operation(
+    'me.signIn',
+    'Ask how to sign in',
+    'Names the identity provider from which `umpire login --sso` gets its token.',
+  )
+  @OpenToAll()
+  @Answers(200, 'The identity provider, if there is one.', signInSchema)
+  signIn() {
+    const { oidc } = this.config;
+    return { provider: oidc && { issuer: oidc.issuer, clientId: oidc.clientId ?? oidc.audience } };
+  }
+}

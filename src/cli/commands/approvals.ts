@@ -1,0 +1,84 @@
+import type { Command } from 'commander';
+import type { Approval, Plan } from '../../../client/umpire.ts';
+import { folded } from '../../kernel/folded.ts';
+import { action, collect } from '../command.ts';
+import { EXIT, Stop } from '../exit.ts';
+import { fullName, pathOf } from '../find.ts';
+import { planDetails, planSummary } from '../jobs/plan-text.ts';
+import type { Session } from '../session.ts';
+import { age } from '../terminal/text.ts';
+
+const askerOf = ({ askedBy }: Approval): string => askedBy.subject ?? askedBy.tokenName ?? 'somebody';
+const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
+
+const awaiting = ({ umpire }: Session): Promise<Approval[]> => collect(umpire.approvals.all({ state: 'awaiting' }));
+
+/** By its subject, `customer/subject` or its id. */
+const named = async (session: Session, text: string): Promise<Approval> => {
+  const all = await awaiting(session);
+  const exact = all.filter((one) => [one.id, one.subject, pathOf(subjectOf(one))].map(folded).includes(folded(text)));
+  const fitting =
+    exact.length > 0 || session.flags.yes
+      ? exact
+      : all.filter(({ subject }) => folded(subject).startsWith(folded(text)));
+  if (fitting.length === 1 && fitting[0]) return fitting[0];
+  if (fitting.length === 0) throw new Stop(EXIT.usage, 'not_found', `Nothing called "${text}" waits for approval.`);
+  throw new Stop(
+    EXIT.usage,
+    'ambiguous',
+    `"${text}" fits several:\n${fitting.map((one) => `  ${one.kind} ${pathOf(subjectOf(one))}  ${one.id}`).join('\n')}`,
+  );
+};
+
+/** The plan of a campaign, or one that an older version stored, has another form. */
+const planText = (approval: Approval): string => {
+  const plan = approval.plan as Plan;
+  return 'changes' in approval.plan
+    ? `${planSummary(fullName(subjectOf(approval)), plan)}\n\n${planDetails(plan)}`
+    : JSON.stringify(plan, null, 2);
+};
+
+export const addApprovals = (program: Command): void => {
+  program
+    .command('approvals')
+    .description('what waits for a second person')
+    .action(
+      action(async (session) => {
+        const items = await awaiting(session);
+        session.terminal.show({
+          json: { items },
+          rows: items,
+          columns: {
+            kind: ({ kind }) => kind,
+            name: ({ subject }) => subject,
+            customer: ({ customerName }) => customerName,
+            by: askerOf,
+            age: ({ askedAt }) => age(askedAt),
+          },
+          none: 'Nothing waits for approval.',
+        });
+      }),
+    );
+  program
+    .command('approve <name>')
+    .description('see its plan, and approve it')
+    .action(
+      action(async (session, name: string) => {
+        const approval = await named(session, name);
+        session.terminal.say(
+          `${askerOf(approval)} asks for: ${approval.kind} ${fullName(subjectOf(approval))}\n${planText(approval)}`,
+        );
+        await session.confirm('Approve it?');
+        session.terminal.done('Approved. It has begun.', await session.umpire.approvals.approve(approval));
+      }),
+    );
+  program
+    .command('reject <name> <reason...>')
+    .description('reject it')
+    .action(
+      action(async (session, name: string, words: string[]) => {
+        const approval = await session.umpire.approvals.reject(await named(session, name), { reason: words.join(' ') });
+        session.terminal.done(`Rejected: ${approval.kind} ${fullName(subjectOf(approval))}`, approval);
+      }),
+    );
+};

@@ -1,0 +1,110 @@
+import type { Command } from 'commander';
+import type { Actor, AuditEvent, AuditListData } from '../../../client/umpire.ts';
+import { action, collect, milliseconds } from '../command.ts';
+import { wrongUsage } from '../exit.ts';
+import { idOf } from '../find.ts';
+import { nameKey } from '../onboarding/records.ts';
+import type { Session } from '../session.ts';
+import { oneLine } from '../terminal/text.ts';
+
+export const actorName = (actor: Actor): string =>
+  actor.kind === 'token'
+    ? (actor.subject ?? actor.tokenName ?? 'another token')
+    : actor.kind === 'job'
+      ? 'a job'
+      : 'the service';
+
+/** Ids and digests mean nothing to a reader. */
+const detailsOf = ({ data }: AuditEvent): string =>
+  Object.entries(data)
+    .filter(([field, value]) => !/Id$|sha256|digest|Key$|evidence/.test(field) && value !== null)
+    .map(([field, value]) => `${field}=${typeof value === 'string' ? value : JSON.stringify(value)}`)
+    .join(' ');
+
+const COLUMNS = {
+  time: ({ at }: AuditEvent) => `${at.slice(0, 19)}Z`,
+  who: ({ actor }: AuditEvent) => actorName(actor),
+  what: ({ kind }: AuditEvent) => kind,
+  customer: ({ customerName }: AuditEvent) => customerName,
+  details: detailsOf,
+};
+
+interface AuditFlags extends Pick<NonNullable<AuditListData['query']>, 'kind'> {
+  readonly customer?: string;
+  readonly by?: string;
+  readonly since?: number;
+  readonly follow?: boolean;
+}
+
+/** From the log, which still has the tokens that were revoked. */
+const tokenCalled = async ({ umpire }: Session, name: string): Promise<string> => {
+  if (/^[\da-f-]{36}$/i.test(name)) return name.toLowerCase();
+  const created = (await collect(umpire.audit.all({ kind: 'token.created' }))).filter(
+    ({ data }) => nameKey(String(data['name'])) === nameKey(name),
+  );
+  const ids = created.map(({ data }) => String(data['tokenId']));
+  if (ids.length !== 1)
+    throw wrongUsage(
+      ids.length === 0
+        ? `No token was ever called "${name}".`
+        : `Several tokens were called "${name}": ${ids.join(', ')}`,
+    );
+  return ids[0] ?? '';
+};
+
+const show = async (session: Session, { kind, customer, by, since, follow }: AuditFlags): Promise<void> => {
+  const { umpire, terminal } = session;
+  const [customerId, tokenId] = [
+    await idOf(session, customer, 'customer'),
+    by === undefined ? undefined : await tokenCalled(session, by),
+  ];
+  const query = {
+    kind,
+    customerId,
+    tokenId,
+    from: since === undefined ? undefined : new Date(Date.now() - since).toISOString(),
+  };
+  const past = async (): Promise<AuditEvent[]> =>
+    (since === undefined
+      ? (await umpire.audit.list(query)).items
+      : await collect(umpire.audit.all(query))
+    ).toReversed();
+  if (!follow) return past().then((items) => terminal.show({ json: { items }, rows: items, columns: COLUMNS }));
+  let last = -1;
+  for await (const { event, data } of umpire.events.follow({ types: 'audit' })) {
+    if (event === 'resync' && last >= 0) terminal.say('Events may be missing here. "umpire audit --since" shows them.');
+    for (const entry of event === 'audit' ? [data] : await past()) {
+      const isByToken = tokenId === undefined || (entry.actor.kind === 'token' && entry.actor.tokenId === tokenId);
+      if (
+        entry.seq <= last ||
+        entry.kind !== (kind ?? entry.kind) ||
+        entry.customerId !== (customerId ?? entry.customerId) ||
+        !isByToken
+      )
+        continue;
+      last = entry.seq;
+      if (terminal.format === 'json') terminal.json(entry, 0);
+      else
+        terminal.print(
+          oneLine(
+            Object.values(COLUMNS)
+              .map((cell) => cell(entry) ?? '-')
+              .join('  '),
+          ),
+        );
+    }
+  }
+};
+
+export const addAudit = (program: Command): void => {
+  program
+    .command('audit')
+    .summary('who did what; "audit verify" proves that the log is intact')
+    .description('Shows the latest 50 events, oldest first. For "umpire audit verify", run it without arguments.')
+    .option('--since <duration>', 'all events of this last period, such as 7d', milliseconds)
+    .option('--customer <name>', 'only about this customer')
+    .option('--by <token>', 'only what was done with this token')
+    .option('--kind <kind>', 'only this kind, such as job.requested')
+    .option('-f, --follow', 'then show new events; with --json, one on each line')
+    .action(action(show));
+};

@@ -1,0 +1,190 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Command } from 'commander';
+import {
+  AwaitsApproval,
+  type Campaign,
+  type CampaignSummary,
+  type NewCampaign,
+  type Waves,
+} from '../../../client/umpire.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
+import { action, collect } from '../command.ts';
+import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
+import { idOf } from '../find.ts';
+import type { JobFlags } from '../jobs/run-job.ts';
+import type { Session } from '../session.ts';
+import { findingsText } from '../terminal/terminal.ts';
+import { age, counted } from '../terminal/text.ts';
+
+interface CampaignFlags extends JobFlags {
+  readonly customer?: string;
+  readonly arbiter?: string;
+  readonly all?: true;
+  readonly to?: string;
+  readonly reason: string;
+  readonly canaries?: number;
+}
+
+const EXITS: Readonly<Record<Campaign['state'], ExitCode>> = {
+  running: EXIT.yes,
+  done: EXIT.yes,
+  aborted: EXIT.no,
+  paused: EXIT.person,
+  stopped: EXIT.person,
+};
+
+const progressOf = ({ kind, state, progress: { members } }: Campaign): string =>
+  `The ${kind} campaign is ${state}: ${Object.entries(members)
+    .flatMap(([word, count]) => (count > 0 ? [`${count} ${word.replace('-', ' ')}`] : []))
+    .join(', ')}.`;
+
+const follow = async ({ umpire, terminal }: Session, started: Campaign, { detach }: JobFlags): Promise<ExitCode> => {
+  let [campaign, said] = [started, ''];
+  process.once('SIGINT', () => {
+    terminal.say(
+      '\nThe campaign continues. Follow it with "umpire campaign watch", or pause it with "umpire campaign pause".',
+    );
+    process.exit(130);
+  });
+  while (campaign.state === 'running' && !detach) {
+    if (progressOf(campaign) !== said) terminal.say((said = progressOf(campaign)));
+    await pause(SECOND_MS);
+    campaign = await umpire.campaigns.get(campaign);
+  }
+  const why = campaign.stoppedBecause ? `\n${findingsText([campaign.stoppedBecause])}` : '';
+  terminal.done(`${progressOf(campaign)}${why}`, campaign);
+  return EXITS[campaign.state];
+};
+
+const requestOf = async (
+  session: Session,
+  kind: NewCampaign['kind'],
+  clusters: readonly string[],
+  flags: CampaignFlags,
+): Promise<NewCampaign> => {
+  const [customerId, arbiterId] = [
+    await idOf(session, flags.customer, 'customer'),
+    await idOf(session, flags.arbiter, 'arbiter'),
+  ];
+  const asked = { reason: flags.reason, pace: { canaries: flags.canaries } };
+  if (kind === 'ca-rollover') return { kind, arbiterId: arbiterId ?? '', customerId, ...asked };
+  if (!(customerId ?? arbiterId ?? flags.all) && clusters.length === 0)
+    throw wrongUsage('Name the clusters, or choose them with --customer, --arbiter or --all.');
+  const clusterIds =
+    clusters.length > 0
+      ? ((await Promise.all(clusters.map((name) => idOf(session, name, 'cluster')))) as string[])
+      : undefined;
+  const selector = { customerId, arbiterId, clusterIds, everything: flags.all };
+  return kind === 'move'
+    ? { kind, selector, toArbiterId: await idOf(session, flags.to, 'arbiter'), ...asked }
+    : { kind, selector, ...asked };
+};
+
+const start = async (
+  session: Session,
+  kind: NewCampaign['kind'],
+  clusters: readonly string[],
+  flags: CampaignFlags,
+): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const request = await requestOf(session, kind, clusters, flags);
+  const plan = (await umpire.campaigns.create({ ...request, dryRun: true })) as Waves;
+  const waves = plan.waves
+    .map(
+      (wave, at) => `${at === 0 ? 'Canaries' : `Wave ${at + 1}`}: ${wave.clusters.map(({ name }) => name).join(', ')}`,
+    )
+    .join('\n');
+  if (flags.plan) return (terminal.done(waves, plan), EXIT.yes);
+  terminal.say(waves);
+  await session.confirm(
+    `Start the ${kind} of ${counted(plan.waves.flatMap((wave) => wave.clusters).length, 'cluster')}?`,
+  );
+  const started = await umpire.campaigns.create(request);
+  if ('digest' in started) throw new AwaitsApproval(started);
+  return follow(session, started as Campaign, flags);
+};
+
+/** The one campaign that is not over, or the one whose kind, reason or id is given. */
+const current = async ({ umpire }: Session, text = ''): Promise<CampaignSummary> => {
+  const open = (
+    await Promise.all(
+      (['running', 'paused', 'stopped'] as const).map((state) => collect(umpire.campaigns.all({ state }))),
+    )
+  ).flat();
+  const fitting = open.filter(
+    ({ id, kind, reason }) => id === text || `${kind} ${reason}`.toLowerCase().includes(text.toLowerCase()),
+  );
+  if (fitting.length === 1 && fitting[0]) return fitting[0];
+  if (fitting.length === 0) throw new Stop(EXIT.usage, 'not_found', 'No such campaign is under way.');
+  throw new Stop(
+    EXIT.usage,
+    'ambiguous',
+    `Choose one by a word of its reason:\n${fitting.map(({ id, kind, reason }) => `  ${kind}: ${reason}  ${id}`).join('\n')}`,
+  );
+};
+
+const list = async ({ umpire, terminal }: Session): Promise<void> => {
+  const page = await umpire.campaigns.list({ limit: 20 });
+  terminal.show({
+    json: page,
+    rows: page.items,
+    columns: {
+      state: ({ state }) => state,
+      kind: ({ kind }) => kind,
+      age: ({ createdAt }) => age(createdAt),
+      reason: ({ reason }) => reason,
+    },
+  });
+};
+
+export const addCampaign = (program: Command): void => {
+  const campaign = program.command('campaign').description('change many clusters in waves, canaries first');
+  campaign.command('list', { isDefault: true }).description('the latest campaigns').action(action(list));
+  const starter = (usage: string, description: string): Command =>
+    campaign
+      .command(usage)
+      .description(description)
+      .requiredOption('--reason <text>', 'why, for the audit log')
+      .option('--customer <name>', 'only the clusters of this customer')
+      .option('--canaries <count>', 'how many go first', Number)
+      .option('--plan', 'only show the waves')
+      .option('--detach', 'do not wait for the end');
+  const ofClusters = (name: string, kind: 'rotation' | 'move', description: string): Command =>
+    starter(`${name} [clusters...]`, description)
+      .option('--arbiter <name>', 'only the clusters on this arbiter')
+      .option('--all', 'every cluster')
+      .action(action((session, clusters: string[], flags: CampaignFlags) => start(session, kind, clusters, flags)));
+  ofClusters('rotate', 'rotation', 'replace their certificates');
+  ofClusters('move', 'move', 'move them to another arbiter, or to the new address of theirs').option(
+    '--to <arbiter>',
+    'the other arbiter',
+  );
+  starter('ca-rollover', 'replace the CA of a qnetd')
+    .requiredOption('--arbiter <name>', 'where that qnetd runs')
+    .action(action((session, flags: CampaignFlags) => start(session, 'ca-rollover', [], flags)));
+  campaign
+    .command('watch [which]')
+    .description('follow it')
+    .action(
+      action(async (session, text?: string) =>
+        follow(session, await session.umpire.campaigns.get(await current(session, text)), {}),
+      ),
+    );
+  for (const [verb, description] of [
+    ['pause', 'begin no further job'],
+    ['resume', 'continue it'],
+    ['abort', 'end it; what is changed stays changed'],
+  ] as const)
+    campaign
+      .command(`${verb} [which]`)
+      .description(description)
+      .action(
+        action(async (session, text?: string) => {
+          const found = await current(session, text);
+          if (verb !== 'pause')
+            await session.confirm(`${verb === 'abort' ? 'Abort' : 'Resume'} the ${found.kind} "${found.reason}"?`);
+          const changed = await session.umpire.campaigns[verb](found);
+          session.terminal.done(progressOf(changed), changed);
+        }),
+      );
+};

@@ -1,0 +1,125 @@
+import { Option, type Command } from 'commander';
+import type { NewJob, NewRevocation } from '../../../client/umpire.ts';
+import { action, several } from '../command.ts';
+import { wrongUsage } from '../exit.ts';
+import { find, findCluster, findNode, fullName, idOf, subjectOf } from '../find.ts';
+import { fingerprintsInFile } from '../hosts/fingerprints.ts';
+import { runJob, withJobFlags, type JobFlags } from '../jobs/run-job.ts';
+import type { Session } from '../session.ts';
+
+/* The commands that are one job each. */
+
+const REASONS = [
+  'keyCompromise',
+  'affiliationChanged',
+  'superseded',
+  'cessationOfOperation',
+  'privilegeWithdrawn',
+  'unspecified',
+];
+
+interface ReconcileFlags extends JobFlags {
+  readonly dead?: string[];
+  readonly address?: string[];
+  readonly hostKeys?: string;
+  readonly nodesWillChange?: boolean;
+  readonly acceptOddNodeRisk?: boolean;
+  readonly adjustSbd?: boolean;
+}
+
+const reconcile = async (session: Session, name: string, { dead, address, hostKeys, ...flags }: ReconcileFlags) => {
+  const cluster = await find(session, name, 'cluster');
+  const { nodesWillChange, acceptOddNodeRisk, adjustSbd } = flags;
+  const options = {
+    deadNodes: dead,
+    addresses: address,
+    hostKeys: hostKeys ? fingerprintsInFile(hostKeys) : undefined,
+    nodesWillChange,
+    acceptOddNodeRisk,
+    adjustSbd,
+  };
+  return runJob(session, fullName(cluster), { kind: 'reconcile', clusterId: cluster.id, options }, flags);
+};
+
+const offboard = async (
+  session: Session,
+  name: string,
+  flags: JobFlags & { absent?: string[]; removePackages?: boolean; arbiterGone?: boolean },
+) => {
+  const cluster = await findCluster(session, name);
+  const { absent, removePackages, arbiterGone } = flags;
+  const options = { absentNodes: absent?.map((node) => findNode(cluster, node).id), removePackages, arbiterGone };
+  return runJob(session, fullName(cluster), { kind: 'offboard', clusterId: cluster.id, options }, flags);
+};
+
+const move = async (session: Session, name: string, flags: JobFlags & { to: string }) => {
+  const cluster = await find(session, name, 'cluster');
+  const { to } = flags;
+  const request: NewJob =
+    to === 'own' || to === 'shared'
+      ? { kind: 'move', clusterId: cluster.id, options: { to } }
+      : { kind: 'reconcile', clusterId: cluster.id, options: { toArbiterId: await idOf(session, to, 'arbiter') } };
+  return runJob(session, fullName(cluster), request, flags);
+};
+
+const revoke = async (
+  session: Session,
+  name: string,
+  flags: JobFlags & Pick<NewRevocation, 'reason' | 'now'> & { node: string },
+) => {
+  const cluster = await findCluster(session, name);
+  const node = findNode(cluster, flags.node);
+  if (node.nodeId === null)
+    throw wrongUsage(`${fullName(cluster)} is not onboarded, so its nodes have no certificates.`);
+  const options = { nodeId: node.nodeId, reason: flags.reason, now: flags.now };
+  return runJob(
+    session,
+    `${node.name ?? node.address} of ${fullName(cluster)}`,
+    { kind: 'revoke', clusterId: cluster.id, options },
+    flags,
+  );
+};
+
+/** A job that takes no option but the customer whose qnetd is meant. */
+const simple = (kind: NewJob['kind'], ...about: ('cluster' | 'arbiter')[]) =>
+  action(async (session, name: string, flags: JobFlags & { customer?: string }) => {
+    const hit = await find(session, name, ...about);
+    const options = { customerId: await idOf(session, flags.customer, 'customer') };
+    return runJob(session, fullName(hit), { kind, ...subjectOf(hit), options } as NewJob, flags);
+  });
+
+export const addChanges = (program: Command): void => {
+  const job = (usage: string, description: string): Command =>
+    withJobFlags(program.command(usage).description(description));
+  const ofInstance = (command: Command): Command =>
+    command.option('--customer <name>', 'whose qnetd is meant; without it, the shared one');
+  job('reconcile <cluster>', 'catch up with a cluster that has changed, or take over its device')
+    .option('--dead <nodes>', 'nodes that are switched off for good', several)
+    .option('--address <addresses>', 'SSH addresses of nodes that Umpire cannot guess', several)
+    .option('--host-keys <file>', 'the fingerprints of new or reinstalled nodes')
+    .option('--nodes-will-change', 'prepare the device for a node that is about to join or leave')
+    .option('--accept-odd-node-risk', 'you have read the warnings about an odd number of nodes')
+    .option('--adjust-sbd', "raise sbd's timeouts if they are too short for a device")
+    .action(action(reconcile));
+  job('offboard <cluster>', "take a cluster's vote away")
+    .option('--absent <nodes>', 'nodes that are known to be dead', several)
+    .option('--remove-packages', 'also purge the packages that onboarding installed')
+    .option('--arbiter-gone', 'the arbiter is dead for good')
+    .action(action(offboard));
+  job('verify <cluster>', 'check a vote on the nodes and on the arbiter').action(simple('verify', 'cluster'));
+  ofInstance(job('rotate <name>', 'replace the certificates of a cluster, or of a qnetd')).action(
+    simple('rotate', 'cluster', 'arbiter'),
+  );
+  job('move <cluster>', 'let another qnetd cast the vote')
+    .option('--to <where>', 'another arbiter, or "own" or "shared" on the same one', 'own')
+    .action(action(move));
+  job('revoke <cluster>', "make the arbiter refuse a node's certificate")
+    .requiredOption('--node <node>', 'whose certificate')
+    .addOption(new Option('--reason <reason>', 'for the revocation list').choices(REASONS).makeOptionMandatory())
+    .option('--now', 'also end its connection')
+    .action(action(revoke));
+  ofInstance(job('prepare <arbiter>', 'start a qnetd on an arbiter')).action(simple('prepare-arbiter', 'arbiter'));
+  ofInstance(job('firewall <arbiter>', "close a qnetd's port to all but its nodes")).action(
+    simple('firewall', 'arbiter'),
+  );
+};

@@ -1,0 +1,114 @@
+import type { Command } from 'commander';
+import { Unreachable, type VoteState } from '../../../client/umpire.ts';
+import { collect, failureText, milliseconds, problemOf } from '../command.ts';
+import { findCluster, fullName, idOf } from '../find.ts';
+import { Session, type Flags } from '../session.ts';
+import { counted, oneLine } from '../terminal/text.ts';
+import { reasonOf } from './status.ts';
+import { countOf } from './vote.ts';
+
+/* A plugin for Icinga, Checkmk and Nagios: https://www.monitoring-plugins.org/doc/guidelines.html */
+
+const VERDICTS: Readonly<Record<VoteState, readonly [number, string]>> = {
+  ok: [0, 'OK'],
+  'at-risk': [1, 'WARNING'],
+  lost: [2, 'CRITICAL'],
+  unknown: [3, 'UNKNOWN'],
+};
+/** A known problem must not hide behind an unknown one. */
+const WORST_FIRST: readonly VoteState[] = ['lost', 'at-risk', 'unknown'];
+const MOST_LINES = 20;
+
+interface Checked {
+  readonly state: VoteState;
+  readonly summary: string;
+  readonly figures?: readonly string[];
+  readonly details?: readonly string[];
+  readonly json: unknown;
+}
+
+interface Selection {
+  readonly arbiter?: string;
+  readonly customer?: string;
+  readonly timeout: number;
+}
+
+const ofCluster = async (session: Session, name: string): Promise<Checked> => {
+  const cluster = await findCluster(session, name);
+  const vote = await session.umpire.votes.get(cluster);
+  const { total, quorum, expected, qdevice } = vote.votes;
+  const figures = [
+    `votes=${total ?? 'U'};${expected === null ? '' : `${expected}:`};${quorum === null ? '' : `${quorum}:`};0;${expected ?? ''}`,
+    `arbiter_votes=${qdevice ?? 'U'};;;0`,
+    `losses_survived=${vote.lossesSurvived.withArbiter ?? 'U'};;;0`,
+  ];
+  const summary = `${fullName(cluster)}: ${countOf(vote)}. ${reasonOf(vote)}`;
+  return { state: vote.state, summary, figures, details: vote.findings.map(({ message }) => message), json: vote };
+};
+
+const ofMany = async (session: Session, { arbiter, customer }: Selection): Promise<Checked> => {
+  const filter = {
+    arbiterId: await idOf(session, arbiter, 'arbiter'),
+    customerId: await idOf(session, customer, 'customer'),
+  };
+  const { total } = await session.umpire.clusters.list({ ...filter, state: 'onboarded', limit: 1 });
+  const items = await collect(session.umpire.clusters.all({ ...filter, state: 'not-ok', sort: 'trouble', limit: 500 }));
+  const count = (state: VoteState): number => items.filter(({ vote }) => vote?.state === state).length;
+  const found = WORST_FIRST.filter((state) => count(state) > 0);
+  return {
+    state: found[0] ?? 'ok',
+    summary:
+      found.length === 0
+        ? `${counted(total, 'cluster')} ok`
+        : `${found.map((state) => `${count(state)} ${state.replace('-', ' ')}`).join(', ')} of ${counted(total, 'cluster')}`,
+    figures: [
+      `ok=${total - items.length};;;0;${total}`,
+      `at_risk=${count('at-risk')};0;;0;${total}`,
+      `lost=${count('lost')};;0;0;${total}`,
+      `unknown=${count('unknown')};;;0;${total}`,
+    ],
+    details: items.map(
+      ({ vote, ...cluster }) => `${vote?.state ?? ''}: ${fullName(cluster)}: ${vote ? reasonOf(vote) : ''}`,
+    ),
+    json: { items, total },
+  };
+};
+
+/** A bar would begin the performance data. */
+const plain = (text: string): string => oneLine(text).replaceAll('|', '/').trim();
+
+const report = ({ terminal }: Session, { state, summary, figures, details = [], json }: Checked): void => {
+  const [exitCode, word] = VERDICTS[state];
+  const head = `UMPIRE ${word} - ${plain(summary)}${figures ? ` | ${figures.join(' ')}` : ''}`;
+  if (terminal.format === 'json') terminal.json(json);
+  else process.stdout.write(`${[head, ...details.slice(0, MOST_LINES).map(plain)].join('\n')}\n`);
+  process.exitCode = exitCode;
+};
+
+export const addCheck = (program: Command): void => {
+  program
+    .command('check [cluster]')
+    .summary('a plugin for Icinga, Checkmk and Nagios')
+    .description(
+      'Checks one cluster or all. Exits with 0 for ok, 1 for at risk, 2 for lost, and 3 for unknown or any error.',
+    )
+    .option('--arbiter <name>', 'all clusters on this arbiter')
+    .option('--customer <name>', 'all clusters of this customer')
+    .option('--timeout <duration>', 'when to give up', milliseconds, 25_000)
+    .action(async function (name: string | undefined, selection: Selection) {
+      // As with --yes, only a whole name counts: a check must not drift to another cluster.
+      const session = new Session({ ...this.optsWithGlobals<Flags>(), yes: true });
+      const late = new Promise<never>((_, reject) =>
+        setTimeout(reject, selection.timeout, new Unreachable('The service did not answer in time.')).unref(),
+      );
+      const checking = Promise.race([name === undefined ? ofMany(session, selection) : ofCluster(session, name), late]);
+      report(
+        session,
+        await checking.catch((thrown: unknown) => ({
+          state: 'unknown',
+          summary: failureText(thrown),
+          json: problemOf(thrown),
+        })),
+      );
+    });
+};

@@ -1,0 +1,36 @@
+import type { Command } from 'commander';
+import { action } from '../command.ts';
+import { findingsText } from '../terminal/terminal.ts';
+
+export const addFreeze = (program: Command): void => {
+  program
+    .command('freeze <reason...>')
+    .description('stop all changes on hosts at once; the votes continue')
+    .action(
+      action(async ({ umpire, terminal }, words: string[]) => {
+        const freeze = await umpire.freeze.set({ reason: words.join(' ') });
+        terminal.done(`Frozen: ${freeze.reason ?? ''}\nTo continue: umpire unfreeze`, freeze);
+      }),
+    );
+  program
+    .command('unfreeze')
+    .description('allow changes again')
+    .action(
+      action(async (session) => {
+        const { umpire, terminal } = session;
+        const freeze = await umpire.freeze.get();
+        if (!freeze.frozen) return terminal.done('Nothing is frozen.', freeze);
+        // After a restore, the release is the agreement to what was found on the hosts.
+        const restore = await umpire.restore.get().catch(() => null);
+        if (restore && Date.parse(restore.comparedAt ?? freeze.since ?? '') >= Date.parse(freeze.since ?? '')) {
+          terminal.say(findingsText([...restore.adopted, ...restore.unresolved]));
+          await session.confirm('A backup was restored. Continue with the records as they are now?');
+        }
+        await umpire.freeze.release();
+        terminal.done(
+          'Changes are allowed again. Frozen jobs wait for "umpire retry" or "umpire undo".',
+          await umpire.freeze.get(),
+        );
+      }),
+    );
+};

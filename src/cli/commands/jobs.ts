@@ -1,0 +1,118 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { Option, type Command } from 'commander';
+import type { Command as HostCommand, JobSummary } from '../../../client/umpire.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
+import { action } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
+import { find, subjectOf } from '../find.ts';
+import { awaitJob, exitCodeOfJob, jobOf, outcomeOf, type JobFlags } from '../jobs/run-job.ts';
+import type { Session } from '../session.ts';
+import { age, indented } from '../terminal/text.ts';
+import { actorName } from './audit.ts';
+
+const list = async (
+  session: Session,
+  name: string | undefined,
+  { state, limit }: { state?: JobSummary['state']; limit: number },
+): Promise<void> => {
+  const subject = name === undefined ? {} : subjectOf(await find(session, name, 'cluster', 'arbiter'));
+  const page = await session.umpire.jobs.list({ ...subject, state, limit });
+  session.terminal.show({
+    json: page,
+    rows: page.items,
+    columns: {
+      state: (job) => job.state,
+      kind: ({ kind }) => kind,
+      name: ({ clusterId, clusterName, arbiterName }) => (clusterId ? clusterName : arbiterName),
+      customer: ({ customerName }) => customerName,
+      started: ({ createdAt }) => (session.terminal.format === 'csv' ? createdAt : `${age(createdAt)} ago`),
+      by: ({ askedBy }) => askedBy && actorName(askedBy),
+      why: ({ finding }) => finding?.message,
+    },
+  });
+};
+
+const commandText = ({ host, step, command, exitCode, stdout, stderr, failure }: HostCommand): string =>
+  [
+    `${host}${step ? ` (${step})` : ''}$ ${command}`,
+    indented(`${stdout}${stderr}`.trimEnd()),
+    exitCode === 0 ? '' : `  ${failure ?? `exit code ${exitCode ?? ''}`}`,
+  ]
+    .filter(Boolean)
+    .join('\n');
+
+const log = async (session: Session, name: string, { follow }: { follow?: boolean }): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const { id } = await jobOf(session, name);
+  const seen = new Map<string, HostCommand>();
+  for (;;) {
+    // Read before the commands, so that they are complete if it had ended.
+    const job = await umpire.jobs.get(id);
+    for await (const command of umpire.jobs.allTranscript(id)) {
+      if (!seen.has(command.id) && terminal.format === 'text') terminal.print(commandText(command));
+      seen.set(command.id, command);
+    }
+    const isOver = job.state !== 'queued' && job.state !== 'running';
+    if (isOver || !follow) {
+      const items = [...seen.values()];
+      const columns = {
+        host: (one: HostCommand) => one.host,
+        command: (one: HostCommand) => one.command,
+        exit: (one: HostCommand) => one.exitCode,
+      };
+      terminal.show({ json: { items }, rows: items, columns, text: outcomeOf(job) });
+      return isOver ? exitCodeOfJob(job) : EXIT.yes;
+    }
+    await pause(SECOND_MS);
+  }
+};
+
+const steer = (verb: 'cancel' | 'retry' | 'undo') =>
+  action(async (session, name: string, flags: JobFlags) => {
+    const job = await jobOf(session, name);
+    session.terminal.say(outcomeOf(job));
+    await session.confirm(
+      `${{ cancel: 'Stop it, and undo what it did', retry: 'Continue it', undo: 'Undo it' }[verb]}?`,
+    );
+    const exitCode = await awaitJob(session, await session.umpire.jobs[verb](job), flags);
+    if (verb === 'retry' || flags.detach || exitCode === EXIT.person) return exitCode;
+    // Here a job that was undone is the success, and one that got done after all is not.
+    return exitCode === EXIT.no ? EXIT.yes : EXIT.no;
+  });
+
+export const addJobs = (program: Command): void => {
+  program
+    .command('jobs [name]')
+    .description('the latest jobs, of one cluster or arbiter or of all')
+    .addOption(
+      new Option('--state <state>', 'only in this state').choices([
+        'queued',
+        'running',
+        'done',
+        'undone',
+        'frozen',
+        'cancelled',
+      ]),
+    )
+    .option('--limit <count>', 'how many', Number, 20)
+    .action(action(list));
+  program
+    .command('watch <name>')
+    .description('follow the current job of a cluster or an arbiter')
+    .action(action(async (session, name: string) => awaitJob(session, await jobOf(session, name))));
+  program
+    .command('log <name>')
+    .description('every command of that job, with its output')
+    .option('-f, --follow', 'until the job ends')
+    .action(action(log));
+  for (const [usage, verb, description] of [
+    ['stop', 'cancel', 'stop that job, and undo what it did'],
+    ['retry', 'retry', 'continue a frozen job'],
+    ['undo', 'undo', 'undo a frozen job'],
+  ] as const)
+    program
+      .command(`${usage} <name>`)
+      .description(description)
+      .option('--detach', 'do not wait for the job')
+      .action(steer(verb));
+};

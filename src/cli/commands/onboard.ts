@@ -1,0 +1,171 @@
+import { readFileSync, statSync } from 'node:fs';
+import { InvalidArgumentError, type Command } from 'commander';
+import { action } from '../command.ts';
+import { EXIT, Stop, worstOf, wrongUsage, type ExitCode } from '../exit.ts';
+import { findCluster, fullName } from '../find.ts';
+import { loginIn, type Login } from '../hosts/login.ts';
+import { Trust, type TrustFlags } from '../hosts/trust.ts';
+import { withJobFlags } from '../jobs/run-job.ts';
+import { enrol } from '../onboarding/enrol.ts';
+import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
+import { referenceIn } from '../onboarding/records.ts';
+import type { Wanted } from '../onboarding/survey.ts';
+import type { Session } from '../session.ts';
+import { FIELDS, headingKey } from '../spreadsheet/headings.ts';
+import { MAX_BYTES, readSheet, type Chosen } from '../spreadsheet/read-sheet.ts';
+import { wantedClusters, type Defaults } from '../spreadsheet/wanted-clusters.ts';
+import { table } from '../terminal/terminal.ts';
+import { counted } from '../terminal/text.ts';
+
+export interface ClusterFlags extends TrustFlags {
+  readonly customer?: string;
+  readonly ref?: string;
+  readonly arbiter?: string;
+  readonly credential?: string;
+}
+
+export const withTrustFlags = (command: Command): Command =>
+  command
+    .option('--host-keys <file>', 'fingerprints that you have compared; your known_hosts counts too')
+    .option('-i, --identity <file>', "your own SSH key, with which Umpire's key is added to the hosts")
+    .option('--no-ssh', "do not log in to any host yourself: they already have Umpire's key");
+
+export const withClusterFlags = (command: Command): Command =>
+  withTrustFlags(command)
+    .option('--customer <name>', 'the owner; added if it is new')
+    .option('--arbiter <host>', 'its name, or [user@]address if it is new; not needed if there is only one')
+    .option('--credential <name>', "Umpire's SSH credential for the nodes, if there are several");
+
+export const withOnboardFlags = (command: Command): Command =>
+  withJobFlags(command)
+    .option('--accept-odd-node-risk', 'you have read the warnings about an odd number of nodes')
+    .option('--adjust-sbd', "raise sbd's timeouts if they are too short for a device")
+    .option('--no-firewall', "leave a new qnetd's port open to everybody");
+
+export const loginOf = (text: string): Login => {
+  const login = loginIn(text);
+  if (!login)
+    throw wrongUsage(`"${text}" is not an address. Write it like root@192.0.2.11, or root@node.example:2222.`);
+  return login;
+};
+
+export const wantedAt = (hosts: readonly string[], { customer, ref, arbiter, credential }: ClusterFlags): Wanted => {
+  if (!customer?.trim()) throw wrongUsage('Say with --customer whose cluster this is.');
+  return {
+    where: hosts.join(' '),
+    customer: customer.trim(),
+    reference: ref ? referenceIn(ref) : undefined,
+    arbiter,
+    credential,
+    nodes: hosts.map(loginOf),
+  };
+};
+
+const onboard = async (session: Session, names: string[], flags: ClusterFlags & OnboardFlags): Promise<ExitCode> => {
+  const trust = new Trust(session, flags);
+  const [name = ''] = names;
+  const isAddress = names.length > 1 || name.includes('@') || (flags.customer !== undefined && /[.:]/.test(name));
+  const known = isAddress
+    ? undefined
+    : await findCluster(session, flags.customer ? `${flags.customer}/${name}` : name).catch((thrown: unknown) => {
+        if (!(thrown instanceof Stop && thrown.code === 'not_found')) throw thrown;
+        throw new Stop(
+          EXIT.usage,
+          'not_found',
+          `${thrown.message}\nFor a new cluster: umpire onboard --customer NAME root@NODE`,
+        );
+      });
+  if (known && flags.arbiter !== undefined)
+    throw wrongUsage(
+      `${fullName(known)} is registered for ${known.arbiterName ?? 'its arbiter'}. Leave out --arbiter.`,
+    );
+  const {
+    clusters: [cluster],
+    mayPrepare,
+  } = known
+    ? { clusters: [known], mayPrepare: false }
+    : await enrol(session, trust, [wantedAt(names, flags)], { isPlan: flags.plan === true, willOnboard: true });
+  if (!cluster) return EXIT.yes;
+  if (cluster.state === 'onboarded')
+    return (session.terminal.done(`${fullName(cluster)} is already onboarded.`, cluster), EXIT.yes);
+  const { exitCode, results } = await new GiveVotes(session, trust, flags).to([cluster], mayPrepare);
+  if (session.terminal.format === 'json') session.terminal.json(results[0]);
+  return exitCode;
+};
+
+const aColumn = (text: string, earlier: Chosen = new Map()): Chosen => {
+  const [, name = '', heading = ''] = /^(\w+)=(.+)$/.exec(text) ?? [];
+  const field = name === 'ignore' ? null : FIELDS.find((one) => one.toLowerCase() === name.toLowerCase());
+  if (field === undefined)
+    throw new InvalidArgumentError(`Write FIELD=HEADING, where FIELD is one of ${FIELDS.join(', ')} or ignore.`);
+  return new Map([...earlier, [headingKey(heading), field]]);
+};
+
+type ImportFlags = ClusterFlags & OnboardFlags & Defaults & { column?: Chosen; check?: boolean };
+
+const READ_COLUMNS = {
+  from: ({ where }: Wanted) => where,
+  customer: ({ customer }: Wanted) => customer,
+  reference: ({ reference }: Wanted) => reference && `${reference.system}:${reference.id}`,
+  name: ({ name }: Wanted) => name,
+  nodes: ({ nodes }: Wanted) =>
+    nodes
+      .map(
+        ({ user, address, sshPort }) =>
+          `${user ? `${user}@` : ''}${address}${sshPort === 22 ? '' : ` port ${sshPort}`}`,
+      )
+      .join(', '),
+  arbiter: ({ arbiter }: Wanted) => arbiter,
+};
+
+const importSheet = async (session: Session, file: string, flags: ImportFlags): Promise<ExitCode> => {
+  const { terminal } = session;
+  if (file !== '-' && statSync(file).size > MAX_BYTES) throw wrongUsage('The file is larger than 5 MiB. Split it.');
+  const sheet = readSheet(readFileSync(file === '-' ? 0 : file), flags.column);
+  const named = sheet.columns.filter(({ heading }) => heading !== '');
+  terminal.say(
+    `Columns: ${named.map(({ heading, field }) => `"${heading}" ${field ? `is the ${field}` : 'is ignored'}`).join(', ')}.`,
+  );
+  const wanted = wantedClusters(sheet, flags);
+  if (flags.check)
+    return (
+      terminal.show({
+        json: { items: wanted },
+        rows: wanted,
+        columns: READ_COLUMNS,
+        text: table(wanted, READ_COLUMNS),
+      }),
+      EXIT.yes
+    );
+  const trust = new Trust(session, flags);
+  const enrolled = await enrol(session, trust, wanted, { isPlan: flags.plan === true, willOnboard: true });
+  if (flags.plan && enrolled.clusters.length === 0) return enrolled.exitCode;
+  const waiting = enrolled.clusters.filter(({ state }) => state !== 'onboarded');
+  const { exitCode, results } = await new GiveVotes(session, trust, flags).to(waiting, enrolled.mayPrepare);
+  const onboarded =
+    enrolled.clusters.length -
+    waiting.length +
+    results.filter((result) => 'state' in result && result.state === 'done').length;
+  const outcome = worstOf([exitCode, enrolled.exitCode]);
+  const rest = outcome === EXIT.yes ? '' : ' Fix what is listed above, and run the same command again.';
+  terminal.done(`Onboarded: ${onboarded} of ${counted(enrolled.clusters.length, 'registered cluster')}.${rest}`, {
+    items: results,
+  });
+  return outcome;
+};
+
+export const addOnboard = (program: Command): void => {
+  withOnboardFlags(withClusterFlags(program.command('onboard <cluster...>')))
+    .summary('give a cluster its vote')
+    .description('Gives a cluster its vote. Name a registered cluster, or give user@address of one node of a new one.')
+    .option('--ref <system:id>', 'the id of a new customer in your ticket system')
+    .addHelpText('after', '\nExample:\n  umpire onboard --customer "ACME GmbH" --arbiter 192.0.2.2 root@192.0.2.11')
+    .action(action(onboard));
+  withOnboardFlags(withClusterFlags(program.command('import <file>')))
+    .summary('onboard the clusters in a spreadsheet')
+    .description('Onboards the clusters in a CSV file. Each row needs a customer and the address of one node.')
+    .option('--column <field=heading>', 'what a column means, if its heading is not recognised', aColumn)
+    .option('--ref-system <name>', "the system that the customers' numbers come from", 'psa')
+    .option('--check', 'only read the file, and show what was understood')
+    .action(action(importSheet));
+};

@@ -1,0 +1,210 @@
+import type { Command } from 'commander';
+import type { Arbiter, Customer, HostKey } from '../../../client/umpire.ts';
+import { action, collect, several } from '../command.ts';
+import { EXIT, Stop, yesIf, type ExitCode } from '../exit.ts';
+import { find, fullName, idOf, pathOf, quoted } from '../find.ts';
+import { fingerprintsInFile, HOW_TO_COMPARE, textOfFile } from '../hosts/fingerprints.ts';
+import { hostLabel } from '../hosts/login.ts';
+import { inKnownHosts } from '../hosts/own-ssh.ts';
+import { Trust, type TrustFlags } from '../hosts/trust.ts';
+import { aFewAtOnce } from '../onboarding/a-few-at-once.ts';
+import { enrol } from '../onboarding/enrol.ts';
+import { Records, referenceIn, referencesOf } from '../onboarding/records.ts';
+import { Registrar } from '../onboarding/register.ts';
+import type { Session } from '../session.ts';
+import { loginOf, wantedAt, withClusterFlags, withTrustFlags, type ClusterFlags } from './onboard.ts';
+
+const addCustomer = async (
+  { umpire, terminal }: Session,
+  name: string,
+  { ref = [] }: { ref?: string[] },
+): Promise<void> => {
+  if ((await Records.of(umpire)).customer(name))
+    throw new Stop(EXIT.no, 'name_taken', `There is already a customer "${name}".`);
+  const customer = await umpire.customers.create({ name, externalRefs: ref.map(referenceIn) });
+  terminal.done(`Added the customer ${customer.name}.`, customer);
+};
+
+const addArbiter = async (
+  session: Session,
+  text: string,
+  flags: TrustFlags & { name?: string; shared?: boolean; standbyFor?: string },
+): Promise<void> => {
+  const [login, trust, records] = [loginOf(text), new Trust(session, flags), await Records.of(session.umpire)];
+  const twin = records.arbiters.find(({ address, sshPort }) => address === login.address && sshPort === login.sshPort);
+  if (twin) throw new Stop(EXIT.no, 'host_taken', `${login.address} is already the arbiter "${twin.name}".`);
+  const standbyFor = await idOf(session, flags.standbyFor, 'arbiter');
+  const host = await trust.scan(login);
+  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
+  if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${host.user}@${hostLabel(host)}?`);
+  const arbiter = await new Registrar(session, records, trust).arbiter(host, {
+    name: flags.name,
+    isolation: flags.shared ? 'shared' : undefined,
+    standbyFor,
+  });
+  await trust.openAll();
+  session.terminal.done(`Added the arbiter ${arbiter.name}.`, arbiter);
+};
+
+const addCluster = async (session: Session, hosts: string[], flags: ClusterFlags): Promise<void> => {
+  const { clusters } = await enrol(session, new Trust(session, flags), [wantedAt(hosts, flags)], {
+    isPlan: false,
+    willOnboard: false,
+  });
+  for (const cluster of clusters)
+    session.terminal.done(
+      `${fullName(cluster)} is ${cluster.state}. Next: umpire onboard ${quoted(pathOf(cluster))}`,
+      cluster,
+    );
+};
+
+const addLogin = async (
+  session: Session,
+  name: string,
+  { user, key, customer }: { user: string; key?: string; customer?: string },
+): Promise<void> => {
+  const source = key ? { privateKey: textOfFile(key) } : { generate: true as const };
+  const credential = await session.umpire.credentials.create({
+    name,
+    user,
+    customerId: await idOf(session, customer, 'customer'),
+    ...source,
+  });
+  session.terminal.say(`The hosts need this line in ~/.ssh/authorized_keys of ${user}:`);
+  session.terminal.done(credential.publicKey, credential);
+};
+
+const labelOf = ({ address, port }: HostKey): string => hostLabel({ address, sshPort: port });
+
+/** Those of a cluster or an arbiter; without a name, all that are unconfirmed. */
+const keysOf = async (session: Session, name: string | undefined): Promise<HostKey[]> => {
+  const { hostKeys, clusters, arbiters } = session.umpire;
+  if (name === undefined) return collect(hostKeys.all({ status: 'unconfirmed' }));
+  const { type, id } = await find(session, name, 'cluster', 'arbiter');
+  const hosts = type === 'cluster' ? (await clusters.get(id)).nodes : [await arbiters.get(id)];
+  return Promise.all(hosts.map(({ hostKeyId }) => hostKeys.get(hostKeyId)));
+};
+
+const KEY_COLUMNS = {
+  host: labelOf,
+  customer: (key: HostKey) => key.customerName,
+  fingerprint: (key: HostKey) => key.fingerprint ?? 'not reached yet',
+};
+
+/** Compares what each host presents now, so it also accepts the new key of a reinstalled host. */
+const confirmKeys = async (
+  session: Session,
+  name: string | undefined,
+  { from }: { from?: string },
+): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  if (from === '-' && terminal.canAsk)
+    terminal.say(`Paste the output of this command from each host, then press Ctrl-D:\n  ${HOW_TO_COMPARE}`);
+  const compared = from === undefined ? null : fingerprintsInFile(from);
+  const items = await aFewAtOnce(await keysOf(session, name), async (key) => {
+    const host = { address: key.address, sshPort: key.port };
+    const { fingerprint, publicKey } = await umpire.hostKeys.scan(host);
+    if (fingerprint === null) return { ...key, verdict: 'does not answer' };
+    const known = compared
+      ? compared.includes(fingerprint)
+        ? 'same'
+        : 'differs'
+      : await inKnownHosts({ ...host, publicKey: publicKey ?? '' });
+    if (known === 'same') return { ...(await umpire.hostKeys.confirm(key, { fingerprint })), verdict: 'confirmed' };
+    return {
+      ...key,
+      fingerprint,
+      verdict:
+        known === 'unknown'
+          ? 'not in your known_hosts'
+          : compared
+            ? 'NOT among yours'
+            : 'DIFFERS from your known_hosts',
+    };
+  });
+  terminal.show({
+    json: { items },
+    rows: items,
+    columns: { ...KEY_COLUMNS, verdict: ({ verdict }) => verdict },
+    none: 'Every host key is confirmed.',
+  });
+  return yesIf(items.every(({ verdict }) => verdict === 'confirmed'));
+};
+
+const listKeys = async (session: Session, name: string | undefined): Promise<void> => {
+  const items = await keysOf(session, name);
+  session.terminal.show({
+    json: { items },
+    rows: items,
+    columns: { ...KEY_COLUMNS, status: ({ status }) => status },
+    none: 'Every host key is confirmed.',
+  });
+};
+
+export const addRecords = (program: Command): void => {
+  const add = program.command('add').description('register a customer, an arbiter, a cluster or an SSH login');
+  add
+    .command('customer <name>')
+    .description('add a customer')
+    .option('--ref <system:id>', 'its id in another system', several)
+    .action(action(addCustomer));
+  withTrustFlags(add.command('arbiter <[user@]address>'))
+    .description('add a host that casts votes')
+    .option('--name <name>', 'by default its address')
+    .option('--shared', 'one qnetd for all customers, instead of one for each')
+    .option('--standby-for <arbiter>', 'keep it ready to replace that arbiter')
+    .action(action(addArbiter));
+  withClusterFlags(add.command('cluster <[user@]address...>'))
+    .description('add a cluster by the address of one node')
+    .action(action(addCluster));
+  add
+    .command('login <name>')
+    .description('add an SSH login for the service')
+    .option('--user <user>', 'the user on the hosts', 'root')
+    .option('--key <file>', 'a private key; by default one is generated')
+    .option('--customer <name>', "only for this customer's nodes")
+    .action(action(addLogin));
+
+  const keys = program
+    .command('keys [name]')
+    .description('the host keys of a cluster or an arbiter, or all unconfirmed ones')
+    .action(action(listKeys));
+  keys
+    .command('confirm [name]')
+    .description('confirm the host keys that match your known_hosts, or those in a file')
+    .option('--from <file>', 'the output of ssh-keygen -lf, or - to paste it')
+    .action(action(confirmKeys));
+
+  program
+    .command('customers')
+    .description('list customers')
+    .action(
+      action(async ({ umpire, terminal }) => {
+        const items = await collect(umpire.customers.all());
+        terminal.show({
+          json: { items },
+          rows: items,
+          columns: { name: ({ name }: Customer) => name, references: (one) => referencesOf(one).join(' ') },
+        });
+      }),
+    );
+  program
+    .command('arbiters')
+    .description('list arbiters')
+    .action(
+      action(async ({ umpire, terminal }) => {
+        const items = await collect(umpire.arbiters.all());
+        const instances = ({ instances: all }: Arbiter) => all.filter(({ state }) => state === 'prepared').length;
+        terminal.show({
+          json: { items },
+          rows: items,
+          columns: {
+            name: ({ name }) => name,
+            address: hostLabel,
+            instances,
+            'standby for': ({ standbyForName }) => standbyForName,
+          },
+        });
+      }),
+    );
+};

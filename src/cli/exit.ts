@@ -1,0 +1,22 @@
+/** Scripts rely on these. `check` and `audit verify` have codes of their own. */
+export const EXIT = { yes: 0, no: 1, usage: 2, unknown: 3, person: 4 } as const;
+export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
+
+/** Ends a command with a message. */
+export class Stop extends Error {
+  constructor(
+    readonly exitCode: ExitCode,
+    /** For `--json`, like the code of a problem. */
+    readonly code: string,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+export const wrongUsage = (message: string): Stop => new Stop(EXIT.usage, 'wrong_usage', message);
+
+export const yesIf = (condition: boolean): ExitCode => (condition ? EXIT.yes : EXIT.no);
+
+/** The result of several changes: the one that needs the most attention. */
+export const worstOf = (codes: readonly ExitCode[]): ExitCode => Math.max(EXIT.yes, ...codes) as ExitCode;

@@ -1,0 +1,85 @@
+import type { Cluster, Hit } from '../../client/umpire.ts';
+import { closestTo } from '../kernel/closest.ts';
+import { folded } from '../kernel/folded.ts';
+import { EXIT, Stop } from './exit.ts';
+import type { Session } from './session.ts';
+import { oneLine } from './terminal/text.ts';
+
+export type Kind = Hit['type'];
+
+/** "hansen-pve (Bäckerei Hansen)" */
+export const fullName = ({ name, customerName }: { name: string; customerName?: string | null }): string =>
+  oneLine(customerName ? `${name} (${customerName})` : name);
+
+/** What to type in order to mean exactly this one. */
+export const pathOf = ({ name, customerName }: { name: string; customerName?: string | null }): string =>
+  customerName ? `${customerName}/${name}` : name;
+
+/** The text as one word for a shell, in hints that people copy. */
+export const quoted = (text: string): string =>
+  /^[\p{L}\d_./:@-]+$/u.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+
+const search = async ({ umpire }: Session, q: string, kinds: readonly Kind[]): Promise<Hit[]> =>
+  (await Promise.all(kinds.map((type) => umpire.search.find({ q, type })))).flatMap(({ items }) => items);
+
+/**
+ * The one thing that a person means by a name, `customer/name`, a unique beginning, an address, a reference or an id.
+ * With `--yes` a beginning is not enough, because tomorrow it may fit another cluster.
+ */
+export const find = async (session: Session, text: string, ...kinds: Kind[]): Promise<Hit> => {
+  const hits = await search(session, text, kinds);
+  const exact = hits.filter(({ match }) => match === 'exact');
+  // "10.0.0.1" is not short for "10.0.0.12", nor is "psa:47" for "psa:4711".
+  const begun = hits.filter(({ match, by }) => match === 'prefix' && by === 'name' && !session.flags.yes);
+  const [one, ...others] =
+    [exact.filter(({ by }) => by === 'name'), exact, begun].find(({ length }) => length > 0) ?? [];
+  if (one && others.length === 0) return one;
+  if (!one)
+    throw new Stop(
+      EXIT.usage,
+      'not_found',
+      `No ${kinds.join(' or ')} is called "${text}".${await suggestion(session, text, kinds, hits)}`,
+    );
+  const paths = [one, ...others].map(pathOf);
+  const lines = [one, ...others].map(
+    (hit, at) =>
+      `  ${pathOf(hit)}${paths.some((path, i) => i !== at && path === paths[at]) ? `  ${hit.type} ${hit.id}` : ''}`,
+  );
+  throw new Stop(EXIT.usage, 'ambiguous', `"${text}" fits several:\n${lines.join('\n')}`);
+};
+
+const suggestion = async (
+  session: Session,
+  text: string,
+  kinds: readonly Kind[],
+  hits: readonly Hit[],
+): Promise<string> => {
+  if (hits.length > 0) {
+    const why = session.flags.yes && hits[0]?.match === 'prefix' ? ' With --yes, give the whole name.' : '';
+    return `${why} Did you mean ${hits.slice(0, 3).map(pathOf).join(', ')}?`;
+  }
+  const names = (await search(session, text.slice(0, 2), kinds)).map(({ name }) => name);
+  const meant = closestTo(folded(text), names.map(folded), 2);
+  return meant === undefined ? '' : ` Did you mean ${names.find((name) => folded(name) === meant) ?? meant}?`;
+};
+
+export const findCluster = async (session: Session, text: string): Promise<Cluster> =>
+  session.umpire.clusters.get((await find(session, text, 'cluster')).id);
+
+/** For an option that may be missing. */
+export const idOf = async (session: Session, text: string | undefined, kind: Kind): Promise<string | undefined> =>
+  text === undefined ? undefined : (await find(session, text, kind)).id;
+
+/** The field by which the API names what was found. */
+export const subjectOf = ({ type, id }: Hit): { clusterId?: string; arbiterId?: string; customerId?: string } => ({
+  [`${type}Id`]: id,
+});
+
+/** A node by its name, its address or its id in corosync. */
+export const findNode = (cluster: Cluster, text: string): Cluster['nodes'][number] => {
+  const names = (node: Cluster['nodes'][number]) => [node.name?.toLowerCase(), node.address, String(node.nodeId)];
+  const [node, ...others] = cluster.nodes.filter((one) => names(one).includes(text.toLowerCase()));
+  if (node && others.length === 0) return node;
+  const nodes = cluster.nodes.map(({ name, address }) => name ?? address).join(', ');
+  throw new Stop(EXIT.usage, 'not_found', `"${text}" is not one node of ${cluster.name}. Its nodes are ${nodes}.`);
+};

@@ -1,0 +1,65 @@
+import type { Arbiter, Node } from '../../../client/umpire.ts';
+import { pathOf } from '../find.ts';
+import { referencesOf } from '../onboarding/records.ts';
+import { clustersByCustomer, confirmedKey, type FleetState } from './fleet-state.ts';
+
+const byName = <Thing extends { name: string }>(things: readonly Thing[]): Thing[] =>
+  things.toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
+
+/** The fleet in the form that `apply` reads, in a stable order. It has no private key and no secret. */
+export const exportFleet = (state: FleetState): object => {
+  const { records, windows, webhooks } = state;
+  const [clusters, customerNames] = [
+    clustersByCustomer(state),
+    new Map(records.customers.map(({ id, name }) => [id, name])),
+  ];
+  const hostOf = (host: Arbiter | Node) => ({
+    address: host.address,
+    sshPort: host.sshPort === 22 ? undefined : host.sshPort,
+    credential: host.credentialName ?? undefined,
+    hostKey: confirmedKey(state, host),
+  });
+  return {
+    credentials: byName(records.credentials).map(({ name, user, customerName }) => ({
+      name,
+      user,
+      customer: customerName ?? undefined,
+    })),
+    arbiters: byName(records.arbiters).map((arbiter) => ({
+      name: arbiter.name,
+      ...hostOf(arbiter),
+      isolation: arbiter.isolation,
+      standbyFor: arbiter.standbyForName ?? undefined,
+    })),
+    customers: byName(records.customers).map((customer) => ({
+      name: customer.name,
+      refs: referencesOf(customer),
+      requiresApproval: customer.requiresApproval,
+      clusters: byName(clusters.get(customer.id) ?? []).map(
+        ({ name, arbiterName, arbiterId, kind, state: stage, nodes }) => ({
+          name,
+          arbiter: arbiterName ?? arbiterId,
+          kind,
+          onboarded: stage === 'onboarded',
+          nodes: nodes.map(hostOf),
+        }),
+      ),
+    })),
+    maintenanceWindows: windows.toReversed().map(({ clusterName, customerId, arbiterName, from, to, reason }) => {
+      const customerName = customerNames.get(customerId ?? '');
+      const subject = clusterName
+        ? { cluster: pathOf({ name: clusterName, customerName }) }
+        : arbiterName
+          ? { arbiter: arbiterName }
+          : { customer: customerName };
+      return { ...subject, from, to, reason };
+    }),
+    webhooks: byName(webhooks ?? []).map(({ name, url, customerName, events, state: stage }) => ({
+      name,
+      url,
+      customer: customerName ?? undefined,
+      events,
+      enabled: stage === 'active',
+    })),
+  };
+};

@@ -1,0 +1,142 @@
+import { isNode, LineCounter, parseDocument, type Document } from 'yaml';
+import { z } from 'zod';
+import { closestTo } from '../../kernel/closest.ts';
+import { usualAddress } from '../../kernel/names.ts';
+import { wrongUsage } from '../exit.ts';
+import { nameKey, referenceIn } from '../onboarding/records.ts';
+
+/* Every value is read as text first, so that YAML cannot turn the reference 0123 into a number, or a customer "NO" into false. */
+
+const text = z.string().trim().min(1).max(500).normalize();
+const flag = z.stringbool({ error: 'must be true or false' });
+const time = z.iso.datetime({ offset: true, error: 'must be a time with its zone, such as 2026-12-26T20:00:00+01:00' });
+const word = <const Words extends readonly string[]>(words: Words) =>
+  text.toLowerCase().pipe(z.enum(words as unknown as [Words[number]]));
+
+const entry = <Shape extends z.ZodRawShape>(shape: Shape) =>
+  z.strictObject(shape, {
+    error: (issue) => {
+      if (issue.code !== 'unrecognized_keys') return undefined;
+      const [key = ''] = issue.keys;
+      const meant = closestTo(key, Object.keys(shape), 3);
+      return `has no field "${key}". ${meant ? `Did you mean "${meant}"?` : `It has ${Object.keys(shape).join(', ')}.`}`;
+    },
+  });
+
+/** A key without a value is an empty list. */
+const list = <Item extends z.ZodType>(item: Item) =>
+  z.preprocess((value) => (value === '' ? [] : value), z.array(item));
+
+const unique = <Item extends z.ZodType<{ name: string; customer?: string }>>(item: Item) =>
+  list(item)
+    .superRefine((items, context) => {
+      const seen = new Set<string>();
+      for (const [at, { name, customer = '' }] of items.entries()) {
+        const key = nameKey(`${customer}/${name}`);
+        if (seen.has(key)) context.addIssue({ code: 'custom', path: [at], message: `repeats the name "${name}"` });
+        seen.add(key);
+      }
+    })
+    .default([]);
+
+const host = {
+  address: text.overwrite(usualAddress),
+  sshPort: text
+    .regex(/^\d{1,5}$/, 'must be a port')
+    .transform(Number)
+    .optional(),
+  credential: text.optional(),
+  hostKey: text.regex(/^SHA256:[A-Za-z0-9+/]{43}$/, 'must be a fingerprint, as ssh-keygen -lf prints it').optional(),
+};
+const node = z.preprocess((value) => (typeof value === 'string' ? { address: value } : value), entry(host));
+
+const cluster = entry({
+  name: text,
+  arbiter: text,
+  kind: word(['pve', 'corosync']),
+  onboarded: flag.optional(),
+  nodes: z.array(node).min(2, 'must list all nodes, at least two'),
+});
+
+const fleet = entry({
+  credentials: unique(entry({ name: text, user: text, customer: text.optional(), privateKeyFile: text.optional() })),
+  arbiters: unique(
+    entry({ name: text, ...host, isolation: word(['shared', 'per-customer']).optional(), standbyFor: text.optional() }),
+  ),
+  customers: unique(
+    entry({
+      name: text,
+      refs: list(text.regex(/^[a-z0-9][a-z0-9-]*:./i, 'must look like psa:4711').transform(referenceIn)).optional(),
+      requiresApproval: flag.optional(),
+      clusters: unique(cluster),
+    }),
+  ),
+  maintenanceWindows: list(
+    entry({
+      customer: text.optional(),
+      cluster: text.optional(),
+      arbiter: text.optional(),
+      from: time,
+      to: time,
+      reason: text,
+    }).refine(
+      (window) => [window.customer, window.cluster, window.arbiter].filter(Boolean).length === 1,
+      'must name one customer, cluster or arbiter',
+    ),
+  ).default([]),
+  webhooks: unique(
+    entry({
+      name: text,
+      url: z.string().trim(),
+      customer: text.optional(),
+      events: list(text).optional(),
+      enabled: flag.optional(),
+    }),
+  ),
+});
+
+export type Fleet = z.output<typeof fleet>;
+export type FleetHost = z.output<typeof node>;
+export type FleetCluster = z.output<typeof cluster>;
+
+const MAX_CHARACTERS = 20 * 1024 * 1024;
+
+const offsetOf = (document: Document, path: readonly PropertyKey[]): number => {
+  const found: unknown = document.getIn(path, true);
+  return isNode(found) ? (found.range?.[0] ?? 0) : path.length > 0 ? offsetOf(document, path.slice(0, -1)) : 0;
+};
+
+/** @throws Stop with every problem and its line. No line is quoted, because the URL of a webhook can be secret. */
+export const readFleet = (source: string): Fleet => {
+  if (source.length > MAX_CHARACTERS) throw wrongUsage('The file is larger than 20 MiB. Split it.');
+  const lines = new LineCounter();
+  const document = parseDocument(source.replace(/\r\n?/g, '\n'), {
+    schema: 'failsafe',
+    merge: true,
+    lineCounter: lines,
+    prettyErrors: false,
+  });
+  const refuse = (problems: readonly (readonly [number, string])[]) =>
+    wrongUsage(
+      problems
+        .slice(0, 20)
+        .map(([offset, what]) => `line ${lines.linePos(offset).line}: ${what}`)
+        .join('\n'),
+    );
+  if (document.errors.length > 0) throw refuse(document.errors.map(({ pos, message }) => [pos[0], message]));
+  if (document.contents === null) throw wrongUsage('The file is empty. "umpire export" shows the format.');
+  let value: unknown;
+  try {
+    value = document.toJS({ maxAliasCount: 100_000 });
+  } catch (thrown) {
+    throw wrongUsage((thrown as Error).message);
+  }
+  const read = fleet.safeParse(value, { error: ({ input }) => (input === undefined ? 'is missing' : undefined) });
+  if (read.success) return read.data;
+  throw refuse(
+    read.error.issues.map(({ path, message }) => [
+      offsetOf(document, path),
+      `${path.join('.') || 'the file'} ${message}`,
+    ]),
+  );
+};

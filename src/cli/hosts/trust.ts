@@ -1,0 +1,114 @@
+import { UmpireError, type Credential, type Finding } from '../../../client/umpire.ts';
+import { EXIT, Stop } from '../exit.ts';
+import type { Session } from '../session.ts';
+import { table } from '../terminal/terminal.ts';
+import { fingerprintsInFile, HOW_TO_COMPARE } from './fingerprints.ts';
+import { hostLabel, type Login } from './login.ts';
+import { addKey, inKnownHosts, type PinnedHost, type SshFlags } from './own-ssh.ts';
+
+export interface TrustFlags extends SshFlags {
+  readonly hostKeys?: string;
+}
+
+/** Which hosts the user trusts, and which of them let the service in. */
+export class Trust {
+  private readonly trusted: Set<string>;
+  /** Hosts that the user's own keys do not open, each with the key that it lacks. */
+  private readonly closed = new Map<PinnedHost, Credential>();
+  private asking: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    private readonly session: Session,
+    readonly flags: TrustFlags,
+  ) {
+    this.trusted = new Set(flags.hostKeys ? fingerprintsInFile(flags.hostKeys) : []);
+  }
+
+  has({ fingerprint }: PinnedHost): boolean {
+    return this.trusted.has(fingerprint);
+  }
+
+  add(fingerprints: readonly string[]): void {
+    for (const fingerprint of fingerprints) this.trusted.add(fingerprint);
+  }
+
+  /** A host with its key, as the service sees it; null if it does not answer. @throws Stop if the user knows another key */
+  async scan({ user = 'root', address, sshPort }: Login): Promise<PinnedHost | null> {
+    const { fingerprint, publicKey } = await this.session.umpire.hostKeys.scan({ address, sshPort });
+    if (fingerprint === null) return null;
+    const host = { user, address, sshPort, fingerprint, publicKey: publicKey ?? '' };
+    const known = this.has(host) || publicKey === null ? 'unknown' : await inKnownHosts(host);
+    if (known === 'same') this.trusted.add(fingerprint);
+    if (known !== 'differs') return host;
+    const message = `${hostLabel(host)} presents ${fingerprint}, but your known_hosts has another key. Compare it on the host itself, and pass it with --host-keys.`;
+    throw new Stop(EXIT.no, 'host_key_differs', message);
+  }
+
+  /**
+   * One question for all keys that nothing vouches for yet. `--yes` does not answer it.
+   * @returns whether there was anything to ask
+   */
+  async confirm(hosts: readonly PinnedHost[]): Promise<boolean> {
+    const { terminal, flags } = this.session;
+    const open = hosts.filter(
+      (host, at) => !this.has(host) && hosts.findIndex(({ fingerprint }) => fingerprint === host.fingerprint) === at,
+    );
+    if (open.length === 0) return false;
+    terminal.say(`\n${table(open, { host: hostLabel, 'host key': ({ fingerprint }) => fingerprint })}`);
+    terminal.say(`\nTo compare, run this on each host: ${HOW_TO_COMPARE}`);
+    if (flags.yes || !terminal.canAsk) {
+      const message = 'These host keys are not in your known_hosts. Compare them, and pass them with --host-keys FILE.';
+      throw new Stop(EXIT.usage, 'host_key_unconfirmed', message);
+    }
+    await this.session.confirm('Are these the right host keys?');
+    this.add(open.map(({ fingerprint }) => fingerprint));
+    return true;
+  }
+
+  /** Adds the service's key to a trusted host, if the user's own keys open it. The service may have access anyway. */
+  async letIn(host: PinnedHost, credential: Credential): Promise<void> {
+    if (this.has(host) && !(await addKey(host, credential.publicKey, this.flags, false)))
+      this.closed.set(host, credential);
+  }
+
+  /** Asks for the password of a host only once the service has turned out to need it. */
+  async withAccess<Answer extends { readonly findings: readonly Finding[] }>(
+    hosts: readonly Login[],
+    ask: () => Promise<Answer>,
+  ): Promise<Answer> {
+    const first = await ask().catch((thrown: unknown) => {
+      if (thrown instanceof UmpireError) return thrown;
+      throw thrown;
+    });
+    const failures = first.findings.filter(({ code }) => code === 'ssh_authentication_failed');
+    const closed = [...this.closed].filter(
+      ([{ address }]) => failures.length > 0 && hosts.some((host) => host.address === address),
+    );
+    const named = closed.filter(([{ address }]) => failures.some(({ subject }) => subject === address));
+    // One prompt at a time.
+    const opening = this.asking.then(() => this.open(named.length > 0 ? named : closed));
+    this.asking = opening;
+    if (await opening) return ask();
+    if (first instanceof UmpireError) throw first;
+    return first;
+  }
+
+  /** For a host that the service will not try at once. */
+  async openAll(): Promise<void> {
+    await this.open([...this.closed]);
+  }
+
+  private async open(hosts: readonly (readonly [PinnedHost, Credential])[]): Promise<boolean> {
+    const { terminal } = this.session;
+    let isAnyOpen = false;
+    for (const [host, { publicKey }] of hosts) {
+      this.closed.delete(host);
+      const login = `${host.user}@${hostLabel(host)}`;
+      const mayAsk = terminal.canAsk && this.flags.ssh !== false;
+      if (mayAsk) terminal.say(`Logging in to ${login}, to add Umpire's key.`);
+      if (mayAsk && (await addKey(host, publicKey, this.flags, true))) isAnyOpen = true;
+      else terminal.say(`Add this line to ~/.ssh/authorized_keys of ${login}:\n${publicKey}`);
+    }
+    return isAnyOpen;
+  }
+}

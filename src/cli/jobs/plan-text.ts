@@ -1,0 +1,50 @@
+import type { Plan, PlannedStep, QuorumFigures } from '../../../client/umpire.ts';
+import { tally } from '../terminal/tally.ts';
+import { findingsText, table } from '../terminal/terminal.ts';
+import { counted } from '../terminal/text.ts';
+
+const tallyOf = ({ expectedVotes: expected, quorum, nodeVotes, qdeviceVotes: qdevice }: QuorumFigures): string =>
+  tally({ expected, quorum, qdevice, total: nodeVotes + qdevice }, qdevice);
+
+/** "■■│ → ■■│◆, survives 1 loss instead of 0." */
+export const effectOf = ({ quorum }: Pick<Plan, 'quorum'>): string => {
+  if (!quorum) return '';
+  const [before, after] = [quorum.now.nodeLossesSurvived, quorum.after.nodeLossesSurvived];
+  const tallies = [...new Set([tallyOf(quorum.now), tallyOf(quorum.after)])].join(' → ');
+  return `${tallies}, survives ${counted(after, 'loss', 'losses')}${after === before ? '' : ` instead of ${before}`}.`;
+};
+
+/** A step that runs on several hosts counts once. */
+const distinct = (steps: readonly PlannedStep[]): PlannedStep[] =>
+  steps
+    .filter(({ name }, at) => steps[at - 1]?.name !== name)
+    .map((step) => ({
+      ...step,
+      subject: [...new Set(steps.filter(({ name }) => name === step.name).map(({ subject }) => subject))].join(', '),
+    }));
+
+/** The plan in one line, and what should make somebody hesitate. */
+export const planSummary = (name: string, plan: Plan): string => {
+  const steps = distinct(plan.steps);
+  const lasting = steps.find((step) => step.lasting);
+  const undo = lasting ? `; there is no way back from "${lasting.title}" on` : ', undone if one fails';
+  const work = !plan.allowed
+    ? 'Refused.'
+    : steps.length === 0
+      ? 'Nothing to do.'
+      : `${counted(steps.length, 'step')}${undo}.`;
+  const findings = findingsText(plan.findings.filter(({ severity }) => severity !== 'info'));
+  return [[`${name}:`, effectOf(plan), work].filter(Boolean).join(' '), findings].filter(Boolean).join('\n');
+};
+
+export const STEP_COLUMNS = {
+  step: ({ title }: PlannedStep) => title,
+  on: ({ subject }: PlannedStep) => subject,
+  undo: ({ undo, lasting }: PlannedStep) => (lasting ? 'cannot be undone' : undo),
+};
+
+/** Each step with its undo, and the change of corosync.conf. */
+export const planDetails = ({ steps, changes }: Plan): string =>
+  [steps.length > 0 && table(distinct(steps), STEP_COLUMNS), ...changes.map(({ diff }) => diff.trimEnd())]
+    .filter(Boolean)
+    .join('\n\n');

@@ -1,0 +1,108 @@
+import { Option, type Command } from 'commander';
+import type { Job, JobEvent, JobSummary, NewJob, Plan } from '../../../client/umpire.ts';
+import { parseJson } from '../../kernel/json.ts';
+import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
+import { find, fullName, pathOf, quoted, subjectOf } from '../find.ts';
+import type { Session } from '../session.ts';
+import { findingsText } from '../terminal/terminal.ts';
+import { planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
+
+export interface JobFlags {
+  readonly plan?: boolean;
+  readonly detach?: boolean;
+  readonly option?: Readonly<Record<string, unknown>>;
+}
+
+const anOption = (text: string, earlier: object = {}): object => {
+  const [, name, value = 'true'] = /^(\w+)(?:=(.*))?$/s.exec(text) ?? [];
+  if (name === undefined) throw wrongUsage(`--option takes NAME=VALUE, not "${text}".`);
+  return { ...earlier, [name]: parseJson(value) ?? value };
+};
+
+export const withJobFlags = (command: Command): Command =>
+  command
+    .option('--plan', 'only show the plan')
+    .addOption(new Option('--detach', 'start the job, and do not wait for it').conflicts('plan'))
+    .option('--option <name=value>', 'another option of the job, as in /docs', anOption);
+
+const targetOf = ({ clusterName, customerName, arbiterName }: JobSummary) =>
+  clusterName ? { name: clusterName, customerName } : { name: arbiterName ?? '' };
+
+export const showPlan = ({ terminal }: Session, name: string, plan: Plan): ExitCode => {
+  const text = [planSummary(name, plan), planDetails(plan)].filter(Boolean).join('\n\n');
+  terminal.show({ json: plan, rows: plan.steps, columns: STEP_COLUMNS, text });
+  return plan.allowed ? EXIT.yes : EXIT.no;
+};
+
+/** Shows the plan, asks, starts the job and follows it. */
+export const runJob = async (session: Session, name: string, asked: NewJob, flags: JobFlags): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const request = { ...asked, options: { ...asked.options, ...flags.option } } as NewJob;
+  const plan = await umpire.jobs.plan(request);
+  if (flags.plan || (!plan.allowed && terminal.format === 'json')) return showPlan(session, name, plan);
+  terminal.say(planSummary(name, plan));
+  if (!plan.allowed) return EXIT.no;
+  if (plan.steps.length === 0) return (terminal.done(`${name} needs no change.`, plan), EXIT.yes);
+  if (request.kind !== 'verify')
+    await session.confirm('Continue?', { label: 'the steps and the diff', text: planDetails(plan) });
+  return awaitJob(session, await umpire.jobs.start(request), flags);
+};
+
+/** Follows a job to its end, and says how it ended. */
+export const awaitJob = async (session: Session, started: JobSummary, { detach }: JobFlags = {}): Promise<ExitCode> => {
+  const job = detach ? started : await followJob(session, started);
+  session.terminal.done(outcomeOf(job), job);
+  return detach ? EXIT.yes : exitCodeOfJob(job);
+};
+
+/** Ctrl-C leaves the job running. */
+export const followJob = async ({ umpire, terminal }: Session, job: JobSummary, isQuiet = false): Promise<Job> => {
+  const name = quoted(pathOf(targetOf(job)));
+  const leave = (): void => {
+    terminal.say(`\nThe job continues. Follow it with "umpire watch ${name}", or stop it with "umpire stop ${name}".`);
+    // After the listeners of the other jobs have had their say.
+    setImmediate(() => process.exit(130));
+  };
+  const onEvent = ({ event, data }: JobEvent): void => {
+    if (event === 'step' && !isQuiet && !['pending', 'running', 'undoing'].includes(data.state))
+      terminal.say(`  ${data.state.padEnd(6)}  ${data.title ?? data.name} (${data.subject})`);
+  };
+  let wasLost = false;
+  const onConnection = (isOpen: boolean): void => {
+    if (!isOpen && !wasLost) terminal.say('The service does not answer. Waiting for it…');
+    wasLost = !isOpen;
+  };
+  process.once('SIGINT', leave);
+  return umpire.jobs.follow(job, { onEvent, onConnection }).finally(() => process.off('SIGINT', leave));
+};
+
+export const exitCodeOfJob = ({ state }: JobSummary): ExitCode =>
+  state === 'done' ? EXIT.yes : state === 'frozen' ? EXIT.person : EXIT.no;
+
+export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string => {
+  const name = quoted(pathOf(targetOf(job)));
+  const words = {
+    queued: `has started. Follow it with "umpire watch ${name}"`,
+    running: `is running. Follow it with "umpire watch ${name}"`,
+    done: 'is done',
+    undone: 'failed, and everything was restored',
+    cancelled: 'was stopped, and everything was restored',
+    frozen: `is frozen and needs you. Fix the cause, then run "umpire retry ${name}" or "umpire undo ${name}"`,
+  }[job.state];
+  const warnings = (job.steps ?? []).flatMap(({ finding }) => (job.state === 'done' && finding ? [finding] : []));
+  return [`${fullName(targetOf(job))}: ${job.kind} ${words}.`, findingsText(job.finding ? [job.finding] : warnings)]
+    .join('\n')
+    .trimEnd();
+};
+
+/** The job of a cluster or an arbiter that is under way or frozen; otherwise its latest one. */
+export const jobOf = async (session: Session, name: string): Promise<JobSummary> => {
+  const hit = await find(session, name, 'cluster', 'arbiter');
+  for (const state of ['running', 'frozen', 'queued', undefined] as const) {
+    const { items } = await session.umpire.jobs.list({ ...subjectOf(hit), state, limit: 200 });
+    // The jobs of an arbiter's clusters have its id too.
+    const job = items.find(({ clusterId }) => hit.type === 'cluster' || clusterId === null);
+    if (job) return job;
+  }
+  throw new Stop(EXIT.no, 'no_job', `${fullName(hit)} has no job yet.`);
+};

@@ -1,0 +1,16 @@
+/** sshd drops logins beyond ten at once, and all of a fleet's jobs go through one arbiter. */
+const AT_ONCE = 4;
+
+/** Like `map`, with the results in order. */
+export const aFewAtOnce = async <Item, Result>(
+  items: readonly Item[],
+  work: (item: Item) => Promise<Result>,
+  most = AT_ONCE,
+): Promise<Result[]> => {
+  const [results, queue] = [[] as Result[], items.entries()];
+  const worker = async (): Promise<void> => {
+    for (const [at, item] of queue) results[at] = await work(item);
+  };
+  await Promise.all(Array.from({ length: most }, worker));
+  return results;
+};

@@ -1,0 +1,103 @@
+import type { Cluster } from '../../../client/umpire.ts';
+import { exitCodeOf, failureText } from '../command.ts';
+import { EXIT, Stop, worstOf, type ExitCode } from '../exit.ts';
+import { hostLabel } from '../hosts/login.ts';
+import type { Trust } from '../hosts/trust.ts';
+import type { Session } from '../session.ts';
+import { table } from '../terminal/terminal.ts';
+import { counted } from '../terminal/text.ts';
+import { aFewAtOnce } from './a-few-at-once.ts';
+import { Records } from './records.ts';
+import { Registrar } from './register.ts';
+import { isRecorded, Survey, type Surveyed, type Wanted } from './survey.ts';
+
+export interface Enrolled {
+  readonly clusters: readonly Cluster[];
+  /** Whether the user was told that a qnetd will be started, and has agreed. */
+  readonly mayPrepare: boolean;
+  readonly exitCode: ExitCode;
+}
+
+interface Purpose {
+  /** Only show what was understood. */
+  readonly isPlan: boolean;
+  readonly willOnboard: boolean;
+}
+
+const understood = (all: readonly Surveyed[], survey: Survey) => ({
+  ...(all.length > 1 ? { from: ({ wanted }: Surveyed) => wanted.where } : {}),
+  customer: ({ customer, wanted }: Surveyed) => {
+    const namesake = customer ? undefined : survey.namesake(wanted.customer);
+    return customer?.name ?? `${wanted.customer} (new${namesake ? `, beside "${namesake}"` : ''})`;
+  },
+  cluster: ({ registered, wanted }: Surveyed) =>
+    registered ? `${registered.name} (${registered.state})` : `${wanted.name ?? ''} (new)`.trim(),
+  nodes: ({ hosts, registered }: Surveyed) =>
+    (registered?.nodes.map(hostLabel) ?? hosts.map((host) => `${host.user}@${hostLabel(host)}`)).join(', '),
+  arbiter: ({ arbiter }: Surveyed) =>
+    isRecorded(arbiter) ? arbiter.name : `${arbiter.user}@${hostLabel(arbiter)} (new)`,
+});
+
+/** From addresses to clusters on record, with one question. Running it again continues where it stopped. */
+export const enrol = async (
+  session: Session,
+  trust: Trust,
+  wanted: readonly Wanted[],
+  { isPlan, willOnboard }: Purpose,
+): Promise<Enrolled> => {
+  const { terminal } = session;
+  const records = await Records.of(session.umpire);
+  const [survey, registrar] = [new Survey(session, records, trust), new Registrar(session, records, trust)];
+  const failures: ExitCode[] = [];
+  /** In a list, one cluster that fails does not hold up the others. */
+  const each = async <From extends { wanted: Wanted }, To>(all: readonly From[], work: (one: From) => Promise<To>) => {
+    const results = await aFewAtOnce(all, (one) =>
+      work(one).then(
+        (result) => [{ ...result, wanted: one.wanted }],
+        (thrown: unknown) => {
+          if (wanted.length === 1 || exitCodeOf(thrown) === EXIT.unknown) throw thrown;
+          terminal.say(`${one.wanted.where}: ${failureText(thrown)}`);
+          failures.push(EXIT.no);
+          return [];
+        },
+      ),
+    );
+    return results.flat();
+  };
+
+  const surveyed = await each(
+    wanted.map((one) => ({ wanted: one })),
+    (one) => survey.of(one.wanted),
+  );
+  const [known, unknown] = [
+    surveyed.flatMap(({ registered }) => registered ?? []),
+    surveyed.filter(({ registered }) => !registered),
+  ];
+  if (isPlan && unknown.length > 0) {
+    terminal.show({ json: { items: surveyed }, rows: surveyed, columns: understood(surveyed, survey) });
+    return { clusters: [], mayPrepare: false, exitCode: worstOf(failures) };
+  }
+  if (unknown.length === 0) return { clusters: distinct(known), mayPrepare: false, exitCode: worstOf(failures) };
+
+  terminal.say(table(surveyed, understood(surveyed, survey)));
+  if (failures.length > 0) terminal.say(`${counted(failures.length, 'entry', 'entries')} above will be left out.`);
+  terminal.say(
+    `\nUmpire will add its SSH key to these hosts${willOnboard ? ', and start a qnetd for the customer on the arbiter' : ''}. No cluster is changed yet.`,
+  );
+  const hosts = unknown.flatMap(({ arbiter, hosts: nodes }) => (isRecorded(arbiter) ? nodes : [arbiter, ...nodes]));
+  if (!(await trust.confirm(hosts))) await session.confirm('Continue?');
+
+  const discovered = await each(unknown, (one) => registrar.discover(one));
+  await trust.confirm(discovered.flatMap(({ unforeseen }) => unforeseen)).catch((thrown: unknown) => {
+    throw thrown instanceof Stop
+      ? new Stop(thrown.exitCode, thrown.code, `${thrown.message} No cluster was registered.`)
+      : thrown;
+  });
+  const registered = await each(discovered, (one) => registrar.register(one));
+  const clusters = distinct([...known, ...registered.map(({ wanted: _, ...cluster }) => cluster)]);
+  return { clusters, mayPrepare: willOnboard, exitCode: worstOf(failures) };
+};
+
+const distinct = (clusters: readonly Cluster[]): Cluster[] => [
+  ...new Map(clusters.map((one) => [one.id, one])).values(),
+];

@@ -1,0 +1,198 @@
+import type { Arbiter, Cluster, Instance, Job, NewJob, Plan } from '../../../client/umpire.ts';
+import { exitCodeOf, failureText } from '../command.ts';
+import { EXIT, worstOf, type ExitCode } from '../exit.ts';
+import { fullName, pathOf, quoted } from '../find.ts';
+import type { Trust } from '../hosts/trust.ts';
+import { effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
+import { exitCodeOfJob, followJob, outcomeOf, showPlan, type JobFlags } from '../jobs/run-job.ts';
+import type { Session } from '../session.ts';
+import { counted } from '../terminal/text.ts';
+import { aFewAtOnce } from './a-few-at-once.ts';
+
+export interface OnboardFlags extends JobFlags {
+  readonly acceptOddNodeRisk?: boolean;
+  readonly adjustSbd?: boolean;
+  /** false with `--no-firewall`. */
+  readonly firewall?: boolean;
+}
+
+/** A qnetd instance, with the clusters that are to get their vote from it. */
+interface Voter {
+  readonly arbiter: Arbiter;
+  readonly instance: Instance;
+  readonly clusters: Cluster[];
+}
+
+interface Planned {
+  readonly cluster: Cluster;
+  readonly request: NewJob;
+  readonly plan: Plan;
+}
+
+export interface Outcome {
+  readonly exitCode: ExitCode;
+  /** The job of each cluster, or its plan if none was started. */
+  readonly results: readonly (Job | Plan)[];
+}
+
+const jobFor = ({ arbiter, instance: { customerId } }: Voter, kind: 'prepare-arbiter' | 'firewall'): NewJob => ({
+  kind,
+  arbiterId: arbiter.id,
+  options: customerId === null ? {} : { customerId },
+});
+
+/** From registered clusters to votes: a qnetd where one is missing, one question about all plans, the jobs, the firewall. */
+export class GiveVotes {
+  private readonly failures: ExitCode[] = [];
+
+  constructor(
+    private readonly session: Session,
+    private readonly trust: Trust,
+    private readonly flags: OnboardFlags,
+  ) {}
+
+  async to(all: readonly Cluster[], mayPrepare: boolean): Promise<Outcome> {
+    const { session, flags } = this;
+    const voters = await this.votersOf(all);
+    const ready = flags.plan ? voters : await this.prepare(voters, mayPrepare);
+    const planned = await aFewAtOnce(
+      ready.flatMap(({ clusters }) => clusters),
+      (cluster) => this.plan(cluster),
+    );
+    const [only] = planned;
+    if (flags.plan && only && planned.length === 1 && session.terminal.format !== 'json')
+      return { exitCode: showPlan(session, fullName(only.cluster), only.plan), results: [only.plan] };
+    for (const { cluster, plan } of planned) session.terminal.say(planSummary(fullName(cluster), plan));
+    const allowed = planned.filter(({ plan }) => plan.allowed);
+    const refused = planned.filter(({ plan }) => !plan.allowed).map(({ plan }) => plan);
+    if (refused.length > 0) this.failures.push(EXIT.no);
+    if (flags.plan || allowed.length === 0)
+      return { exitCode: worstOf(this.failures), results: planned.map(({ plan }) => plan) };
+
+    const toClose = flags.firewall === false || flags.detach ? [] : await this.unused(ready);
+    if (toClose.length > 0)
+      session.terminal.say("Afterwards, the qnetd's port on the arbiter is closed to all but the nodes.");
+    const text = allowed.map(({ cluster, plan }) => `${fullName(cluster)}\n${planDetails(plan)}`).join('\n\n');
+    await session.confirm(planned.length === 1 ? 'Onboard it?' : `Onboard ${counted(allowed.length, 'cluster')}?`, {
+      label: 'the steps and the diff',
+      text,
+    });
+    const jobs = (await aFewAtOnce(allowed, (one) => this.onboard(one, allowed.length > 1))).flat();
+    const done = new Set(jobs.filter(({ state }) => state === 'done').map(({ clusterId }) => clusterId));
+    await aFewAtOnce(
+      toClose.filter(({ clusters }) => clusters.some(({ id }) => done.has(id))),
+      (voter) => this.close(voter),
+    );
+    return { exitCode: worstOf(this.failures), results: [...jobs, ...refused] };
+  }
+
+  private async votersOf(clusters: readonly Cluster[]): Promise<Voter[]> {
+    const [arbiters, voters] = [new Map<string, Arbiter>(), new Map<string, Voter>()];
+    for (const cluster of clusters) {
+      const arbiter = arbiters.get(cluster.arbiterId) ?? (await this.arbiterOf(cluster));
+      arbiters.set(arbiter.id, arbiter);
+      const instance =
+        arbiter.instances.find(({ id }) => id === cluster.instanceId) ??
+        ({ id: cluster.instanceId, state: 'prepared', firewalled: true } as Instance);
+      const voter = voters.get(instance.id) ?? { arbiter, instance, clusters: [] };
+      voters.set(instance.id, voter);
+      voter.clusters.push(cluster);
+    }
+    return [...voters.values()];
+  }
+
+  /** A customer's token sees no arbiter, so its qnetd is left to the MSP. */
+  private async arbiterOf({ arbiterId: id, arbiterName }: Cluster): Promise<Arbiter> {
+    return arbiterName === null ? ({ id, instances: [] } as unknown as Arbiter) : this.session.umpire.arbiters.get(id);
+  }
+
+  /** One after another, because the first one installs the packages. @returns those that are ready */
+  private async prepare(voters: readonly Voter[], mayPrepare: boolean): Promise<Voter[]> {
+    const { umpire, terminal } = this.session;
+    const ready = voters.filter(({ instance }) => instance.state === 'prepared');
+    const missing = voters.filter((voter) => !ready.includes(voter));
+    const label = ({ arbiter, instance }: Voter): string =>
+      `qnetd${instance.customerName ? ` for ${instance.customerName}` : ''} on ${arbiter.name}, port ${instance.port}`;
+    if (missing.length > 0 && !mayPrepare)
+      await this.session.confirm(
+        `${missing.map((voter) => `There is no ${label(voter)}.\n`).join('')}Start ${missing.length > 1 ? 'them' : 'it'}?`,
+      );
+    for (const voter of missing) {
+      const request = jobFor(voter, 'prepare-arbiter');
+      terminal.say(`Starting ${label(voter)}…`);
+      await this.trust.withAccess([voter.arbiter], () => umpire.jobs.plan(request));
+      const [job] = await this.run(request, true);
+      if (job?.state === 'done') ready.push(voter);
+      else if (job) terminal.say(outcomeOf(job));
+    }
+    return ready;
+  }
+
+  private async plan(cluster: Cluster): Promise<Planned> {
+    const { acceptOddNodeRisk, adjustSbd, option } = this.flags;
+    const planOf = async (kind: 'onboard' | 'reconcile'): Promise<Planned> => {
+      const request = { kind, clusterId: cluster.id, options: { acceptOddNodeRisk, adjustSbd, ...option } };
+      return {
+        cluster,
+        request,
+        plan: await this.trust.withAccess(cluster.nodes, () => this.session.umpire.jobs.plan(request)),
+      };
+    };
+    const planned = await planOf('onboard');
+    if (!planned.plan.findings.some(({ code }) => code === 'device_already_there')) return planned;
+    this.session.terminal.say(`${fullName(cluster)} already has a quorum device, which Umpire would take over.`);
+    return planOf('reconcile');
+  }
+
+  /** The customers' own instances that serve no cluster yet. A firewall on any other could lock somebody out. */
+  private async unused(voters: readonly Voter[]): Promise<Voter[]> {
+    const found = await aFewAtOnce(voters, async (voter) => {
+      const { customerId, firewalled } = voter.instance;
+      if (firewalled || customerId === null) return [];
+      const { total } = await this.session.umpire.clusters.list({
+        customerId,
+        arbiterId: voter.arbiter.id,
+        state: 'onboarded',
+        limit: 1,
+      });
+      return total === 0 ? [voter] : [];
+    });
+    return found.flat();
+  }
+
+  private async onboard({ cluster, request }: Planned, isQuiet: boolean): Promise<Job[]> {
+    const jobs = await this.run(request, isQuiet, this.flags.detach);
+    const { terminal } = this.session;
+    for (const job of jobs) {
+      const text = job.state === 'done' ? `${fullName(cluster)} has its vote: ${effectOf(job)}` : outcomeOf(job);
+      if (terminal.format === 'text') terminal.print(text);
+      else terminal.say(text);
+    }
+    return jobs;
+  }
+
+  /** The vote does not depend on it, so a failure is only reported. */
+  private async close(voter: Voter): Promise<void> {
+    await this.session.umpire.jobs.run(jobFor(voter, 'firewall')).catch((thrown: unknown) => {
+      const again = `umpire firewall ${quoted(pathOf(voter.arbiter))} --customer ${quoted(voter.instance.customerName ?? '')}`;
+      this.session.terminal.say(
+        `Port ${voter.instance.port} stays open to everybody.\n${failureText(thrown)}\nTo try again: ${again}`,
+      );
+    });
+  }
+
+  /** @returns the job, or nothing if it was refused */
+  private async run(request: NewJob, isQuiet: boolean, detach = false): Promise<Job[]> {
+    try {
+      const started = await this.session.umpire.jobs.start(request);
+      if (detach) return [started];
+      const job = await followJob(this.session, started, isQuiet);
+      this.failures.push(exitCodeOfJob(job));
+      return [job];
+    } catch (thrown) {
+      this.session.terminal.say(failureText(thrown));
+      this.failures.push(exitCodeOf(thrown));
+      return [];
+    }
+  }
+}

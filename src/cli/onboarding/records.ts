@@ -1,0 +1,69 @@
+import type { Arbiter, Credential, Customer, Umpire } from '../../../client/umpire.ts';
+import { collect } from '../command.ts';
+import { wrongUsage } from '../exit.ts';
+import { loginIn } from '../hosts/login.ts';
+
+/** Names are the same if they differ only in letter case and spacing. */
+export const nameKey = (name: string): string => name.normalize('NFC').toLowerCase().replace(/\s+/g, ' ').trim();
+
+export const referencesOf = ({ externalRefs }: Customer): string[] =>
+  externalRefs.map(({ system, id }) => `${system}:${id}`);
+
+/** `psa:4711` */
+export const referenceIn = (text: string): { system: string; id: string } => {
+  const [, system, id] = /^([a-z0-9][a-z0-9-]*):\s*(.+)$/i.exec(text.trim()) ?? [];
+  if (system === undefined || id === undefined)
+    throw wrongUsage(`"${text}" does not name its system. Write it like psa:${text}`);
+  return { system: system.toLowerCase(), id };
+};
+
+const onlyOne = <Thing>(found: readonly Thing[], what: string): Thing | undefined => {
+  if (found.length > 1) throw wrongUsage(`There are several ${what}. Rename one of them.`);
+  return found[0];
+};
+
+/** The customers, arbiters and credentials that the service has, read once. */
+export class Records {
+  private constructor(
+    readonly customers: Customer[],
+    readonly arbiters: Arbiter[],
+    readonly credentials: Credential[],
+  ) {}
+
+  static async of({ customers, arbiters, credentials }: Umpire): Promise<Records> {
+    return new Records(
+      ...(await Promise.all([collect(customers.all()), collect(arbiters.all()), collect(credentials.all())])),
+    );
+  }
+
+  /** By its whole name, a reference or its id. */
+  customer(text: string): Customer | undefined {
+    const names = (one: Customer): string[] => [one.name, one.id, ...referencesOf(one)].map(nameKey);
+    return onlyOne(
+      this.customers.filter((one) => names(one).includes(nameKey(text))),
+      `customers called "${text}"`,
+    );
+  }
+
+  /** By its name, its address or its id. */
+  arbiter(text: string): Arbiter | undefined {
+    const named = this.arbiters.find(({ id, name }) => id === text || nameKey(name) === nameKey(text));
+    return (
+      named ??
+      onlyOne(
+        this.arbiters.filter(({ address }) => address === loginIn(text)?.address),
+        `arbiters at ${text}`,
+      )
+    );
+  }
+
+  /** The customer's own credential comes before one for all customers. @param user without it, any user, but root first */
+  credentialFor(customerId: string | null, user: string | undefined, name?: string): Credential | undefined {
+    const fitting = this.credentials
+      .filter((one) => one.customerId === null || one.customerId === customerId)
+      .filter((one) => (name === undefined ? one.user === (user ?? one.user) : nameKey(one.name) === nameKey(name)));
+    const rank = (one: Credential): number => 2 * Number(one.customerId === null) + Number(one.user !== 'root');
+    // The oldest one, so that the choice stays the same.
+    return fitting.toReversed().toSorted((a, b) => rank(a) - rank(b))[0];
+  }
+}

@@ -1,0 +1,140 @@
+import type { Arbiter, Cluster, Customer } from '../../../client/umpire.ts';
+import { closestTo } from '../../kernel/closest.ts';
+import { folded } from '../../kernel/folded.ts';
+import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { fullName } from '../find.ts';
+import { hostLabel, loginIn, type Login } from '../hosts/login.ts';
+import { otherNodesOf, type PinnedHost } from '../hosts/own-ssh.ts';
+import type { Trust } from '../hosts/trust.ts';
+import type { Session } from '../session.ts';
+import { aFewAtOnce } from './a-few-at-once.ts';
+import { nameKey, referencesOf, type Records } from './records.ts';
+
+/** A cluster as a person describes it: on the command line, or in a row of a spreadsheet. */
+export interface Wanted {
+  /** Where it was said, for messages: "line 7". */
+  readonly where: string;
+  readonly customer: string;
+  readonly reference?: { readonly system: string; readonly id: string };
+  readonly arbiter?: string;
+  readonly credential?: string;
+  readonly name?: string;
+  /** At least one of its nodes. */
+  readonly nodes: readonly Login[];
+  readonly hostKeys?: readonly string[];
+}
+
+/** The same, compared with the records and the hosts. Nothing is changed yet. */
+export interface Surveyed {
+  readonly wanted: Wanted;
+  /** undefined if it is new. */
+  readonly customer: Customer | undefined;
+  readonly arbiter: Arbiter | PinnedHost;
+  readonly registered: Cluster | undefined;
+  /** The nodes found so far, beginning with the one to discover the others from. Empty if it is registered. */
+  readonly hosts: readonly PinnedHost[];
+}
+
+export const isRecorded = (arbiter: Arbiter | PinnedHost): arbiter is Arbiter => 'id' in arbiter;
+
+const unreachable = (host: Login): Stop =>
+  new Stop(
+    EXIT.no,
+    'ssh_unreachable',
+    `The service gets no answer from SSH at ${hostLabel(host)}. Check the address and the firewalls.`,
+  );
+
+export class Survey {
+  private readonly newArbiters = new Map<string, Promise<PinnedHost | null>>();
+
+  constructor(
+    private readonly session: Session,
+    private readonly records: Records,
+    private readonly trust: Trust,
+  ) {}
+
+  async of(wanted: Wanted): Promise<Surveyed> {
+    this.trust.add(wanted.hostKeys ?? []);
+    const customer = this.customerOf(wanted);
+    const registered = await this.registered(wanted, customer);
+    if (registered)
+      return { wanted, customer, registered, hosts: [], arbiter: await this.arbiterOf(registered.arbiterId) };
+    const arbiter = await this.arbiterOf(wanted.arbiter);
+    return { wanted, customer, registered, arbiter, hosts: await this.hostsOf(wanted, customer) };
+  }
+
+  /** A customer on record whose name is so like a new one that it may be meant. */
+  namesake(name: string): string | undefined {
+    const [text, names] = [folded(name), this.records.customers.map((one) => one.name)];
+    const close = closestTo(text, names.map(folded), text.length > 5 ? 2 : 0);
+    return names.find(
+      (one) => folded(one) === close || folded(one).startsWith(`${text} `) || text.startsWith(`${folded(one)} `),
+    );
+  }
+
+  private customerOf({ customer: name, reference }: Wanted): Customer | undefined {
+    const [byName, byReference] = [name, reference && `${reference.system}:${reference.id}`].map((text) =>
+      text ? this.records.customer(text) : undefined,
+    );
+    if (byReference && byName !== byReference)
+      throw wrongUsage(
+        `${reference?.system ?? ''}:${reference?.id ?? ''} is the reference of "${byReference.name}", not of "${name}".`,
+      );
+    if (!byName && /^[a-z0-9-]+:\S+$/.test(name)) throw wrongUsage(`No customer has the reference ${name}.`);
+    const other =
+      byName && !byReference && referencesOf(byName).find((one) => one.startsWith(`${reference?.system ?? ''}:`));
+    if (other)
+      throw wrongUsage(
+        `The customer "${name}" is on record as ${other}, not as ${reference?.id ?? ''}. If it is another customer, give it another name.`,
+      );
+    return byName;
+  }
+
+  /** Customers often use the same private addresses, so only the customer's own clusters count. */
+  private async registered({ nodes, name }: Wanted, customer: Customer | undefined): Promise<Cluster | undefined> {
+    const [{ address, sshPort } = { address: '', sshPort: 0 }] = nodes;
+    if (!customer) return undefined;
+    const { items } = await this.session.umpire.clusters.list({ customerId: customer.id, q: address, limit: 500 });
+    const cluster = items.find((one) => one.nodes.some((node) => node.address === address && node.sshPort === sshPort));
+    if (cluster && name !== undefined && nameKey(name) !== nameKey(cluster.name))
+      throw wrongUsage(`${address} is on record as a node of ${fullName(cluster)}, not of "${name}".`);
+    return cluster;
+  }
+
+  private async arbiterOf(text: string | undefined): Promise<Arbiter | PinnedHost> {
+    const active = this.records.arbiters.filter(({ standbyFor }) => standbyFor === null);
+    const known = text === undefined ? (active.length === 1 ? active[0] : undefined) : this.records.arbiter(text);
+    if (known) return known;
+    const choices = active.length > 0 ? `There are ${active.map(({ name }) => name).join(', ')}.` : 'Give its address.';
+    if (text === undefined) throw wrongUsage(`Say with --arbiter which host casts the vote. ${choices}`);
+    const login = loginIn(text);
+    if (!login) throw wrongUsage(`No arbiter is called "${text}". ${choices}`);
+    const user = login.user ?? this.records.credentialFor(null, undefined)?.user;
+    if (!this.newArbiters.has(hostLabel(login)))
+      this.newArbiters.set(hostLabel(login), this.trust.scan({ ...login, user }));
+    const host = await this.newArbiters.get(hostLabel(login));
+    if (host) return host;
+    throw active.length > 0
+      ? wrongUsage(`No arbiter is called "${text}", and no host answers there. ${choices}`)
+      : unreachable(login);
+  }
+
+  private async hostsOf({ nodes, credential: name }: Wanted, customer: Customer | undefined): Promise<PinnedHost[]> {
+    const credential = this.records.credentialFor(customer?.id ?? null, nodes[0]?.user, name);
+    if (name !== undefined && !credential) throw wrongUsage(`No credential is called "${name}".`);
+    const user = credential?.user ?? nodes[0]?.user;
+    const given = await Promise.all(
+      nodes.map(async (node) => (await this.trust.scan({ ...node, user })) ?? Promise.reject(unreachable(node))),
+    );
+    const [first] = given;
+    const addresses = first ? await otherNodesOf(first, this.trust.flags) : [];
+    const others = addresses.filter((address) => !given.some((host) => host.address === address));
+    const found = await aFewAtOnce(
+      others,
+      (address) => this.trust.scan({ user, address, sshPort: first?.sshPort ?? 22 }),
+      16,
+    );
+    const all = [...given, ...found.flatMap((host) => host ?? [])];
+    return all.filter((host, at) => all.findIndex(({ fingerprint }) => fingerprint === host.fingerprint) === at);
+  }
+}

@@ -1,0 +1,55 @@
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { parseJson } from '../../kernel/json.ts';
+import { savedText } from '../../kernel/saved-text.ts';
+import { wrongUsage } from '../exit.ts';
+
+const context = z.looseObject({
+  url: z.string(),
+  token: z.string().optional(),
+  /** A shell command that prints the token, such as `pass show umpire`. */
+  tokenCommand: z.string().optional(),
+  sso: z
+    .object({ tokenEndpoint: z.string(), clientId: z.string(), refreshToken: z.string(), expiresAt: z.number() })
+    .optional(),
+  /** The day on which the version of the service was last compared. */
+  checkedOn: z.string().optional(),
+});
+export type Context = z.output<typeof context>;
+
+const file = z.looseObject({ current: z.string().optional(), contexts: z.record(z.string(), context).default({}) });
+export type Contexts = z.output<typeof file>;
+
+const DIRECTORY = join(process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'umpire');
+export const CONTEXTS_FILE = join(DIRECTORY, 'config.json');
+
+export const readContexts = (): Contexts => {
+  if (!existsSync(CONTEXTS_FILE)) return { contexts: {} };
+  const json = parseJson(savedText(readFileSync(CONTEXTS_FILE)));
+  const read = file.safeParse(json);
+  if (read.success) return read.data;
+  const why = json === undefined ? 'it is not valid JSON' : z.prettifyError(read.error);
+  throw wrongUsage(`${CONTEXTS_FILE} cannot be read: ${why}. Correct it, or delete it and log in again.`);
+};
+
+/** Replaces the file in one step, and lets only its owner read it. */
+export const changeContexts = (change: (contexts: Contexts) => void): void => {
+  const contexts = readContexts();
+  change(contexts);
+  mkdirSync(DIRECTORY, { recursive: true, mode: 0o700 });
+  const draft = `${CONTEXTS_FILE}.${process.pid}`;
+  writeFileSync(draft, `${JSON.stringify(contexts, null, 2)}\n`, { mode: 0o600 });
+  renameSync(draft, CONTEXTS_FILE);
+};
+
+/** An address as people type or paste it: also without a scheme, or with `/v1` or `/docs` at its end. */
+export const serviceUrl = (typed: string): string => {
+  const isLocal = /^(localhost|127\.|\[::1\])/.test(typed);
+  const text = typed.includes('://') ? typed : `${isLocal ? 'http' : 'https'}://${typed}`;
+  const url = URL.canParse(text) ? new URL(text) : null;
+  if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password)
+    throw wrongUsage('The address of the service must look like https://umpire.example, without a user or a password.');
+  return `${url.origin}${url.pathname.replace(/(\/(v1|docs|cli))?\/*$/, '')}`;
+};

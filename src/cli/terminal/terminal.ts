@@ -1,0 +1,120 @@
+import { createInterface } from 'node:readline';
+import { Writable } from 'node:stream';
+import { styleText } from 'node:util';
+import { stringify } from 'csv-stringify/sync';
+import type { Finding } from '../../../client/umpire.ts';
+import { indented, oneLine, printable } from './text.ts';
+
+export type Format = 'text' | 'json' | 'csv' | 'names';
+
+/** A table: for each heading, how to get its cell. */
+export type Columns<Row> = Readonly<Record<string, (row: Row) => string | number | null | undefined>>;
+
+export interface Result<Row> {
+  /** For `--json`: the answer of the API. */
+  readonly json: unknown;
+  readonly rows: readonly Row[];
+  readonly columns: Columns<Row>;
+  /** For `--quiet`. By default the column `name`. */
+  readonly nameOf?: (row: Row) => string;
+  /** Replaces the table for people. */
+  readonly text?: string;
+  /** Said instead of an empty table. */
+  readonly none?: string;
+}
+
+const COLOURS: readonly (readonly [RegExp, 'green' | 'yellow' | 'red'])[] = [
+  [/^[●*] ok\b/gm, 'green'],
+  [/^[▲!] at risk\b/gm, 'yellow'],
+  [/^[✖x] lost\b/gm, 'red'],
+];
+
+const coloured = (text: string, { isTTY }: NodeJS.WriteStream): string =>
+  isTTY && !process.env['NO_COLOR']
+    ? COLOURS.reduce((all, [words, colour]) => all.replace(words, (found) => styleText(colour, found)), text)
+    : text;
+
+/** Results go to standard output; messages and questions go to standard error. */
+export class Terminal {
+  constructor(readonly format: Format) {}
+
+  get canAsk(): boolean {
+    return process.stdin.isTTY === true;
+  }
+
+  say(text: string): void {
+    process.stderr.write(`${coloured(printable(text), process.stderr)}\n`);
+  }
+
+  print(text: string): void {
+    process.stdout.write(`${coloured(printable(text), process.stdout)}\n`);
+  }
+
+  show<Row>({ json, rows, columns, nameOf, text, none }: Result<Row>): void {
+    if (this.format === 'json') return this.json(json);
+    if (this.format === 'csv') {
+      const cells = rows.map((row) => Object.values(columns).map((cell) => cell(row)));
+      const cast = { string: printable };
+      return void process.stdout.write(stringify([Object.keys(columns), ...cells], { escape_formulas: true, cast }));
+    }
+    const name = nameOf ?? columns['name'] ?? Object.values(columns)[0];
+    if (this.format === 'names') return rows.forEach((row) => this.print(oneLine(String(name?.(row) ?? ''))));
+    if (text === undefined && rows.length === 0) return this.say(none ?? 'There are none.');
+    this.print(text ?? table(rows, columns, process.stdout.columns));
+  }
+
+  /** The outcome of a change: a sentence for people, or the answer of the API. */
+  done(sentence: string, json: unknown): void {
+    if (this.format === 'json') this.json(json);
+    else if (this.format === 'text') this.print(sentence);
+  }
+
+  json(value: unknown, indent = 2): void {
+    process.stdout.write(`${JSON.stringify(value ?? null, null, indent)}\n`);
+  }
+
+  /** @returns the answer; empty if the input ends without one */
+  async ask(question: string, { isSecret = false } = {}): Promise<string> {
+    const silent = new Writable({ write: (_chunk, _encoding, written) => written() });
+    const lines = createInterface({ input: process.stdin, output: isSecret ? silent : process.stderr, terminal: true });
+    lines.on('SIGINT', () => (lines.close(), process.kill(process.pid, 'SIGINT')));
+    if (isSecret) process.stderr.write(`${question} `);
+    const answer = await new Promise<string>((resolve) => {
+      lines.on('close', () => resolve(''));
+      lines.question(`${printable(question)} `, resolve);
+    });
+    lines.close();
+    if (isSecret) process.stderr.write('\n');
+    return answer.trim();
+  }
+}
+
+/** @param width of the terminal; without one nothing is cut off */
+export const table = <Row>(rows: readonly Row[], columns: Columns<Row>, width?: number): string => {
+  const lines = [
+    Object.keys(columns).map((heading) => heading.toUpperCase()),
+    ...rows.map((row) => Object.values(columns).map((cell) => oneLine(String(cell(row) ?? '')))),
+  ];
+  const widths = Object.keys(columns).map((_, at) =>
+    lines.reduce((most, line) => Math.max(most, line[at]?.length ?? 0), 0),
+  );
+  return lines
+    .map((line) =>
+      line
+        .map((cell, at) => cell.padEnd(widths[at] ?? 0))
+        .join('  ')
+        .trimEnd(),
+    )
+    .map((line) => (width && line.length > width ? `${line.slice(0, width - 1)}…` : line))
+    .join('\n');
+};
+
+/** What was found, and below it what to do. A remedy is given once, even if several hosts need it. */
+export const findingsText = (findings: readonly Finding[]): string =>
+  findings
+    .map(({ code, severity, subject, message, remedy }, at) => {
+      const isLast = !findings.slice(at + 1).some((later) => later.code === code);
+      const found = `${severity}: ${message.includes(subject) ? '' : `${subject}: `}${message} [${code}]`;
+      return severity !== 'info' && remedy && isLast ? `${found}\n${indented(`What to do: ${remedy}`)}` : found;
+    })
+    .join('\n');

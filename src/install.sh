@@ -1,0 +1,206 @@
+#!/bin/sh
+# Installs this package as a system service, upgrades an installed one, or goes back: `umpire install [--rollback]`.
+# Each version is a complete directory with its own Node, and one link says which of them runs.
+set -eu
+umask 022
+
+BASE=/opt/umpire
+DATA=/var/lib/umpire
+SETTINGS=/etc/umpire.env
+KEY=/etc/umpire-kek
+UNIT=/etc/systemd/system/umpire.service
+BACKUPS=/var/backups/umpire
+START_SECONDS=600
+
+package=$(cd "$(dirname "$0")/.." && pwd -P)
+
+usage() {
+  cat <<'TEXT'
+umpire install [--rollback]
+
+Installs this version as the system service "umpire", or upgrades the installed one. Needs root and systemd.
+--rollback      returns to the previous version, and to its database if the upgrade has migrated it
+TEXT
+}
+
+fail() {
+  printf '%s\n' "$1" >&2
+  exit 1
+}
+
+# Runs a command with the user and the settings of the service.
+as_service() {
+  systemd-run --quiet --wait --pipe --collect --uid=umpire -E "UMPIRE_DATA=$DATA" -p "EnvironmentFile=$SETTINGS" "$@" </dev/null
+}
+
+# A rename replaces the link in one step.
+point() { ln -sfn "$2" "$BASE/$1.new" && mv -T "$BASE/$1.new" "$BASE/$1"; }
+
+version_of() { "$1/node" "$1/dist/umpire.cjs" --version; }
+migrations_of() { (cd "$1/dist/migrations" && echo [0-9]*.js); }
+
+copy_package() {
+  node=$(sh "$package/src/node.sh" --print process.execPath)
+  mkdir -p "$BASE/releases"
+  release=$(mktemp -d "$BASE/releases/$(date -u +%Y%m%dT%H%M%S)-XXXX")
+  chmod 755 "$release"
+  tar -C "$package" -c package.json dist docs src/node.sh src/install.sh node_modules | tar -C "$release" -x --no-same-owner
+  chmod -R go+rX,go-w "$release"
+  rm -f "$release/node_modules/.bin/node"
+  case $node in
+    "$package"/*) ln -s "${node#"$package"/}" "$release/node" ;;
+    # A Node that was brought along for this user has its libraries beside it.
+    */umpire/.node/bin/node) cp -R "${node%/bin/node}" "$release/node_modules/.node" && ln -s node_modules/.node/bin/node "$release/node" ;;
+    *) cp "$node" "$release/node" ;;
+  esac
+  mkdir -p "$release/node_modules/.bin"
+  ln -s ../../node "$release/node_modules/.bin/node"
+  "$release/node" --version >/dev/null 2>&1 || { rm "$release/node" && ln -s "$node" "$release/node"; }
+}
+
+prepare_host() {
+  id umpire >/dev/null 2>&1 || useradd --system --user-group --home-dir "$DATA" --shell /usr/sbin/nologin umpire
+  install -d -o umpire -g umpire -m 0700 "$DATA" "$BACKUPS"
+  if [ ! -e "$SETTINGS" ]; then
+    token=$(head -c 32 /dev/urandom | sha256sum | cut -c1-64)
+    install -m 0640 -g umpire /dev/null "$SETTINGS"
+    printf 'UMPIRE_LISTEN=127.0.0.1:8750\nUMPIRE_ADMIN_TOKEN=%s\nUMPIRE_BACKUP_DIR=%s\n' "$token" "$BACKUPS" >>"$SETTINGS"
+    # Existing data has its key beside it. A new key is kept apart from the data.
+    if [ ! -e "$DATA/kek" ]; then
+      [ -e "$KEY" ] || (umask 077 && head -c 32 /dev/urandom | base64 >"$KEY" && chown umpire: "$KEY")
+      echo "UMPIRE_KEK_FILE=$KEY" >>"$SETTINGS"
+    fi
+  fi
+  [ ! -e "$UNIT" ] || grep -q "$BASE/current" "$UNIT" || cp -p "$UNIT" "$UNIT.before-install"
+  cat >"$UNIT" <<TEXT
+# Written by "umpire install". Put settings into $SETTINGS, and other changes into "systemctl edit umpire".
+[Unit]
+Description=Umpire, the external votes of many Corosync clusters
+After=network-online.target
+Wants=network-online.target
+
+[Service]
+User=umpire
+Environment=UMPIRE_DATA=$DATA NODE_ENV=production
+EnvironmentFile=$SETTINGS
+ExecStart=$BASE/current/node $BASE/current/dist/src/main.js
+Restart=on-failure
+RestartSec=5
+RestartPreventExitStatus=78
+TimeoutStopSec=35
+NoNewPrivileges=yes
+ProtectSystem=strict
+ProtectHome=yes
+PrivateTmp=yes
+ReadWritePaths=$DATA $BACKUPS
+
+[Install]
+WantedBy=multi-user.target
+TEXT
+  systemctl daemon-reload
+  systemctl enable --quiet umpire
+}
+
+setting() { sed -n "s/^$1=//p" "$SETTINGS" | tail -n 1 | tr -d "\"'"; }
+
+url() {
+  listen=$(setting UMPIRE_LISTEN | sed -E 's/^(0\.0\.0\.0|\[::\]):/127.0.0.1:/')
+  echo "http://${listen:-127.0.0.1:8750}"
+}
+
+# Fails as soon as the process ends. Migrations can take minutes.
+start() {
+  ! is_ready || { echo "Something else already answers at $(url)." >&2 && return 1; }
+  systemctl reset-failed umpire 2>/dev/null || :
+  systemctl start umpire || return
+  pid=$(systemctl show -p MainPID --value umpire)
+  deadline=$(($(date +%s) + START_SECONDS))
+  while [ "$pid" != 0 ] && [ -e "/proc/$pid" ] && [ "$(date +%s)" -lt "$deadline" ]; do
+    if is_ready; then return 0; fi
+    sleep 0.5
+  done
+  journalctl -u umpire -n 15 -o cat --no-pager >&2 || :
+  return 1
+}
+
+is_ready() {
+  "$BASE/current/node" --eval 'fetch(process.argv[1], { signal: AbortSignal.timeout(5000) }).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))' "$(url)/readyz"
+}
+
+roll_back() {
+  [ -e "$BASE/previous" ] || fail 'There is no previous version to return to.'
+  newer=$(readlink "$BASE/current") older=$(readlink "$BASE/previous")
+  systemctl stop umpire
+  if [ "$(migrations_of "$newer")" != "$(migrations_of "$older")" ]; then
+    echo 'The upgrade has migrated the database, so the backup from before it is restored.'
+    as_service "$older/node" "$older/dist/src/cli.js" restore "$(cat "$newer/backup-before")" ||
+      { start || :; fail 'The backup could not be restored. The newer version stays.'; }
+  fi
+  point current "$older"
+  rm "$BASE/previous"
+  start || fail 'The previous version does not start either. The votes continue without the service.'
+  echo "Umpire $(version_of "$older") is running again."
+}
+
+upgrade() {
+  older=$(readlink "$BASE/current")
+  systemctl stop umpire
+  as_service "$older/node" "$older/dist/src/cli.js" backup "$BACKUPS/upgrades" >"$release/backup.log" ||
+    { cat "$release/backup.log" >&2; start || :; fail 'The backup failed, so nothing was upgraded.'; }
+  head -n 1 "$release/backup.log" >"$release/backup-before"
+  point previous "$older"
+  point current "$release"
+  start || { echo 'The new version does not start.' >&2; roll_back; exit 1; }
+  echo "Upgraded from $(version_of "$older") to $(version_of "$release"). To go back: umpire install --rollback"
+}
+
+first_start() {
+  # An installation by hand has no version to return to.
+  systemctl stop umpire 2>/dev/null || :
+  point current "$release"
+  start || { systemctl stop umpire; rm "$BASE/current"; fail "The service does not start. Check $SETTINGS, and run this again."; }
+  echo "Umpire $(version_of "$release") is running at $(url). Its settings are in $SETTINGS."
+  [ ! -e "$KEY" ] || echo "Keep a copy of $KEY somewhere safe. No backup can be restored without it."
+  [ -z "${token:-}" ] || sign_in
+}
+
+# For whoever ran sudo, or else for root.
+sign_in() {
+  set -- "$release/node" "$release/dist/umpire.cjs" login --context local "$(url)"
+  [ "${SUDO_USER:-root}" = root ] || set -- runuser -u "$SUDO_USER" -- env -u XDG_CONFIG_HOME "$@"
+  printf '%s\n' "$token" | "$@"
+}
+
+link_command() {
+  # npm may already have put its own there.
+  [ ! -e /usr/local/bin/umpire ] || return 0
+  printf '#!/bin/sh\nexec %s/current/node %s/current/dist/umpire.cjs "$@"\n' "$BASE" "$BASE" >/usr/local/bin/umpire
+  chmod 755 /usr/local/bin/umpire
+}
+
+remove_other_releases() {
+  for one in "$BASE"/releases/*; do
+    [ "$one" = "$(readlink "$BASE/current")" ] || [ "$one" = "$(readlink "$BASE/previous")" ] || rm -rf "$one"
+  done
+}
+
+case $#:${1:-} in
+  0: | 1:--rollback) ;;
+  1:-h | 1:--help) usage && exit 0 ;;
+  *) usage >&2 && exit 2 ;;
+esac
+[ "$(id -u)" = 0 ] || fail 'This needs root: sudo umpire install'
+[ -d /run/systemd/system ] || fail 'This needs systemd. Without it, run "umpire serve", or use the container.'
+mkdir -p "$BASE"
+exec 9>"$BASE/.lock"
+flock -n 9 || fail 'Another "umpire install" is running.'
+
+if [ "${1:-}" = --rollback ]; then
+  roll_back
+  exit
+fi
+copy_package
+prepare_host
+if [ -e "$BASE/current" ]; then upgrade; else first_start; fi
+link_command
+remove_other_releases

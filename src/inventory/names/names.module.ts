@@ -1,0 +1,6 @@
+import { Module } from '@nestjs/common';
+import { NamesInterceptor } from './names.interceptor.ts';
+import { NamesStore } from './names.store.ts';
+
+@Module({ providers: [NamesStore, NamesInterceptor], exports: [NamesInterceptor] })
+export class NamesModule {}

@@ -1,0 +1,37 @@
+import { Injectable } from '@nestjs/common';
+import { covers, type Scope } from '../../kernel/scope.ts';
+import type { Session } from '../../platform/database/database.ts';
+import { marks } from '../../platform/database/entity-rows.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
+
+const ROWS = {
+  customer: 'SELECT id, name, id AS owner FROM customers',
+  cluster: 'SELECT id, name, customer_id AS owner FROM clusters',
+  arbiter: 'SELECT id, name, NULL AS owner FROM arbiters',
+  credential: 'SELECT id, name, customer_id AS owner FROM ssh_credentials',
+  token: `SELECT * FROM (SELECT id, name, customer_id AS owner FROM tokens
+    UNION ALL SELECT id, name, customer_id FROM revoked_tokens) AS ever`,
+} as const;
+export type Nameable = keyof typeof ROWS;
+
+/** Limits how many different statements are prepared. */
+const AT_ONCE = 50;
+
+@Injectable()
+export class NamesStore {
+  /** The names of these things by id, as far as they exist within the scope. */
+  async of(session: Session, scope: Scope, kind: Nameable, ids: readonly string[]): Promise<Map<string, string>> {
+    const names = new Map<string, string>();
+    for (let first = 0; first < ids.length; first += AT_ONCE) {
+      const some = ids.slice(first, first + AT_ONCE);
+      const sql = `${ROWS[kind]} WHERE id IN (${marks(some)})`;
+      for (const { id, name, owner } of await plainRows<{ id: string; name: string; owner: string | null }>(
+        session,
+        sql,
+        some,
+      ))
+        if (covers(scope, owner)) names.set(id, name);
+    }
+    return names;
+  }
+}

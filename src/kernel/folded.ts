@@ -1,0 +1,3 @@
+/** A name as it is compared in a search: "Bäckerei" and "BACKEREI" are the same. */
+export const folded = (name: string): string =>
+  name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replaceAll('ß', 'ss');

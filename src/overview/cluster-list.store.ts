@@ -1,0 +1,102 @@
+import { Injectable } from '@nestjs/common';
+import { folded } from '../kernel/folded.ts';
+import { customerOf, type Scope } from '../kernel/scope.ts';
+import type { Instant } from '../kernel/time.ts';
+import type { Session } from '../platform/database/database.ts';
+import { entityRows, marks } from '../platform/database/entity-rows.ts';
+import type { Bound } from '../platform/database/prepared.ts';
+import { rowsAside } from '../platform/database/reads-aside.ts';
+import { countsSince } from '../votes/rules/state-now.ts';
+import { VoteStateRow } from '../votes/vote.entity.ts';
+import type { ClusterFilter, Place, Sort } from './cluster-list.schema.ts';
+import { literally } from './like.ts';
+
+/** A state without recent reports counts as unknown (invariant 21), as in `stateNow`. The databases drop what is not used. */
+const CLUSTERS = `(SELECT c.id, c.customer_id, c.arbiter_id, c.kind, c.state, c.folded_name, o.folded_name AS owner,
+    CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN v.fresh_until >= ? THEN v.state ELSE 'unknown' END AS vote,
+    CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN v.fresh_until >= ? THEN v.presence ELSE 'unknown' END AS presence,
+    COALESCE(v.since, c.updated_at) AS since
+  FROM clusters c LEFT JOIN customers o ON o.id = c.customer_id LEFT JOIN vote_states v ON v.cluster_id = c.id) AS listed`;
+
+const URGENCY = `CASE vote WHEN 'lost' THEN 0 WHEN 'at-risk' THEN CASE presence WHEN 'absent' THEN 1 ELSE 3 END
+  WHEN 'unknown' THEN 2 WHEN 'none' THEN 4 ELSE 5 END`;
+
+/** The key of each order. Clusters with the same key are listed newest first. */
+const KEYS: Readonly<Record<Sort, string | null>> = {
+  newest: null,
+  name: 'folded_name',
+  customer: `COALESCE(owner, '') || ' / ' || folded_name`,
+  since: '-since',
+  trouble: `${URGENCY} * 100000000000000 + since`,
+};
+
+const HAS_WORD = `(folded_name LIKE ? ESCAPE '!' OR owner LIKE ? ESCAPE '!'
+  OR id IN (SELECT cluster_id FROM nodes WHERE address LIKE ? ESCAPE '!' OR LOWER(name) LIKE ? ESCAPE '!')
+  OR customer_id IN (SELECT customer_id FROM customer_refs WHERE system || ':' || LOWER(ref) LIKE ? ESCAPE '!'))`;
+
+type Condition = readonly [sql: string, ...values: Bound[]];
+
+const equal = (column: string, value: string | null | undefined): Condition[] =>
+  value ? [[`${column} = ?`, value]] : [];
+
+const inState = (state: ClusterFilter['state']): Condition[] => {
+  if (state === 'not-ok') return [[`vote NOT IN ('ok', 'none')`]];
+  return equal(state === 'registered' || state === 'onboarded' ? 'state' : 'vote', state);
+};
+
+const conditionsOf = (scope: Scope, { q = '', ...filter }: ClusterFilter): Condition[] => [
+  ['1 = 1'],
+  ...equal('customer_id', customerOf(scope)),
+  ...equal('customer_id', filter.customerId),
+  ...equal('arbiter_id', filter.arbiterId),
+  ...equal('kind', filter.kind),
+  ...equal('presence', filter.presence),
+  ...inState(filter.state),
+  ...(folded(q).match(/\S+/g) ?? []).map((word): Condition => [
+    HAS_WORD,
+    ...Array<string>(5).fill(`%${literally(word)}%`),
+  ]),
+];
+
+const behind = (key: string | null, after: Place | null): Condition[] => {
+  if (after === null) return [];
+  return [
+    key === null ? ['id < ?', after.id] : [`(${key} > ? OR (${key} = ? AND id < ?))`, after.key, after.key, after.id],
+  ];
+};
+
+const fromWhere = (conditions: readonly Condition[], now: Instant): { sql: string; values: Bound[] } => ({
+  sql: `FROM ${CLUSTERS} WHERE ${conditions.map(([sql]) => sql).join(' AND ')}`,
+  values: [countsSince(now), countsSince(now), ...conditions.flatMap(([, ...values]) => values)],
+});
+
+@Injectable()
+export class ClusterListStore {
+  async count(session: Session, scope: Scope, filter: ClusterFilter, now: Instant): Promise<number> {
+    const { sql, values } = fromWhere(conditionsOf(scope, filter), now);
+    const [row] = await rowsAside(session, `SELECT COUNT(*) AS total ${sql}`, values);
+    return Number(row?.['total']);
+  }
+
+  /** The first clusters after a place in this order. */
+  places(
+    session: Session,
+    scope: Scope,
+    filter: ClusterFilter,
+    { sort, after, limit, now }: { sort: Sort; after: Place | null; limit: number; now: Instant },
+  ): Promise<Place[]> {
+    const key = KEYS[sort];
+    const { sql, values } = fromWhere([...conditionsOf(scope, filter), ...behind(key, after)], now);
+    const order = key === null ? 'id DESC' : '2, id DESC';
+    return rowsAside<Place>(session, `SELECT id, ${key ?? 'NULL'} AS "key" ${sql} ORDER BY ${order} LIMIT ?`, [
+      ...values,
+      limit,
+    ]);
+  }
+
+  async votesOf(session: Session, ids: readonly string[]): Promise<Map<string, VoteStateRow>> {
+    const rows =
+      ids.length === 0 ? [] : await entityRows(session, VoteStateRow, `WHERE cluster_id IN (${marks(ids)})`, ids);
+    return new Map(rows.map((row) => [row.clusterId, row]));
+  }
+}

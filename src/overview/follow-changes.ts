@@ -1,0 +1,106 @@
+import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises';
+import { Inject, Injectable } from '@nestjs/common';
+import type { AuditEventRow } from '../audit/audit-event.entity.ts';
+import { presentAuditEvent } from '../audit/audit.schema.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { covers, type Scope } from '../kernel/scope.ts';
+import { SECOND_MS, type Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { Database } from '../platform/database/database.ts';
+import { ChangesStore } from './changes.store.ts';
+import type { EventType } from './events.schema.ts';
+import { ReadThings } from './read-things.ts';
+import { concernedBy, isDeletion, type Thing } from './rules/concerned.ts';
+
+const EVERY_MS = 500;
+/** Beyond this many changes at once, reading the lists again is cheaper for both sides. */
+const MOST = 1_000;
+/** A judgement is committed some time after it was made, so the stream looks back this far. */
+const OVERLAP_MS = 5 * SECOND_MS;
+
+/** How far a reader has come: in the audit log, and in the judgements of votes. */
+interface Position {
+  readonly seq: number;
+  readonly at: number;
+}
+
+export interface Change {
+  /** Resuming from here repeats some changes at worst, and misses none. */
+  readonly id: string;
+  readonly event?: string;
+  readonly data?: object;
+}
+
+const idOf = ({ seq, at }: Position): string => `${seq + 1}-${at}`;
+
+const positionIn = (id: string | undefined): Position | null => {
+  const [, size, at] = /^(\d{1,15})-(\d{1,15})$/.exec(id ?? '') ?? [];
+  return size === undefined ? null : { seq: Number(size) - 1, at: Number(at) };
+};
+
+/**
+ * Everything that changes, read from the database, so that any process can serve any reader. Each event has the thing as
+ * it is now, so it does no harm to send one twice.
+ */
+@Injectable()
+export class FollowChanges {
+  constructor(
+    private readonly database: Database,
+    private readonly changes: ChangesStore,
+    private readonly things: ReadThings,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** Ends when the token is no longer valid. @throws AbortError when the signal is aborted */
+  async *run(
+    caller: Caller,
+    types: readonly EventType[],
+    lastId: string | undefined,
+    signal: AbortSignal,
+  ): AsyncGenerator<Change> {
+    const [{ scope }, session] = [caller, this.database.read];
+    let from = positionIn(lastId);
+    let sent = new Map<string, number>();
+    do {
+      const to = { at: this.clock.now(), seq: await this.changes.head(session) };
+      const logged = from && from.seq < to.seq ? await this.changes.logged(session, scope, from.seq, to.seq, MOST) : [];
+      const since = Math.min((from ?? to).at, to.at) - OVERLAP_MS;
+      const judged = types.includes('vote')
+        ? await this.changes.judged(session, scope, since, MOST)
+        : new Map<string, number>();
+      const votes = [...judged].filter(([id, at]) => sent.get(id) !== at).map(([id]): Thing => ({ type: 'vote', id }));
+      // A position beyond the end is from before a backup was restored.
+      if (from === null || from.seq > to.seq || logged.length === MOST || votes.length === MOST)
+        yield { id: idOf(to), event: 'resync', data: {} };
+      else if (logged.length + votes.length > 0) {
+        for await (const change of this.describe(scope, types, logged, votes)) yield { id: idOf(from), ...change };
+        yield { id: idOf(to) };
+      }
+      [from, sent] = [to, judged];
+      await wait(EVERY_MS, null, { signal });
+    } while (await caller.isStillValid());
+  }
+
+  private async *describe(
+    scope: Scope,
+    types: readonly EventType[],
+    logged: readonly AuditEventRow[],
+    votes: readonly Thing[],
+  ): AsyncGenerator<Omit<Change, 'id'>> {
+    const things = new Map(votes.map((thing) => [`${thing.type} ${thing.id}`, thing]));
+    for (const row of logged) {
+      if (types.includes('audit') && covers(scope, row.customerId))
+        yield { event: 'audit', data: presentAuditEvent(row) };
+      const thing = concernedBy(row.kind, row.data);
+      if (!thing || !types.includes(thing.type)) continue;
+      if (isDeletion(row.kind)) yield { event: 'deleted', data: thing };
+      else things.set(`${thing.type} ${thing.id}`, thing);
+    }
+    for (const thing of things.values()) {
+      const data = await this.things.one(scope, thing);
+      if (data) yield { event: thing.type, data };
+      // SQLite answers without ever leaving the event loop.
+      await nextTurn();
+    }
+  }
+}

@@ -1,0 +1,56 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { presentCluster } from '../inventory/clusters/clusters.schema.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
+import type { Scope } from '../kernel/scope.ts';
+import type { Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { Database } from '../platform/database/database.ts';
+import { cursorAt, placeIn, presentVoteSummary, type ClusterQuery } from './cluster-list.schema.ts';
+import { ClusterListStore } from './cluster-list.store.ts';
+
+/** Clusters together with their last judged vote. No host is contacted. */
+@Injectable()
+export class ListClusters {
+  constructor(
+    private readonly database: Database,
+    private readonly list: ClusterListStore,
+    private readonly clusters: ClustersStore,
+    private readonly duplicates: DuplicatesStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async page(scope: Scope, query: ClusterQuery) {
+    const [{ sort, limit }, session, now] = [query, this.database.read, this.clock.now()];
+    const places = await this.list.places(session, scope, query, {
+      sort,
+      after: placeIn(query),
+      limit: limit + 1,
+      now,
+    });
+    const last = places.length > limit ? places[limit - 1] : undefined;
+    const isWhole = query.cursor === undefined && last === undefined;
+    return {
+      items: await this.withIds(
+        scope,
+        places.slice(0, limit).map(({ id }) => id),
+      ),
+      nextCursor: last ? cursorAt(last, sort) : null,
+      total: isWhole ? places.length : await this.list.count(session, scope, query, now),
+    };
+  }
+
+  /** In the order of the ids, without those that no longer exist. */
+  async withIds(scope: Scope, ids: readonly string[]) {
+    const session = this.database.read;
+    const found = new Map((await this.clusters.findAll(session, scope, ids)).map((cluster) => [cluster.id, cluster]));
+    const findingsOf = await this.duplicates.ofClusters(session, scope, ids);
+    const votes = await this.list.votesOf(session, ids);
+    return ids
+      .flatMap((id) => found.get(id) ?? [])
+      .map((cluster) => ({
+        ...presentCluster(cluster, findingsOf(cluster.id)),
+        vote: cluster.state === 'onboarded' ? presentVoteSummary(votes.get(cluster.id), this.clock.now()) : null,
+      }));
+  }
+}

@@ -1,0 +1,70 @@
+import { Controller, Get, Headers, Query, Res } from '@nestjs/common';
+import { ApiHeader } from '@nestjs/swagger';
+import type { Response } from 'express';
+import type { z } from 'zod';
+import { NamesInterceptor } from '../inventory/names/names.interceptor.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { Database } from '../platform/database/database.ts';
+import { Answers, Operation, Streams } from '../platform/http/answers.ts';
+import { TheCaller } from '../platform/http/caller.ts';
+import { sendEvents, type ServerEvent } from '../platform/http/event-stream.ts';
+import { Requires } from '../platform/http/requires.ts';
+import { clusterPageSchema, clusterQuery, type ClusterQuery } from './cluster-list.schema.ts';
+import { eventQuery, eventSchema } from './events.schema.ts';
+import { FollowChanges, type Change } from './follow-changes.ts';
+import { ListClusters } from './list-clusters.ts';
+import { hitsSchema, searchQuery, type SearchQuery } from './search.schema.ts';
+import { SearchStore } from './search.store.ts';
+
+@Controller('v1')
+@Requires('read')
+export class OverviewController {
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ListClusters,
+    private readonly search: SearchStore,
+    private readonly changes: FollowChanges,
+    private readonly names: NamesInterceptor,
+  ) {}
+
+  @Get('clusters')
+  @Operation(
+    'clusters.list',
+    'List clusters with their votes',
+    'To see what needs attention, ask for `state=not-ok&sort=trouble`.',
+  )
+  @Answers(200, 'The clusters, by default newest first.', clusterPageSchema)
+  list(@TheCaller() { scope }: Caller, @Query({ schema: clusterQuery }) query: ClusterQuery) {
+    return this.clusters.page(scope, query);
+  }
+
+  @Get('search')
+  @Operation('search.find', 'Find a cluster, customer or arbiter', 'Ignores letter case and accents.')
+  @Answers(200, 'At most 20 matches, exact ones first.', hitsSchema)
+  async find(@TheCaller() { scope }: Caller, @Query({ schema: searchQuery }) query: SearchQuery) {
+    return { items: await this.search.find(this.database.read, scope, query) };
+  }
+
+  @Get('events')
+  @Operation(
+    'events.follow',
+    'Follow everything that changes',
+    'Each event has the whole thing as it is now, and may arrive twice. A new stream begins with `resync`: read your lists after that, and you miss nothing.',
+  )
+  @ApiHeader({ name: 'last-event-id', required: false, description: 'The id of the last event that you received.' })
+  @Streams('Server-sent events, until the token expires. Resumes after Last-Event-ID.', eventSchema)
+  events(
+    @TheCaller() caller: Caller,
+    @Query({ schema: eventQuery }) { types }: z.output<typeof eventQuery>,
+    @Headers('last-event-id') lastEventId: string | undefined,
+    @Res() response: Response,
+  ) {
+    return sendEvents(response, (signal) => this.checked(caller, this.changes.run(caller, types, lastEventId, signal)));
+  }
+
+  /** Does for each event what the interceptors do for an answer. */
+  private async *checked({ scope }: Caller, changes: AsyncIterable<Change>): AsyncGenerator<ServerEvent> {
+    for await (const { id, ...change } of changes)
+      yield change.event === undefined ? { id } : { id, ...(await this.names.fill(scope, eventSchema.parse(change))) };
+  }
+}

@@ -1,0 +1,32 @@
+import { Module } from '@nestjs/common';
+import { ApprovalsModule } from '../access/approvals/approvals.module.ts';
+import { AlertsModule } from '../alerts/alerts.module.ts';
+import { FreezeModule } from '../changes/freeze/freeze.module.ts';
+import { JobsModule } from '../changes/jobs.module.ts';
+import { CustomersModule } from '../customers/customers.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { NamesModule } from '../inventory/names/names.module.ts';
+import { ChangesStore } from './changes.store.ts';
+import { ClusterListStore } from './cluster-list.store.ts';
+import { FollowChanges } from './follow-changes.ts';
+import { ListClusters } from './list-clusters.ts';
+import { OverviewController } from './overview.controller.ts';
+import { ReadThings } from './read-things.ts';
+import { SearchStore } from './search.store.ts';
+
+@Module({
+  imports: [
+    CustomersModule,
+    ArbitersModule,
+    ClustersModule,
+    NamesModule,
+    ApprovalsModule,
+    FreezeModule,
+    JobsModule,
+    AlertsModule,
+  ],
+  controllers: [OverviewController],
+  providers: [ClusterListStore, ListClusters, SearchStore, ChangesStore, ReadThings, FollowChanges],
+})
+export class OverviewModule {}

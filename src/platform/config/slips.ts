@@ -1,0 +1,34 @@
+import { closestTo } from '../../kernel/closest.ts';
+
+/** Read by the `umpire` command, not by the service. */
+const OF_THE_COMMAND = ['UMPIRE_URL', 'UMPIRE_TOKEN', 'UMPIRE_CONTEXT'];
+
+/** `docker run --env-file` keeps quotes, and a file saved on Windows has carriage returns. A value is never repeated, because it may be secret. */
+const slipInValue = (name: string, value: string): string[] => {
+  if (/[\r\n]/.test(value))
+    return [`${name} contains a line break or a carriage return. Save the file with Unix line ends`];
+  if (/^\s*["'“„].*["'”“]\s*$/.test(value)) return [`${name} has quotes around its value. Remove them`];
+  return value === value.trim() ? [] : [`${name} begins or ends with a space. Remove it`];
+};
+
+/** Only a name close to one of ours counts. Others are not ours to judge: Kubernetes, for one, sets UMPIRE_PORT. */
+const slipInName = (name: string, known: readonly string[]): string[] => {
+  const plain = name.replace(/^\W+/, '').toUpperCase();
+  if (!/^U.{0,2}PIRE/.test(plain) || OF_THE_COMMAND.includes(name)) return [];
+  const meant =
+    closestTo(plain, known, 2) ??
+    known.find((one) => plain.startsWith(one) || (plain.length > 12 && one.startsWith(plain)));
+  return meant === undefined ? [] : [`${name} is not a setting. Did you mean ${meant}?`];
+};
+
+/** The mistakes with which the service would start, but not as intended. */
+export const slipsIn = (given: Readonly<Record<string, string>>, known: readonly string[]): string[] =>
+  Object.entries(given).flatMap(([name, value]) =>
+    known.includes(name) ? slipInValue(name, value) : slipInName(name, known),
+  );
+
+/** The other names that look like settings, but have no effect. */
+export const strangersIn = (given: Readonly<Record<string, string>>, known: readonly string[]): string[] =>
+  Object.keys(given)
+    .filter((name) => name.startsWith('UMPIRE_') && !known.includes(name) && !OF_THE_COMMAND.includes(name))
+    .map((name) => `${name} is not a setting, and is ignored. docs/configuration.md lists the settings`);

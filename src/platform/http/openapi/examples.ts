@@ -1,0 +1,48 @@
+import { ANSWER_VALUES, REQUESTS } from './example-values.ts';
+import { nameIn, resolved, type Components, type JsonSchema } from './json-schema.ts';
+
+/** Stands for a text that has no example yet. A test looks for it. */
+export const MISSING = 'string';
+
+/**
+ * An example for a schema. That of a request is written out. That of an answer is put together from a value for each
+ * field, so it cannot lack a field that was added later.
+ */
+export const exampleOf = (schema: JsonSchema, components: Components): unknown => {
+  const valueOf = (part: JsonSchema, owner: string, field: string): unknown => {
+    const known = [`${owner}.${field}`, field].find((key) => key in ANSWER_VALUES);
+    const { $ref = part.allOf?.[0]?.$ref } = part;
+    const {
+      type,
+      properties,
+      required,
+      items,
+      format,
+      minimum,
+      enum: values,
+      oneOf,
+      anyOf = oneOf,
+    } = resolved(part, components);
+    const name = $ref === undefined ? owner : nameIn($ref);
+    const value = ANSWER_VALUES[known ?? ''];
+    if (known !== undefined && fits(value, { ...resolved(part, components), ...part })) return value;
+    if (anyOf?.[0]) return valueOf(anyOf[0], name, field);
+    if (values) return values[0];
+    if (format !== undefined) return ANSWER_VALUES[format];
+    if (type === 'array') return [valueOf(items as JsonSchema, name, field)];
+    if (type === 'boolean') return false;
+    if (type === 'integer' || type === 'number') return minimum ?? 0;
+    if (type === 'string') return part.nullable === true ? null : MISSING;
+    if (required && !properties) return Object.fromEntries(required.map((key) => [key, 0]));
+    const fields = Object.entries(properties ?? {}) as [string, JsonSchema][];
+    return Object.fromEntries(fields.map(([key, of]) => [key, valueOf(of, name, key)]));
+  };
+  return REQUESTS[nameIn(schema.$ref ?? '')] ?? valueOf(schema, '', '');
+};
+
+/** Fields of different schemas can have the same name and another type. */
+const fits = (value: unknown, { nullable, type, anyOf = [], enum: allowed }: JsonSchema): boolean => {
+  if (value === null) return nullable === true || anyOf.some((one) => one.nullable === true);
+  if (allowed) return allowed.includes(value as string);
+  return (Array.isArray(value) ? 'array' : typeof value) === (type === 'integer' ? 'number' : type);
+};

@@ -1,0 +1,62 @@
+/* The text of `/docs` that belongs to no single route. */
+
+export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Corosync clusters.
+
+### Your first cluster
+
+\`umpire onboard\` does all of this in one line. Download the command from [/cli](/cli).
+
+1. \`customers.create\`, and \`credentials.create\`. Add the public key to \`authorized_keys\` on the arbiter and the nodes.
+2. \`hostKeys.scan\`, and compare the fingerprints on the hosts. Send them in the next step.
+3. \`arbiters.create\`, and \`clusters.create\` with the address of one node.
+4. \`jobs.create\` with the kind \`prepare-arbiter\`, then \`onboard\`, then \`firewall\`. Follow each with \`jobs.events\`.
+5. \`votes.get\` says \`ok\`.
+
+### Conventions
+
+| | |
+|---|---|
+| Tokens | Send \`Authorization: Bearer …\`. The scope \`admin\` includes all others, and \`operate\` includes \`read\`. |
+| Errors | RFC 9457, with a stable \`code\`, a \`remedy\`, and \`findings\` if there are several reasons. |
+| Lists | \`{items, nextCursor}\`. Pass \`cursor\` for the next page. |
+| Retries | Send an \`Idempotency-Key\` with each POST. After a 429 or 503, wait for \`Retry-After\` seconds. |
+| Changes | PATCH and DELETE need \`If-Match\` with the \`version\` that you read. |
+| Times | ISO 8601 with a zone. Answers use UTC. |
+| Compatibility | Later versions add routes, fields and values, and remove none. Unknown fields in a request are refused. |`;
+
+/** In the order of reading. */
+export const NOUNS: Readonly<Record<string, string>> = {
+  clusters: 'The Corosync clusters of your customers, and their nodes.',
+  votes: 'Whether a cluster has its external vote, and whether it would survive the next failure.',
+  jobs: 'Changes on hosts. Each has a plan, named steps and an undo.',
+  alerts: 'Problems that have lasted long enough to tell somebody.',
+  fleet: 'All clusters at a glance.',
+  search: 'Find things by their name, address or reference.',
+  events: 'One stream of everything that changes.',
+  customers: 'The owners of clusters.',
+  arbiters: 'The hosts that run corosync-qnetd and cast the votes.',
+  credentials: 'The SSH users and keys with which the service logs in to hosts.',
+  hostKeys: 'The SSH keys by which the service recognises hosts.',
+  campaigns: 'The same change for many clusters, in waves.',
+  approvals: 'Changes that wait for a second person.',
+  maintenanceWindows: 'Times of planned work.',
+  conformance: 'Whether hosts are configured as they must be.',
+  certificates: 'The TLS certificates of nodes and arbiters.',
+  authorities: 'The CAs that sign them.',
+  renewals: 'Which certificates are replaced next, and why.',
+  renewalPolicies: 'How long certificates last.',
+  rotationSchedules: 'At which hours certificates may be replaced.',
+  alertRules: 'Which problems raise an alert, and how soon.',
+  webhooks: 'Notices sent by HTTP.',
+  mailRecipients: 'Notices sent by e-mail.',
+  reports: 'Signed reports for customers and auditors.',
+  reportSchedules: 'Reports that are made regularly.',
+  audit: 'The log of who did what, and the proofs that it is unchanged.',
+  me: 'Who you are, and how to sign in.',
+  tokens: 'Access for people and programs.',
+  refusedSubjects: 'Users of your identity provider who are blocked here.',
+  freeze: 'The emergency stop for all changes on hosts.',
+  restore: 'Catching up with the hosts after a backup was restored.',
+  sealing: 'The keys that encrypt stored secrets.',
+  service: 'Health, metrics and the command line.',
+};

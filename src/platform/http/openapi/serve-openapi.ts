@@ -1,0 +1,77 @@
+import type { INestApplication } from '@nestjs/common';
+import { DocumentBuilder, SwaggerModule, type OpenAPIObject, type SwaggerDocumentOptions } from '@nestjs/swagger';
+import type { ZodType } from 'zod';
+import { VERSION } from '../../version.ts';
+import { problemSchema } from '../schemas.ts';
+import { exampleOf } from './examples.ts';
+import { toJsonSchema, type Components, type JsonSchema } from './json-schema.ts';
+import { INTRODUCTION, NOUNS } from './manual.ts';
+import { addSharedAnswers, type Operation } from './shared-answers.ts';
+
+/** For a request that is validated in two steps: its schema, and the more detailed one that the document shows. */
+export type DetailedSchemas = () => ReadonlyMap<ZodType, ZodType>;
+
+/**
+ * Serves the document at `/openapi.json`, and a page to browse it at `/docs`. It is built on the first request for it,
+ * because it would take two thirds of the CPU time of a start (measured).
+ */
+export const serveOpenApi = (app: INestApplication, detailed: DetailedSchemas): void => {
+  let made: OpenAPIObject | null = null;
+  SwaggerModule.setup('docs', app, () => (made ??= describe(app, detailed())), {
+    jsonDocumentUrl: 'openapi.json',
+    raw: ['json'],
+    customSiteTitle: 'The Umpire API',
+    customCss: '.swagger-ui .topbar { display: none }',
+    swaggerOptions: { docExpansion: 'none', filter: true, displayOperationId: true, defaultModelsExpandDepth: 0 },
+  });
+};
+
+const describe = (app: INestApplication, detailed: ReturnType<DetailedSchemas>): OpenAPIObject => {
+  const head = new DocumentBuilder()
+    .setTitle('Umpire')
+    .setDescription(INTRODUCTION)
+    .setVersion(VERSION)
+    .setLicense('MIT', 'https://opensource.org/license/mit')
+    .addServer('/')
+    .addBearerAuth({ type: 'http', scheme: 'bearer', bearerFormat: 'ump_…, or a token of your identity provider' });
+  for (const [noun, description] of Object.entries(NOUNS)) head.addTag(noun, description);
+  const standardSchemaConverter = ((schema: ZodType, { schemaType }: { schemaType: 'input' | 'output' }) =>
+    toJsonSchema(detailed.get(schema) ?? schema, schemaType)) as SwaggerDocumentOptions['standardSchemaConverter'];
+  const document = SwaggerModule.createDocument(app, head.build(), { standardSchemaConverter });
+  const schemas = Object.assign(
+    ((document.components ??= {}).schemas ??= {}),
+    toJsonSchema(problemSchema, 'output').components,
+  );
+  for (const path of Object.values(document.paths))
+    for (const [method, operation] of Object.entries(path) as [string, Operation][]) {
+      addNameAndScope(operation);
+      addExamples(operation, schemas);
+      addSharedAnswers(method, operation);
+    }
+  return document;
+};
+
+const NEEDS: Readonly<Record<string, string>> = {
+  nothing: 'Needs no token.',
+  any: 'Works with any valid token.',
+  agent: 'Needs the token of an agent.',
+};
+
+const addNameAndScope = (operation: Operation & { 'x-scope'?: string }): void => {
+  const { operationId: id = '', tags = [], description = '', 'x-scope': scope = 'nothing' } = operation;
+  operation.operationId = id.includes('.') ? id : `${tags[0] ?? ''}.${id}`;
+  operation.tags = operation.operationId.split('.', 1);
+  operation.description = `${description}\n\n${NEEDS[scope] ?? `Needs the scope \`${scope}\`.`}`;
+  operation.security ??= [];
+};
+
+interface WithContent {
+  readonly content?: Record<string, { schema?: JsonSchema; example?: unknown }>;
+}
+
+const addExamples = ({ requestBody, responses }: Operation, components: Components): void => {
+  for (const part of [requestBody, ...Object.values(responses)]) {
+    const json = (part as WithContent | undefined)?.content?.['application/json'];
+    if (json?.schema?.$ref) json.example = exampleOf(json.schema, components);
+  }
+};
