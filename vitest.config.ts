@@ -39,6 +39,7 @@ export default defineConfig({
           hookTimeout: 240_000,
         },
       },
+      { test: { name: 'package', include: ['test/package/**/*.spec.ts'], testTimeout: 900_000, hookTimeout: 300_000 } },
       {
         oxc: decorators,
         test: {

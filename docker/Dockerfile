@@ -3,7 +3,9 @@ FROM node:24-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts
-COPY nest-cli.json tsconfig.json tsconfig.build.json ./
+COPY nest-cli.json tsconfig.json tsconfig.build.json rolldown.config.ts ./
+COPY docs docs
+COPY client client
 COPY migrations migrations
 COPY src src
 RUN npm run build && npm prune --omit=dev --ignore-scripts
@@ -16,6 +18,8 @@ RUN apt-get update && apt-get install -y --no-install-recommends opensc && rm -r
 COPY --from=build /build/package.json ./
 COPY --from=build /build/node_modules node_modules
 COPY --from=build /build/dist dist
+COPY --from=build /build/docs docs
+RUN ln -s /umpire/dist/umpire.cjs /usr/local/bin/umpire
 RUN install -d -o node -g node -m 0700 /data
 USER node
 VOLUME /data

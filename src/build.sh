@@ -3,12 +3,19 @@
 set -eu
 cd "$(dirname "$0")/.."
 
-# When npm installs globally from git, it runs this without having installed any package.
+# To install globally from git, npm should first install the packages of its temporary clone. Instead it links that clone
+# into the place of the package, which would then vanish with the clone (https://github.com/npm/cli/issues/8440).
+case ${npm_config_global:-}:$PWD in true:*/git-clone*)
+  [ -z "${_PACOTE_NO_PREPARE_:-}" ] || exit 0
+  installed=${npm_config_global_prefix:-}/lib/node_modules/umpire
+  if [ -L "$installed" ]; then rm "$installed" && mkdir "$installed"; fi
+  ;;
+esac
 [ -d node_modules/@nestjs/cli ] || npm ci --global=false --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error >&2
 
 run() { sh src/node.sh "$@" >&2; }
 run node_modules/@nestjs/cli/bin/nest.js build
 run node_modules/@typescript/native/bin/tsc --project client
-run node_modules/rolldown/bin/cli.mjs --config --logLevel warn
+sh src/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
 chmod +x dist/umpire.cjs
 touch dist/.built

@@ -53,6 +53,9 @@ describe('the image', () => {
       'nest-cli.json',
       'tsconfig.json',
       'tsconfig.build.json',
+      'rolldown.config.ts',
+      'docs',
+      'client',
       'src',
       'migrations',
     ];
@@ -60,7 +63,12 @@ describe('the image', () => {
     const { include } = JSON.parse(textOf('tsconfig.build.json')) as { include: string[] };
     expect(read).toEqual(expect.arrayContaining(include));
     // Without package.json Node would treat the modules as CommonJS.
-    expect(fromStages.map((words) => words[1])).toEqual(['/build/package.json', '/build/node_modules', '/build/dist']);
+    expect(fromStages.map((words) => words[1])).toEqual([
+      '/build/package.json',
+      '/build/node_modules',
+      '/build/dist',
+      '/build/docs',
+    ]);
   });
 
   it('runs the same file as npm start, and not as root', () => {

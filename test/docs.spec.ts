@@ -40,7 +40,8 @@ const WORDS = new RegExp(String.raw`^ {2}(${CODE}):(?=$| ['"\x60])`, 'gm');
 const STATUSES = new RegExp(String.raw`(?:^ {2}\d{3}:|\?\?) '(${CODE})',$`, 'gm');
 const SHELL = new RegExp(String.raw`\brefuse (${CODE})|umpire: (${CODE}): `, 'g');
 
-const SOURCES = filesIn('src');
+/** Of the service: the command has no codes but those of its exit. */
+const SOURCES = filesIn('src').filter((path) => !path.startsWith('src/cli/'));
 
 const codesIn = (path: string): string[] => {
   const text = textOf(path);
@@ -136,7 +137,7 @@ describe('the documents', () => {
   it('the map of src names only files that exist', () => {
     const named = all(textOf('src/README.md'), /([\w-][\w./-]*\.(?:ts|sh))\b/g);
     expect(named.length).toBeGreaterThan(20);
-    expect(named.filter((name) => !SOURCES.some((path) => path.endsWith(`/${name}`)))).toEqual([]);
+    expect(named.filter((name) => !filesIn('src').some((path) => path.endsWith(`/${name}`)))).toEqual([]);
   });
 
   it('the configuration table has every variable that is read, and no other', () => {

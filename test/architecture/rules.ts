@@ -51,6 +51,9 @@ const ORDER: readonly string[] = [
 /** Reports on the process itself and uses platform alone. */
 const HEALTH = 'health';
 
+/** The `umpire` command: a program of its own, which knows the service only through the client. */
+const COMMAND = 'cli';
+
 /** Files that assemble the application and so belong to no room. */
 const BOOT = ['src/main.ts', 'src/cli.ts', 'src/create-app.ts', 'src/app.module.ts'];
 
@@ -177,6 +180,11 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     breaches: (file) => {
       const room = roomOf(file.path);
       if (room === null) return [];
+      if (room === COMMAND)
+        return importsOf(
+          file,
+          (name) => ![null, COMMAND, 'kernel'].includes(roomOf(name)) && name !== 'src/platform/version.ts',
+        );
       if (room !== HEALTH && !ORDER.includes(room))
         return [`${file.path}: the room "${room}" has no place in the order`];
       const open = room === HEALTH ? ['kernel', 'platform'] : ORDER.slice(0, ORDER.indexOf(room));
@@ -190,6 +198,8 @@ export const HOUSE_RULES: readonly HouseRule[] = [
       { path: 'src/votes/a.ts', text: `import { JobEnds } from '../changes/job-ends.ts';` },
       { path: 'src/audit/a.ts', text: `import type { Customer } from '../customers/customer.entity.ts';` },
       { path: 'src/health/a.ts', text: `import { AuditStore } from '../audit/audit.store.ts';` },
+      { path: 'src/cli/a.ts', text: `import { JobsStore } from '../changes/jobs.store.ts';` },
+      { path: 'src/overview/a.ts', text: `import { find } from '../cli/find.ts';` },
       { path: 'src/gadgets/a.ts', text: `export const gadget = 1;` },
     ],
   },
@@ -210,9 +220,9 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     wouldBreak: [{ path: 'src/create-app.ts', text: `import './main.ts';` }],
   },
   {
-    says: 'only platform/clock reads the time',
+    says: 'in the service, only platform/clock reads the time',
     breaches: (file) =>
-      isIn('src/platform/clock')(file.path)
+      isIn('src/platform/clock')(file.path) || roomOf(file.path) === COMMAND
         ? []
         : [
             ...placesOf(file, (node) => isNewDateOfNow(node) || isNow(node)),
@@ -280,7 +290,7 @@ export const HOUSE_RULES: readonly HouseRule[] = [
   {
     says: 'the rooms run scripts from files, never commands of their own',
     breaches: (file) =>
-      inPlatform(file.path)
+      inPlatform(file.path) || roomOf(file.path) === COMMAND
         ? []
         : [
             ...importsOf(file, (name) => /^src\/platform\/ssh\/(command|quoting)\.ts$/.test(name)),

@@ -165,7 +165,9 @@ try {
   const { lagMs, listMs, rssMb, record } = figures;
   const onEachDay = [
     lagMs.p99 > GOALS.lagP99Ms ? 'the event loop lags' : '',
-    (listMs['all']?.p99 ?? Infinity) > GOALS.listP99Ms ? 'lists are slow' : '',
+    ...Object.entries(listMs).map(([path, { p99 }]) =>
+      path.startsWith('/v1') && p99 > GOALS.listP99Ms ? `${path} is slow` : '',
+    ),
     rssMb.last > GOALS.rssGrowth * rssMb.half ? 'memory grows' : '',
   ];
   const inAnOutage = [record.states['ok'] ? 'clusters without their arbiter are reported as healthy' : ''];

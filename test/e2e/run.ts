@@ -37,7 +37,9 @@ type Result = 'passed' | 'failed' | 'late';
 const run = (argv: readonly string[], lab: string, isAlone: boolean): Promise<{ passed: boolean; output: string }> =>
   new Promise((resolve) => {
     const beside = isAlone ? {} : { UMPIRE_BESIDE_OTHERS: 'yes' };
-    const child = spawn(process.execPath, argv, { env: { ...process.env, ...beside, UMPIRE_LAB: lab } });
+    const child = spawn(process.execPath, argv, {
+      env: { ...process.env, ...beside, UMPIRE_LAB: lab, UMPIRE_LAB_RELEASE: release ?? '' },
+    });
     let output = '';
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (chunk: Buffer) => (output += chunk.toString()));

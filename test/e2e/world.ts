@@ -21,6 +21,9 @@ export interface WorldOptions extends ServiceOptions {
   readonly isolation?: 'shared' | 'per-customer';
 }
 
+/** Whether the run was started with `--trixie`. */
+export const IS_TRIXIE = process.env['UMPIRE_LAB_RELEASE'] === 'trixie';
+
 /** Samples are about 50 ms apart, with occasional longer gaps on a busy machine. */
 export const STRICTNESS = { maxGapMs: 1_500, minPerSecond: 8 };
 

@@ -26,6 +26,8 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'advice-members': { clusters: ['life:4'], arbiter: 'fresh' },
   'advice-sbd': { clusters: ['life:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
   failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true },
+  'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true },
+  spreadsheet: { clusters: ['a', 'b', 'c', 'd'].flatMap(tenClusters), arbiter: 'fresh' },
   histories: {
     clusters: ['revoked', 'rotated', 'offboarded', 'onboarded', 'moved', 'new-ca', 'unheard-of'].map(
       (name) => `${name}:2`,
@@ -59,6 +61,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   agent: { clusters: ['duo:2'], arbiter: 'fresh' },
   stranded: { clusters: ['duo:2'], arbiter: 'fresh' },
   freeze: { clusters: ['duo:2'], arbiter: 'fresh' },
+  install: { clusters: [], arbiter: 'fresh' },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare' },
 };
 
@@ -79,7 +82,16 @@ export const PATIENT: readonly string[] = [
  * What `npm test` runs, in this order. The tour has every capability once. The last suite needs the root file system of
  * another Debian release, which a new machine makes meanwhile.
  */
-export const QUICK: readonly string[] = ['tour', 'reconcile', 'failover', 'situations', 'backup', 'sbd', 'debian-13'];
+export const QUICK: readonly string[] = [
+  'tour',
+  'reconcile',
+  'failover',
+  'situations',
+  'command-line',
+  'backup',
+  'sbd',
+  'debian-13',
+];
 
 /** How many nodes a suite's lab has. */
 export const nodesOf = (suite: string): number =>

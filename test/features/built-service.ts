@@ -23,13 +23,20 @@ const compile = (): Build => {
   const folder = mkdtempSync(join(tmpdir(), 'umpire-build-'));
   const tsc = join(PROJECT, 'node_modules/@typescript/native/bin/tsc');
   const buildInfo = join(folder, '.tsbuildinfo');
-  const options = ['-p', join(PROJECT, 'tsconfig.build.json'), '--outDir', folder, '--tsBuildInfoFile', buildInfo];
+  const options = [
+    '-p',
+    join(PROJECT, 'tsconfig.build.json'),
+    '--outDir',
+    join(folder, 'dist'),
+    '--tsBuildInfoFile',
+    buildInfo,
+  ];
   const compiled = spawnSync(process.execPath, [tsc, ...options], { cwd: PROJECT, encoding: 'utf8' });
-  const main = join(folder, 'src/main.js');
+  const main = join(folder, 'dist/src/main.js');
   if (!existsSync(main)) throw new Error(`the service does not compile:\n${compiled.stdout}`);
-  cpSync(join(PROJECT, 'src/corosync/scripts'), join(folder, 'src/corosync/scripts'), { recursive: true });
+  cpSync(join(PROJECT, 'src/corosync/scripts'), join(folder, 'dist/src/corosync/scripts'), { recursive: true });
   cpSync(join(PROJECT, 'package.json'), join(folder, 'package.json'));
-  symlinkSync(join(PROJECT, 'node_modules'), join(folder, 'node_modules'));
+  for (const name of ['node_modules', 'docs']) symlinkSync(join(PROJECT, name), join(folder, name));
   return { main, [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };
 };
 

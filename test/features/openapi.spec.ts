@@ -1,3 +1,6 @@
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { RequestMethod } from '@nestjs/common';
 import { METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
 import { ModulesContainer } from '@nestjs/core';
@@ -5,6 +8,12 @@ import type { OpenAPIObject } from '@nestjs/swagger';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FOR_AGENTS, OPEN_TO_ALL, REQUIRED_SCOPE } from '../../src/platform/http/requires.ts';
 import { startApp, type TestApp } from './app.ts';
+import { JOB_KINDS } from '../../src/changes/job-requests.schema.ts';
+import { MISSING } from '../../src/platform/http/openapi/examples.ts';
+import { nameIn } from '../../src/platform/http/openapi/json-schema.ts';
+import { PROJECT } from '../machine/build.ts';
+
+type OperationObject = Partial<NonNullable<OpenAPIObject['paths'][string]['get']>>;
 
 interface Operation {
   readonly route: string;
@@ -19,7 +28,14 @@ interface Operation {
 }
 
 /** These do not return JSON, but Prometheus metrics, an event stream or files. */
-const NOT_JSON = ['get /metrics', 'get /v1/jobs/{id}/events', 'get /v1/audit/export', 'get /v1/reports/{id}/file'];
+const NOT_JSON = [
+  'get /cli',
+  'get /v1/events',
+  'get /metrics',
+  'get /v1/jobs/{id}/events',
+  'get /v1/audit/export',
+  'get /v1/reports/{id}/file',
+];
 
 const METHODS = ['get', 'post', 'patch', 'put', 'delete'];
 
@@ -91,6 +107,11 @@ describe('the OpenAPI document', () => {
   });
   afterAll(() => app.close());
 
+  const resolved = (
+    schema: object | undefined,
+  ): { oneOf?: object[]; anyOf?: object[]; properties?: object } | undefined =>
+    schema && '$ref' in schema ? (document.components?.schemas?.[nameIn(String(schema.$ref))] as object) : schema;
+
   const idsOf = (all: { route: string }[]) => all.map(({ route }) => route).sort();
 
   it('has each route that is served, and no other', () => {
@@ -105,11 +126,11 @@ describe('the OpenAPI document', () => {
     expect(idsOf(undecided)).toEqual([]);
   });
 
-  it('only the health routes are public', () => {
+  it('only the health routes, the command and the way to sign in are public', () => {
     const open = routes.filter((route) => route.open !== undefined);
-    expect(idsOf(open)).toEqual(['get /healthz', 'get /readyz']);
+    expect(idsOf(open)).toEqual(['get /cli', 'get /healthz', 'get /readyz', 'get /v1/sign-in']);
     for (const { route } of open)
-      expect(operations.find((operation) => operation.route === route)?.security).toBeUndefined();
+      expect(operations.find((operation) => operation.route === route)?.security).toEqual([]);
   });
 
   it('the token is optional only for metrics', () => {
@@ -129,7 +150,7 @@ describe('the OpenAPI document', () => {
       const operation = operations.find((known) => known.route === route);
       expect(operation?.security, route).toContainEqual({ bearer: [] });
       expect(operation?.responses['401'], route).toBeDefined();
-      expect(operation?.responses['403']?.description, route).toContain(`"${String(scope)}"`);
+      expect(operation, route).toMatchObject({ 'x-scope': scope });
     }
     expect(document.components?.securitySchemes).toMatchObject({ bearer: { type: 'http', scheme: 'bearer' } });
   });
@@ -179,16 +200,17 @@ describe('the OpenAPI document', () => {
 
   it('each body lists its fields and accepts no others', () => {
     for (const { route, requestBody } of operations) {
-      const schema = requestBody?.content['application/json']?.schema;
+      const schema = resolved(requestBody?.content['application/json']?.schema);
       // A body with several variants is a union of closed objects.
-      const kinds: object[] = schema?.oneOf ?? (schema ? [schema] : []);
-      for (const each of kinds) expect(each, route).toMatchObject({ type: 'object', additionalProperties: false });
+      const kinds: object[] = schema?.oneOf ?? schema?.anyOf ?? (schema ? [schema] : []);
+      for (const each of kinds)
+        expect(resolved(each), route).toMatchObject({ type: 'object', additionalProperties: false });
     }
   });
 
   it('each list takes limit and cursor, and returns items and nextCursor', () => {
     const lists = operations.filter(({ method, responses }) => {
-      const schema = Object.values(responses['200']?.content ?? {})[0]?.schema;
+      const schema = resolved(Object.values(responses['200']?.content ?? {})[0]?.schema);
       return method === 'get' && schema?.properties !== undefined && 'nextCursor' in schema.properties;
     });
     expect(lists.length).toBeGreaterThanOrEqual(5);
@@ -204,6 +226,59 @@ describe('the OpenAPI document', () => {
       const described = parameters.filter((parameter) => parameter.in === 'path').map(({ name }) => name);
       expect(described.sort(), route).toEqual(inPath);
     }
+  });
+
+  it('names and explains each operation, under a noun that is explained too', () => {
+    const nouns = document.tags?.map(({ name }) => name) ?? [];
+    const ids = new Set<string>();
+    for (const operation of operations) {
+      const { operationId = '', tags, summary, description, route } = operation as Operation & OperationObject;
+      expect(operationId, route).toMatch(/^[a-z][A-Za-z]+\.[a-z][A-Za-z]+$/);
+      expect([tags, nouns.includes(tags?.[0] ?? '')], route).toEqual([operationId.split('.', 1), true]);
+      expect(summary, route).toMatch(/^[A-Z].{7,}[^.]$/);
+      expect(description, route).toMatch(/^[A-Z`].{20,}\.\n\n(Needs|Works)/);
+      ids.add(operationId);
+    }
+    expect(ids.size).toBe(operations.length);
+    expect(nouns.filter((noun) => ![...ids].some((id) => id.startsWith(`${noun}.`)))).toEqual([]);
+  });
+
+  it('has a named schema and an example without placeholders for each JSON request and answer', () => {
+    for (const { route, requestBody, responses } of operations)
+      for (const part of [requestBody, ...Object.values(responses)]) {
+        const json = part?.content?.['application/json'] as { schema: object; example?: unknown } | undefined;
+        if (!json || NOT_JSON.includes(route)) continue;
+        expect([Object.keys(json.schema), json.example === undefined], route).toEqual([['$ref'], false]);
+        expect(JSON.stringify(json.example), route).not.toContain(`"${MISSING}"`);
+      }
+  });
+
+  it('has example requests that the service does not refuse as malformed', async () => {
+    for (const { route, method, requestBody } of operations) {
+      const { example } = (requestBody?.content['application/json'] ?? {}) as { example?: object };
+      if (!example || /freeze|readings/.test(route)) continue;
+      const path = route.replace(/^\w+ /, '').replace('{rule}', 'vote_lost').replace('{certificates}', 'client');
+      const { body } = await app.admin[method as 'post'](path.replace(/\{\w+\}/g, crypto.randomUUID())).send(example);
+      expect(`${route} ${body.code}`).not.toMatch(/invalid_request|unknown_field|internal_error/);
+    }
+  });
+
+  it('has the options of each kind of job', () => {
+    expect(resolved({ $ref: 'NewJob' })?.anyOf).toHaveLength(JOB_KINDS.length);
+    expect(resolved({ $ref: 'OffboardJob' })).toMatchObject({
+      required: ['kind', 'clusterId'],
+      properties: { options: { properties: { removePackages: { type: 'boolean' } } } },
+    });
+  });
+
+  it('passes the default rules of Redocly, with every example matching its schema', () => {
+    const file = join(app.config.dataDirectory, 'openapi.json');
+    writeFileSync(file, JSON.stringify(document));
+    const env = { REDOCLY_TELEMETRY: 'off', REDOCLY_SUPPRESS_UPDATE_NOTICE: 'true' };
+    const lint = [join(PROJECT, 'node_modules/@redocly/cli/bin/cli.js'), 'lint', '--format=json', file];
+    const { totals, problems } = JSON.parse(spawnSync(process.execPath, lint, { env, encoding: 'utf8' }).stdout);
+    expect(totals.errors).toBe(0);
+    expect(problems.filter(({ ruleId }: { ruleId: string }) => ruleId.includes('example'))).toEqual([]);
   });
 
   it('has no dangling references', () => {

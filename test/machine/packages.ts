@@ -12,6 +12,8 @@ export const SUITE_PACKAGES = [
   ...['opensc', 'softhsm2'],
   // For opening reports: a spreadsheet program and PDF tools.
   ...['gnumeric', 'poppler-utils'],
+  // The shells for which the command has completion, and `script`, which gives it a terminal.
+  ...['bsdutils', 'fish', 'zsh'],
   // Its promtool checks the alert rules.
   'prometheus',
 ] as const;

@@ -46,6 +46,7 @@ export const allParts = (): Part[] => [
     limitMinutes: 60,
     aside: true,
   },
+  { name: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30, aside: true },
   { name: 'build', argv: script('runner/build-service.ts'), needs: [], limitMinutes: 10 },
   { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },
   { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 15 },

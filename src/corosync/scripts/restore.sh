@@ -80,7 +80,8 @@ mend_device() {
     # See hold-qdevice.sh.
     rm -rf "/run/systemd/system/$unit.d/umpire-hold.conf"
     systemctl daemon-reload
-    ln -sf "/lib/systemd/system/$unit" "/etc/systemd/system/multi-user.target.wants/$unit"
+    [ -e "/etc/systemd/system/multi-user.target.wants/$unit" ] ||
+      ln -sf "/lib/systemd/system/$unit" "/etc/systemd/system/multi-user.target.wants/$unit"
     systemctl start "$unit"
     return 0
   fi

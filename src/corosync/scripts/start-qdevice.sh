@@ -3,7 +3,9 @@
 # gate here. Arguments: SECONDS
 unit=corosync-qdevice.service
 # Like `systemctl enable`, but without touching the SysV links, which an undo could not restore exactly.
-ln -sf "/lib/systemd/system/$unit" "/etc/systemd/system/multi-user.target.wants/$unit" ||
+# An existing link stays as it is: Debian 13 writes it with /usr/lib.
+[ -e "/etc/systemd/system/multi-user.target.wants/$unit" ] ||
+  ln -sf "/lib/systemd/system/$unit" "/etc/systemd/system/multi-user.target.wants/$unit" ||
   refuse qdevice_not_started 'the link that starts it at boot cannot be created'
 # After repeated failures, systemd refuses to start it until the failed state is reset.
 systemctl start "$unit" || { systemctl reset-failed "$unit" && systemctl start "$unit"; } ||

@@ -1,7 +1,10 @@
 import type { Client } from '../../e2e/client.ts';
 import { percentiles, type Percentiles } from './percentiles.ts';
 
-const PATHS = ['/v1/clusters?limit=50', '/v1/fleet/summary', '/v1/alerts'];
+const PATHS = [
+  ...['/v1/clusters?limit=50', '/v1/clusters?state=not-ok&sort=trouble', '/v1/clusters?q=42&sort=customer'],
+  ...['/v1/search?q=42', '/v1/fleet/summary', '/v1/alerts', '/v1/audit/events', '/v1/me'],
+];
 const EVERY_MS = 200;
 const SCRAPE_EVERY_MS = 15_000;
 

@@ -65,14 +65,15 @@ const makeReachable = (file: Sqlite.Database, { port, hostKeyFingerprint }: Host
 /** Assigns each batch of clusters to its own customer. */
 const shareOut = (file: Sqlite.Database, nodes: readonly RegisteredNode[]): void => {
   const insert = file.prepare(
-    'INSERT INTO customers (id, name, version, created_at, updated_at) VALUES (?, ?, 1, 0, 0)',
+    'INSERT INTO customers (id, name, folded_name, version, created_at, updated_at) VALUES (?, ?, ?, 1, 0, 0)',
   );
   const moveCluster = file.prepare('UPDATE clusters SET customer_id = ? WHERE id = ?');
   const moveNodes = file.prepare('UPDATE nodes SET customer_id = ? WHERE cluster_id = ?');
   const clusterIds = [...new Set(nodes.map(({ clusterId }) => clusterId))];
   for (let first = 0; first < clusterIds.length; first += CLUSTERS_OF_A_CUSTOMER) {
     const customerId = randomUUIDv7();
-    insert.run(customerId, `Customer ${first / CLUSTERS_OF_A_CUSTOMER}`);
+    const name = `Customer ${first / CLUSTERS_OF_A_CUSTOMER}`;
+    insert.run(customerId, name, name.toLowerCase());
     for (const clusterId of clusterIds.slice(first, first + CLUSTERS_OF_A_CUSTOMER)) {
       moveCluster.run(customerId, clusterId);
       moveNodes.run(customerId, clusterId);

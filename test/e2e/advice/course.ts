@@ -18,6 +18,8 @@ export interface Obstacle extends Partial<Fault> {
   /** The request, if it differs from that of the course. */
   readonly job?: JobRequest;
   readonly advice: Advice;
+  /** Why it does not arise on Debian 13, if so. */
+  readonly notOnTrixie?: string;
 }
 
 /** A job that is requested again after each obstacle, and succeeds when the last one is out of the way. */

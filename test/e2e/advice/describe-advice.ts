@@ -4,7 +4,7 @@ import { LivingCluster } from '../life/living-cluster.ts';
 import type { Mishap } from '../life/mishaps.ts';
 import { Operator } from '../life/operator.ts';
 import { withoutDelays } from '../watched-alerts.ts';
-import { describeWorld } from '../world.ts';
+import { describeWorld, IS_TRIXIE } from '../world.ts';
 import { type Course, overcome, pauses, time } from './course.ts';
 import { onboarded, succeeds, theVote } from './requests.ts';
 
@@ -18,6 +18,8 @@ const SERVICE = {
 
 const titleOf = ({ name, advice }: Pick<Mishap, 'name' | 'advice'>): string =>
   `${name}: ${Object.keys(advice).join(', ')}`;
+
+const applies = ({ notOnTrixie }: Pick<Mishap, 'notOnTrixie'>): boolean => notOnTrixie === undefined || !IS_TRIXIE;
 
 /** Takes the lab's cluster `life` through these chapters, in this order. Each ends with a healthy vote. */
 export const describeAdvice = (title: string, chapters: readonly Chapter[]): void =>
@@ -34,7 +36,8 @@ export const describeAdvice = (title: string, chapters: readonly Chapter[]): voi
     const describeCourse = (course: Course) =>
       describe(course.name, () => {
         beforeAll(async () => void (await (course.given ?? onboarded)(operator)));
-        for (const obstacle of course.obstacles) it(titleOf(obstacle), () => overcome(obstacle, course, operator));
+        for (const obstacle of course.obstacles.filter(applies))
+          it(titleOf(obstacle), () => overcome(obstacle, course, operator));
 
         it('then succeeds, and the cluster is healthy', async () => {
           await succeeds(course.job)(operator);
@@ -58,6 +61,6 @@ export const describeAdvice = (title: string, chapters: readonly Chapter[]): voi
 
     for (const chapter of chapters) {
       if ('obstacles' in chapter) describeCourse(chapter);
-      else describeMishap(chapter);
+      else if (applies(chapter)) describeMishap(chapter);
     }
   });

@@ -28,6 +28,7 @@ import {
   type Fault,
 } from './faults.ts';
 import { arbiterJob, clusterJob, offboard, onboarded, PATIENCE, succeeds } from './requests.ts';
+import { IS_TRIXIE } from '../world.ts';
 
 /** An edit that is saved, but not loaded. */
 const saved = (script: string): Fault => onNodes([`sed -i.right '${script}' ${CONF}`, `mv ${CONF}.right ${CONF}`]);
@@ -77,7 +78,8 @@ export const ONBOARDING: Course = {
     {
       name: 'the key of the cluster is missing',
       ...onNodes(missing('/etc/corosync/authkey')),
-      advice: { reload_failed: '`journalctl -u corosync`' },
+      // corosync-cfgtool 3.1.9 reports success, so the job only notices that the new version does not run.
+      advice: IS_TRIXIE ? { config_not_running: 'does not run' } : { reload_failed: '`journalctl -u corosync`' },
     },
     {
       name: 'the reload comes too late',
@@ -155,6 +157,7 @@ export const OFFBOARDING: Course = {
     },
     {
       name: 'qnetd remembers a distrust that was undone',
+      notOnTrixie: 'there qnetd accepts the certificate again by itself',
       given: inTurn(unforgiving.cause, untilHealthy),
       at: 'set-aside-database',
       cause: cancel,

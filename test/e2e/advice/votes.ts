@@ -218,6 +218,7 @@ export const VOTES: readonly Chapter[] = [
   },
   {
     name: 'one node has an older package',
+    notOnTrixie: 'the lab’s package repository has only the machine’s own release to upgrade to',
     cause: nodeRuns(OLDER),
     ask: failedChecks('clusters/{cluster}'),
     advice: { qdevice_versions_alike: /Upgrade .* run "systemctl start corosync-qdevice"/ },

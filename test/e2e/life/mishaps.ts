@@ -14,6 +14,8 @@ export interface Mishap {
   /** Where the advice comes from; by default from the vote. */
   readonly ask?: (operator: Operator) => Promise<readonly Finding[]>;
   readonly advice: Advice;
+  /** Why it cannot be brought about on Debian 13, if so. */
+  readonly notOnTrixie?: string;
   /** @param finding the first one of `advice` */
   readonly follow: (operator: Operator, finding: Finding) => Promise<unknown>;
 }

@@ -1,3 +1,4 @@
+import type { IncomingMessage } from 'node:http';
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { IdempotentAnswer } from '../../../src/access/idempotency.entity.ts';
@@ -34,8 +35,19 @@ const rows = Object.entries(ROUTES).map(([route, row]) => {
 });
 type Case = (typeof rows)[number];
 
+const beginningOf = async (request: ReturnType<Agent['get']>): Promise<Answer> => {
+  const { status, body } = await request.parse((response, done) =>
+    response.once('data', (chunk: Buffer) => {
+      done(null, chunk.toString());
+      (response as unknown as IncomingMessage).on('error', () => undefined).destroy();
+    }),
+  );
+  return { status, text: body as string };
+};
+
 const ask = async (agent: Agent, method: string, path: string, body?: object): Promise<Answer> => {
   const request = agent[method as 'get'](path).buffer(true);
+  if (rows.some(({ template, row }) => row.streams && path.startsWith(template))) return beginningOf(request);
   if (['put', 'patch', 'delete'].includes(method)) void request.set('If-Match', '*');
   const { status, text } = await (body === undefined ? request : request.send(body));
   return { status, text };
@@ -91,7 +103,7 @@ onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (sta
     return Object.fromEntries([...named, ['Token', texts(tokens.map((token) => ({ ...token, lastUsedAt: null })))]]);
   };
 
-  const openTo = (scope: HeldScope, { needs }: Row): boolean => OPENS[scope].includes(needs);
+  const openTo = (scope: HeldScope, { needs }: Row): boolean => needs === 'any' || OPENS[scope].includes(needs);
 
   it('has a row for each route that the document names, and no other', () => {
     const served = operationsOf(document).map(({ route }) => route);
@@ -122,7 +134,7 @@ onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (sta
       }
     });
 
-    itWhere(needs !== 'open')('is closed to every other scope, whosever the thing is', async () => {
+    itWhere(needs !== 'open' && needs !== 'any')('is closed to every other scope, whosever the thing is', async () => {
       const refusal = needs === 'agent' ? 'agents_only' : 'missing_scope';
       for (const scope of SCOPES.filter((each) => !openTo(each, row)))
         for (const agent of [world.customers[scope], world.msp[scope]])
@@ -198,7 +210,8 @@ onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (sta
     '$route answers a customer’s token without revealing another customer',
     async ({ method, row }) => {
       if (row.needs === 'open') return;
-      const least = row.needs === 'agent' ? world.nodeAgent : world.customers[row.needs];
+      const least =
+        row.needs === 'agent' ? world.nodeAgent : world.customers[row.needs === 'any' ? 'report' : row.needs];
       const answer = await ask(least, method, row.at(world.ours), row.body?.(world.ours));
       expect([answer.status, answer.status === row.own ? '' : answer.text]).toEqual([row.own, '']);
       expect(tracesOfTheirs(answer.text)).toEqual([]);

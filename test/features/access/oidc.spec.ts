@@ -99,7 +99,7 @@ describe('a hostile token', () => {
     ['of an empty subject', { claims: { sub: '' } }],
     ['that lives for weeks', { expiresIn: 14 * 86_400 }],
     ['that is a logout token', { header: { typ: 'logout+jwt' } }],
-    ['of no type', { header: { typ: undefined } }],
+    ['that is a logout token without a type', { header: { typ: undefined }, claims: { events: {} } }],
     ['of a key that is none', { header: { kid: 'another' } }],
     ['of a path for a key', { header: { kid: '../../../../etc/passwd' } }],
     ['of SQL for a key', { header: { kid: "' OR 1=1 --" } }],

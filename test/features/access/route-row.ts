@@ -2,8 +2,10 @@ import type { HeldScope, Things } from './world.ts';
 
 /** Who may use a route, and the expected result. There is one for each route in the OpenAPI document. */
 export interface Row {
-  /** The required scope; `open` for public routes, `agent` for node agents only. */
-  readonly needs: HeldScope | 'open' | 'agent';
+  /** The required scope; `any` for every valid token, `open` for public routes, `agent` for node agents only. */
+  readonly needs: HeldScope | 'any' | 'open' | 'agent';
+  /** Its answer never ends, so only the beginning is read. */
+  readonly streams?: true;
   /** It also answers without a token, with less detail. */
   readonly alsoWithout?: true;
   /** Its path for these resources. */
@@ -27,5 +29,6 @@ const made =
 export const read = made('read', 200);
 export const operate = made('operate', 200);
 export const admin = made('admin', 200);
+export const anybody = made('any', 200);
 export const open = made('open', 200);
 export const report = made('report', 200);

@@ -1,5 +1,5 @@
 import { RECORD_ROUTES } from './record-routes.ts';
-import { admin, open, operate, read, report, type Row } from './route-row.ts';
+import { admin, anybody, open, operate, read, report, type Row } from './route-row.ts';
 import type { Things } from './world.ts';
 
 const NODE_KEY = `SHA256:${'A'.repeat(43)}`;
@@ -58,6 +58,12 @@ const NOBODY_REFUSED = '/v1/refused-subjects/01900000-0000-7000-8000-00000000000
 const REST: Readonly<Record<string, Row>> = {
   'get /healthz': open('/healthz'),
   'get /readyz': open('/readyz'),
+  'get /cli': open('/cli'),
+  'get /v1/sign-in': open('/v1/sign-in'),
+  'get /v1/me': anybody('/v1/me'),
+  'get /v1/search': read('/v1/search?q=a'),
+  'get /v1/events': read('/v1/events', { streams: true }),
+  'post /v1/host-keys/scan': operate('/v1/host-keys/scan', { body: () => ({ address: 'new.example' }) }),
   'get /metrics': read('/metrics', { alsoWithout: true }),
 
   'post /v1/customers': admin('/v1/customers', { own: 403, msp: 201, body: () => ({ name: 'Another' }) }),

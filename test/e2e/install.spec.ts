@@ -1,0 +1,71 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { VERSION } from '../../src/platform/version.ts';
+import type { LabHost } from '../lab/host.ts';
+import { Lab, labObstacle } from '../lab/lab.ts';
+import { pack } from '../package/package.ts';
+
+const PACKAGE = '/run/umpire-lab/package';
+/** A later version, whose migration the present one does not know. */
+const MIGRATION = `export class Later9999999999999 { async up(runner) { await runner.query('ALTER TABLE customers DROP COLUMN folded_name'); } }`;
+
+describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () => {
+  let host: LabHost;
+  beforeAll(async () => {
+    host = (await Lab.attach()).arbiter;
+    execFileSync('tar', ['-xzf', pack(host.shared), '-C', host.shared]);
+    // The host has no network, so it gets the Node that it would otherwise download.
+    const node = realpathSync(process.execPath);
+    const modules = join(host.shared, 'package/node_modules');
+    cpSync(node, join(modules, '.node/bin/node'));
+    if (node.includes('/.node/'))
+      cpSync(join(dirname(node), '../lib'), join(modules, '.node/lib'), { recursive: true, verbatimSymlinks: true });
+    await host.run(`mkdir -p ${PACKAGE}/node_modules/.bin; ln -s ../.node/bin/node ${PACKAGE}/node_modules/.bin/node`);
+  });
+
+  const run = (line: string) => host.run(line, { allowFailure: true, timeoutMs: 300_000 });
+  const install = (flags = '') => run(`${PACKAGE}/node_modules/.bin/node ${PACKAGE}/dist/umpire.cjs install ${flags}`);
+  const umpire = async (args: string): Promise<string> => (await host.run(`/usr/local/bin/umpire ${args}`)).stdout;
+  const running = async (): Promise<string> => JSON.parse(await umpire('api GET /healthz')).version;
+
+  it('creates the user, the directories, the key and the unit, and signs root in', async () => {
+    expect(await install()).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('Signed in') });
+    const modes = await host.run(
+      `stat -c '%a %U' /var/lib/umpire /etc/umpire-kek /etc/umpire.env; ps -o user= -p $(systemctl show -p MainPID --value umpire)`,
+    );
+    expect(modes.stdout).toBe('700 umpire\n600 umpire\n640 root\numpire\n');
+    await umpire('add customer Before');
+    expect(await umpire('backup')).toMatch(/^\/var\/backups\/umpire\//);
+  });
+
+  it('starts by itself after a power cut', async () => {
+    await host.powerOff();
+    await host.powerOn();
+    await expect.poll(running, { timeout: 90_000, interval: 1_000 }).toBe(VERSION);
+  });
+
+  it('goes back by itself if the new version does not start', async () => {
+    await host.run(`cd ${PACKAGE}/dist/src; cp main.js main.good; echo 'process.exit(70)' >main.js`);
+    expect(await install()).toMatchObject({ exitCode: 1, stdout: expect.stringContaining('is running again') });
+    await host.run(`cd ${PACKAGE}/dist/src; mv main.good main.js`);
+    expect(await umpire('customers -q')).toBe('Before\n');
+  });
+
+  it('upgrades, and rolls back together with the database', async () => {
+    await host.writeFile(`${PACKAGE}/dist/migrations/9999999999999-later.js`, MIGRATION);
+    await host.run(`cd ${PACKAGE}/dist; sed -i 's/"version": "${VERSION}"/"version": "99.0.0"/' package.json
+      echo "import { Later9999999999999 } from './9999999999999-later.js'; MIGRATIONS.push(Later9999999999999);" >>migrations/migrations.js`);
+    expect(await install()).toMatchObject({ exitCode: 0 });
+    expect(await running()).toBe('99.0.0');
+    expect((await host.run('ls /opt/umpire/releases | wc -l')).stdout).toBe('2\n');
+    expect(await run('/usr/local/bin/umpire install --rollback')).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringContaining('backup from before it is restored'),
+    });
+    expect([await running(), await umpire('customers -q')]).toEqual([VERSION, 'Before\n']);
+    expect(JSON.parse(await umpire('api GET freeze'))).toMatchObject({ frozen: true });
+    expect((await install('--rollback')).exitCode).toBe(1);
+  });
+});

@@ -1,0 +1,116 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { User } from '../../cli/user.ts';
+import { takeForOnboarded } from '../vote-rows.ts';
+import { ADMIN_TOKEN, startApp, TestClock, type TestApp } from '../app.ts';
+
+const key = (letter: string): string => `SHA256:${letter.repeat(43)}`;
+const inDays = (days: number): string =>
+  `${new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)}T20:00:00+01:00`;
+
+const FLEET = `
+credentials:
+  - { name: all hosts, user: root }
+  - { name: own, user: ops, customer: NO }
+arbiters:
+  - { name: spare, address: 192.0.2.3, hostKey: ${key('B')}, standbyFor: north }
+  - { name: north, address: 192.0.2.2, hostKey: ${key('A')} }
+customers:
+  - name: NO
+    refs: [psa:0123]
+    clusters:
+      - name: no-pve
+        arbiter: north
+        kind: PVE
+        nodes:
+          - { address: 10.0.0.1, hostKey: ${key('C')}, credential: own }
+          - { address: 10.0.0.2, hostKey: ${key('D')}, sshPort: 2222 }
+maintenanceWindows:
+  - { cluster: NO/no-pve, from: ${inDays(2)}, to: ${inDays(3)}, reason: New disks }
+webhooks:
+  - { name: tickets, url: "http://127.0.0.1:9/hook", events: [alert.opened], enabled: no }
+`;
+
+describe('the fleet as a file', () => {
+  const apps: TestApp[] = [];
+  const users: User[] = [];
+  const anotherService = async (): Promise<User> => {
+    const clock = new TestClock();
+    clock.advance(Date.now() - clock.now());
+    const app = await startApp({ clock, config: { webhookAllow: ['127.0.0.0/8'] } });
+    apps.push(app);
+    users.push(new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN }));
+    return users.at(-1) as User;
+  };
+  let user: User;
+  beforeAll(async () => void (user = await anotherService()));
+  afterAll(async () => {
+    for (const one of users) one[Symbol.dispose]();
+    for (const app of apps) await app.close();
+  });
+
+  const apply = (text: string, ...flags: string[]) => user.run('apply', user.file('fleet.yaml', text), ...flags);
+  const auditSize = async (): Promise<number> =>
+    (await apps[0]?.admin.get('/v1/audit/events?limit=1'))?.body.items[0].seq;
+
+  it('shows what would change, and changes nothing yet', async () => {
+    const before = await auditSize();
+    const { out } = await apply(FLEET, '--plan');
+    expect(out.split('\n').map((line) => line.split(' ', 2).join(' '))).toEqual([
+      '+ customer',
+      '+ credential',
+      '+ credential',
+      '+ arbiter',
+      '+ arbiter',
+      '+ cluster',
+      '+ maintenance',
+      '+ webhook',
+      '',
+    ]);
+    expect([(await apply(FLEET)).exitCode, await auditSize()]).toEqual([2, before]);
+  });
+
+  it('applies it, and a second time changes nothing', async () => {
+    expect(await apply(FLEET, '--yes')).toMatchObject({ exitCode: 0, out: 'Applied 8 changes.\n' });
+    expect((await apply(`\ufeff${FLEET.replaceAll('\n', '\r\n')}`, '--yes')).out).toBe('Nothing to change.\n');
+  });
+
+  it('exports a file that changes nothing here, and makes the same fleet elsewhere', async () => {
+    const { out } = await user.run('export');
+    expect(out).toMatch(/psa:0123[^]*credential: own[^]*sshPort: 2222/);
+    expect((await apply(out, '--yes')).out).toBe('Nothing to change.\n');
+    const other = await anotherService();
+    expect((await other.feed(out, 'apply', '-', '--yes')).exitCode).toBe(0);
+    expect((await other.run('export')).out).toBe(out);
+  });
+
+  it('changes what differs, and recognises a renamed customer and readdressed nodes', async () => {
+    const changed = FLEET.replaceAll('NO', 'Norway')
+      .replaceAll('10.0.0.', '10.9.0.')
+      .replace('enabled: no', 'enabled: true');
+    const { exitCode, err } = await apply(changed, '--yes');
+    expect([exitCode, err]).toEqual([
+      0,
+      expect.stringMatching(
+        /^~ customer Norway: name: NO → Norway\n~ node 10.0.0.1 .* → 10.9.0.1\n~ node 10.0.0.2 .*\n~ webhook tickets: state: disabled → active\n$/,
+      ),
+    ]);
+    expect((await apply(changed, '--yes')).out).toBe('Nothing to change.\n');
+  });
+
+  it('never takes a vote away, and names what it cannot find before it changes anything', async () => {
+    const [app] = apps as [TestApp];
+    await takeForOnboarded(app, (await app.admin.get('/v1/clusters')).body.items[0].id);
+    const { out } = await user.run('export');
+    expect(await apply(out.replace('onboarded: true', 'onboarded: false'), '--yes')).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining('umpire offboard'),
+    });
+    expect(await apply(out.replace('arbiter: north', 'arbiter: south'), '--yes')).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining('"south" is neither'),
+    });
+    expect((await apply(out.replace('address:', 'adress:'))).err).toMatch(
+      /^line \d+: arbiters\.0 has no field "adress"\. Did you mean "address"\?$/m,
+    );
+  });
+});

@@ -1,0 +1,191 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { VERSION } from '../../../src/platform/version.ts';
+import { COMMAND, User } from '../../cli/user.ts';
+import { ADMIN_TOKEN, TestClock } from '../app.ts';
+import { startFleetApp, type FleetApp } from '../overview/fleet-app.ts';
+
+describe('the umpire command on a small fleet', () => {
+  let app: FleetApp;
+  let user: User;
+  beforeAll(async () => {
+    const clock = new TestClock();
+    clock.advance(Date.now() - clock.now());
+    app = await startFleetApp(undefined, { clock });
+    user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+  });
+  afterAll(async () => {
+    user[Symbol.dispose]();
+    await app.close();
+    vi.restoreAllMocks();
+  });
+
+  it('status says what needs attention, most urgent first', async () => {
+    const { exitCode, out } = await user.run('status');
+    expect(exitCode).toBe(1);
+    expect(out).toMatch(
+      /^2 of 4 clusters need attention\n.*\n✖ lost +pve +Spedition Krüger +■□│◇ .*\n▲ at risk +hansen-pve +Bäckerei Hansen +■◆│□/,
+    );
+  });
+
+  it('status --watch shows a change by itself', async () => {
+    const watching = user.start('status', '--watch');
+    await watching.says(/2 of 4/);
+    await app.vote('Spedition Krüger/lager-nord', 'at-risk');
+    await watching.says(/3 of 4/);
+    await watching.stop();
+    await app.vote('Spedition Krüger/lager-nord', 'ok');
+  });
+
+  it('clusters filters, and prints names, CSV or JSON', async () => {
+    expect((await user.run('clusters', '--customer', 'sped', '--state', 'ok', '-q')).out).toBe(
+      'Spedition Krüger/lager-nord\n',
+    );
+    expect((await user.run('clusters', 'lab', '--csv')).out).toBe(
+      'state,name,customer,vote,since,arbiter\nregistered,hansen-lab,Bäckerei Hansen,,,arb-fra-1\n',
+    );
+    expect(await user.json('clusters', '--arbiter', '192.0.2.2')).toMatchObject({ total: 5 });
+    expect((await user.run('arbiters', '-q')).out).toBe('arb-fra-1\n');
+  });
+
+  it('check is a monitoring plugin, and any error of its own is unknown', async () => {
+    const all = await user.run('check');
+    expect([all.exitCode, all.out.split('\n')[0]]).toEqual([
+      2,
+      'UMPIRE CRITICAL - 1 lost, 1 at risk of 4 clusters | ok=2;;;0;4 at_risk=1;0;;0;4 lost=1;;0;0;4 unknown=0;;;0;4',
+    ]);
+    expect((await user.run('check', '--customer', 'Bäckerei Hansen')).exitCode).toBe(1);
+    expect(await user.run('check', 'hansne')).toMatchObject({
+      exitCode: 3,
+      out: expect.stringMatching(/^UMPIRE UNKNOWN - No cluster/),
+    });
+    expect((await user.run('check', '--wrong')).exitCode).toBe(3);
+  });
+
+  it.each([
+    ['lager', 'Spedition Krüger/lager-nord'],
+    ['spedition kruger/pve', 'Spedition Krüger/pve'],
+    ['10.0.1.2', 'Bäckerei Hansen/hansen-lab'],
+  ])('open understands %s', async (name, path) => {
+    expect((await user.run('open', name)).out).toBe(`${app.url}/clusters/${app.id(path)}\n`);
+  });
+
+  it('a customer’s reference names its only cluster', async () => {
+    expect((await user.run('keys', 'psa:K-4')).out).toContain('10.0.4.1');
+  });
+
+  it('does nothing if a name fits several clusters or none, or is only a beginning with --yes', async () => {
+    expect(await user.run('offboard', 'pve')).toMatchObject({
+      exitCode: 2,
+      err: expect.stringMatching(/fits several:\n {2}\S.*\/pve\n {2}\S.*\/pve\n$/),
+    });
+    expect((await user.run('vote', 'hansen-pev')).err).toContain('Did you mean hansen-pve?');
+    expect(await user.json('offboard', 'lager', '--yes')).toMatchObject({
+      code: 'not_found',
+      detail: expect.stringContaining('whole name'),
+    });
+  });
+
+  it('add registers a customer and a login; their text stays text in a terminal and a spreadsheet', async () => {
+    const name = '=HYPERLINK("x")\u001b[2J';
+    expect((await user.run('add', 'customer', name, '--ref', 'psa:9')).exitCode).toBe(0);
+    expect((await user.run('add', 'customer', name)).exitCode).toBe(1);
+    expect((await user.run('customers', '--csv')).out).toContain(`"'=HYPERLINK(""x"")\ufffd[2J",psa:9`);
+    expect((await user.run('customers')).out).toContain('("x")\ufffd[2J');
+    expect((await user.run('add', 'login', 'own', '--customer', 'psa:9', '--user', 'ops')).out).toMatch(
+      /^ssh-ed25519 /,
+    );
+  });
+
+  it('keys confirm accepts only what the host itself has said', async () => {
+    const fingerprint = `SHA256:${'N'.repeat(43)}`;
+    app.ssh.shown.set('192.0.2.2', fingerprint);
+    expect(
+      await user.feed(
+        `256 SHA256:${'X'.repeat(43)} root@arb (ED25519)\r\n`,
+        'keys',
+        'confirm',
+        'arb-fra-1',
+        '--from',
+        '-',
+      ),
+    ).toMatchObject({ exitCode: 1, out: expect.stringContaining('NOT among yours') });
+    expect(
+      (await user.feed(`256 ${fingerprint} root@arb (ED25519)\r\n`, 'keys', 'confirm', 'arb-fra-1', '--from', '-'))
+        .exitCode,
+    ).toBe(0);
+    expect((await user.run('keys', 'arb-fra-1')).out).toContain(`${fingerprint}  confirmed`);
+  });
+
+  it('api sends any request, and reads all pages', async () => {
+    expect(await user.json('api', 'post', 'tokens', 'name=night shift', 'scopes:=["read"]')).toMatchObject({
+      name: 'night shift',
+      scopes: ['read'],
+    });
+    expect((await user.json<{ items: object[] }>('api', 'GET', '/v1/clusters', 'limit=2', '--all')).items).toHaveLength(
+      5,
+    );
+    expect(await user.run('api', 'POST', 'customers', 'nmae=x')).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining('Unknown field "nmae"'),
+    });
+  });
+
+  it('freeze and unfreeze ask nothing, and audit shows who did it', async () => {
+    const following = user.start('audit', '--follow');
+    await following.says(/token\.created/);
+    expect((await user.run('freeze', 'network', 'work')).out).toMatch(/^Frozen: network work/);
+    await following.says(/freeze\.set .*reason=network work/);
+    await following.stop();
+    expect((await user.run('unfreeze')).exitCode).toBe(0);
+    expect((await user.run('audit', '--kind', 'freeze.released', '--since', '1h')).out.trim().split('\n')).toHaveLength(
+      2,
+    );
+    expect(await user.json('audit', '--by', 'night shift')).toEqual({ items: [] });
+  });
+
+  it('report makes one and saves it', async () => {
+    expect((await user.run('report', 'changes', '--customer', 'bäck', '-o', 'changes.pdf')).out).toBe('changes.pdf\n');
+    expect(readFileSync(join(user.home, 'changes.pdf'), 'latin1')).toMatch(/^%PDF-/);
+  });
+
+  it.each([
+    [
+      'bash',
+      'source <(umpire completion bash); COMP_WORDS=(umpire vote hansen-); COMP_CWORD=2; _umpire; printf "%s\\n" "${COMPREPLY[@]}"',
+    ],
+    [
+      'zsh',
+      'compdef() { :; }; compadd() { print -l ${@[3,-1]}; }; source <(umpire completion zsh); words=(umpire vote hansen-); CURRENT=3; _umpire',
+    ],
+    ['fish', 'umpire completion fish | source; complete -C "umpire vote hansen-"'],
+  ])('completes names in %s', async (shell, script) => {
+    using typist = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN }, [shell, '-c']);
+    mkdirSync(join(typist.home, 'bin'));
+    symlinkSync(COMMAND, join(typist.home, 'bin/umpire'));
+    typist.env['PATH'] = `${typist.home}/bin:${process.env['PATH']}`;
+    expect((await typist.run(script)).out).toBe('hansen-lab\nhansen-pve\n');
+  });
+
+  it('completes commands, options and their values', async () => {
+    const offered = async (...words: string[]) => (await user.run('__complete', ...words)).out.trim().split('\n');
+    expect(await offered('campaign', 'r')).toEqual(['rotate', 'resume']);
+    expect(await offered('wait', 'x', '--for', '')).toEqual(['ok', 'done', 'restart-safe']);
+    expect(await offered('onboard', '--cu')).toEqual(['--customer']);
+  });
+
+  it('is served at /cli as one file, which runs on the machine’s own Node', async () => {
+    const file = user.file('umpire', Buffer.from(await (await fetch(`${app.url}/cli`)).arrayBuffer()));
+    const path = process.env['PATH']
+      ?.split(':')
+      .filter((directory) => !directory.includes('node_modules'))
+      .join(':');
+    const node = execFileSync('sh', ['-c', 'command -v node'], { env: { PATH: path }, encoding: 'utf8' }).trim();
+    using downloader = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN }, [node, file]);
+    expect((await downloader.run('--version')).out).toBe(`${VERSION}\n`);
+    expect((await downloader.run('status')).out).toContain('need attention');
+    expect(await downloader.run('serve')).toMatchObject({ exitCode: 2, err: expect.stringContaining('whole package') });
+  });
+});

@@ -1,0 +1,148 @@
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import type { ClusterWithVote, Hit } from '../../../client/umpire.ts';
+import { VERSION } from '../../../src/platform/version.ts';
+import type { Agent } from '../app.ts';
+import { onEachDatabasePreferringPostgres } from '../each-database.ts';
+import { startFleetApp, type FleetApp } from './fleet-app.ts';
+
+onEachDatabasePreferringPostgres('lists and search', (start) => {
+  let app: FleetApp;
+  let hansen: Agent;
+  beforeAll(async () => {
+    app = await startFleetApp(start);
+    hansen = (await app.tokenFor({ scopes: ['read'], customerId: app.id('Bäckerei Hansen') })).agent;
+  });
+  afterAll(async () => {
+    await app.close();
+    vi.restoreAllMocks();
+  });
+
+  const short = ({ name, customerName }: ClusterWithVote): string =>
+    name === 'pve' ? `${customerName?.[0]}/pve` : name;
+  const listed = async (query: string, agent = app.admin): Promise<string[]> =>
+    (await agent.get(`/v1/clusters?${query}`).expect(200)).body.items.map(short);
+
+  describe('GET /v1/clusters', () => {
+    it('has the vote and the names beside the ids', async () => {
+      const { body } = await app.admin.get('/v1/clusters?state=at-risk').expect(200);
+      expect(body).toMatchObject({ total: 1, nextCursor: null });
+      expect(body.items[0]).toMatchObject({
+        customerName: 'Bäckerei Hansen',
+        arbiterName: 'arb-fra-1',
+        nodes: [{ credentialName: 'all hosts' }, {}],
+        vote: { state: 'at-risk', presence: 'degraded', votes: { total: 2, expected: 3 } },
+      });
+    });
+
+    it.each([
+      ['', ['1/pve', 'S/pve', 'lager-nord', 'hansen-lab', 'hansen-pve']],
+      ['sort=name', ['hansen-lab', 'hansen-pve', 'lager-nord', '1/pve', 'S/pve']],
+      ['sort=customer', ['1/pve', 'hansen-lab', 'hansen-pve', 'lager-nord', 'S/pve']],
+      ['sort=trouble', ['S/pve', 'hansen-pve', 'hansen-lab', 'lager-nord', '1/pve']],
+      ['sort=since&state=onboarded', ['1/pve', 'S/pve', 'lager-nord', 'hansen-pve']],
+      ['state=not-ok', ['S/pve', 'hansen-pve']],
+      ['state=registered', ['hansen-lab']],
+      ['presence=absent', ['S/pve']],
+      ['kind=pve', ['hansen-pve']],
+      ['q=KRUGER+nord', ['lager-nord']],
+      ['q=strasse', ['1/pve']],
+      ['q=%25', ['1/pve']],
+      ['q=_', []],
+      ['q=10.0.1.', ['hansen-lab']],
+      ['q=psa:k-2', ['S/pve', 'lager-nord']],
+    ])('?%s gives the same clusters on one page and on many', async (query, names) => {
+      expect(await listed(query)).toEqual(names);
+      const paged: string[] = [];
+      for (let cursor: string | null = ''; cursor !== null;) {
+        const { body }: { body: { items: ClusterWithVote[]; total: number; nextCursor: string | null } } =
+          await app.admin.get(`/v1/clusters?limit=1&${query}${cursor && `&cursor=${cursor}`}`).expect(200);
+        expect(body.total).toBe(names.length);
+        paged.push(...body.items.map(short));
+        cursor = body.nextCursor;
+      }
+      expect(paged).toEqual(names);
+    });
+
+    it('refuses the cursor of another order', async () => {
+      const { nextCursor } = (await app.admin.get('/v1/clusters?limit=1&sort=name')).body;
+      for (const sort of ['since', 'newest'])
+        expect((await app.admin.get(`/v1/clusters?sort=${sort}&cursor=${nextCursor}`)).body.code).toBe(
+          'invalid_cursor',
+        );
+    });
+
+    it('shows a customer its own clusters, without the names of what belongs to the MSP', async () => {
+      expect(await listed('q=pve', hansen)).toEqual(['hansen-pve']);
+      expect((await hansen.get('/v1/clusters')).body).toMatchObject({
+        total: 2,
+        items: [{ arbiterName: null, nodes: [{ credentialName: null }, {}] }, {}],
+      });
+    });
+  });
+
+  describe('GET /v1/search', () => {
+    const found = async (q: string, agent = app.admin): Promise<string[]> =>
+      (await agent.get('/v1/search').query({ q }).expect(200)).body.items.map(
+        (hit: Hit) => `${hit.match} ${hit.by} ${hit.name}`,
+      );
+
+    it.each([
+      ['pve', ['exact name pve', 'exact name pve', 'part name hansen-pve']],
+      ['HANSEN-P', ['prefix name hansen-pve']],
+      ['spedition krüger/pve', ['exact name pve']],
+      ['sped/lag', ['prefix name lager-nord']],
+      ['backerei hansen', ['exact name Bäckerei Hansen']],
+      ['10.0.2.1', ['exact address lager-nord']],
+      ['192.0.2.2', ['exact address arb-fra-1']],
+      ['psa:K-4', ['exact reference 100% Straße', 'exact reference pve']],
+      ['nothing', []],
+    ])('finds %s', async (q, hits) => expect(await found(q)).toEqual(hits));
+
+    it('finds an id in either case', async () => {
+      expect(await found(app.id('Spedition Krüger/lager-nord').toUpperCase())).toEqual(['exact id lager-nord']);
+    });
+
+    it('finds nothing of others for a customer', async () => {
+      for (const q of ['lager', 'arb', '10.0.2.1', 'psa:K-4', app.arbiterId])
+        expect(await found(q, hansen)).toEqual([]);
+    });
+  });
+
+  it('GET /v1/me says who the caller is, whatever the scope', async () => {
+    const expiresAt = '2027-01-01T00:00:00.000Z';
+    const { id, agent } = await app.tokenFor({ scopes: ['report'], customerId: app.id('100% Straße'), expiresAt });
+    expect((await agent.get('/v1/me').expect(200)).body).toMatchObject({
+      id,
+      name: 'of a test',
+      can: ['report'],
+      customerName: '100% Straße',
+      expiresAt,
+    });
+  });
+
+  it('the audit log names who did what, even after the token was revoked, and filters by it', async () => {
+    const { id, agent } = await app.tokenFor({ scopes: ['admin'] });
+    await agent.post('/v1/customers').send({ name: 'Neu' }).expect(201);
+    await app.admin.delete(`/v1/tokens/${id}`).set('If-Match', '*').expect(204);
+    const { items } = (await app.admin.get(`/v1/audit/events?tokenId=${id}`).expect(200)).body;
+    expect(items).toMatchObject([{ kind: 'customer.created', customerName: 'Neu', actor: { tokenName: 'of a test' } }]);
+    expect(JSON.stringify((await hansen.get('/v1/audit/events')).body)).not.toMatch(/"tokenName":"/);
+  });
+
+  it('compresses large answers, and shows the version', async () => {
+    expect((await app.admin.get('/v1/clusters').set('Accept-Encoding', 'gzip')).headers['content-encoding']).toBe(
+      'gzip',
+    );
+    const [health, document] = [await app.nobody.get('/healthz'), await app.nobody.get('/openapi.json')];
+    expect([health.body.version, document.body.info.version]).toEqual([VERSION, VERSION]);
+  });
+
+  it('shows no state as ok once its evidence has expired (invariant 21)', async () => {
+    app.clock.advance(120_000);
+    expect(await listed('state=ok')).toEqual([]);
+    const { items } = (await app.admin.get('/v1/clusters?state=unknown')).body;
+    expect(items.map(({ vote }: ClusterWithVote) => [vote?.state, vote?.votes.total])).toEqual(
+      Array(4).fill(['unknown', null]),
+    );
+  });
+});

@@ -1,0 +1,93 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { readEvents } from '../../../client/read-events.ts';
+import { STEP_WORDS } from '../../../src/changes/rules/jobs/step-words.ts';
+import { STEP_PROVIDERS } from '../../../src/changes/steps.ts';
+import { configChangesIn } from '../../../src/changes/steps/config-diff.ts';
+import { milliseconds } from '../../../src/cli/command.ts';
+import { Stop } from '../../../src/cli/exit.ts';
+import { readFleet } from '../../../src/cli/fleet/fleet-file.ts';
+import { tally } from '../../../src/cli/terminal/tally.ts';
+import { remedyFor } from '../../../src/platform/http/remedies.ts';
+
+describe('the picture of a vote', () => {
+  it.each([
+    [3, 3, 2, 1, 1, '■■│◆'],
+    [3, 2, 2, 1, 1, '■◆│□'],
+    [3, 1, 2, 0, 1, '■□│◇'],
+    [5, 5, 3, 2, 2, '■■■│◆◆'],
+    [33, 32, 17, 1, 1, '31+1 of 33'],
+    [null, null, null, null, 1, '?'],
+  ])('of %s expected and %s present votes', (expected, total, quorum, qdevice, deviceVotes, picture) => {
+    const ascii = picture.replace(/[■□◆◇│]/g, (mark) => '#-@.|'['■□◆◇│'.indexOf(mark)] ?? '');
+    expect([picture, ascii]).toContain(tally({ expected, total, quorum, qdevice }, deviceVotes));
+  });
+});
+
+describe('a duration', () => {
+  it.each([
+    ['90s', 90_000],
+    ['1h30m', 5_400_000],
+    ['2 Days', 172_800_000],
+    ['1.5h', 5_400_000],
+  ])('can be %s', (text, ms) => expect(milliseconds(text)).toBe(ms));
+  it.each(['5', '', '-1h', '1,5h', '2 months', '1h later'])('cannot be "%s"', (text) =>
+    expect(() => milliseconds(text)).toThrow('unit'),
+  );
+});
+
+describe('a plan', () => {
+  it('has words for every step, and for no other', () => {
+    const names = STEP_PROVIDERS.map((Step) => new (Step as new () => { name: string })().name);
+    expect(Object.keys(STEP_WORDS).toSorted()).toEqual(names.toSorted());
+  });
+
+  it('does not show the key of the cluster', () => {
+    const text = (version: number) => ({
+      base64: Buffer.from(`totem {\n  key: top-secret\n  config_version: ${version}\n}\n`).toString('base64'),
+    });
+    const [change] = configChangesIn([
+      { name: 'guard-config', input: { nodes: [], master: true, before: text(1), after: text(2) } },
+    ]);
+    expect(change?.diff).toContain('   key: (hidden)\n-  config_version: 1\n+  config_version: 2\n');
+  });
+});
+
+it('a remedy is the text of the manual, with its links written out', () => {
+  expect(remedyFor('membership_differs')).toMatch(/run a reconcile \(docs\/reconcile\.md\) job\.$/);
+  expect(remedyFor('precondition_required')).toBe('Send `If-Match` with the ETag that you read.');
+});
+
+it('a stream of events is read the same wherever its chunks end', async () => {
+  const bytes = Buffer.from(': hello\r\n\r\nid: 1\r\nevent: vote\r\ndata: ä\r\ndata:■\r\n\r\nid: 2\n\ndata: cut off');
+  await fc.assert(
+    fc.asyncProperty(fc.array(fc.nat(bytes.length)), async (cuts) => {
+      const ends = [...cuts.toSorted((a, b) => a - b), bytes.length];
+      const chunks = ReadableStream.from(ends.map((end, at) => bytes.subarray(ends[at - 1] ?? 0, end)));
+      const blocks = [];
+      for await (const block of readEvents(chunks)) blocks.push(block);
+      expect(blocks).toEqual([{}, { id: '1', event: 'vote', data: 'ä\n■' }, { id: '2' }]);
+    }),
+  );
+});
+
+it('a damaged fleet file is read or refused with a message, and never crashes', () => {
+  const clean =
+    'customers:\n  - name: A\n    clusters:\n      - { name: a, arbiter: n, kind: pve, nodes: [10.0.0.1, 10.0.0.2] }\n';
+  expect(readFleet(clean).customers[0]?.clusters[0]?.nodes).toEqual([{ address: '10.0.0.1' }, { address: '10.0.0.2' }]);
+  fc.assert(
+    fc.property(
+      fc.nat(clean.length),
+      fc.nat(8),
+      fc.constantFrom('', '\t', '*x', '&x ', '!!int ', '<<: ', '"', '---\n', ': ', '- ', '? '),
+      (at, length, text) => {
+        try {
+          readFleet(clean.slice(0, at) + text + clean.slice(at + length));
+        } catch (thrown) {
+          expect(thrown).toBeInstanceOf(Stop);
+        }
+      },
+    ),
+    { numRuns: 2_000 },
+  );
+});
