@@ -39,7 +39,7 @@ export const alertRuleSchema = resource('AlertRule', {
   quietInMaintenance: z.boolean(),
   ...newRuleSettings.shape,
   source: z.enum(['default', 'everybody', 'customer']).describe('Where these settings come from.'),
-  default: newRuleSettings,
+  default: z.object(newRuleSettings.shape),
   version: z.int().describe('0 if nothing is set here.'),
   updatedAt: time.nullable(),
 });

@@ -124,7 +124,11 @@ export class JobsController {
   }
 
   @Get(':id/transcript')
-  @Operation('jobs.transcript', 'List the commands of a job', 'Secrets are masked.')
+  @Operation(
+    'jobs.transcript',
+    'List the commands of a job',
+    'Shows exactly what ran on each host. Secrets are masked.',
+  )
   @Requires('read')
   @Answers(
     200,

@@ -29,6 +29,7 @@ abstract class DeliveriesOfTarget {
 
   @Post(':id/test')
   @Operation('test', 'Send a test notice', 'It goes the same way as a real one.')
+  @Requires('admin')
   @Answers(202, 'The test delivery. Its log shows the outcome.', deliverySchema)
   async test(
     @TheCaller() caller: Caller,
@@ -42,6 +43,7 @@ abstract class DeliveriesOfTarget {
 
   @Get(':id/deliveries')
   @Operation('deliveries', 'List deliveries', 'A failed delivery is retried for 24 hours.')
+  @Requires('admin')
   @Answers(200, 'The deliveries, newest first; kept for 30 days.', deliveryPageSchema)
   async list(
     @TheCaller() caller: Caller,
@@ -54,6 +56,7 @@ abstract class DeliveriesOfTarget {
 
   @Get(':id/deliveries/:deliveryId')
   @Operation('delivery', 'Get a delivery', 'Includes each attempt with its answer.')
+  @Requires('admin')
   @Answers(200, 'The delivery.', deliverySchema)
   async one(
     @TheCaller() caller: Caller,
@@ -64,6 +67,7 @@ abstract class DeliveriesOfTarget {
 
   @Post(':id/deliveries/:deliveryId/redeliver')
   @Operation('redeliver', 'Deliver a notice again', 'For a delivery that has ended, whether it succeeded or not.')
+  @Requires('admin')
   @Answers(202, 'The delivery, which is pending again.', deliverySchema)
   async again(
     @TheCaller() caller: Caller,
@@ -75,7 +79,6 @@ abstract class DeliveriesOfTarget {
 
 @ApiTags('webhooks')
 @Controller('v1/webhooks')
-@Requires('admin')
 export class WebhookDeliveriesController extends DeliveriesOfTarget {
   protected readonly path = 'v1/webhooks';
   protected readonly channel = 'webhook';
@@ -83,7 +86,6 @@ export class WebhookDeliveriesController extends DeliveriesOfTarget {
 
 @ApiTags('mailRecipients')
 @Controller('v1/mail-recipients')
-@Requires('admin')
 export class MailDeliveriesController extends DeliveriesOfTarget {
   protected readonly path = 'v1/mail-recipients';
   protected readonly channel = 'mail';

@@ -4,7 +4,8 @@ import { stringify } from 'yaml';
 import { action } from '../command.ts';
 import { EXIT, worstOf, type ExitCode } from '../exit.ts';
 import { fullName } from '../find.ts';
-import { Comparison } from '../fleet/compare-fleet.ts';
+import { compareFleet } from '../fleet/compare-fleet.ts';
+import { Comparison } from '../fleet/comparison.ts';
 import { exportFleet } from '../fleet/export-fleet.ts';
 import { readFleet } from '../fleet/fleet-file.ts';
 import { readFleetState } from '../fleet/fleet-state.ts';
@@ -45,7 +46,7 @@ const runJobs = async (session: Session, { toOnboard, toMove }: Comparison, flag
 const apply = async (session: Session, file: string, flags: OnboardFlags): Promise<ExitCode> => {
   const { terminal } = session;
   const fleet = readFleet(textOfFile(file));
-  const comparison = new Comparison(session, await readFleetState(session.umpire), dirname(file)).with(fleet);
+  const comparison = compareFleet(new Comparison(session, await readFleetState(session.umpire), dirname(file)), fleet);
   const { changes } = comparison;
   const text = changes
     .map(({ action: kind, what, details }) => oneLine(`${SIGNS[kind]} ${what}${details ? `: ${details}` : ''}`))

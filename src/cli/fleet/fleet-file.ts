@@ -113,6 +113,7 @@ export const readFleet = (source: string): Fleet => {
   const document = parseDocument(source.replace(/\r\n?/g, '\n'), {
     schema: 'failsafe',
     merge: true,
+    stringKeys: true,
     lineCounter: lines,
     prettyErrors: false,
   });

@@ -32,7 +32,8 @@ export const asPrepared = (where: string, { key, unit }: InstancePlace): string 
         ]
       : []),
     `systemctl revert ${unit}`,
-    `systemctl restart ${unit}`,
+    // After several starts in a row, systemd would stop qnetd and refuse to start it.
+    `systemctl reset-failed ${unit}; systemctl restart ${unit}`,
   );
 
 /** Deletes certificates from an NSS database. Each command deletes all certificates of that nickname. */

@@ -27,7 +27,7 @@ customers:
 maintenanceWindows:
   - { cluster: NO/no-pve, from: ${inDays(2)}, to: ${inDays(3)}, reason: New disks }
 webhooks:
-  - { name: tickets, url: "http://127.0.0.1:9/hook", events: [alert.opened], enabled: no }
+  - { name: tickets, url: "http://127.0.0.1:9999/hook", events: [alert.opened], enabled: no }
 `;
 
 describe('the fleet as a file', () => {

@@ -34,6 +34,7 @@ const tidied = (schema: JsonSchema, io: 'input' | 'output'): JsonSchema => {
   if (io === 'output' && tidy.additionalProperties === false) delete tidy.additionalProperties;
   if (io === 'output' && tidy.default === null) delete tidy.default;
   if (Object.keys(tidy).join() === 'allOf' && tidy.allOf?.length === 1) return tidied(tidy.allOf[0] ?? {}, io);
+  if (tidy.nullable === true && tidy.enum?.includes(null) === false) tidy.enum = [...tidy.enum, null];
   if (tidy.nullable !== true || tidy.type !== undefined) return tidy;
   // In OpenAPI 3.0, `nullable` counts only beside a type, and does not reach into a reference.
   const { nullable: _, allOf, anyOf, oneOf, ...rest } = tidy;

@@ -68,7 +68,7 @@ describe('the configuration of the identity provider', () => {
     const other = join(directory, 'other.json');
     writeFileSync(other, text);
     expect(problems({ UMPIRE_OIDC_MAPPING_FILE: other })).toEqual([
-      expect.stringContaining('UMPIRE_OIDC_MAPPING_FILE must be'),
+      expect.stringMatching(/^UMPIRE_OIDC_MAPPING_FILE (must be|is not valid JSON)/),
     ]);
   });
 

@@ -1,0 +1,108 @@
+import type { Arbiter, Cluster, HostChange, Node } from '../../../client/umpire.ts';
+import { wrongUsage } from '../exit.ts';
+import { pathOf } from '../find.ts';
+import { nameKey } from '../onboarding/records.ts';
+import type { Session } from '../session.ts';
+import type { FleetHost } from './fleet-file.ts';
+import { confirmedKey, type FleetState } from './fleet-state.ts';
+
+/** One difference between the file and the service, and how to remove it. */
+export interface Change {
+  /** `job`: it changes hosts, so it gets a plan and a question of its own. */
+  readonly action: 'add' | 'change' | 'job';
+  readonly what: string;
+  readonly details?: string;
+  readonly apply?: () => Promise<unknown>;
+}
+
+/** A record that exists, or that an earlier change will have created by the time its id is read. */
+export interface Known {
+  id: string;
+}
+
+/** The fields that the file gives and that differ, with a description. A field that the file leaves out stays as it is. */
+export const differences = <Fields extends Record<string, unknown>>(
+  wanted: Fields,
+  present: { readonly [Field in keyof Fields]?: unknown },
+): { fields: (keyof Fields)[]; details: string } => {
+  const shown = (value: unknown): string =>
+    (Array.isArray(value) ? value.map(String).toSorted().join(' ') : String(value)) || 'none';
+  const fields = Object.keys(wanted).filter(
+    (field) => wanted[field] !== undefined && shown(wanted[field]) !== shown(present[field]),
+  );
+  const details = fields.map((field) =>
+    field === 'url' ? 'url' : `${field}: ${shown(present[field] ?? 'none')} → ${shown(wanted[field])}`,
+  );
+  return { fields, details: details.join(', ') };
+};
+
+/** What `apply` would do, in the order in which it can be done. It never deletes anything. */
+export class Comparison {
+  readonly changes: Change[] = [];
+  readonly toOnboard: Known[] = [];
+  readonly toMove: { cluster: Cluster; arbiter: Known }[] = [];
+  /** By kind and name. */
+  readonly known = new Map<string, Known>();
+
+  /** @param directory of the file, for the paths in it */
+  constructor(
+    readonly session: Session,
+    readonly state: FleetState,
+    readonly directory: string,
+  ) {
+    for (const cluster of state.clusters) this.known.set(nameKey(`cluster ${pathOf(cluster)}`), cluster);
+  }
+
+  named(kind: 'customer' | 'arbiter' | 'cluster', name: string): Known {
+    const found =
+      this.known.get(nameKey(`${kind} ${name}`)) ?? (kind === 'cluster' ? undefined : this.state.records[kind](name));
+    if (found) return found;
+    throw wrongUsage(
+      `The ${kind} "${name}" is neither in the file nor in the service.${kind === 'cluster' ? ' Write it as customer/name.' : ''}`,
+    );
+  }
+
+  add(what: string, create: () => Promise<{ id: string }>, key = what): Known {
+    const thing = { id: '' };
+    this.known.set(nameKey(key), thing);
+    this.changes.push({ action: 'add', what, apply: async () => (thing.id = (await create()).id) });
+    return thing;
+  }
+
+  change(what: string, { details }: { details: string }, apply: () => Promise<unknown>): void {
+    if (details !== '') this.changes.push({ action: 'change', what, details, apply });
+  }
+
+  credentialNamed(name: string | undefined, customer?: string): Known {
+    const customerId = customer === undefined ? null : this.named('customer', customer).id;
+    const added = (owner: string) =>
+      [...this.known].find(([key]) =>
+        name === undefined
+          ? key.startsWith(nameKey(`credential ${owner}/`))
+          : key === nameKey(`credential ${owner}/${name}`),
+      )?.[1];
+    const found = added(customer ?? '') ?? this.state.records.credentialFor(customerId, undefined, name) ?? added('');
+    if (!found)
+      throw wrongUsage(
+        `The credential${name ? ` "${name}"` : ' for the hosts'} is neither in the file nor in the service.`,
+      );
+    return found;
+  }
+
+  hostChange(wanted: FleetHost, present: Arbiter | Node, customer?: string) {
+    const { address, sshPort, credential, hostKey } = wanted;
+    const named = credential === undefined ? undefined : this.credentialNamed(credential, customer);
+    const now = {
+      ...present,
+      credential: named?.id === present.credentialId ? credential : present.credentialName,
+      hostKey: confirmedKey(this.state, present),
+    };
+    const body = (): HostChange => ({
+      address,
+      sshPort,
+      credentialId: named?.id,
+      hostKeyFingerprint: hostKey === now.hostKey ? undefined : hostKey,
+    });
+    return { ...differences({ address, sshPort, credential, hostKey }, now), body };
+  }
+}
