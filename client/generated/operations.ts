@@ -342,7 +342,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Continue a frozen job. Fix what its finding says first. Needs the scope `operate`. */
     retry: (id: Ref, options?: CallOptions) =>
       connection.json<T.Job>('POST', '/v1/jobs/{id}/retry', { ...options, refs: [id] }),
-    /** List the commands of a job. Secrets are masked. Needs the scope `read`. */
+    /** List the commands of a job. Shows exactly what ran on each host. Secrets are masked. Needs the scope `read`. */
     transcript: (id: Ref, query?: T.JobsTranscriptData['query'], options?: CallOptions) =>
       connection.json<T.CommandPage>('GET', '/v1/jobs/{id}/transcript', { ...options, refs: [id], query }),
     /** The items of all pages of `transcript`. */
@@ -359,13 +359,13 @@ export const operationsOn = (connection: Connection) => ({
     /** Delete a mail recipient. Pending mails are not sent. Needs the scope `admin`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/mail-recipients/{id}', { ...options, refs: [id] }),
-    /** List deliveries. A failed delivery is retried for 24 hours. Needs no token. */
+    /** List deliveries. A failed delivery is retried for 24 hours. Needs the scope `admin`. */
     deliveries: (id: Ref, query?: T.MailRecipientsDeliveriesData['query'], options?: CallOptions) =>
       connection.json<T.DeliveryPage>('GET', '/v1/mail-recipients/{id}/deliveries', { ...options, refs: [id], query }),
     /** The items of all pages of `deliveries`. */
     allDeliveries: (id: Ref, query?: T.MailRecipientsDeliveriesData['query'], options?: CallOptions) =>
       connection.all<T.DeliveryPage['items'][number]>('/v1/mail-recipients/{id}/deliveries', { ...options, refs: [id], query }),
-    /** Get a delivery. Includes each attempt with its answer. Needs no token. */
+    /** Get a delivery. Includes each attempt with its answer. Needs the scope `admin`. */
     delivery: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('GET', '/v1/mail-recipients/{id}/deliveries/{deliveryId}', { ...options, refs: [id, deliveryId] }),
     /** Get a mail recipient. Shows which events are sent to it. Needs the scope `admin`. */
@@ -377,10 +377,10 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.MailRecipientsListData['query'], options?: CallOptions) =>
       connection.all<T.MailRecipientPage['items'][number]>('/v1/mail-recipients', { ...options, query }),
-    /** Deliver a notice again. For a delivery that has ended, whether it succeeded or not. Needs no token. */
+    /** Deliver a notice again. For a delivery that has ended, whether it succeeded or not. Needs the scope `admin`. */
     redeliver: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('POST', '/v1/mail-recipients/{id}/deliveries/{deliveryId}/redeliver', { ...options, refs: [id, deliveryId] }),
-    /** Send a test notice. It goes the same way as a real one. Needs no token. */
+    /** Send a test notice. It goes the same way as a real one. Needs the scope `admin`. */
     test: (id: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('POST', '/v1/mail-recipients/{id}/test', { ...options, refs: [id] }),
   },
@@ -596,13 +596,13 @@ export const operationsOn = (connection: Connection) => ({
     /** Delete a webhook. Pending deliveries are not sent. Needs the scope `admin`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/webhooks/{id}', { ...options, refs: [id] }),
-    /** List deliveries. A failed delivery is retried for 24 hours. Needs no token. */
+    /** List deliveries. A failed delivery is retried for 24 hours. Needs the scope `admin`. */
     deliveries: (id: Ref, query?: T.WebhooksDeliveriesData['query'], options?: CallOptions) =>
       connection.json<T.DeliveryPage>('GET', '/v1/webhooks/{id}/deliveries', { ...options, refs: [id], query }),
     /** The items of all pages of `deliveries`. */
     allDeliveries: (id: Ref, query?: T.WebhooksDeliveriesData['query'], options?: CallOptions) =>
       connection.all<T.DeliveryPage['items'][number]>('/v1/webhooks/{id}/deliveries', { ...options, refs: [id], query }),
-    /** Get a delivery. Includes each attempt with its answer. Needs no token. */
+    /** Get a delivery. Includes each attempt with its answer. Needs the scope `admin`. */
     delivery: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('GET', '/v1/webhooks/{id}/deliveries/{deliveryId}', { ...options, refs: [id, deliveryId] }),
     /** Get a webhook. If it was disabled automatically, `disabledBy` says why. Needs the scope `admin`. */
@@ -614,13 +614,13 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.WebhooksListData['query'], options?: CallOptions) =>
       connection.all<T.WebhookPage['items'][number]>('/v1/webhooks', { ...options, query }),
-    /** Deliver a notice again. For a delivery that has ended, whether it succeeded or not. Needs no token. */
+    /** Deliver a notice again. For a delivery that has ended, whether it succeeded or not. Needs the scope `admin`. */
     redeliver: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('POST', '/v1/webhooks/{id}/deliveries/{deliveryId}/redeliver', { ...options, refs: [id, deliveryId] }),
     /** Give a webhook a new secret. For a while, requests are signed with both secrets. Needs the scope `admin`. */
     rotateSecret: (id: Ref, body: T.SecretRotation = {}, options?: CallOptions) =>
       connection.json<T.WebhookWithSecret>('POST', '/v1/webhooks/{id}/rotate-secret', { ...options, refs: [id], body }),
-    /** Send a test notice. It goes the same way as a real one. Needs no token. */
+    /** Send a test notice. It goes the same way as a real one. Needs the scope `admin`. */
     test: (id: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('POST', '/v1/webhooks/{id}/test', { ...options, refs: [id] }),
     /** Change a webhook. Set `state` to disable it, or to enable it again. Needs the scope `admin`. */

@@ -1367,7 +1367,7 @@ export type ArbiterClient = {
         /**
          * The vote now in force; qnetd prints it in brackets.
          */
-        stands: 'ack' | 'nack';
+        stands: 'ack' | 'nack' | null;
     } | null;
     heartbeatMs: number;
 };
@@ -2544,7 +2544,7 @@ export type Renewal = {
     /**
      * Why it is due; while it rests, why it will be.
      */
-    reason: 'revoked' | 'latent_expiry' | 'ca_retiring' | 'key_too_weak' | 'profile_changed' | 'renewal_due';
+    reason: 'revoked' | 'latent_expiry' | 'ca_retiring' | 'key_too_weak' | 'profile_changed' | 'renewal_due' | null;
     /**
      * The reason in words, with the host.
      */
@@ -2572,7 +2572,7 @@ export type Renewal = {
     /**
      * schedule: for its schedule to open; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.
      */
-    waitsFor: 'schedule' | 'back_off' | 'turn' | 'job';
+    waitsFor: 'schedule' | 'back_off' | 'turn' | 'job' | null;
     /**
      * The earliest time at which a rotation can be requested.
      */
@@ -3047,7 +3047,7 @@ export type Alert = {
     /**
      * healthy: the problem is over; disabled: the rule was disabled; gone: the subject is no longer monitored.
      */
-    resolution: 'healthy' | 'disabled' | 'gone';
+    resolution: 'healthy' | 'disabled' | 'gone' | null;
     /**
      * How many updates were sent.
      */
@@ -3121,7 +3121,18 @@ export type AlertRule = {
      * Where these settings come from.
      */
     source: 'default' | 'everybody' | 'customer';
-    default: AlertRuleSettings;
+    default: {
+        enabled: boolean;
+        severity: 'critical' | 'error' | 'warning' | 'info';
+        /**
+         * How long the problem must last before an alert is opened; 0 opens it at once.
+         */
+        afterSeconds: number;
+        /**
+         * How long everything must be healthy before the alert is resolved; 0 resolves it at once.
+         */
+        resolveAfterSeconds: number;
+    };
     /**
      * 0 if nothing is set here.
      */

@@ -42,7 +42,13 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.use(reportsInTurn());
   // There may be no TLS in front of us, so our pages must not demand it.
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));
-  app.use(compression());
+  // Downloads keep their Content-Length.
+  app.use(
+    compression({
+      filter: (request, response) =>
+        !response.hasHeader('Content-Disposition') && compression.filter(request, response),
+    }),
+  );
   readJsonBodies(app);
   explainOversizedHeads(app.getHttpServer());
   if (role !== 'worker')

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';
 import { startApp, type TestApp } from '../app.ts';
+import { VERSION } from '../../../src/platform/version.ts';
 
 describe('health', () => {
   let app: TestApp;
@@ -10,7 +11,7 @@ describe('health', () => {
   afterAll(() => app.close());
 
   it('the process reports that it is alive, without a token', async () => {
-    expect((await app.nobody.get('/healthz').expect(200)).body).toEqual({ status: 'alive' });
+    expect((await app.nobody.get('/healthz').expect(200)).body).toEqual({ status: 'alive', version: VERSION });
   });
 
   it('it is ready when the database and the queue answer', async () => {

@@ -310,7 +310,7 @@ onEachDatabase('the token of an agent', (start) => {
     const asked: string[] = [];
     for (const [template, operations] of Object.entries(document.paths)) {
       for (const [method, { security }] of Object.entries(operations)) {
-        if (!security || template.endsWith('/readings')) continue;
+        if (!security?.length || template.endsWith('/readings')) continue;
         const path = template.replaceAll('{id}', app.clusterId).replace(/\{\w+\}/g, 'x');
         const { status, body } = await agent.bearer[method as 'get'](path);
         expect({ method, path, status, code: (body as { code: string }).code }).toMatchObject({

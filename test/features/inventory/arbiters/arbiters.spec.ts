@@ -43,6 +43,7 @@ describe('arbiters', () => {
       {
         id: body.instances[0].id,
         customerId: null,
+        customerName: null,
         name: 'shared',
         port: 5403,
         unit: 'corosync-qnetd.service',

@@ -89,7 +89,7 @@ describe('clusters', () => {
     const customerId = await app.customer('With one cluster');
     const { body: cluster } = await register({ customerId }).expect(201);
     const found = (await app.admin.get(`/v1/clusters?customerId=${customerId}`).expect(200)).body.items;
-    expect(found).toEqual([cluster]);
+    expect(found).toEqual([{ ...cluster, vote: null }]);
     expect((await app.admin.get(`/v1/clusters?arbiterId=${ABSENT}`).expect(200)).body.items).toEqual([]);
   });
 

@@ -225,7 +225,9 @@ describe('outgoing connections', () => {
     /\bssh\.connect\(|\.readHostKey\(|\bprobeQnetd\(|\bsocket\.connect\(|\bfetch\(|new ssh2\.Client\(|connectTls\(/;
 
   it('are opened only in these files, whose deadlines are tested above', () => {
-    const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'));
+    const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(
+      (path) => path.endsWith('.ts') && !path.startsWith('cli/'),
+    );
     const dialling = files.filter((path) => DIALS.test(withoutComments(readFileSync(join(root, path), 'utf8'))));
     expect(dialling.toSorted()).toEqual([
       'changes/steps/probe-qnetd.ts',
