@@ -113,13 +113,12 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
       .toMatch(/duo +ACME GmbH +by itself/);
   });
 
-  it('verifies, rotates, revokes and reconciles', async () => {
+  it('verifies, revokes, reconciles and rotates', async () => {
     expect(await succeeds('verify', 'duo')).toContain('verify is done');
-    await succeeds('revoke', 'duo', '--node', 'duo-2', '--reason', 'superseded', '--now', '--plan');
-    await succeeds('rotate', 'duo', '--yes');
-    await lab.host('duo-2').run('systemctl stop corosync-qdevice');
+    await succeeds('revoke', 'duo', '--node', 'duo-2', '--reason', 'superseded', '--now', '--yes');
     expect(await succeeds('reconcile', 'duo', '--yes')).toContain('reconcile is done');
     await succeeds('wait', 'duo');
+    await succeeds('rotate', 'duo', '--yes');
   });
 
   it('adds an arbiter, and moves clusters to it by command and by file', async () => {

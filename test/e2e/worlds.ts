@@ -61,6 +61,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   agent: { clusters: ['duo:2'], arbiter: 'fresh' },
   stranded: { clusters: ['duo:2'], arbiter: 'fresh' },
   freeze: { clusters: ['duo:2'], arbiter: 'fresh' },
+  'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   install: { clusters: [], arbiter: 'fresh' },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare' },
 };

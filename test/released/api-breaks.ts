@@ -1,5 +1,6 @@
 import {
   METHODS,
+  spelledOut,
   type ApiDocument,
   type Content,
   type Operation,
@@ -55,10 +56,27 @@ const variantBreaks = (was: Schema, is: Schema, at: string, direction: Direction
   return breaks;
 };
 
+/** One object that takes whatever any of these does: a request whose kinds are now listed one by one. */
+const merged = (variants: readonly Schema[]): Schema => {
+  const fields = Map.groupBy(
+    variants.flatMap(({ properties = {} }) => Object.entries(properties)),
+    ([name]) => name,
+  );
+  const properties = [...fields].map(([name, all]) => {
+    const values = all.flatMap(([, schema]) => schema.enum ?? []);
+    return [name, values.length > 0 ? { ...all[0]?.[1], enum: values } : all[0]?.[1]];
+  });
+  const required = [...fields.keys()].filter((name) => variants.every((variant) => variant.required?.includes(name)));
+  return { type: 'object', properties: Object.fromEntries(properties), required };
+};
+
 const schemaBreaks = (was: Schema, is: Schema, at: string, direction: Direction): string[] => {
+  const wasSplit = direction === 'request' && was.properties !== undefined && variantsOf(is).length > 1;
   const breaks = variantsOf(was).flatMap((variant) => {
     // Match each variant with the most similar one, regardless of its name.
-    const each = variantsOf(is).map((today) => variantBreaks(variant, today, at, direction));
+    const each = (wasSplit ? [merged(variantsOf(is))] : variantsOf(is)).map((today) =>
+      variantBreaks(variant, today, at, direction),
+    );
     return each.reduce((least, other) => (other.length < least.length ? other : least));
   });
   if (direction === 'request' && isNullable(was) && !isNullable(is)) breaks.push(`${at} no longer takes null`);
@@ -107,8 +125,8 @@ const withoutNames = (path: string): string => path.replace(/\{\w+\}/g, '{}');
 
 /** One line for each break: the route that a program calls, and why it fails there. */
 export const apiBreaks = (was: ApiDocument, is: ApiDocument): string[] => {
-  const today = new Map(Object.entries(is.paths).map(([path, methods]) => [withoutNames(path), methods]));
-  return Object.entries(was.paths).flatMap(([path, methods]) =>
+  const today = new Map(Object.entries(spelledOut(is)).map(([path, methods]) => [withoutNames(path), methods]));
+  return Object.entries(spelledOut(was)).flatMap(([path, methods]) =>
     METHODS.flatMap((method) => {
       const operation = methods[method];
       if (!operation) return [];

@@ -1,0 +1,45 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import type { LabHost } from '../lab/host.ts';
+import { campaignDone, untilVoted, type Replacement } from './arbiter-life.ts';
+import { differences, treesOf } from './refusal.ts';
+import { clientsOf, SHARED } from './two-qnetds.ts';
+import { describeWorld, stepsOf, watched } from './world.ts';
+
+const NAME = 'qnetd.example';
+
+describeWorld(
+  'An arbiter that is known by its name',
+  { main: new URL('./resolving-service.ts', import.meta.url).pathname },
+  (world) => {
+    const pointNameAt = async ({ address }: LabHost): Promise<void> => {
+      writeFileSync(join(world().service.dataDirectory, NAME), address);
+      for (const host of [...world().lab.cluster('duo').nodes, world().lab.spareArbiter])
+        await host.run(`sed -i /${NAME}/d /etc/hosts; echo '${address} ${NAME}' >>/etc/hosts`);
+    };
+
+    it('is rebuilt on another host by one call, which changes no node (invariant 1)', async () => {
+      const { lab, client, inventory } = world();
+      const [path, { nodes }] = [`/v1/arbiters/${inventory.arbiterId}`, lab.cluster('duo')];
+      await pointNameAt(lab.arbiter);
+      await client.ask('PATCH', path, { address: NAME }, { 'if-match': '*' });
+      for (const job of [await inventory.prepareArbiter(), await inventory.onboard(await inventory.register('duo'))])
+        expect(job.state, stepsOf(job)).toBe('done');
+      expect(await nodes[0]?.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${NAME}`);
+
+      await lab.arbiter.powerOff();
+      await pointNameAt(lab.spareArbiter);
+      const before = await treesOf(nodes);
+      const body = { hostKeyFingerprint: lab.spareArbiter.fingerprint, oldHostIsOff: true };
+      const plan = () => client.post<Replacement>(`${path}/rebuild`, { ...body, dryRun: true });
+      await expect.poll(plan, { timeout: 150_000, interval: 500 }).toMatchObject({ allowed: true });
+      await watched(world(), ['duo'], async () => {
+        await campaignDone(client, (await client.post<Replacement>(`${path}/rebuild`, body)).campaignId);
+        await untilVoted(nodes);
+      });
+      expect(await clientsOf(lab.spareArbiter, SHARED)).toHaveLength(2);
+      expect(differences(before, await treesOf(nodes))).toEqual([]);
+    });
+  },
+);
