@@ -99,7 +99,7 @@ export class SearchStore {
   /** The clusters and arbiters whose open alerts have this ticket. */
   private async subjectsOfTicket(session: Session, scope: Scope, text: string): Promise<string[]> {
     const alerts = await session.manager.find(Alert, {
-      select: { id: true, clusterId: true, arbiterId: true, ticket: true as never },
+      select: { id: true, clusterId: true, arbiterId: true, ticket: true },
       where: { state: 'open', ticket: Not(IsNull()), ...ownedBy(scope) },
     });
     const ids = alerts

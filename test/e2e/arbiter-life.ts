@@ -77,3 +77,7 @@ export const neverAtBoth = async (one: LabHost, other: LabHost, work: () => Prom
   await working;
   return checks;
 };
+
+/** What a person pastes to vouch for these hosts: the output of `ssh-keygen -lf` on each. It ends with a line break. */
+export const printedKeysOf = (hosts: readonly LabHost[]): string =>
+  hosts.map(({ fingerprint, name }) => `256 ${fingerprint} root@${name} (ED25519)\n`).join('');

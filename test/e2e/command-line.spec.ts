@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { User, type Running } from '../cli/user.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { STRICTNESS } from './world.ts';
+import { printedKeysOf } from './arbiter-life.ts';
 
 describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () => {
   const user = new User({
@@ -31,6 +32,10 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     expect(exitCode, `umpire ${args.join(' ')}\n${out}${err}`).toBe(0);
     return out;
   };
+  const logins = (): Promise<number[]> =>
+    Promise.all(
+      lab.allHosts.map(async (host) => (await host.run('journalctl -u ssh -o cat')).stdout.split('Accepted ').length),
+    );
   const onboardDuo = (): string[] => [
     'onboard',
     '--customer',
@@ -47,13 +52,16 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     expect(await succeeds('status')).toContain('No cluster has its vote yet');
   });
 
-  it('changes nothing on hosts whose keys nobody has compared, not even with --yes', async () => {
-    const before = await Promise.all(lab.allHosts.map((host) => host.readFile('/root/.ssh/authorized_keys')));
+  it('logs in to no host whose key nobody has compared, not even with --yes', async () => {
+    const before = await logins();
     expect(await user.run(...onboardDuo(), '--yes')).toMatchObject({
       exitCode: 2,
       err: expect.stringContaining('--host-keys'),
     });
-    expect(await Promise.all(lab.allHosts.map((host) => host.readFile('/root/.ssh/authorized_keys')))).toEqual(before);
+    const mistaken = user.type(...onboardDuo());
+    await mistaken.answer(/right host keys\?/, printedKeysOf([lab.arbiter, lab.host('pve-1')]));
+    expect(await mistaken.ended()).toMatchObject({ exitCode: 1, out: expect.stringContaining('not among those') });
+    expect(await logins()).toEqual(before);
     expect(await user.json('customers')).toEqual({ items: [] });
   });
 
@@ -61,9 +69,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     const sampler = lab.sampler(['duo']);
     await sampler.start();
     const onboarding = user.type(...onboardDuo());
-    await onboarding.says(/right host keys\?/);
-    for (const host of [lab.arbiter, ...lab.cluster('duo').nodes]) expect(onboarding.out).toContain(host.fingerprint);
-    await onboarding.answer(/right host keys\?/, 'y');
+    await onboarding.answer(/right host keys\?/, printedKeysOf([lab.arbiter, ...lab.cluster('duo').nodes]));
     await onboarding.answer(/Onboard it\?/, 'y');
     const { exitCode, out } = await onboarding.ended();
     expect([exitCode, out.match(/\[y\/N/g)?.length], out).toEqual([0, 2]);
@@ -71,6 +77,22 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     (await sampler.stop()).assertNeverInquorate(STRICTNESS);
     expect((await lab.arbiter.run('nft list ruleset')).stdout).toContain(at('duo-2'));
     expect(await succeeds(...onboardDuo())).toContain('already onboarded');
+  });
+
+  it('asks again about a node that it finds later, if the first keys were only confirmed', async () => {
+    const before = await logins();
+    const adding = user.type('add', 'cluster', at('pve-1'), '--customer', 'Other Ltd', ...ownKey);
+    await adding.answer(/right host keys\?/, 'y');
+    await adding.answer(/right host keys\?[^]*right host keys\?/, 'n');
+    expect(await adding.ended()).toMatchObject({
+      exitCode: 1,
+      out: expect.stringContaining(lab.host('pve-2').fingerprint),
+    });
+    const added = (await logins()).map((count, index) => count > (before[index] ?? 0));
+    expect(['pve-1', 'pve-2'].map((name) => added[lab.allHosts.findIndex((host) => host.name === name)])).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it('imports a German spreadsheet, trusting the user’s known_hosts, and does nothing the second time', async () => {

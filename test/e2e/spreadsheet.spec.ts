@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { User } from '../cli/user.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
-import { hasVote } from './arbiter-life.ts';
+import { hasVote, printedKeysOf } from './arbiter-life.ts';
 
 describe.skipIf(labObstacle() !== null)('A spreadsheet with a whole fleet', () => {
   const user = new User({ UMPIRE_LISTEN: '127.0.0.1:0', UMPIRE_ARBITER_TESTS_CRON: 'off' });
@@ -20,7 +20,7 @@ describe.skipIf(labObstacle() !== null)('A spreadsheet with a whole fleet', () =
     );
     await service.says(/listening on/);
     const importing = user.type('import', file, '--arbiter', lab.arbiter.address, '--identity', lab.privateKey);
-    await importing.answer(/right host keys\?/, 'y');
+    await importing.answer(/right host keys\?/, printedKeysOf(lab.allHosts));
     await importing.answer(/Onboard 40 clusters\?/, 'y');
     const { exitCode, out } = await importing.ended();
     expect([exitCode, out.match(/\[y\/N/g)?.length], out).toEqual([0, 2]);

@@ -246,7 +246,7 @@ describe('the OpenAPI document', () => {
   it('has a named schema and an example without placeholders for each JSON request and answer', () => {
     for (const { route, requestBody, responses } of operations)
       for (const part of [requestBody, ...Object.values(responses)]) {
-        const json = part?.content?.['application/json'] as { schema: object; example?: unknown } | undefined;
+        const json: { schema: object; example?: unknown } | undefined = part?.content?.['application/json'];
         if (!json || NOT_JSON.includes(route)) continue;
         expect([Object.keys(json.schema), json.example === undefined], route).toEqual([['$ref'], false]);
         expect(JSON.stringify(json.example), route).not.toContain(`"${MISSING}"`);

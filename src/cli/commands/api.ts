@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { ReadableStream } from 'node:stream/web';
 import type { Command } from 'commander';
 import { parseJson } from '../../kernel/json.ts';
 import { action, collect } from '../command.ts';
@@ -42,8 +41,7 @@ const request = async (
   const response = await connection.send(method, path, { ...call, ifMatch: flags.ifMatch ?? '*' });
   if (response.headers.get('Content-Type')?.startsWith('application/json'))
     session.terminal.json(await response.json());
-  else if (response.body)
-    await pipeline(Readable.fromWeb(response.body as ReadableStream), process.stdout, { end: false });
+  else if (response.body) await pipeline(Readable.fromWeb(response.body), process.stdout, { end: false });
 };
 
 const open = async (session: Session, name: string | undefined): Promise<void> => {

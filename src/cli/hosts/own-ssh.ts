@@ -80,10 +80,7 @@ const run = async (
   }
 };
 
-/**
- * Runs before the host's key is confirmed, so that one question can cover all nodes. It therefore never sends a password,
- * changes nothing, and its answer only decides whose keys are shown.
- */
+/** Lets one question cover the keys of all nodes. The service finds out later which of them are members. */
 export const otherNodesOf = async (host: PinnedHost, flags: SshFlags): Promise<string[]> =>
   [...new Set((await run(host, LIST_NODES, '', flags, false))?.match(/^[\da-f.:]+$/gm) ?? [])].slice(0, 256);
 

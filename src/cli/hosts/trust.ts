@@ -2,7 +2,7 @@ import { UmpireError, type Credential, type Finding } from '../../../client/umpi
 import { EXIT, Stop } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
-import { fingerprintsInFile, HOW_TO_COMPARE } from './fingerprints.ts';
+import { fingerprintsIn, fingerprintsInFile, HOW_TO_COMPARE } from './fingerprints.ts';
 import { hostLabel, type Login } from './login.ts';
 import { addKey, inKnownHosts, type PinnedHost, type SshFlags } from './own-ssh.ts';
 
@@ -55,13 +55,25 @@ export class Trust {
     );
     if (open.length === 0) return false;
     terminal.say(`\n${table(open, { host: hostLabel, 'host key': ({ fingerprint }) => fingerprint })}`);
-    terminal.say(`\nTo compare, run this on each host: ${HOW_TO_COMPARE}`);
+    terminal.say(`\nRun this on the arbiter and on every node: ${HOW_TO_COMPARE}`);
     if (flags.yes || !terminal.canAsk) {
       const message = 'These host keys are not in your known_hosts. Compare them, and pass them with --host-keys FILE.';
       throw new Stop(EXIT.usage, 'host_key_unconfirmed', message);
     }
-    await this.session.confirm('Are these the right host keys?');
-    this.add(open.map(({ fingerprint }) => fingerprint));
+    const goesOn = (lines: readonly string[]): boolean => !/^(y|yes|n|no|)$/i.test(lines.at(-1) ?? '');
+    const question = 'Are these the right host keys? [y/N, or paste what the hosts print, then an empty line]';
+    const answer = await terminal.ask(question, { goesOn });
+    // What is pasted also vouches for the nodes that are found later.
+    const vouched = /^y(es)?$/i.test(answer) ? open.map(({ fingerprint }) => fingerprint) : fingerprintsIn(answer);
+    if (vouched.length === 0 || /^no?$/im.test(answer)) throw new Stop(EXIT.no, 'declined', 'Stopped.');
+    const [other] = open.filter(({ fingerprint }) => !vouched.includes(fingerprint));
+    if (other)
+      throw new Stop(
+        EXIT.no,
+        'host_key_differs',
+        `${hostLabel(other)} presents a key that is not among those you pasted. Stopped.`,
+      );
+    this.add(vouched);
     return true;
   }
 

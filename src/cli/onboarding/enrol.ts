@@ -38,7 +38,7 @@ const understood = (all: readonly Surveyed[], survey: Survey) => ({
     isRecorded(arbiter) ? arbiter.name : `${arbiter.user}@${hostLabel(arbiter)} (new)`,
 });
 
-/** From addresses to clusters on record, with one question. Running it again continues where it stopped. */
+/** From addresses to clusters on record, with one question unless further nodes turn up. Running it again continues where it stopped. */
 export const enrol = async (
   session: Session,
   trust: Trust,

@@ -33,6 +33,7 @@ export class Registrar {
   async discover({ wanted, hosts, ...surveyed }: Surveyed): Promise<Discovered> {
     const [{ user, address, sshPort }] = hosts as [PinnedHost];
     const customer = surveyed.customer ?? (await this.customer(wanted.customer, wanted.reference));
+    await this.addReference(customer, wanted.reference);
     const credential = await this.credential(customer.id, user, wanted.credential);
     const arbiter = isRecorded(surveyed.arbiter) ? surveyed.arbiter : await this.arbiter(surveyed.arbiter);
     await aFewAtOnce(hosts, (host) => this.trust.letIn(host, credential));
@@ -113,6 +114,12 @@ export class Registrar {
     return this.once(`customer ${nameKey(name)}`, () =>
       this.session.umpire.customers.create({ name, externalRefs: reference ? [reference] : [] }),
     );
+  }
+
+  private async addReference(customer: Customer, reference: Surveyed['wanted']['reference']): Promise<void> {
+    if (!reference || customer.externalRefs.some(({ system }) => system === reference.system)) return;
+    const externalRefs = [...customer.externalRefs, reference];
+    await this.once(`reference ${customer.id}`, () => this.session.umpire.customers.update(customer, { externalRefs }));
   }
 
   private async credential(customerId: string | null, user: string, name?: string): Promise<Credential> {

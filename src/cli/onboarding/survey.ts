@@ -127,7 +127,8 @@ export class Survey {
       nodes.map(async (node) => (await this.trust.scan({ ...node, user })) ?? Promise.reject(unreachable(node))),
     );
     const [first] = given;
-    const addresses = first ? await otherNodesOf(first, this.trust.flags) : [];
+    // Nobody logs in to a host before its key is confirmed. Until then, its other nodes stay unknown.
+    const addresses = first && this.trust.has(first) ? await otherNodesOf(first, this.trust.flags) : [];
     const others = addresses.filter((address) => !given.some((host) => host.address === address));
     const found = await aFewAtOnce(
       others,

@@ -73,19 +73,29 @@ export class Terminal {
     process.stdout.write(`${JSON.stringify(value ?? null, null, indent)}\n`);
   }
 
-  /** @returns the answer; empty if the input ends without one */
-  async ask(question: string, { isSecret = false } = {}): Promise<string> {
+  /**
+   * @param goesOn whether the lines so far are followed by more
+   * @returns the answer; empty if the input ends without one
+   */
+  async ask(
+    question: string,
+    { isSecret = false, goesOn = (_: readonly string[]): boolean => false } = {},
+  ): Promise<string> {
     const silent = new Writable({ write: (_chunk, _encoding, written) => written() });
-    const lines = createInterface({ input: process.stdin, output: isSecret ? silent : process.stderr, terminal: true });
-    lines.on('SIGINT', () => (lines.close(), process.kill(process.pid, 'SIGINT')));
+    const input = createInterface({ input: process.stdin, output: isSecret ? silent : process.stderr, terminal: true });
+    input.on('SIGINT', () => (input.close(), process.kill(process.pid, 'SIGINT')));
     if (isSecret) process.stderr.write(`${question} `);
-    const answer = await new Promise<string>((resolve) => {
-      lines.on('close', () => resolve(''));
-      lines.question(`${printable(question)} `, resolve);
-    });
-    lines.close();
+    input.setPrompt(`${printable(question)} `);
+    input.prompt();
+    input.setPrompt('');
+    const lines: string[] = [];
+    for await (const line of input) {
+      lines.push(line.trim());
+      if (!goesOn(lines)) break;
+    }
+    input.close();
     if (isSecret) process.stderr.write('\n');
-    return answer.trim();
+    return lines.join('\n').trim();
   }
 }
 
