@@ -13,6 +13,15 @@ case ${npm_config_global:-}:$PWD in true:*/git-clone*)
 esac
 [ -d node_modules/@nestjs/cli ] || npm ci --global=false --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error >&2
 
+# No package here has anything to compile, but `npm ci` would run node-gyp for these two, because it goes by the lock file.
+# `npm install` rewrites that file, so the marks are put back. Setting ignore-scripts would keep `npm pack` from building.
+node --eval '
+  const text = fs.readFileSync("package-lock.json", "utf8"), lock = JSON.parse(text);
+  lock.packages["node_modules/better-sqlite3"].gypfile = false;
+  delete lock.packages["node_modules/ssh2"].hasInstallScript;
+  const marked = JSON.stringify(lock, null, 2) + "\n";
+  if (marked !== text) fs.writeFileSync("package-lock.json", marked);'
+
 run() { sh src/node.sh "$@" >&2; }
 run node_modules/@nestjs/cli/bin/nest.js build
 run node_modules/@typescript/native/bin/tsc --project client

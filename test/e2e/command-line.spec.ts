@@ -135,12 +135,18 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
       .toMatch(/duo +ACME GmbH +by itself/);
   });
 
-  it('verifies, revokes, reconciles and rotates', async () => {
+  it('verifies, reconciles, rotates and revokes', async () => {
     expect(await succeeds('verify', 'duo')).toContain('verify is done');
-    await succeeds('revoke', 'duo', '--node', 'duo-2', '--reason', 'superseded', '--now', '--yes');
+    await lab.host('duo-2').run('systemctl stop corosync-qdevice');
     expect(await succeeds('reconcile', 'duo', '--yes')).toContain('reconcile is done');
     await succeeds('wait', 'duo');
     await succeeds('rotate', 'duo', '--yes');
+    await succeeds('revoke', 'duo', '--node', 'duo-2', '--reason', 'superseded', '--now', '--yes');
+    // The service replaces a revoked certificate by itself.
+    await expect
+      .poll(() => succeeds('jobs', 'duo', '--limit', '1'), { timeout: 150_000, interval: 1_000 })
+      .toMatch(/^done +rotate .*the service/m);
+    await succeeds('wait', 'duo');
   });
 
   it('adds an arbiter, and moves clusters to it by command and by file', async () => {

@@ -110,12 +110,13 @@ describe('the package, on a machine without a compiler', () => {
     await install(`git+file://${repository}`, join(directory, 'from-git'));
   });
 
-  it('runs no install script of another package but that of ssh2, which may fail', () => {
+  it('has a lock file with which npm ci compiles nothing, and runs no script of another package', () => {
     const { packages } = JSON.parse(readFileSync(join(PROJECT, 'package-lock.json'), 'utf8')) as {
-      packages: Record<string, { hasInstallScript?: boolean; dev?: boolean }>;
+      packages: Record<string, { hasInstallScript?: boolean; gypfile?: boolean; os?: string[] }>;
     };
-    expect(Object.keys(packages).filter((path) => packages[path]?.hasInstallScript && !packages[path].dev)).toEqual([
-      'node_modules/ssh2',
-    ]);
+    const scripted = Object.entries(packages).filter(
+      ([, { hasInstallScript, os = ['linux'] }]) => hasInstallScript && os.includes('linux'),
+    );
+    expect([scripted, packages['node_modules/better-sqlite3']?.gypfile]).toEqual([[], false]);
   });
 });

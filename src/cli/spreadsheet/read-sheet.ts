@@ -31,7 +31,7 @@ const TITLE_ROWS = 50;
 const clean = (cell: string): string =>
   cell
     .normalize('NFC')
-    .replace(/[\u200b-\u200f\u2060\ufeff]/g, '')
+    .replace(/[\u200b\u200e\u200f\u2060\ufeff]/g, '')
     .replace(/[^\S\n]+/g, ' ')
     .trim();
 

@@ -37,6 +37,14 @@ const nodesIn = (cell: string): Login[] => {
     });
 };
 
+const referenceOf = (cell: string, { refSystem }: Defaults): Wanted['reference'] => {
+  if (/^\d+([.,]\d+)?e\+\d+$|^\d{1,3}([., '’]\d{3})+([.,]0+)?$/i.test(cell))
+    throw wrongUsage(
+      `The spreadsheet may have formatted the reference "${cell}" as a number. Format the column as text, or write it as ${refSystem}:${cell}`,
+    );
+  return referenceIn(cell.includes(':') ? cell : `${refSystem}:${cell.replace(/^(\d+)[.,]0{1,2}$/, '$1')}`);
+};
+
 const wantedIn = ({ line, cells }: Row, { columns }: Sheet, defaults: Defaults): Wanted => {
   const all = (field: Field): string[] =>
     cells.filter((cell, at) => columns[at]?.field === field && !NOTHING.test(cell));
@@ -47,7 +55,9 @@ const wantedIn = ({ line, cells }: Row, { columns }: Sheet, defaults: Defaults):
   };
   if (cells.slice(columns.length).some(Boolean))
     throw wrongUsage('It has more cells than there are headings. A cell with the separator in it needs quotes.');
-  if (cells.some((cell, at) => columns[at]?.field && /[\ufffd\x00-\x08\x7f-\x9f]|Ã[\xa0-\xbfŸœ–„‰]/.test(cell)))
+  if (cells.some((cell, at) => columns[at]?.field && /[\x00-\x09\x0b-\x1f]/.test(cell)))
+    throw wrongUsage('It contains an invisible control character. Type the row again.');
+  if (cells.some((cell, at) => columns[at]?.field && /[\ufffd\x7f-\x9f]|Ã[\xa0-\xbfŸœ–„‰]/.test(cell)))
     throw wrongUsage('Its letters are garbled by a wrong encoding. Save the sheet as "CSV UTF-8".');
   const [customer = defaults.customer, user, port, reference] = (
     ['customer', 'user', 'port', 'reference'] as const
@@ -58,8 +68,6 @@ const wantedIn = ({ line, cells }: Row, { columns }: Sheet, defaults: Defaults):
   if (user !== undefined && !userName(user).ok) throw wrongUsage(`"${user}" is not a user name.`);
   const sshPort = port === undefined ? undefined : Number(/^(\d{1,5})([.,]0{1,2})?$/.exec(port)?.[1]);
   if (sshPort !== undefined && !(sshPort >= 1 && sshPort <= 65_535)) throw wrongUsage(`"${port ?? ''}" is not a port.`);
-  if (/^\d+([.,]\d+)?e\+\d+$/i.test(reference ?? ''))
-    throw wrongUsage(`The spreadsheet has shortened the reference to "${reference ?? ''}". Format the column as text.`);
   const nodes = all('address')
     .flatMap(nodesIn)
     .map((node) => ({
@@ -73,10 +81,7 @@ const wantedIn = ({ line, cells }: Row, { columns }: Sheet, defaults: Defaults):
   return {
     where: `line ${line}`,
     customer,
-    reference:
-      reference === undefined
-        ? undefined
-        : referenceIn(reference.includes(':') ? reference : `${defaults.refSystem}:${reference}`),
+    reference: reference === undefined ? undefined : referenceOf(reference, defaults),
     arbiter: one('arbiter') ?? defaults.arbiter,
     credential: one('credential') ?? defaults.credential,
     name: one('name'),
@@ -131,7 +136,7 @@ export const wantedClusters = (sheet: Sheet, defaults: Defaults): Wanted[] => {
       (cell, at) => sheet.columns[at]?.field === 'address' && !/^\d{0,5}$/.test(cell) && !FOOTER.test(cell),
     );
     return (
-      /^#(\s|$)/.test(cells[0] ?? '') ||
+      /^(#(\s|$)|```$)/.test(cells[0] ?? '') ||
       (addresses.length === 0 && FOOTER.test(cells.find(Boolean) ?? '') && cells === sheet.rows.at(-1)?.cells)
     );
   };

@@ -99,6 +99,7 @@ describe('a list of clusters', () => {
     ['a whole login', 'customer,host\nA,first.last@[2001:DB8::1]:2222', 'A | first.last@2001:db8::1:2222'],
     ['the address of the web interface', 'customer,url\nA,https://PVE.example:8006/#v1:0', 'A | @pve.example:22'],
     ['a prefix length and pasted spaces', 'customer,ip\nA\u00a0B,\u200b10.0.0.1/24\u00a0', 'A B | @10.0.0.1:22'],
+    ['a reference with decimals', 'Kunde;Kundennr.;IP\nA;4711,00;10.0.0.1', 'A | 4711 | @10.0.0.1:22'],
     ['repeated headings', 'customer,ip\n\ncustomer,ip\nA,10.0.0.1', 'A | @10.0.0.1:22'],
     ['a customer that sounds like a total', 'customer,ip\nTotal SA,10.0.0.1', 'Total SA | @10.0.0.1:22'],
   ])('can have %s', (_, file, expected) => expect(read(file)).toEqual([expected]));
@@ -109,7 +110,9 @@ describe('a list of clusters', () => {
     ['the same with French separators', 'Client;IP\nA;192 168 100 101', /"192" is not an address/],
     ['an address that became a date', 'Kunde;IP\nA;10.01.2001', /a date/],
     ['an address with leading zeros', 'Kunde;IP\nA;010.000.000.001', /not an address/],
-    ['a shortened reference', 'Kunde;Kundennummer;IP\nA;4,711E+15;10.0.0.1', /shortened the reference/],
+    ['a shortened reference', 'Kunde;Kundennummer;IP\nA;4,711E+15;10.0.0.1', /as a number/],
+    ['a reference with a thousands separator', 'Kunde;Kundennummer;IP\nA;4.711;10.0.0.1', /as a number/],
+    ['colour codes', 'Kunde;IP\n\u001b[32mA;10.0.0.1', /control character/],
     ['a merged cell', 'Titel\n\nKunde;IP\nA;10.0.0.1\n;10.0.1.1', /^line 5: It has no customer/],
     ['a failed lookup', 'Kunde;IP\n#NV;10.0.0.1', /an error of the spreadsheet/],
     ['a row without an address', 'Kunde;IP\nA;\nB;10.0.0.1', /^line 2: It has no address/],
