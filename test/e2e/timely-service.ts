@@ -8,6 +8,9 @@ import type { PauseOrder } from './step-pauses.ts';
 const built = <T>(path: string): Promise<T> =>
   import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
+const { WatchCertificates } = await built<typeof import('../../src/certificates/watch-certificates.ts')>(
+  'certificates/watch-certificates.js',
+);
 const { StepWatch } = await built<typeof import('../../src/changes/step-watch.ts')>('changes/step-watch.js');
 const { instant } = await built<typeof import('../../src/kernel/time.ts')>('kernel/time.js');
 const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
@@ -15,8 +18,8 @@ const { WatchRenewals } =
   await built<typeof import('../../src/renewal/watch-renewals.ts')>('renewal/watch-renewals.js');
 
 /*
- * The built service on a clock that is moved over its channel. Its timers keep real time, so the periodic renewal check is
- * done once as soon as the clock was moved, and then reported: `{ followed: aheadMs }`. It can also hold a step back.
+ * The built service on a clock that is moved over its channel. Its timers keep real time, so the periodic scan of the hosts and
+ * the renewal check are done as soon as the clock was moved, and then reported: `{ followed: aheadMs }`. It can also hold a step back.
  */
 let aheadMs = 0;
 const clock: Clock = { now: () => instant(Date.now() + aheadMs) };
@@ -25,9 +28,11 @@ const read = readConfig(process.env);
 if (!read.ok) throw new Error(read.problems.join('\n'));
 const umpire = await createApp(read.config, { clock });
 const watch = umpire.app.get(WatchRenewals);
+const scans = umpire.app.get(WatchCertificates);
 
 const follow = async (order: TimeOrder): Promise<void> => {
   ({ aheadMs } = order);
+  await scans.scanNow();
   // The first one may already have been running.
   await watch.pass();
   await watch.pass();
