@@ -7,7 +7,7 @@ import { nameKey, referenceIn } from '../onboarding/records.ts';
 
 /* Every value is read as text first, so that YAML cannot turn the reference 0123 into a number, or a customer "NO" into false. */
 
-const text = z.string().trim().min(1).max(500).normalize();
+const text = z.string().trim().min(1, 'is empty').max(500, 'is longer than 500 characters').normalize();
 const flag = z.stringbool({ error: 'must be true or false' });
 const time = z.iso.datetime({ offset: true, error: 'must be a time with its zone, such as 2026-12-26T20:00:00+01:00' });
 const word = <const Words extends readonly string[]>(words: Words) =>
@@ -106,11 +106,19 @@ const offsetOf = (document: Document, path: readonly PropertyKey[]): number => {
   return isNode(found) ? (found.range?.[0] ?? 0) : path.length > 0 ? offsetOf(document, path.slice(0, -1)) : 0;
 };
 
+/** Undoes what copying from a web page or a chat adds: a code fence, and no-break spaces where YAML needs plain ones. */
+const asTyped = (source: string): string =>
+  source
+    .replace(/\r\n?/g, '\n')
+    .replace(/^```\w*$/gm, '')
+    .replace(/^[\u00A0 -]*(?:\w+:[\u00A0 ]*)?/gm, (start) => start.replaceAll('\u00A0', ' '));
+
 /** @throws Stop with every problem and its line. No line is quoted, because the URL of a webhook can be secret. */
 export const readFleet = (source: string): Fleet => {
   if (source.length > MAX_CHARACTERS) throw wrongUsage('The file is larger than 20 MiB. Split it.');
+  const yaml = asTyped(source);
   const lines = new LineCounter();
-  const document = parseDocument(source.replace(/\r\n?/g, '\n'), {
+  const document = parseDocument(yaml, {
     schema: 'failsafe',
     merge: true,
     stringKeys: true,
@@ -124,6 +132,9 @@ export const readFleet = (source: string): Fleet => {
         .map(([offset, what]) => `line ${lines.linePos(offset).line}: ${what}`)
         .join('\n'),
     );
+  // The parser's own words for a tab do not mention it.
+  const tab = document.errors.length > 0 ? yaml.search(/^ *\t/m) : -1;
+  if (tab >= 0) throw refuse([[tab, 'is indented with a tab. YAML allows only spaces there.']]);
   if (document.errors.length > 0) throw refuse(document.errors.map(({ pos, message }) => [pos[0], message]));
   if (document.contents === null) throw wrongUsage('The file is empty. "umpire export" shows the format.');
   let value: unknown;

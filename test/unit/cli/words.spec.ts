@@ -71,6 +71,20 @@ it('a stream of events is read the same wherever its chunks end', async () => {
   );
 });
 
+describe('a fleet file that was copied from elsewhere', () => {
+  const clean = 'credentials:\n  - name: all hosts\n    user: root\n';
+
+  it.each([
+    ['in a code fence', `\`\`\`yaml\n${clean}\`\`\`\n`],
+    ['with no-break spaces', clean.replaceAll('  ', '\u00A0\u00A0').replaceAll(': ', ':\u00A0')],
+  ])('is read the same %s', (_, copied) => expect(readFleet(copied)).toEqual(readFleet(clean)));
+
+  it.each([
+    [clean.replace('  -', '\t-'), 'line 2: is indented with a tab'],
+    [clean.replace('root', ''), 'line 3: credentials.0.user is empty'],
+  ])('is refused with the cause', (broken, cause) => expect(() => readFleet(broken)).toThrow(cause));
+});
+
 it('a damaged fleet file is read or refused with a message, and never crashes', () => {
   const clean =
     'customers:\n  - name: A\n    clusters:\n      - { name: a, arbiter: n, kind: pve, nodes: [10.0.0.1, 10.0.0.2] }\n';
