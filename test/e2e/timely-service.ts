@@ -8,6 +8,9 @@ import type { PauseOrder } from './step-pauses.ts';
 const built = <T>(path: string): Promise<T> =>
   import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
+const { CertificatesSource } = await built<typeof import('../../src/alerts/sources/certificates.ts')>(
+  'alerts/sources/certificates.js',
+);
 const { WatchCertificates } = await built<typeof import('../../src/certificates/watch-certificates.ts')>(
   'certificates/watch-certificates.js',
 );
@@ -29,6 +32,8 @@ if (!read.ok) throw new Error(read.problems.join('\n'));
 const umpire = await createApp(read.config, { clock });
 const watch = umpire.app.get(WatchRenewals);
 const scans = umpire.app.get(WatchCertificates);
+// Not every five minutes: that would be right after each jump, when the views are too old to say who is connected.
+Object.assign(umpire.app.get(CertificatesSource), { everyMs: 0 });
 
 const follow = async (order: TimeOrder): Promise<void> => {
   ({ aheadMs } = order);

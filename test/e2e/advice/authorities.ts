@@ -36,7 +36,6 @@ import {
   succeeds,
   theAlerts,
   untilNo,
-  type Question,
 } from './requests.ts';
 
 const DAY_MS = 86_400_000;
@@ -81,12 +80,9 @@ const onMovedTime = inTurn(
   untilHealthy,
 );
 
-/** Certificates are judged every five minutes. */
-const nextAlerts: Question = (operator) => daysPass(6 / 1_440)(operator).then(() => theAlerts(operator));
-
 const theRenewals = answerTo('GET /v1/renewals');
 const frozen: Fault = { cause: call('POST /v1/freeze', { reason: 'a test' }), follow: call('DELETE /v1/freeze') };
-const untilRenewed = (code: string): Action => inTurn(rotate, untilNo(code, nextAlerts));
+const untilRenewed = (code: string): Action => inTurn(rotate, untilNo(code, theAlerts));
 const readOnlyDatabase = onNode(readOnly(NODE_NSS));
 const moveTo = (to: string): Action => succeeds(clusterJob('reconcile', { to }));
 const whileElsewhere = (repair: Action): Action =>
@@ -182,14 +178,14 @@ export const AUTHORITIES: readonly Chapter[] = [
   {
     name: 'someone removes the trust in the CA',
     cause: inTurn(onMovedTime, arbiterRuns(`certutil -M -n 'QNet CA 3' -t ,, -d sql:${ARBITER_NSS}`), daysPass(2)),
-    ask: nextAlerts,
+    ask: theAlerts,
     advice: { ca_trust_taken: /with a trust-ca job for the arbiter/ },
     follow: inTurn(succeeds(arbiterJob('trust-ca', generation(3))), rotate),
   },
   {
     name: 'a revoked node is still connected',
     cause: succeeds(clusterJob('revoke', { nodeId: 1 })),
-    ask: allOf(planOf(arbiterJob('rotate')), nextAlerts),
+    ask: allOf(planOf(arbiterJob('rotate')), theAlerts),
     advice: {
       revoked_but_connected: /rotate the certificates of its cluster/,
       revoked_client_connected: 'rotate its cluster first',
@@ -217,14 +213,14 @@ export const AUTHORITIES: readonly Chapter[] = [
   {
     name: 'a freeze is forgotten for months',
     cause: inTurn(frozen.cause, daysPass(350)),
-    ask: nextAlerts,
+    ask: theAlerts,
     advice: { certificate_ends_soon: /GET \/v1\/renewals says why/ },
     follow: inTurn(frozen.follow, untilRenewed('certificate_ends_soon')),
   },
   {
     name: 'a freeze is forgotten for a year',
     cause: inTurn(succeeds(arbiterJob('rotate')), frozen.cause, daysPass(366)),
-    ask: allOf(nextAlerts, planOf(arbiterJob('rotate'))),
+    ask: allOf(theAlerts, planOf(arbiterJob('rotate'))),
     advice: {
       certificate_expired: 'with a `rotate` job',
       client_certificate_ended: /Rotate the certificates of "life" first/,
