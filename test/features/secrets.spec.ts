@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { OpenAPIObject } from '@nestjs/swagger';
 import Sqlite from 'better-sqlite3';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { Umpire } from '../../client/umpire.ts';
 import { mintToken } from '../../src/access/token-text.ts';
 import { CertificateAuthority } from '../../src/certificates/certificate.entity.ts';
 import { REPORT_KINDS } from '../../src/reports/rules/report-kind.ts';
@@ -217,10 +218,23 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
 
   it('nor in anything that an admin reads over HTTP', async () => {
     const document = (await app.nobody.get('/openapi.json').expect(200)).body as OpenAPIObject;
-    const lists = Object.entries(document.paths).filter(([path, item]) => item.get && !path.includes('{'));
+    const lists = Object.entries(document.paths).filter(
+      ([path, item]) => item.get && !path.includes('{') && path !== '/v1/events',
+    );
     const texts = await Promise.all(lists.map(async ([path]) => (await app.admin.get(path)).text));
     expect(lists.length).toBeGreaterThan(15);
     expect(foundIn(Buffer.from(texts.join('')))).toEqual([]);
+  });
+
+  it('nor in the stream of events, replayed from the beginning', async () => {
+    const events: unknown[] = [];
+    const client = new Umpire({ url: app.url, token: ADMIN_TOKEN });
+    for await (const { event, data } of client.events.follow({}, { lastEventId: '0-0' })) {
+      if (events.push(data) === 1) await app.admin.post('/v1/customers').send({ name: 'The end' }).expect(201);
+      if (event === 'customer' && data.name === 'The end') break;
+    }
+    expect(events.length).toBeGreaterThan(5);
+    expect(foundIn(Buffer.from(JSON.stringify(events)))).toEqual([]);
   });
 
   it('nor in the audit log or the metrics, as read over HTTP', async () => {

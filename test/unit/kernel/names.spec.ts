@@ -123,11 +123,14 @@ describe('a host’s address', () => {
 });
 
 describe('a login name', () => {
-  it.each(['root', '_apt', 'a', 'user-1', 'x'.repeat(32)])('may be "%s"', (text) => {
-    expect(userName(text)).toMatchObject({ ok: true, value: text });
-  });
+  it.each(['root', '_apt', 'a', 'user-1', 'Root', '1user', 'first.last', 'ops@acme.example', 'x'.repeat(64)])(
+    'may be "%s"',
+    (text) => {
+      expect(userName(text)).toMatchObject({ ok: true, value: text });
+    },
+  );
 
-  it.each(['', 'Root', '1user', '-u', 'x'.repeat(33), 'a b', 'a$', 'rööt', 'root\n'])('may not be %j', (text) => {
+  it.each(['', '.', '-u', 'x'.repeat(65), 'a b', 'a$', 'rööt', 'root\n'])('may not be %j', (text) => {
     expect(userName(text)).toMatchObject({ ok: false, findings: [{ code: 'invalid_user' }] });
   });
 });

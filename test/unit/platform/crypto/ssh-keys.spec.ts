@@ -121,8 +121,8 @@ describe('readSshKey', () => {
     ['a PEM block of rubbish', () => '-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n-----END OPENSSH PRIVATE KEY-----'],
     ['a key that is cut off', () => readFileSync(made('cut', '-t', 'ed25519'), 'utf8').slice(0, 200)],
     [
-      'PKCS#8 of Ed25519, which ssh2 does not read',
-      () => generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+      'PKCS#8 of Ed448, which OpenSSH does not know',
+      () => generateKeyPairSync('ed448').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
     ],
     ['megabytes', () => `-----BEGIN OPENSSH PRIVATE KEY-----\n${'A'.repeat(2_000_000)}`],
   ])('refuses %s without quoting it', (_, make) => {

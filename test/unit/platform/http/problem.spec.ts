@@ -14,6 +14,7 @@ describe('problems', () => {
       title: 'External ref taken',
       status: 409,
       detail: 'Taken.',
+      remedy: 'Another customer has this reference.',
       code: 'external_ref_taken',
       requestId: 'r-1',
     });
@@ -23,7 +24,7 @@ describe('problems', () => {
   it('include all findings, and omit the field if there are none', () => {
     const findings = [info('note', 'a', 'By the way.'), error('too_few', 'b', 'Too few.', { have: 1 })];
     const document = documentOf(problemOfRefusal(refused(findings)), 'r-1');
-    expect(document.findings).toEqual(findings);
+    expect(document.findings).toEqual(findings.map((finding) => Object.assign({ remedy: null }, finding)));
     expect(document.detail).toBe('Too few.');
     expect(problemSchema.safeParse(document).success).toBe(true);
     expect('findings' in documentOf(new Problem(404, 'not_found', '-'), 'r-1')).toBe(false);

@@ -48,7 +48,10 @@ describe('a hostile login', () => {
   it('that only reads the host key sends no authentication data either', async () => {
     await using server = await HostileServer.start({});
     const { port, hostKey } = server.target;
-    expect(await ssh.readHostKey(LOOPBACK, port, DEADLINE)).toEqual({ fingerprint: hostKey, keyType: 'ssh-ed25519' });
+    expect(await ssh.readHostKey(LOOPBACK, port, DEADLINE)).toMatchObject({
+      fingerprint: hostKey,
+      keyType: 'ssh-ed25519',
+    });
     expect(await eventually(() => server.isDeserted, 2_000)).toBe(true);
     expect(server.inbound.length).toBeGreaterThan(0);
     expect(server.sawAuthentication).toBe(false);

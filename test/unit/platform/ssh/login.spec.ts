@@ -67,6 +67,7 @@ describe('a login on a real sshd', () => {
     expect(await ssh.readHostKey(address, port, DEADLINE)).toEqual({
       fingerprint: host.target.hostKey,
       keyType: 'ssh-rsa',
+      base64: expect.stringMatching(/^AAAAB3NzaC1yc2E/),
     });
     await host[Symbol.asyncDispose]();
     expect(host.log).toContain('SSH2_MSG_KEXINIT');
