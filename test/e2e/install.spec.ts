@@ -1,20 +1,23 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, realpathSync } from 'node:fs';
+import { cpSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../src/platform/version.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { pack } from '../package/package.ts';
+import { hasVote, printedKeysOf } from './arbiter-life.ts';
 
 const PACKAGE = '/run/umpire-lab/package';
 /** A later version, whose migration the present one does not know. */
 const MIGRATION = `export class Later9999999999999 { async up(runner) { await runner.query('ALTER TABLE customers DROP COLUMN folded_name'); } }`;
 
 describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () => {
+  let lab: Lab;
   let host: LabHost;
   beforeAll(async () => {
-    host = (await Lab.attach()).arbiter;
+    lab = await Lab.attach();
+    host = lab.spareArbiter;
     execFileSync('tar', ['-xzf', pack(host.shared), '-C', host.shared]);
     // The host has no network, so it gets the Node that it would otherwise download.
     const node = realpathSync(process.execPath);
@@ -36,8 +39,16 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () =
       `stat -c '%a %U' /var/lib/umpire /etc/umpire-kek /etc/umpire.env; ps -o user= -p $(systemctl show -p MainPID --value umpire)`,
     );
     expect(modes.stdout).toBe('700 umpire\n600 umpire\n640 root\numpire\n');
-    await umpire('add customer Before');
     expect(await umpire('backup')).toMatch(/^\/var\/backups\/umpire\//);
+  });
+
+  it('gives the first cluster its vote with the second command of the quick start', async () => {
+    const { nodes } = lab.cluster('duo');
+    await host.writeFile('/root/.ssh/id_ed25519', readFileSync(lab.privateKey), 0o600);
+    await host.writeFile('/root/keys', printedKeysOf([lab.arbiter, ...nodes]));
+    const line = `onboard --customer Before --arbiter ${lab.arbiter.address} root@${nodes[0]?.address}`;
+    expect(await umpire(`${line} --host-keys /root/keys --yes`)).toContain('duo (Before) has its vote');
+    for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);
   });
 
   it('starts by itself after a power cut', async () => {

@@ -62,7 +62,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   stranded: { clusters: ['duo:2'], arbiter: 'fresh' },
   freeze: { clusters: ['duo:2'], arbiter: 'fresh' },
   'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
-  install: { clusters: [], arbiter: 'fresh' },
+  install: { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare' },
 };
 
