@@ -4,6 +4,7 @@ import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { marks } from '../../platform/database/entity-rows.ts';
 import { plainRows } from '../../platform/database/plain-rows.ts';
+import { rowsAside } from '../../platform/database/reads-aside.ts';
 
 type Sighting = { readonly address: string; readonly fingerprint: string | null; readonly cluster_id: string | null };
 
@@ -33,7 +34,7 @@ export class DuplicatesStore {
       WHERE (CAST(? AS varchar) IS NULL OR n.customer_id = ?) AND k.fingerprint IN (${marks(keys)}) GROUP BY k.fingerprint`;
     const values = [customerOf(scope), customerOf(scope), ...keys];
     const rows =
-      keys.length > 0 ? await plainRows<Record<'fingerprint' | 'oldest' | 'newest', string>>(session, sql, values) : [];
+      keys.length > 0 ? await rowsAside<Record<'fingerprint' | 'oldest' | 'newest', string>>(session, sql, values) : [];
     const clustersOf = new Map(rows.map(({ fingerprint, oldest, newest }) => [fingerprint, [oldest, newest]]));
     return ({ address, fingerprint, cluster_id }: Sighting): Finding[] => {
       const clusterId = clustersOf.get(fingerprint ?? '')?.find((id) => id !== cluster_id);
