@@ -78,20 +78,18 @@ export class ClusterListStore {
     return Number(row?.['total']);
   }
 
-  /** The first clusters after a place in this order. */
+  /** The first clusters after a place in this order. Each has the number of all clusters after that place. */
   places(
     session: Session,
     scope: Scope,
     filter: ClusterFilter,
     { sort, after, limit, now }: { sort: Sort; after: Place | null; limit: number; now: Instant },
-  ): Promise<Place[]> {
+  ): Promise<(Place & { readonly remaining: number })[]> {
     const key = KEYS[sort];
     const { sql, values } = fromWhere([...conditionsOf(scope, filter), ...behind(key, after)], now);
+    const columns = `id, ${key ?? 'NULL'} AS "key", COUNT(*) OVER () AS remaining`;
     const order = key === null ? 'id DESC' : '2, id DESC';
-    return rowsAside<Place>(session, `SELECT id, ${key ?? 'NULL'} AS "key" ${sql} ORDER BY ${order} LIMIT ?`, [
-      ...values,
-      limit,
-    ]);
+    return rowsAside(session, `SELECT ${columns} ${sql} ORDER BY ${order} LIMIT ?`, [...values, limit]);
   }
 
   async votesOf(session: Session, ids: readonly string[]): Promise<Map<string, VoteStateRow>> {

@@ -29,14 +29,14 @@ export class ListClusters {
       now,
     });
     const last = places.length > limit ? places[limit - 1] : undefined;
-    const isWhole = query.cursor === undefined && last === undefined;
+    const isFirstPage = query.cursor === undefined;
     return {
       items: await this.withIds(
         scope,
         places.slice(0, limit).map(({ id }) => id),
       ),
       nextCursor: last ? cursorAt(last, sort) : null,
-      total: isWhole ? places.length : await this.list.count(session, scope, query, now),
+      total: isFirstPage ? Number(places[0]?.remaining ?? 0) : await this.list.count(session, scope, query, now),
     };
   }
 

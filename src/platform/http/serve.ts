@@ -18,6 +18,12 @@ import { giveRequestId } from './request-id.ts';
 import { validationPipe } from './validation.ts';
 import type { Response } from 'express';
 
+/**
+ * Longer than the 60 s after which proxies drop an idle connection, so that the service does not close one that is just being reused.
+ * A new connection also has to queue when the service is busy.
+ */
+const KEEP_ALIVE_MS = 75_000;
+
 export interface Around {
   readonly role: Role;
   /** The proxies in front, as ranges in CIDR. */
@@ -51,6 +57,7 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   );
   readJsonBodies(app);
   explainOversizedHeads(app.getHttpServer());
+  app.getHttpServer().keepAliveTimeout = KEEP_ALIVE_MS;
   if (role !== 'worker')
     app
       .getHttpAdapter()
