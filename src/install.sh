@@ -164,7 +164,7 @@ first_start() {
   [ -z "${token:-}" ] || sign_in
 }
 
-# For whoever ran sudo, or else for root.
+# Signs in the user who ran sudo, or root if there is none.
 sign_in() {
   set -- "$release/node" "$release/dist/umpire.cjs" login --context local "$(url)"
   [ "${SUDO_USER:-root}" = root ] || set -- runuser -u "$SUDO_USER" -- env -u XDG_CONFIG_HOME "$@"

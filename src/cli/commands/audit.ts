@@ -103,7 +103,7 @@ export const addAudit = (program: Command): void => {
     .description('Shows the latest 50 events, oldest first. For "umpire audit verify", run it without arguments.')
     .option('--since <duration>', 'all events of this last period, such as 7d', milliseconds)
     .option('--customer <name>', 'only about this customer')
-    .option('--by <token>', 'only what was done with this token')
+    .option('--by <name>', 'only what was done with the token of this name')
     .option('--kind <kind>', 'only this kind, such as job.requested')
     .option('-f, --follow', 'then show new events; with --json, one on each line')
     .action(action(show));

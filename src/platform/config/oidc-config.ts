@@ -10,7 +10,7 @@ export interface OidcConfig {
   /** Exactly as in the `iss` claim of its tokens. */
   readonly issuer: string;
   readonly audience: string;
-  /** Under which the command line is registered there, if that is not the audience. */
+  /** The client id of the command line, if it differs from the audience. */
   readonly clientId?: string;
   readonly groupsClaim: string;
   readonly mapping: readonly GroupMapping[];
@@ -74,6 +74,14 @@ export const readOidc = (given: OidcVariables): SettingsResult<{ oidc: OidcConfi
   return { ok: true, oidc: { issuer, audience, clientId: given.UMPIRE_OIDC_CLIENT_ID, groupsClaim, mapping } };
 };
 
+/** Not the parser's message, which quotes the text: the setting may name a secret file by mistake. */
+const whyNotJson = (text: string, { message }: Error): string => {
+  const comma = /,\s*[\]}]/.exec(text);
+  if (comma) return `remove the trailing comma in line ${text.slice(0, comma.index).split('\n').length}`;
+  const place = /\((line \d+ column \d+)\)$/.exec(message)?.[1];
+  return place ? `check ${place}` : 'check that it names the right file, and that all text in it has double quotes';
+};
+
 const readMapping = (file: string): readonly GroupMapping[] | string => {
   let text: string;
   try {
@@ -85,11 +93,7 @@ const readMapping = (file: string): readonly GroupMapping[] | string => {
   try {
     json = JSON.parse(text);
   } catch (thrown) {
-    const comma = /,\s*[\]}]/.exec(text);
-    const why = comma
-      ? `there is a comma too many in line ${text.slice(0, comma.index).split('\n').length}`
-      : (thrown as Error).message;
-    return `UMPIRE_OIDC_MAPPING_FILE is not valid JSON: ${why}`;
+    return `UMPIRE_OIDC_MAPPING_FILE is not valid JSON: ${whyNotJson(text, thrown as Error)}`;
   }
   const parsed = mappingFile.safeParse(json);
   if (parsed.success) return parsed.data;

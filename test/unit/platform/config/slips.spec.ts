@@ -49,9 +49,18 @@ describe('settings as people write them', () => {
     });
   });
 
-  it('says where a mapping file has a comma too many', () => {
+  it('says where a mapping file has a trailing comma', () => {
     expect(withMapping(MAPPING.replace('}', '},'))).toMatchObject({
-      problems: [expect.stringContaining('comma too many in line 2')],
+      problems: [expect.stringContaining('trailing comma in line 2')],
     });
+  });
+
+  it('says where else a mapping file is broken, and never quotes it', () => {
+    expect(withMapping(MAPPING.replace('",', '"'))).toMatchObject({
+      problems: [expect.stringContaining('check line 2')],
+    });
+    const refused = withMapping('hunter2');
+    expect(refused).toMatchObject({ problems: [expect.stringContaining('the right file')] });
+    expect(JSON.stringify(refused)).not.toContain('hunter2');
   });
 });

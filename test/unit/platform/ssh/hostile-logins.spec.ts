@@ -48,7 +48,8 @@ describe('a hostile login', () => {
   it('that only reads the host key sends no authentication data either', async () => {
     await using server = await HostileServer.start({});
     const { port, hostKey } = server.target;
-    expect(await ssh.readHostKey(LOOPBACK, port, DEADLINE)).toMatchObject({
+    expect(await ssh.readHostKey(LOOPBACK, port, DEADLINE)).toEqual({
+      base64: expect.stringMatching(/^AAAAC3NzaC1lZDI1NTE5/),
       fingerprint: hostKey,
       keyType: 'ssh-ed25519',
     });
