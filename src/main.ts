@@ -1,4 +1,5 @@
 import 'reflect-metadata';
+import { setFlagsFromString } from 'node:v8';
 import { createApp, type Umpire } from './create-app.ts';
 import { EXIT_BAD_CONFIGURATION, readConfig, type Config } from './platform/config/config.ts';
 import { KekFileUnusable } from './platform/config/kek-file.ts';
@@ -65,4 +66,7 @@ const exitCodeOf = (thrown: unknown): number => {
   return thrown instanceof KekFileUnusable ? EXIT_BAD_CONFIGURATION : EXIT_FAULT;
 };
 
+// After a busy moment V8 would allocate some of each request's objects in the old generation. They keep the whole request alive until the
+// next full collection, which makes every pause longer and costs a large fleet 300 MB.
+setFlagsFromString('--no-allocation-site-pretenuring');
 await main();

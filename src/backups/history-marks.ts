@@ -14,13 +14,16 @@ import { SCRIPTS } from '../corosync/scripts.ts';
 import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
+import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { MINUTE_MS, SECOND_MS } from '../kernel/time.ts';
+import { MINUTE_MS, SECOND_MS, type Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
+import { ConnectionPool } from '../votes/connection-pool.ts';
 import { NoticeRestore } from './notice-restore.ts';
 import { RestoresStore } from './restores.store.ts';
 
@@ -46,6 +49,8 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
   /** By the id of the arbiter: the mark that it has, and when to try one again that did not answer. */
   private readonly marks = new Map<string, string>();
   private readonly notBefore = new Map<string, number>();
+  /** In a large fleet the log never rests, and logging in to every arbiter each time would stall the service. */
+  private readonly connections: ConnectionPool;
 
   constructor(
     private readonly database: Database,
@@ -57,7 +62,11 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
     private readonly freezes: FreezeStore,
     private readonly freezeSwitch: FreezeSwitch,
     @Inject(CONFIG) private readonly config: Config,
-  ) {}
+    reach: ReachHosts,
+    @Inject(CLOCK) clock: Clock,
+  ) {
+    this.connections = new ConnectionPool((host) => reach.connections([host]), clock, MINUTE_MS);
+  }
 
   async onModuleInit(): Promise<void> {
     if (await this.restores.unnoticed(this.database.read)) await this.notice.run('backup');
@@ -73,6 +82,7 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
   async beforeApplicationShutdown(): Promise<void> {
     await this.repeat.stop();
     if (this.isMarking) await this.markAll(AbortSignal.timeout(BRIEFLY_MS)).catch(() => undefined);
+    await this.connections.closeAll();
   }
 
   private get isMarking(): boolean {
@@ -80,6 +90,7 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
   }
 
   private async markAll(until: AbortSignal): Promise<void> {
+    await this.connections.closeIdle();
     const newest = await this.audit.newest(this.database.read);
     if (newest && !(await this.freezes.find(this.database.read)).frozen)
       await this.visitAll(until, `${newest.at} ${newest.id}`);
@@ -96,7 +107,9 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
       serving.has(standbyFor ?? id),
     );
     const visits = arbiters.filter(isDue).map(async (arbiter) => {
-      const visit = await this.hosts.one(arbiter, until, (host) => this.visit(host, arbiter.id, mark));
+      const kept = mark === null ? undefined : this.connections.to(arbiter);
+      const visit = await this.hosts.one(arbiter, until, (host) => this.visit(host, arbiter.id, mark), kept);
+      if (!visit.ok || until.aborted) await this.connections.close(arbiter);
       if (!visit.ok && mark !== null) this.notBefore.set(arbiter.id, performance.now() + MINUTE_MS);
       return visit.ok && visit.value === 'ahead';
     });

@@ -47,10 +47,13 @@ export class ConnectionPool {
 
   /** Call this after a check: it closes the connection if too many are open. */
   async release(host: HostRef): Promise<void> {
+    if (this.pooled.size > MAX_OPEN) await this.close(host);
+  }
+
+  async close(host: HostRef): Promise<void> {
     const pooled = this.pooled.get(keyOf(host));
-    if (!pooled || this.pooled.size <= MAX_OPEN) return;
     this.pooled.delete(keyOf(host));
-    await pooled.connections.closeAll();
+    await pooled?.connections.closeAll();
   }
 
   async closeIdle(): Promise<void> {

@@ -1,5 +1,6 @@
 import { createServer, type AddressInfo } from 'node:net';
 import ssh2, { type Connection, type ServerChannel } from 'ssh2';
+import { SCRIPTS } from '../../../src/corosync/scripts.ts';
 import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
 import { generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { offeredHostKey } from '../../../src/platform/ssh/host-key.ts';
@@ -64,8 +65,10 @@ export class SimulatedHosts {
     channel.on('data', (chunk: Buffer) => {
       input += chunk.toString('latin1');
       if (!input.endsWith(END_OF_SCRIPT)) return;
-      this.looks[host.kind] += 1;
-      channel.write(report(this.answer(host, INSTANCE.exec(command)?.[0] ?? ''), nonce));
+      const isMark = input.includes(SCRIPTS.historyMark.text);
+      if (!isMark) this.looks[host.kind] += 1;
+      const sections = isMark ? { mark: told('\n') } : this.answer(host, INSTANCE.exec(command)?.[0] ?? '');
+      channel.write(report(sections, nonce));
       channel.exit(0);
       channel.end();
     });
