@@ -10,7 +10,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
-import { EventLoopYielder } from '../votes/event-loop-yielder.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { AlertSource } from './alert-source.ts';
 import { EvaluateSubject } from './evaluate-subject.ts';
 import { CertificatesSource } from './sources/certificates.ts';

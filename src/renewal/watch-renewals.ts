@@ -10,7 +10,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
-import { EventLoopYielder } from '../votes/event-loop-yielder.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { RequestRotation } from './request-rotation.ts';
 import { CertificatesInUseStore, type NewTarget } from './certificates-in-use.store.ts';
 import { EvaluateRenewal } from './evaluate-renewal.ts';

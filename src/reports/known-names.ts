@@ -1,6 +1,6 @@
 import type { Session } from '../platform/database/database.ts';
 import type { Scope } from '../kernel/scope.ts';
-import { EventLoopYielder } from '../votes/event-loop-yielder.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { Names } from './report-source.ts';
 import type { ReportSourcesStore } from './report-sources.store.ts';
 

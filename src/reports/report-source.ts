@@ -5,7 +5,7 @@ import { writtenCount } from './rules/formats.ts';
 import { MAX_ROWS } from './rules/report-document.ts';
 import type { Words } from './rules/words/words.ts';
 import type { Scope } from '../kernel/scope.ts';
-import { EventLoopYielder } from '../votes/event-loop-yielder.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 
 /** The report cannot be created, whatever is tried. Users see the finding. */
 export class ReportFailure extends Error {

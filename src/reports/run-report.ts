@@ -5,7 +5,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
-import { EventLoopYielder } from '../votes/event-loop-yielder.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { AuditCheckpoints } from '../audit/checkpoints.ts';
 import { MakeReport, type MadeReport } from './make-report.ts';
 import type { Report } from './report.entity.ts';

@@ -1,7 +1,7 @@
 import type { HostRef } from '../inventory/hosts/reach-hosts.ts';
 import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
 import type { HostConnections } from '../platform/ssh/host-connections.ts';
-import { EventLoopYielder } from './event-loop-yielder.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 
 /**
  * How long an unused connection stays open. Logging in costs the host more than a check, so connections outlast the time between two

@@ -9,7 +9,7 @@ import { findingsKey } from '../kernel/findings-key.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { EventLoopYielder } from './event-loop-yielder.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { NewestViews } from './newest-views.ts';
 import { isInFuture } from './rules/clock-change.ts';
 import type { InstanceSource } from './source.ts';

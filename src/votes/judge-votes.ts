@@ -10,7 +10,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { EventLoopYielder } from './event-loop-yielder.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { NewestView } from './newest-view.ts';
 import { NewestViews } from './newest-views.ts';
 import type { NodeSight } from './raw-reading.ts';

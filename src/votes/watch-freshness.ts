@@ -10,7 +10,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
-import { EventLoopYielder } from './event-loop-yielder.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { FreshnessStore } from './freshness.store.ts';
 import { JudgedClusters } from './judged-clusters.ts';
 import { JudgeVotes } from './judge-votes.ts';

@@ -10,6 +10,7 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import { WorkQueue, type WorkContext, type WorkOutcome } from '../platform/queue/queue.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { ConnectionPool } from './connection-pool.ts';
 import { JudgeVotes } from './judge-votes.ts';
 import { ReadVotes } from './read-votes.ts';
@@ -41,6 +42,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
   private readonly connections: ConnectionPool;
   private readonly stopping = new AbortController();
   private readonly unreachable = new UnreachableHosts();
+  private readonly yielder = new EventLoopYielder();
 
   constructor(
     private readonly database: Database,
@@ -87,6 +89,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
   /** Stops at the first failure: the queue is then unavailable, and each further attempt would take its time. @returns false in that case */
   private async every(name: string, everyMs: number, ids: readonly string[]): Promise<boolean> {
     for (let first = 0; first < ids.length; first += SCHEDULES_AT_ONCE) {
+      await this.yielder.yieldIfDue();
       const some = ids.slice(first, first + SCHEDULES_AT_ONCE);
       const set = await Promise.all(some.map((id) => this.queue.every(name, id, everyMs)));
       if (set.some(({ ok }) => !ok)) return false;
@@ -140,6 +143,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
   }
 
   private async readNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
+    await this.yielder.yieldIfDue();
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
     if (cluster?.state === 'registered' && !beat) return this.readRegistered(cluster);
     if (cluster?.state !== 'onboarded') {

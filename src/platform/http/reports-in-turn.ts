@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { NextFunction, Request, Response } from 'express';
+import { rightOfWay } from '../clock/right-of-way.ts';
 
 const REPORT = /^\/v1\/clusters\/[^/?]+\/readings\/?(?:\?|$)/;
 
@@ -18,7 +19,7 @@ const AT_MOST_MS = 8;
 export const reportsInTurn = (): ((request: Request, response: Response, next: NextFunction) => void) => {
   const waiting: { readonly request: Request; readonly next: NextFunction }[] = [];
   let isOpen = false;
-  const open = (): void => admit(performance.now());
+  const open = (): void => void rightOfWay.giveWay().then(() => admit(performance.now()));
   const admit = (since: number): void => {
     let first = waiting.shift();
     while (first?.request.destroyed) first = waiting.shift();
@@ -29,14 +30,15 @@ export const reportsInTurn = (): ((request: Request, response: Response, next: N
     } finally {
       // The work of this report runs in ticks and microtasks, before the next one is admitted.
       if (performance.now() - since < AT_MOST_MS) process.nextTick(admit, since);
-      else setImmediate(open);
+      else open();
     }
   };
-  return (request, _, next) => {
+  return (request, response, next) => {
+    if (request.method === 'GET' && request.url.startsWith('/v1/')) response.once('close', rightOfWay.take());
     if (!isReport(request)) return next();
     waiting.push({ request, next });
     if (isOpen) return;
     isOpen = true;
-    setImmediate(open);
+    open();
   };
 };

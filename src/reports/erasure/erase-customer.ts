@@ -8,7 +8,7 @@ import { Database, type Session, type Transaction } from '../../platform/databas
 import { covers, EVERYTHING } from '../../kernel/scope.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { invalid, conflict, forbidden, notFound } from '../../kernel/refusal.ts';
-import { EventLoopYielder } from '../../votes/event-loop-yielder.ts';
+import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { ErasureStore, type Leftovers } from './erasure.store.ts';
 import { ERASURE_RULES, type ErasingRule } from './rules/erasure-rules.ts';
 

@@ -1,7 +1,7 @@
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
+import { rightOfWay } from '../../platform/clock/right-of-way.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
@@ -10,7 +10,7 @@ import { FleetStore } from './fleet.store.ts';
 import { SeriesStore } from './series.store.ts';
 
 /** Other work gets a turn after this many clusters. */
-const PAGE = 250;
+const PAGE = 150;
 
 /** Metrics about all clusters, read from the database at each scrape. */
 @Injectable()
@@ -53,7 +53,7 @@ export class FleetMetrics implements OnModuleInit {
       const last = page.at(-1);
       if (!last || page.length < PAGE) break;
       after = last.clusterId;
-      await nextTurn();
+      await rightOfWay.giveWay();
     }
     result.service({ frozen: await this.series.isFrozen(session), read: true });
     return result.parts();

@@ -12,7 +12,7 @@ import { Database } from '../../platform/database/database.ts';
 import { onlyCustomer } from '../../kernel/scope.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { notFound } from '../../kernel/refusal.ts';
-import { EventLoopYielder } from '../event-loop-yielder.ts';
+import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { VotesStore } from '../votes.store.ts';
 import { HistoryStore } from './history.store.ts';
 

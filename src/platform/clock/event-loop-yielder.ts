@@ -1,4 +1,4 @@
-import { setImmediate as turn } from 'node:timers/promises';
+import { rightOfWay } from './right-of-way.ts';
 
 /** Long computations pause after this time, because they run in the same thread that answers requests. */
 const MAX_MS = 8;
@@ -9,8 +9,8 @@ export class EventLoopYielder {
 
   /** Await this before each piece of work. */
   async yieldIfDue(): Promise<void> {
-    if (performance.now() - this.since < MAX_MS) return;
-    await turn();
+    if (performance.now() - this.since < MAX_MS && !rightOfWay.isTaken) return;
+    await rightOfWay.giveWay();
     this.since = performance.now();
   }
 }

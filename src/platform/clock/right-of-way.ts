@@ -1,0 +1,50 @@
+import { setImmediate as turn } from 'node:timers/promises';
+
+/** A request that takes longer is waiting for something else, or is a stream. */
+const EACH_MS = 80;
+/** However many requests there are, background work keeps the rest of the time. */
+const SHARE = 0.3;
+const SAVED_MS = 400;
+
+/**
+ * Lets quick requests overtake background work. An answer takes several turns of the event loop, and in a large fleet each turn is
+ * full of reports and readings: without this, a list that costs 10 ms takes 60.
+ */
+export class RightOfWay {
+  private holders = 0;
+  private free = Promise.withResolvers<void>();
+  private creditMs = SAVED_MS;
+  private creditedAt = performance.now();
+
+  get isTaken(): boolean {
+    return this.holders > 0;
+  }
+
+  /** @returns a function that gives it up again */
+  take(): () => void {
+    const takenAt = performance.now();
+    this.creditMs = Math.min(SAVED_MS, this.creditMs + (takenAt - this.creditedAt) * SHARE);
+    this.creditedAt = takenAt;
+    if (this.creditMs <= 0) return () => undefined;
+    if (this.holders++ === 0) this.free = Promise.withResolvers();
+    let isHeld = true;
+    const release = (): void => {
+      if (!isHeld) return;
+      isHeld = false;
+      clearTimeout(timer);
+      this.creditMs -= performance.now() - takenAt;
+      if (--this.holders === 0) this.free.resolve();
+    };
+    const timer = setTimeout(release, EACH_MS);
+    return release;
+  }
+
+  /** For background work: waits for the next turn of the event loop in which nobody has right of way. */
+  async giveWay(): Promise<void> {
+    await turn();
+    if (this.isTaken) await this.free.promise;
+  }
+}
+
+/** There is one event loop, so there is one for the whole process. */
+export const rightOfWay = new RightOfWay();
