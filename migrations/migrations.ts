@@ -31,6 +31,7 @@ import { FoundRevocations1764000036000 } from './1764000036000-found-revocations
 import { KeyRotation1764000037000 } from './1764000037000-key-rotation.ts';
 import { FailoverAndRestores1764000038000 } from './1764000038000-failover-and-restores.ts';
 import { Overview1764000039000 } from './1764000039000-overview.ts';
+import { Sessions1764000040000 } from './1764000040000-sessions.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -67,4 +68,5 @@ export const MIGRATIONS = [
   KeyRotation1764000037000,
   FailoverAndRestores1764000038000,
   Overview1764000039000,
+  Sessions1764000040000,
 ];

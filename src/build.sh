@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the service, the client and the command into dist.
+# Builds the service, the client, the command and the dashboard into dist.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -26,5 +26,6 @@ run() { sh src/node.sh "$@" >&2; }
 run node_modules/@nestjs/cli/bin/nest.js build
 run node_modules/@typescript/native/bin/tsc --project client
 sh src/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
+run node_modules/vite/bin/vite.js build web
 chmod +x dist/umpire.cjs
 touch dist/.built

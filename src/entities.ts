@@ -3,6 +3,7 @@ import { AgentToken } from './access/agent-token.entity.ts';
 import { Alert, AlertRuleRow, PendingAlert } from './alerts/alert.entity.ts';
 import { IdempotentAnswer } from './access/idempotency.entity.ts';
 import { RefusedSubject } from './access/refused-subject.entity.ts';
+import { BrowserSession } from './access/sessions/session.entity.ts';
 import { RevokedToken, Token } from './access/token.entity.ts';
 import { Approval } from './access/approvals/approval.entity.ts';
 import { Arbiter, QnetdInstance } from './inventory/arbiters/arbiter.entity.ts';
@@ -38,7 +39,7 @@ import { Restore } from './backups/restore.entity.ts';
 
 /** Every table. */
 export const ENTITIES = [
-  ...[Customer, CustomerRef, Token, RevokedToken, AgentToken, RefusedSubject, IdempotentAnswer, Approval],
+  ...[Customer, CustomerRef, Token, RevokedToken, AgentToken, RefusedSubject, BrowserSession, IdempotentAnswer, Approval],
   ...[AuditEventRow, AuditTreeRow, AuditNodeRow, AuditLogKeyRow, AuditCheckpointRow],
   ...[InstallationRow, SshCredential, HostKey, Arbiter, QnetdInstance, Cluster, Node],
   ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, Lease, Freeze],

@@ -285,6 +285,9 @@ export const operationsOn = (connection: Connection) => ({
       connection.events<T.Event>('/v1/events', { ...options, query }),
   },
   fleet: {
+    /** Get the fleet as a picture. Names only the clusters that are not ok, so it stays small. Needs the scope `read`. */
+    field: (options?: CallOptions) =>
+      connection.json<T.Field>('GET', '/v1/fleet/field', { ...options }),
     /** Get an overview of the fleet. One request for a status page or a wall display. Needs the scope `read`. */
     summary: (options?: CallOptions) =>
       connection.json<T.FleetSummary>('GET', '/v1/fleet/summary', { ...options }),
@@ -402,9 +405,15 @@ export const operationsOn = (connection: Connection) => ({
       connection.all<T.MaintenanceWindowPage['items'][number]>('/v1/maintenance-windows', { ...options, query }),
   },
   me: {
+    /** Sign a browser out. Ends the session of the cookie. The token stays valid. Needs no token. */
+    closeSession: (options?: CallOptions) =>
+      connection.json<void>('DELETE', '/session', { ...options }),
     /** Ask who you are. Use it to test a token, and to offer only what the token may do. Works with any valid token. */
     get: (options?: CallOptions) =>
       connection.json<T.Me>('GET', '/v1/me', { ...options }),
+    /** Sign a browser in. Turns the token of this request into a cookie, which the pages of this service can send instead. It lasts 12 hours, and ends with the token. Works with any valid token. */
+    openSession: (options?: CallOptions) =>
+      connection.json<void>('POST', '/session', { ...options }),
     /** Ask how to sign in. Names the identity provider from which `umpire login --sso` gets its token. Needs no token. */
     signIn: (options?: CallOptions) =>
       connection.json<T.SignIn>('GET', '/v1/sign-in', { ...options }),

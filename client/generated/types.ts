@@ -3586,6 +3586,28 @@ export type VoteSummary = {
     presence: 'present' | 'degraded' | 'absent' | 'unknown';
 };
 
+export type Field = {
+    arbiters: Array<FieldBlock>;
+};
+
+export type FieldBlock = {
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    total: number;
+    notOk: Array<{
+        /**
+         * Its place from 0. A customer's clusters are next to each other.
+         */
+        at: number;
+        id: string;
+        name: string;
+        state: VoteState;
+    }>;
+};
+
 export type Hits = {
     items: Array<Hit>;
 };
@@ -3633,6 +3655,12 @@ export type Event = {
 } | {
     event: 'audit';
     data: AuditEvent;
+} | {
+    event: 'changed';
+    data: {
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'approval' | 'freeze' | 'audit';
+        id: string;
+    };
 } | {
     event: 'deleted';
     data: {
@@ -4421,6 +4449,10 @@ export type EventsFollowData = {
          * Some of vote, cluster, customer, arbiter, job, alert, approval, freeze, audit, separated by commas. By default all except audit.
          */
         types?: string;
+        /**
+         * `id`: send `changed` in place of the whole thing. Much cheaper if you read your lists again anyway.
+         */
+        detail?: 'whole' | 'id';
     };
     url: '/v1/events';
 };

@@ -17,6 +17,9 @@ import { RefuseSubjects } from './refuse-subjects.ts';
 import { RefusedSubjectsController } from './refused-subjects.controller.ts';
 import { RefusedSubjectsStore } from './refused-subjects.store.ts';
 import { RevokeAgentTokens } from './revoke-agent-tokens.ts';
+import { SessionsController } from './sessions/sessions.controller.ts';
+import { SessionsStore } from './sessions/sessions.store.ts';
+import { Sessions } from './sessions/sessions.ts';
 import { TokenGuard } from './token.guard.ts';
 import { TokenUse } from './token-use.ts';
 import { TokensController } from './tokens.controller.ts';
@@ -26,10 +29,11 @@ import { MeController } from './me.controller.ts';
 
 @Module({
   imports: [CustomersModule],
-  controllers: [MeController, TokensController, RefusedSubjectsController],
+  controllers: [MeController, SessionsController, TokensController, RefusedSubjectsController],
   providers: [
     ...[TokensStore, Tokens, BootToken, TokenUse],
     ...[Authenticate, OpaqueTokens, OidcTokens, Lockout, RateLimits],
+    ...[SessionsStore, Sessions],
     ...[RefusedSubjectsStore, RefuseSubjects],
     ...[AgentTokensStore, AuthenticateAgent, GrantAgentToken, RevokeAgentTokens],
     ...[IdempotencyStore, IdempotentAnswers, IdempotencyInterceptor],

@@ -1,13 +1,16 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import type { Request } from 'express';
 import type { Agent } from '../kernel/agent.ts';
 import type { Identity } from '../kernel/caller.ts';
 import { Refusal, unauthenticated } from '../kernel/refusal.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { cookieIn, demandOwnSite, SESSION_COOKIE } from '../platform/http/cookies.ts';
 import { networkOf, remoteAddressOf } from '../platform/http/remote-address.ts';
 import { AuthenticateAgent } from './authenticate-agent.ts';
 import { Lockout } from './lockout.ts';
 import { OidcTokens } from './oidc-tokens.ts';
 import { OpaqueTokens } from './opaque-tokens.ts';
+import { Sessions } from './sessions/sessions.ts';
 
 /** RFC 6750, section 2.1; the scheme's name in any case (RFC 9110, section 11.1). */
 const BEARER = /^bearer +(?<token>[\x21-\x7e]{1,8192})$/i;
@@ -20,6 +23,8 @@ export class Authenticate {
     private readonly oidc: OidcTokens,
     private readonly agents: AuthenticateAgent,
     private readonly lockout: Lockout,
+    private readonly sessions: Sessions,
+    @Inject(CONFIG) private readonly config: Config,
   ) {}
 
   /**
@@ -27,6 +32,11 @@ export class Authenticate {
    * only, and for a user whose groups grant nothing; 429 `locked_out`; 503 while OIDC tokens cannot be checked
    */
   async run(request: Request): Promise<Identity> {
+    const cookie = sessionIn(request);
+    if (cookie !== null) {
+      demandOwnSite(request, this.config.publicUrl);
+      return this.sessions.identify(cookie);
+    }
     const shown = shownIn(request);
     // No lockout for OIDC tokens: a signature cannot be guessed, and each user presents a new token every few minutes.
     if (this.oidc.takes(shown)) return this.oidc.identify(shown);
@@ -38,6 +48,7 @@ export class Authenticate {
 
   /** @returns null if it is not the token of an agent @throws a problem: 401 without a token, 429 `locked_out` */
   async agent(request: Request): Promise<Agent | null> {
+    if (sessionIn(request) !== null) return null;
     const shown = shownIn(request);
     if (this.oidc.takes(shown)) return null;
     const network = this.demandOpen(request, shown);
@@ -63,7 +74,12 @@ export class Authenticate {
   }
 }
 
-const shownIn = (request: Request): string => {
+/** A token in the header comes first. */
+const sessionIn = (request: Request): string | null =>
+  request.header('authorization') === undefined ? cookieIn(request, SESSION_COOKIE) : null;
+
+/** @throws a problem: 401 without a token */
+export const shownIn = (request: Request): string => {
   const token = BEARER.exec(request.header('authorization') ?? '')?.groups?.token;
   if (token === undefined) throw unauthenticated('unauthorized', 'Send a token: Authorization: Bearer ump_…');
   return token;

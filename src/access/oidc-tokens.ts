@@ -1,7 +1,7 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { grantedBy } from '../kernel/group-mapping.ts';
 import type { Person } from '../kernel/actor.ts';
-import type { Clock } from '../kernel/time.ts';
+import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { looksLikeJwt } from '../platform/config/oidc-config.ts';
@@ -10,10 +10,13 @@ import { Database } from '../platform/database/database.ts';
 import { EVERYTHING, onlyCustomer } from '../kernel/scope.ts';
 import type { Identity } from '../kernel/caller.ts';
 import { forbidden, unauthenticated, unavailable } from '../kernel/refusal.ts';
+import type { CodeFlow } from '../platform/oidc/code-flow.ts';
 import { OidcVerifier } from '../platform/oidc/oidc-verifier.ts';
 import { RefusedSubjectsStore } from './refused-subjects.store.ts';
 
 const RETRY_SECONDS = 10;
+
+export type ProvenPerson = Person & { readonly groups: unknown; readonly expiresAt: Instant };
 
 /**
  * Tokens from the MSP's identity provider. A user's groups determine their permissions. Refused users are looked up for each request, so
@@ -33,6 +36,11 @@ export class OidcTokens {
     this.verifier = config.oidc && new OidcVerifier(config.oidc, clock);
   }
 
+  /** null without a provider. */
+  get codeFlow(): CodeFlow | null {
+    return this.verifier?.codeFlow ?? null;
+  }
+
   takes(shown: string): boolean {
     return this.verifier !== null && looksLikeJwt(shown);
   }
@@ -42,12 +50,22 @@ export class OidcTokens {
    * `oidc_unavailable` while the issuer's keys cannot be read
    */
   async identify(shown: string): Promise<Identity> {
+    return this.admit(await this.verify(shown));
+  }
+
+  /** @param nonce for the ID token of a sign-in */
+  async verify(shown: string, nonce?: string): Promise<ProvenPerson> {
     const { verifier, config } = this;
     if (verifier === null || config.oidc === null) throw unauthenticated('token_invalid', 'This token is unknown.');
-    const { issuer, mapping } = config.oidc;
-    const verified = await verifier.verify(shown);
+    const verified = await verifier.verify(shown, nonce);
     if (verified.kind !== 'good') throw this.refusalOf(verified);
     const { subject, groups, expiresAt } = verified;
+    return { issuer: config.oidc.issuer, subject, groups, expiresAt };
+  }
+
+  /** The rights that a person has now. */
+  async admit({ issuer, subject, groups, expiresAt }: ProvenPerson): Promise<Identity> {
+    const mapping = this.config.oidc?.issuer === issuer ? this.config.oidc.mapping : [];
     const id = idOfPerson({ issuer, subject });
     if (await this.isRefused(id))
       throw forbidden('subject_refused', 'An administrator has blocked your access to this service.');

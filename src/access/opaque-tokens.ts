@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { FIRST_ADMIN_TOKEN } from '../kernel/bearer.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { hashToken, matchesTokenHash } from '../platform/crypto/token-hash.ts';
+import { hashToken, isSameHash } from '../platform/crypto/token-hash.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING, onlyCustomer } from '../kernel/scope.ts';
 import type { Identity } from '../kernel/caller.ts';
@@ -25,32 +25,44 @@ export class OpaqueTokens {
 
   /** @throws a problem: 401 `token_invalid`, `token_expired`; 403 for the token of an agent, which works for one route only */
   async identify(shown: string): Promise<Identity> {
-    const token = await this.tokens.findByHash(this.database.read, hashToken(shown));
+    const hash = hashToken(shown);
+    const token = await this.tokens.findByHash(this.database.read, hash);
     const now = this.clock.now();
     // The time of an index lookup depends on the hash, so the final comparison takes constant time.
-    if (!token || !isShown(token, shown, now)) {
+    if (!token || !isShown(token, hash, now)) {
       if (await this.agents.run(shown))
         throw forbidden('agent_token', 'The token of an agent can only submit reports.');
       throw unauthenticated('token_invalid', 'This token is unknown or was revoked.');
     }
     if (hasExpired(token, now)) throw unauthenticated('token_expired', 'This token has expired. Request a new one.');
+    return this.identityOf(token, hash);
+  }
+
+  /** For a session, which keeps only the hash. @returns null if that secret is no longer valid */
+  async withHash(hash: string): Promise<Identity | null> {
+    const token = await this.valid(hash);
+    return token && this.identityOf(token, hash);
+  }
+
+  private identityOf(token: Token, hash: string): Identity {
     this.use.note(token);
     const { id, lineage, scopes, customerId, origin, expiresAt } = token;
     const bearer = { id: origin === 'boot' ? FIRST_ADMIN_TOKEN : id, lineage };
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
-    return { id, bearer, scopes, scope, expiresAt, person: null, isStillValid: () => this.isStillValid(id, shown) };
+    const isStillValid = async (): Promise<boolean> => (await this.valid(hash)) !== null;
+    return { id, bearer, scopes, scope, expiresAt, person: null, isStillValid };
   }
 
-  private async isStillValid(id: string, shown: string): Promise<boolean> {
-    const token = await this.tokens.find(this.database.read, EVERYTHING, id);
+  private async valid(hash: string): Promise<Token | null> {
+    const token = await this.tokens.findByHash(this.database.read, hash);
     const now = this.clock.now();
-    return token !== null && isShown(token, shown, now) && !hasExpired(token, now);
+    return token && isShown(token, hash, now) && !hasExpired(token, now) ? token : null;
   }
 }
 
-const isShown = ({ secretHash, oldSecretHash, oldSecretUntil }: Token, shown: string, now: Instant): boolean => {
+const isShown = ({ secretHash, oldSecretHash, oldSecretUntil }: Token, hash: string, now: Instant): boolean => {
   const isOld = oldSecretHash !== null && oldSecretUntil !== null && oldSecretUntil > now;
-  return matchesTokenHash(shown, secretHash) || (isOld && matchesTokenHash(shown, oldSecretHash));
+  return isSameHash(hash, secretHash) || (isOld && isSameHash(hash, oldSecretHash));
 };
 
 const hasExpired = ({ expiresAt }: Token, now: Instant): boolean => expiresAt !== null && expiresAt <= now;

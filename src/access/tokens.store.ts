@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { IsNull } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
+import { entityRows } from '../platform/database/entity-rows.ts';
 import { insertRows } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../kernel/scope.ts';
@@ -20,8 +21,8 @@ export class TokensStore {
   }
 
   /** By its current or previous secret. Takes no scope, because the scope follows from the token. */
-  findByHash(session: Session, hash: string): Promise<Token | null> {
-    return session.manager.findOneBy(Token, [{ secretHash: hash }, { oldSecretHash: hash }]);
+  async findByHash(session: Session, hash: string): Promise<Token | null> {
+    return (await entityRows(session, Token, 'WHERE secret_hash = ? OR old_secret_hash = ?', [hash, hash]))[0] ?? null;
   }
 
   bootTokens(session: Session): Promise<Token[]> {

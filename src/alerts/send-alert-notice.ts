@@ -35,6 +35,7 @@ export class SendAlertNotice {
       customerId,
       occurredAt,
       urgency: urgencyOf(alert),
+      page: `/alerts/${alertId}`,
       thread: alert.dedupKey,
       data: noticeData(action, noticed, names),
       ...noticeWords(action, noticed, names),

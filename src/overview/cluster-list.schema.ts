@@ -58,6 +58,18 @@ export const clusterPageSchema = pageOf(listedClusterSchema, {
   total: z.int().describe('How many match, on all pages.'),
 });
 
+export const fieldSchema = resource('Field', {
+  arbiters: z.array(
+    resource('FieldBlock', {
+      arbiterId: uuid,
+      total: z.int(),
+      notOk: z.array(
+        z.object({ at: z.int().describe("Its place from 0. A customer's clusters are next to each other."), id: uuid, name: z.string(), state }),
+      ),
+    }),
+  ),
+});
+
 const NO_VOTES = { expected: null, total: null, quorum: null, qdevice: null };
 
 /** A stored state whose views have expired says nothing any more. */

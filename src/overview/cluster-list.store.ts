@@ -12,7 +12,7 @@ import type { ClusterFilter, Place, Sort } from './cluster-list.schema.ts';
 import { literally } from './like.ts';
 
 /** A state without recent reports counts as unknown (invariant 21), as in `stateNow`. The databases drop what is not used. */
-const CLUSTERS = `(SELECT c.id, c.customer_id, c.arbiter_id, c.kind, c.state, c.folded_name, o.folded_name AS owner,
+const CLUSTERS = `(SELECT c.id, c.customer_id, c.arbiter_id, c.kind, c.state, c.name, c.folded_name, o.folded_name AS owner,
     CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN v.fresh_until >= ? THEN v.state ELSE 'unknown' END AS vote,
     CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN v.fresh_until >= ? THEN v.presence ELSE 'unknown' END AS presence,
     COALESCE(v.since, c.updated_at) AS since
@@ -33,6 +33,8 @@ const KEYS: Readonly<Record<Sort, string | null>> = {
 const HAS_WORD = `(folded_name LIKE ? ESCAPE '!' OR owner LIKE ? ESCAPE '!'
   OR id IN (SELECT cluster_id FROM nodes WHERE address LIKE ? ESCAPE '!' OR LOWER(name) LIKE ? ESCAPE '!')
   OR customer_id IN (SELECT customer_id FROM customer_refs WHERE system || ':' || LOWER(ref) LIKE ? ESCAPE '!'))`;
+
+type Mark = Readonly<Record<'arbiter_id' | 'id' | 'name' | 'vote', string> & { place: number | string }>;
 
 type Condition = readonly [sql: string, ...values: Bound[]];
 
@@ -90,6 +92,15 @@ export class ClusterListStore {
     const columns = `id, ${key ?? 'NULL'} AS "key", COUNT(*) OVER () AS remaining`;
     const order = key === null ? 'id DESC' : '2, id DESC';
     return rowsAside(session, `SELECT ${columns} ${sql} ORDER BY ${order} LIMIT ?`, [...values, limit]);
+  }
+
+  /** The clusters that are not ok, and the last one of each arbiter, whose place gives their number. */
+  field(session: Session, scope: Scope, now: Instant): Promise<Mark[]> {
+    const { sql, values } = fromWhere(conditionsOf(scope, { state: 'onboarded' }), now);
+    const marks = `SELECT arbiter_id, id, name, vote, ROW_NUMBER() OVER block AS place, LEAD(id) OVER block AS following ${sql}
+      WINDOW block AS (PARTITION BY arbiter_id ORDER BY customer_id, id)`;
+    const chosen = `vote <> 'ok' OR following IS NULL ORDER BY arbiter_id, place`;
+    return rowsAside(session, `SELECT arbiter_id, id, name, vote, place FROM (${marks}) AS marks WHERE ${chosen}`, values);
   }
 
   async votesOf(session: Session, ids: readonly string[]): Promise<Map<string, VoteStateRow>> {

@@ -22,7 +22,13 @@ export const eventQuery = z.strictObject({
     .pipe(z.array(type))
     .default([...THING_TYPES])
     .describe(`Some of ${TYPES.join(', ')}, separated by commas. By default all except audit.`),
+  detail: z
+    .enum(['whole', 'id'])
+    .default('whole')
+    .describe('`id`: send `changed` in place of the whole thing. Much cheaper if you read your lists again anyway.'),
 });
+
+export type EventQuery = z.output<typeof eventQuery>;
 
 const event = <Name extends string, Data extends z.ZodType>(name: Name, data: Data, description: string) =>
   z.object({ event: z.literal(name), data }).describe(description);
@@ -38,6 +44,7 @@ export const eventSchema = z
     event('approval', approvalSchema, 'An approval was requested or decided.'),
     event('freeze', freezeSchema, 'The service was frozen or released.'),
     event('audit', auditEventSchema, 'Any entry of the audit log.'),
+    event('changed', z.object({ type, id: z.string() }), 'Only with `detail=id`. The id of the freeze is empty.'),
     event('deleted', z.object({ type, id: uuid }), 'A cluster, customer or arbiter no longer exists.'),
     event('resync', z.object({}), 'Read everything that you show now: the stream has begun, or has skipped changes.'),
   ])

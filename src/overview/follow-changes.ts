@@ -8,7 +8,7 @@ import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { ChangesStore } from './changes.store.ts';
-import type { EventType } from './events.schema.ts';
+import type { EventQuery } from './events.schema.ts';
 import { ReadThings } from './read-things.ts';
 import { concernedBy, isDeletion, type Thing } from './rules/concerned.ts';
 
@@ -54,7 +54,7 @@ export class FollowChanges {
   /** Ends when the token is no longer valid. @throws AbortError when the signal is aborted */
   async *run(
     caller: Caller,
-    types: readonly EventType[],
+    query: EventQuery,
     lastId: string | undefined,
     signal: AbortSignal,
   ): AsyncGenerator<Change> {
@@ -65,7 +65,7 @@ export class FollowChanges {
       const to = { at: this.clock.now(), seq: await this.changes.head(session) };
       const logged = from && from.seq < to.seq ? await this.changes.logged(session, scope, from.seq, to.seq, MOST) : [];
       const since = Math.min((from ?? to).at, to.at) - OVERLAP_MS;
-      const judged = types.includes('vote')
+      const judged = query.types.includes('vote')
         ? await this.changes.judged(session, scope, since, MOST)
         : new Map<string, number>();
       const votes = [...judged].filter(([id, at]) => sent.get(id) !== at).map(([id]): Thing => ({ type: 'vote', id }));
@@ -73,7 +73,7 @@ export class FollowChanges {
       if (from === null || from.seq > to.seq || logged.length === MOST || votes.length === MOST)
         yield { id: idOf(to), event: 'resync', data: {} };
       else if (logged.length + votes.length > 0) {
-        for await (const change of this.describe(scope, types, logged, votes)) yield { id: idOf(from), ...change };
+        for await (const change of this.describe(scope, query, logged, votes)) yield { id: idOf(from), ...change };
         yield { id: idOf(to) };
       }
       [from, sent] = [to, judged];
@@ -83,7 +83,7 @@ export class FollowChanges {
 
   private async *describe(
     scope: Scope,
-    types: readonly EventType[],
+    { types, detail }: EventQuery,
     logged: readonly AuditEventRow[],
     votes: readonly Thing[],
   ): AsyncGenerator<Omit<Change, 'id'>> {
@@ -97,6 +97,10 @@ export class FollowChanges {
       else things.set(`${thing.type} ${thing.id}`, thing);
     }
     for (const thing of things.values()) {
+      if (detail === 'id') {
+        yield { event: 'changed', data: thing };
+        continue;
+      }
       const data = await this.things.one(scope, thing);
       if (data) yield { event: thing.type, data };
       // SQLite answers without ever leaving the event loop.

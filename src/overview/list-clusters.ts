@@ -40,6 +40,16 @@ export class ListClusters {
     };
   }
 
+  async field(scope: Scope) {
+    const marks = await this.list.field(this.database.read, scope, this.clock.now());
+    const arbiters = [...Map.groupBy(marks, (mark) => mark.arbiter_id)].map(([arbiterId, own]) => ({
+      arbiterId,
+      total: Number(own.at(-1)?.place),
+      notOk: own.flatMap(({ place, id, name, vote: state }) => (state === 'ok' ? [] : [{ at: Number(place) - 1, id, name, state }])),
+    }));
+    return { arbiters };
+  }
+
   /** In the order of the ids, without those that no longer exist. */
   async withIds(scope: Scope, ids: readonly string[]) {
     const session = this.database.read;

@@ -1,7 +1,6 @@
 import { Controller, Get, Headers, Query, Res } from '@nestjs/common';
 import { ApiHeader } from '@nestjs/swagger';
 import type { Response } from 'express';
-import type { z } from 'zod';
 import { NamesInterceptor } from '../inventory/names/names.interceptor.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
@@ -9,8 +8,8 @@ import { Answers, Operation, Streams } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { sendEvents, type ServerEvent } from '../platform/http/event-stream.ts';
 import { Requires } from '../platform/http/requires.ts';
-import { clusterPageSchema, clusterQuery, type ClusterQuery } from './cluster-list.schema.ts';
-import { eventQuery, eventSchema } from './events.schema.ts';
+import { clusterPageSchema, clusterQuery, fieldSchema, type ClusterQuery } from './cluster-list.schema.ts';
+import { eventQuery, eventSchema, type EventQuery } from './events.schema.ts';
 import { FollowChanges, type Change } from './follow-changes.ts';
 import { ListClusters } from './list-clusters.ts';
 import { hitsSchema, searchQuery, type SearchQuery } from './search.schema.ts';
@@ -38,6 +37,13 @@ export class OverviewController {
     return this.clusters.page(scope, query);
   }
 
+  @Get('fleet/field')
+  @Operation('fleet.field', 'Get the fleet as a picture', 'Names only the clusters that are not ok, so it stays small.')
+  @Answers(200, 'The onboarded clusters of each arbiter.', fieldSchema)
+  field(@TheCaller() { scope }: Caller) {
+    return this.clusters.field(scope);
+  }
+
   @Get('search')
   @Operation('search.find', 'Find a cluster, customer or arbiter', 'Ignores letter case and accents.')
   @Answers(200, 'At most 20 matches, exact ones first.', hitsSchema)
@@ -55,11 +61,11 @@ export class OverviewController {
   @Streams('Server-sent events, until the token expires. Resumes after Last-Event-ID.', eventSchema)
   events(
     @TheCaller() caller: Caller,
-    @Query({ schema: eventQuery }) { types }: z.output<typeof eventQuery>,
+    @Query({ schema: eventQuery }) query: EventQuery,
     @Headers('last-event-id') lastEventId: string | undefined,
     @Res() response: Response,
   ) {
-    return sendEvents(response, (signal) => this.checked(caller, this.changes.run(caller, types, lastEventId, signal)));
+    return sendEvents(response, (signal) => this.checked(caller, this.changes.run(caller, query, lastEventId, signal)));
   }
 
   /** Does for each event what the interceptors do for an answer. */

@@ -32,6 +32,7 @@ export class SendReportNotice {
       ...notice,
       customerId,
       occurredAt,
+      page: '/reports',
       channels: [...(byWebhook ? (['webhook'] as const) : []), ...(byMail ? (['mail'] as const) : [])],
       data: { reportId, scheduleId, customerId, kind, format, from: iso(from), to: iso(to), ...data },
     });

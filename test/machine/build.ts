@@ -12,6 +12,7 @@ export const COMPILE_CACHE = join(PROJECT, 'node_modules/.cache/compiled');
 const SOURCES = [
   'src',
   'client',
+  'web',
   'migrations',
   'package.json',
   'tsconfig.json',

@@ -1,9 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { DeliverNotices } from './deliver-notices.ts';
-import { concernsAll, isFor, NOT_URGENT, type Notice } from './rules/notice.ts';
+import { concernsAll, isFor, NOT_URGENT, withLink, type Notice } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
 import { plus, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
+import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import type { Transaction } from '../../platform/database/database.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
@@ -28,6 +29,7 @@ export class EnqueueNotice {
     private readonly deliveries: DeliveriesStore,
     private readonly deliverer: DeliverNotices,
     @Inject(CLOCK) private readonly clock: Clock,
+    @Inject(CONFIG) private readonly config: Config,
   ) {}
 
   /** To all targets that subscribe to it. Without any, nothing is stored. */
@@ -51,8 +53,9 @@ export class EnqueueNotice {
   }
 
   /** Always takes targets in the same order: on PostgreSQL, counting locks each until the transaction ends. */
-  private async store(tx: Transaction, notice: Notice, targets: readonly Target[]): Promise<readonly Delivery[]> {
+  private async store(tx: Transaction, plain: Notice, targets: readonly Target[]): Promise<readonly Delivery[]> {
     if (targets.length === 0) return [];
+    const notice = withLink(plain, this.config.publicUrl);
     const now = this.clock.now();
     const { event, customerId, occurredAt, data, urgency = NOT_URGENT, thread = null } = notice;
     const noticeId = randomUUIDv7();

@@ -14,6 +14,8 @@ export interface Config {
   /** Directory of the embedded databases and, unless told otherwise, of the key-encryption key. */
   readonly dataDirectory: string;
   readonly listen: { readonly host: string; readonly port: number };
+  /** The origin at which people reach the dashboard, for links in notices; null if it is not known. */
+  readonly publicUrl: string | null;
   /** The first admin token; if null, one is created and printed at first boot. */
   readonly adminToken: string | null;
   readonly kekFile: string;
@@ -66,6 +68,10 @@ export const EXIT_BAD_CONFIGURATION = 78;
 const environment = z.object({
   UMPIRE_DATA: z.string().min(1).default('./data'),
   UMPIRE_LISTEN: z.string().default('127.0.0.1:8750').pipe(listen),
+  UMPIRE_PUBLIC_URL: z
+    .string()
+    .refine((text) => /^https?:\/\/[^/?#@]+\/?$/i.test(text) && URL.canParse(text), 'must be an address without a path, such as https://umpire.example')
+    .optional(),
   UMPIRE_ADMIN_TOKEN: z
     .string()
     .min(32, 'must have at least 32 characters')
@@ -91,6 +97,7 @@ const environment = z.object({
   UMPIRE_OIDC_ISSUER: z.string().optional(),
   UMPIRE_OIDC_AUDIENCE: z.string().optional(),
   UMPIRE_OIDC_CLIENT_ID: z.string().optional(),
+  UMPIRE_OIDC_CLIENT_SECRET_FILE: z.string().optional(),
   UMPIRE_OIDC_GROUPS_CLAIM: z.string().optional(),
   UMPIRE_OIDC_MAPPING_FILE: z.string().optional(),
   UMPIRE_ARBITER_EVERY_SECONDS: z.string().default('5').pipe(seconds(1, 300)),
@@ -151,6 +158,7 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
     config: {
       dataDirectory: values.UMPIRE_DATA,
       listen: values.UMPIRE_LISTEN,
+      publicUrl: URL.parse(values.UMPIRE_PUBLIC_URL ?? '')?.origin ?? null,
       adminToken: values.UMPIRE_ADMIN_TOKEN ?? null,
       kekFile: values.UMPIRE_KEK_FILE ?? join(values.UMPIRE_DATA, 'kek'),
       pkcs11: token.pkcs11,

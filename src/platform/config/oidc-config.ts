@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { GroupMapping } from '../../kernel/group-mapping.ts';
 import { savedText } from '../../kernel/saved-text.ts';
 import { TOKEN_SCOPES } from '../../kernel/token-scopes.ts';
+import { Secret } from '../crypto/secret.ts';
 import type { SettingsResult, Variables } from './settings.ts';
 
 /** The identity provider whose tokens are accepted. */
@@ -10,8 +11,10 @@ export interface OidcConfig {
   /** Exactly as in the `iss` claim of its tokens. */
   readonly issuer: string;
   readonly audience: string;
-  /** The client id of the command line, if it differs from the audience. */
+  /** The client id of the dashboard and the command line, if it differs from the audience. */
   readonly clientId?: string;
+  /** For providers that have no public clients. */
+  readonly clientSecret?: Secret;
   readonly groupsClaim: string;
   readonly mapping: readonly GroupMapping[];
 }
@@ -21,6 +24,7 @@ type OidcVariables = Variables<
   | 'UMPIRE_OIDC_ISSUER'
   | 'UMPIRE_OIDC_AUDIENCE'
   | 'UMPIRE_OIDC_CLIENT_ID'
+  | 'UMPIRE_OIDC_CLIENT_SECRET_FILE'
   | 'UMPIRE_OIDC_GROUPS_CLAIM'
   | 'UMPIRE_OIDC_MAPPING_FILE'
 >;
@@ -63,15 +67,28 @@ export const readOidc = (given: OidcVariables): SettingsResult<{ oidc: OidcConfi
     return { ok: false, problems: [problem] };
   }
   const mapping = readMapping(file);
+  const clientSecret = readSecret(given.UMPIRE_OIDC_CLIENT_SECRET_FILE);
   const isIssuer = isTrustworthyUrl(issuer) && new URL(issuer).search === '' && new URL(issuer).hash === '';
   const problems = [
     ...(isIssuer ? [] : ['UMPIRE_OIDC_ISSUER must be an https:// URL without a query; http:// on loopback only']),
     ...(typeof mapping === 'string' ? [mapping] : []),
+    ...(clientSecret === null ? ['UMPIRE_OIDC_CLIENT_SECRET_FILE cannot be read, or is empty'] : []),
     ...(looksLikeJwt(given.UMPIRE_ADMIN_TOKEN ?? '') ? [ADMIN_TOKEN_LIKE_JWT] : []),
   ];
-  if (problems.length > 0 || typeof mapping === 'string') return { ok: false, problems };
+  if (problems.length > 0 || typeof mapping === 'string' || clientSecret === null) return { ok: false, problems };
   const groupsClaim = given.UMPIRE_OIDC_GROUPS_CLAIM ?? 'groups';
-  return { ok: true, oidc: { issuer, audience, clientId: given.UMPIRE_OIDC_CLIENT_ID, groupsClaim, mapping } };
+  return { ok: true, oidc: { issuer, audience, clientId: given.UMPIRE_OIDC_CLIENT_ID, clientSecret, groupsClaim, mapping } };
+};
+
+/** @returns null if the file has none */
+const readSecret = (file: string | undefined): Secret | undefined | null => {
+  if (file === undefined) return undefined;
+  try {
+    const text = savedText(readFileSync(file)).trim();
+    return text === '' ? null : new Secret(text);
+  } catch {
+    return null;
+  }
 };
 
 /** Not the parser's message, which quotes the text: the setting may name a secret file by mistake. */

@@ -8,6 +8,7 @@ import { measureRequests } from '../metrics/http-durations.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { AnswerCheck } from './answer-check.ts';
 import { readJsonBodies } from './body.ts';
+import { dashboard } from './dashboard.ts';
 import { trustProxies } from './remote-address.ts';
 import { explainOversizedHeads } from './oversized-heads.ts';
 import { onlyHealth } from './only-health.ts';
@@ -16,7 +17,6 @@ import { ProblemFilter } from './problem.filter.ts';
 import { reportsInTurn } from './reports-in-turn.ts';
 import { giveRequestId } from './request-id.ts';
 import { validationPipe } from './validation.ts';
-import type { Response } from 'express';
 
 /**
  * Longer than the 60 s after which proxies drop an idle connection, so that the service does not close one that is just being reused.
@@ -58,11 +58,7 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   readJsonBodies(app);
   explainOversizedHeads(app.getHttpServer());
   app.getHttpServer().keepAliveTimeout = KEEP_ALIVE_MS;
-  if (role !== 'worker')
-    app
-      .getHttpAdapter()
-      .getInstance()
-      .get('/', (_: unknown, response: Response) => response.redirect('docs'));
+  app.use(dashboard());
   app.useGlobalPipes(validationPipe());
   app.useGlobalInterceptors(...interceptors, new AnswerCheck(app.get(Reflector)));
   app.useGlobalFilters(new ProblemFilter(), filter);

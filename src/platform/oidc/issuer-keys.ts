@@ -19,6 +19,8 @@ export class IssuerUnavailable extends Error {}
 export class IssuerKeys {
   private keys: Promise<JWTVerifyGetKey> | null = null;
   private restsUntil = 0;
+  /** Kept briefly, because anybody can begin a sign-in. */
+  private known: { readonly document: Readonly<Record<string, unknown>>; readonly until: number } | null = null;
 
   constructor(private readonly issuer: string) {}
 
@@ -33,11 +35,18 @@ export class IssuerKeys {
     return findKey(header, token);
   };
 
-  private async discover(): Promise<JWTVerifyGetKey> {
+  /** @throws IssuerUnavailable */
+  async document(): Promise<Readonly<Record<string, unknown>>> {
+    if (this.known && performance.now() < this.known.until) return this.known.document;
     const url = `${this.issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
-    const document = (await this.read(url)) as { issuer?: unknown; jwks_uri?: unknown } | null;
-    if (document?.issuer !== this.issuer) throw new IssuerUnavailable('its discovery document names another issuer');
-    const { jwks_uri: uri } = document;
+    const document = (await this.read(url)) as Record<string, unknown> | null;
+    if (document?.['issuer'] !== this.issuer) throw new IssuerUnavailable('its discovery document names another issuer');
+    this.known = { document, until: performance.now() + REST_MS };
+    return document;
+  }
+
+  private async discover(): Promise<JWTVerifyGetKey> {
+    const { jwks_uri: uri } = await this.document();
     if (typeof uri !== 'string' || !isTrustworthyUrl(uri))
       throw new IssuerUnavailable('its discovery document has no https:// URL for its keys');
     return createRemoteJWKSet(new URL(uri), {
@@ -48,22 +57,30 @@ export class IssuerKeys {
     });
   }
 
-  /** Follows no redirects, and limits time and size. */
   private async read(url: string): Promise<unknown> {
     if (performance.now() < this.restsUntil) throw new IssuerUnavailable('it did not answer a moment ago');
     try {
-      const signal = AbortSignal.timeout(PATIENCE_MS);
-      const response = await fetch(url, { redirect: 'error', signal, headers: { accept: 'application/json' } });
-      if (response.status !== 200) throw new Error(`it answered ${response.status}`);
-      const document = parseJson(await bounded(response));
-      if (document === undefined) throw new Error('its answer is not JSON');
-      return document;
+      return await readJson(url);
     } catch (thrown) {
       this.restsUntil = performance.now() + REST_MS;
-      throw new IssuerUnavailable(thrown instanceof Error ? thrown.message : 'it did not answer');
+      throw thrown;
     }
   }
 }
+
+/** Follows no redirects, and limits time and size. @throws IssuerUnavailable */
+export const readJson = async (url: string, request: RequestInit = {}, statuses = [200]): Promise<unknown> => {
+  try {
+    const signal = AbortSignal.timeout(PATIENCE_MS);
+    const response = await fetch(url, { ...request, redirect: 'error', signal, headers: { accept: 'application/json' } });
+    if (!statuses.includes(response.status)) throw new Error(`it answered ${response.status}`);
+    const document = parseJson(await bounded(response));
+    if (document === undefined) throw new Error('its answer is not JSON');
+    return document;
+  } catch (thrown) {
+    throw new IssuerUnavailable(thrown instanceof Error ? thrown.message : 'it did not answer');
+  }
+};
 
 const bounded = async (response: Response): Promise<string> => {
   const chunks: Uint8Array[] = [];

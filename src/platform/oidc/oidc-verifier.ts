@@ -1,6 +1,7 @@
 import { errors, jwtVerify, type JWTPayload } from 'jose';
 import { asDate, DAY_MS, instant, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import type { OidcConfig } from '../config/oidc-config.ts';
+import { CodeFlow } from './code-flow.ts';
 import { IssuerKeys, IssuerUnavailable } from './issuer-keys.ts';
 
 /** Only asymmetric ones: with HS256 the public key would be the secret, and `none` is no signature. */
@@ -18,6 +19,7 @@ export type VerifiedToken =
 
 /** Accepts tokens of one issuer for one audience only. */
 export class OidcVerifier {
+  readonly codeFlow: CodeFlow;
   private readonly keys: IssuerKeys;
 
   constructor(
@@ -25,10 +27,13 @@ export class OidcVerifier {
     private readonly clock: Clock,
   ) {
     this.keys = new IssuerKeys(config.issuer);
+    this.codeFlow = new CodeFlow(config, this.keys);
   }
 
-  async verify(text: string): Promise<VerifiedToken> {
-    const { issuer, audience } = this.config;
+  /** @param nonce for the ID token of a sign-in, which is addressed to the client */
+  async verify(text: string, nonce?: string): Promise<VerifiedToken> {
+    const { issuer } = this.config;
+    const audience = nonce === undefined ? this.config.audience : this.codeFlow.clientId;
     try {
       const { payload, protectedHeader } = await jwtVerify(text, this.keys.find, {
         issuer,
@@ -40,7 +45,7 @@ export class OidcVerifier {
       });
       if (!TYPES.includes(protectedHeader.typ?.toLowerCase() ?? 'jwt') || 'events' in payload)
         return bad('its type is not that of an access token');
-      return this.read(payload);
+      return nonce === undefined || payload['nonce'] === nonce ? this.read(payload) : bad('it is from another sign-in');
     } catch (thrown) {
       return faultOf(thrown);
     }

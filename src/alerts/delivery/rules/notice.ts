@@ -25,6 +25,8 @@ export interface Notice {
   readonly subject: string;
   /** Plain text for e-mail. */
   readonly text: string;
+  /** The path of its page in the dashboard. */
+  readonly page?: string;
   /** Default: all channels. */
   readonly channels?: readonly ('webhook' | 'mail')[];
   /** Lower goes first when many notices wait. Default: last. */
@@ -32,6 +34,19 @@ export interface Notice {
   /** Notices of one thread reach each receiver in order. Default: independent of all others. */
   readonly thread?: string;
 }
+
+/** Adds the link to its page, if the service knows its own address. */
+export const withLink = (notice: Notice, publicUrl: string | null): Notice => {
+  if (publicUrl === null) return notice;
+  const { data, text, page: path = '/' } = notice;
+  const page = `${publicUrl}${path}`;
+  return {
+    ...notice,
+    data: { ...data, links: { ...(data['links'] as object | undefined), page } },
+    // The text of a checkpoint is signed, and must stay as it is.
+    text: notice.event === 'audit.checkpoint' ? text : `${text.trimEnd()}\n\n${page}\n`,
+  };
+};
 
 export const NOT_URGENT = 1_000;
 

@@ -122,6 +122,11 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
     action: 'keep',
     because: 'people who were blocked stay blocked until DELETE /v1/refused-subjects/{id}',
   },
+  {
+    table: 'sessions',
+    action: 'keep',
+    because: 'a session names a person and their groups; it expires after 12 hours, and the next sign-in deletes it',
+  },
   { table: 'ssh_credentials', action: 'delete', where: OWN },
   { table: 'host_keys', action: 'delete', where: OWN },
   { table: 'conformance_results', action: 'delete', where: OWN },

@@ -1,0 +1,117 @@
+import { Controller, Delete, Get, Inject, Logger, Post, Req, Res } from '@nestjs/common';
+import { ApiExcludeEndpoint } from '@nestjs/swagger';
+import type { Request, Response } from 'express';
+import { z } from 'zod';
+import { parseJson } from '../../kernel/json.ts';
+import { notFound, Refusal, unauthenticated } from '../../kernel/refusal.ts';
+import { MINUTE_MS } from '../../kernel/time.ts';
+import { CONFIG, type Config } from '../../platform/config/config.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
+import { cookieIn, cookieOptions, demandOwnSite, SESSION_COOKIE } from '../../platform/http/cookies.ts';
+import { OpenToAll, Requires } from '../../platform/http/requires.ts';
+import { newAttempt, type CodeFlow } from '../../platform/oidc/code-flow.ts';
+import { IssuerUnavailable } from '../../platform/oidc/issuer-keys.ts';
+import { shownIn } from '../authenticate.ts';
+import { OidcTokens } from '../oidc-tokens.ts';
+import { Sessions, type OpenedSession } from './sessions.ts';
+
+const ATTEMPT_COOKIE = 'umpire_sign_in';
+const ATTEMPT_MS = 10 * MINUTE_MS;
+
+/** Browsers read `//host` and `/\host` as other sites, and drop tabs and line breaks before they do. */
+const ownPath = z
+  .string()
+  .regex(/^\/(?!\/)[!-[\]-~]{0,1500}$/)
+  .catch('/');
+const attemptSchema = z.object({ state: z.string(), nonce: z.string(), verifier: z.string(), to: ownPath });
+
+@Controller('session')
+export class SessionsController {
+  private readonly log = new Logger('access');
+
+  constructor(
+    private readonly sessions: Sessions,
+    private readonly oidc: OidcTokens,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  @Post()
+  @Operation(
+    'me.openSession',
+    'Sign a browser in',
+    'Turns the token of this request into a cookie, which the pages of this service can send instead. It lasts 12 hours, and ends with the token.',
+  )
+  @Requires('any')
+  @Answers(204, 'The cookie is set.')
+  async open(@Req() request: Request, @Res({ passthrough: true }) response: Response): Promise<void> {
+    this.hand(request, response, await this.sessions.openFor(shownIn(request)));
+  }
+
+  @Delete()
+  @Operation('me.closeSession', 'Sign a browser out', 'Ends the session of the cookie. The token stays valid.')
+  @OpenToAll()
+  @Answers(204, 'There is no session any more.')
+  async close(@Req() request: Request, @Res({ passthrough: true }) response: Response): Promise<void> {
+    const cookie = cookieIn(request, SESSION_COOKIE);
+    if (cookie === null) return;
+    demandOwnSite(request, this.config.publicUrl);
+    await this.sessions.close(cookie);
+    response.clearCookie(SESSION_COOKIE, cookieOptions(request, this.config.publicUrl));
+  }
+
+  @Get('login')
+  @ApiExcludeEndpoint()
+  @OpenToAll()
+  async login(@Req() request: Request, @Res() response: Response): Promise<void> {
+    const [flow, attempt] = [this.flow(), { ...newAttempt(), to: ownPath.parse(request.query['to']) }];
+    const kept = Buffer.from(JSON.stringify(attempt)).toString('base64url');
+    response.cookie(ATTEMPT_COOKIE, kept, { ...this.attemptOptions(request), maxAge: ATTEMPT_MS });
+    const provider = flow.begin(attempt, this.callbackUrl(request));
+    response.redirect(await provider.catch((thrown: unknown) => this.failure(thrown, attempt.to)));
+  }
+
+  @Get('callback')
+  @ApiExcludeEndpoint()
+  @OpenToAll()
+  async callback(@Req() request: Request, @Res() response: Response): Promise<void> {
+    const [flow, { state, code }] = [this.flow(), request.query];
+    const kept = Buffer.from(cookieIn(request, ATTEMPT_COOKIE) ?? '', 'base64url').toString();
+    const attempt = attemptSchema.safeParse(parseJson(kept)).data;
+    response.clearCookie(ATTEMPT_COOKIE, this.attemptOptions(request));
+    try {
+      if (!attempt || attempt.state !== state)
+        throw unauthenticated('sign_in_expired', 'This browser did not begin this sign-in, or it took too long.');
+      const token = typeof code === 'string' ? await flow.redeem(attempt, this.callbackUrl(request), code) : null;
+      if (token === null) throw unauthenticated('sign_in_refused', 'The identity provider refused the sign-in.');
+      this.hand(request, response, await this.sessions.openAs(await this.oidc.verify(token, attempt.nonce)));
+      response.redirect(attempt.to);
+    } catch (thrown) {
+      response.redirect(this.failure(thrown, attempt?.to ?? '/'));
+    }
+  }
+
+  private flow(): CodeFlow {
+    if (this.oidc.codeFlow === null) throw notFound('identity provider');
+    return this.oidc.codeFlow;
+  }
+
+  private hand(request: Request, response: Response, { secret, lastsMs: maxAge }: OpenedSession): void {
+    response.cookie(SESSION_COOKIE, secret.reveal(), { ...cookieOptions(request, this.config.publicUrl), maxAge });
+  }
+
+  /** `Lax`, because the provider sends the browser back from its own site. */
+  private attemptOptions(request: Request) {
+    return { ...cookieOptions(request, this.config.publicUrl), sameSite: 'lax', path: '/session' } as const;
+  }
+
+  private callbackUrl({ protocol, host }: Request): string {
+    return `${this.config.publicUrl ?? `${protocol}://${host}`}/session/callback`;
+  }
+
+  /** The requested page, with a code for which it has its own words: text from a link would be shown as ours. */
+  private failure(thrown: unknown, to: string): string {
+    if (!(thrown instanceof Refusal || thrown instanceof IssuerUnavailable)) throw thrown;
+    this.log.warn(`a sign-in through the identity provider failed: ${thrown.message}`);
+    return `${to.replace(/#.*/, '')}#failed=${thrown instanceof Refusal ? thrown.code : 'oidc_unavailable'}`;
+  }
+}

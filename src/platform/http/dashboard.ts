@@ -1,0 +1,36 @@
+import { Router, static as serveFiles, type NextFunction, type Request, type Response } from 'express';
+import { packageFile } from '../files/package-file.ts';
+import { Problem } from './problem.ts';
+
+const root = packageFile('dist/web');
+
+const POLICY = [
+  "default-src 'none'",
+  ...['script', 'style', 'font', 'connect'].map((kind) => `${kind}-src 'self'`),
+  "img-src 'self' data:",
+  "base-uri 'none'",
+  "form-action 'self'",
+  "frame-ancestors 'none'",
+  // Turns any attempt to insert text as HTML into an error.
+  "require-trusted-types-for 'script'",
+].join('; ');
+
+/** Unknown paths below these stay a 404 in JSON. */
+const NOT_A_PAGE = /^\/(v1|docs|openapi\.json|healthz|readyz|metrics|cli|session|assets)(\/|$)/i;
+
+const sendPage = (request: Request, response: Response, next: NextFunction): void => {
+  if (NOT_A_PAGE.test(request.path)) return next();
+  if (!request.header('accept')?.includes('text/html'))
+    return request.path === '/' ? response.redirect('docs') : next();
+  // With helmet's `no-referrer`, some browsers send `Origin: null` even to our own address.
+  const headers = { 'Content-Security-Policy': POLICY, 'Referrer-Policy': 'same-origin', 'Cache-Control': 'no-cache' };
+  response.vary('Accept').sendFile('index.html', { root, headers }, (failure?: Error) => {
+    if (failure && !response.headersSent) next(new Problem(404, 'not_found', 'The dashboard has not been built.'));
+  });
+};
+
+/** Serves the dashboard: its files, whose names change with their content, and its one page for every other address. */
+export const dashboard = (): Router =>
+  Router()
+    .use('/assets', serveFiles(`${root}/assets`, { immutable: true, maxAge: '1y', index: false, redirect: false }))
+    .get(/^/, sendPage);

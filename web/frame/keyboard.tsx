@@ -1,0 +1,57 @@
+import { show } from '../parts/dialog.tsx';
+import { Facts } from '../parts/section.tsx';
+import { t } from '../words/translate.ts';
+import { go } from './address.ts';
+import { showSearch } from './search.tsx';
+
+const PLACES: Readonly<Record<string, string>> = { n: '/', c: '/clusters', a: '/alerts', j: '/jobs' };
+
+const ROW = 'tbody tr, [data-row]';
+
+const inFocusedRow = (selector: string): HTMLElement | null | undefined =>
+  document.activeElement?.closest(ROW)?.querySelector<HTMLElement>(selector);
+
+const move = (by: number): void => {
+  const rows = [...document.querySelectorAll(ROW)].filter((row) => row.querySelector('a'));
+  const at = rows.findIndex((row) => row.contains(document.activeElement));
+  rows[Math.max(0, at + by)]?.querySelector('a')?.focus();
+};
+
+export const Shortcuts = () => (
+  <Facts
+    rows={[
+      [t('Find'), <kbd>/</kbd>],
+      [t('Now, clusters, alerts, jobs'), <kbd>g n · g c · g a · g j</kbd>],
+      [t('Next and previous row'), <kbd>j · k</kbd>],
+      [t('Select the row'), <kbd>x</kbd>],
+      [t('Take the alert'), <kbd>t</kbd>],
+      [t('Keyboard shortcuts'), <kbd>?</kbd>],
+    ]}
+  />
+);
+
+const KEYS: Readonly<Record<string, () => void>> = {
+  '/': showSearch,
+  '?': () => show(t('Keyboard shortcuts'), <Shortcuts />),
+  j: () => move(1),
+  k: () => move(-1),
+  x: () => inFocusedRow('[type=checkbox]')?.click(),
+  t: () => inFocusedRow('.take')?.click(),
+};
+
+/** @returns a function that stops it */
+export const followKeys = (): (() => void) => {
+  let previous = '';
+  const onKey = (event: KeyboardEvent): void => {
+    const isTyping = (event.target as Element).closest('input:not([type=checkbox]), textarea, select, dialog');
+    if (isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
+    const place = previous === 'g' ? PLACES[event.key] : undefined;
+    const act = place ? () => go(place) : KEYS[event.key];
+    previous = event.key;
+    if (!act) return;
+    event.preventDefault();
+    act();
+  };
+  addEventListener('keydown', onKey);
+  return () => removeEventListener('keydown', onKey);
+};

@@ -1,0 +1,62 @@
+import { useLive } from '../service/live.ts';
+import { isMsp, may, me } from '../service/session.ts';
+import { umpire } from '../service/umpire.ts';
+import { number } from '../words/format.ts';
+import { t } from '../words/translate.ts';
+import { address } from './address.ts';
+import { showPreferences } from './preferences.tsx';
+import { showSearch } from './search.tsx';
+
+const sum = (counts: Readonly<Record<string, number>>): number => Object.values(counts).reduce((a, b) => a + b, 0);
+
+const Entry = ({ to, name, count }: { to: string; name: string; count?: number | undefined }) => {
+  const isHere = address.value.pathname.split('/')[1] === to.slice(1);
+  return (
+    <a href={to} aria-current={isHere ? 'page' : undefined}>
+      {name} {count ? <b>{number(count)}</b> : null}
+    </a>
+  );
+};
+
+const FleetEntries = () => {
+  const { value: fleet } = useLive((options) => umpire.fleet.summary(options), [], { on: ['vote', 'alert', 'job'] });
+  const approvals = useLive((options) => umpire.approvals.list({ state: 'awaiting' }, options), [], {
+    on: ['approval'],
+    everyMs: 60_000,
+  });
+  return (
+    <>
+      <Entry to="/" name={t('Now')} count={fleet && fleet.clusters.onboarded - fleet.clusters.byState.ok} />
+      <Entry to="/alerts" name={t('Alerts')} count={fleet && sum(fleet.alerts)} />
+      <Entry to="/clusters" name={t('Clusters')} />
+      {isMsp() && <Entry to="/arbiters" name={t('Arbiters')} />}
+      {isMsp() && <Entry to="/customers" name={t('Customers')} />}
+      <hr />
+      <Entry to="/jobs" name={t('Jobs')} count={fleet && sum(fleet.jobs)} />
+      <Entry to="/approvals" name={t('Approvals')} count={approvals.value?.items.length} />
+      <Entry to="/certificates" name={t('Certificates')} />
+      <hr />
+    </>
+  );
+};
+
+export const Menu = () => (
+  <nav class="menu" aria-label={t('Main menu')}>
+    <strong>Umpire</strong>
+    {may('read') && <FleetEntries />}
+    {may('report') && <Entry to="/reports" name={t('Reports')} />}
+    {may('read') && (
+      <>
+        <Entry to="/audit" name={t('Audit')} />
+        <Entry to="/settings" name={t('Settings')} />
+        <hr />
+        <button onClick={showSearch}>
+          {t('Find')} <kbd aria-hidden="true">/</kbd>
+        </button>
+      </>
+    )}
+    <button class="me" onClick={showPreferences}>
+      {me.value?.name}
+    </button>
+  </nav>
+);

@@ -1,0 +1,17 @@
+import '@fontsource-variable/source-sans-3/wght.css';
+import './style/frame.css';
+import './style/parts.css';
+import './style/pages.css';
+import { render } from 'preact';
+import { Frame } from './frame/frame.tsx';
+import { applyTheme } from './frame/preferences.tsx';
+import { followLinks } from './frame/address.ts';
+import { SignIn } from './pages/sign-in.tsx';
+import { me, resumeSession } from './service/session.ts';
+
+const App = () => (me.value ? <Frame /> : <SignIn />);
+
+applyTheme();
+followLinks();
+await resumeSession();
+render(<App />, document.body);

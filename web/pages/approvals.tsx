@@ -1,0 +1,102 @@
+import { query } from '../frame/address.ts';
+import { Action } from '../parts/action.tsx';
+import { Terminal } from '../parts/command.tsx';
+import { Findings, Waiting } from '../parts/findings.tsx';
+import { ask, REASON } from '../parts/form.tsx';
+import { Heading } from '../parts/heading.tsx';
+import { CustomerLink } from '../parts/links.tsx';
+import { Chips, Facts, Section, When } from '../parts/section.tsx';
+import { State } from '../parts/state.tsx';
+import { List, Table } from '../parts/table.tsx';
+import { useLive } from '../service/live.ts';
+import { me } from '../service/session.ts';
+import { umpire, type Approval, type Plan, type Rejection, type Waves } from '../service/umpire.ts';
+import { nameOf } from '../words/format.ts';
+import { CHANGE_KINDS } from '../words/terms.ts';
+import { t } from '../words/translate.ts';
+import { Effects, Steps } from './jobs/steps.tsx';
+
+export const ApprovalsPage = () => (
+  <>
+    <Heading title={t('Approvals')} lead={t('Some changes need a second person. They wait here.')} />
+    <div class="sheet section">
+      <Chips name="state" options={{ '': t('All'), awaiting: t('waiting') }} />
+      <List
+        read={(page) => umpire.approvals.list({ state: query()['state'] as Approval['state'], ...page })}
+        keys={[query()]}
+        on={['approval']}
+        columns={[
+          [t('State'), ({ state }) => <State is={state} />],
+          [t('Change'), ({ id, kind, subject }) => <a href={`/approvals/${id}`}>{`${CHANGE_KINDS[kind]}: ${subject}`}</a>],
+          [t('Who'), ({ askedBy }) => nameOf(askedBy), 'wide'],
+          [t('When'), ({ askedAt }) => <When at={askedAt} />, 'wide'],
+        ]}
+      />
+    </div>
+    <Terminal args={['approvals']} />
+  </>
+);
+
+const Decision = ({ approval }: { approval: Approval }) => {
+  const reject = (): void => ask<Rejection>(t('Reject'), { fields: [REASON], button: t('Reject'), submit: (body) => umpire.approvals.reject(approval, body) });
+  const isMine = approval.askedBy.tokenId === me.value?.id;
+  return (
+    <div class="acts">
+      {isMine ? (
+        <p>{t('Somebody else has to approve this. Send them the address of this page.')}</p>
+      ) : (
+        <Action needs="operate" class="primary" run={() => umpire.approvals.approve(approval)}>
+          {t('Approve and start')}
+        </Action>
+      )}
+      <Action needs="operate" opens={reject}>
+        {t('Reject')}
+      </Action>
+    </div>
+  );
+};
+
+export const ApprovalPage = ({ id }: { id: string }) => {
+  const { value: approval, error } = useLive((options) => umpire.approvals.get(id, options), [], { on: ['approval'] });
+  if (!approval) return <Waiting error={error} />;
+  const { state, kind, subject, askedBy, decidedBy, resultId, request } = approval;
+  const { steps = [], findings = [], quorum = null, changes, waves } = approval.plan as Partial<Plan & Waves>;
+  const result = resultId && (waves ? `/campaigns/${resultId}` : steps.length > 0 ? `/jobs/${resultId}` : null);
+  return (
+    <>
+      <Heading above={<CustomerLink of={approval} />} state={state} title={`${CHANGE_KINDS[kind]}, ${subject}`}>
+        {result && <Action to={result}>{t('Watch it run')}</Action>}
+      </Heading>
+      <div class="grid">
+        <div>
+          <Findings of={[approval.finding, ...findings]} />
+          <Steps steps={steps} />
+          {waves && (
+            <Section title={t('Clusters')}>
+              <Table items={waves} columns={[[t('Wave'), ({ wave }) => wave], [t('Clusters'), ({ clusters }) => clusters.map(({ name }) => name).join(', ')]]} />
+            </Section>
+          )}
+          <details class="sheet section" open={steps.length === 0}>
+            <summary>{t('The exact request')}</summary>
+            <pre>{JSON.stringify(request, null, 2)}</pre>
+          </details>
+          {state === 'awaiting' && <Decision approval={approval} />}
+        </div>
+        <div>
+          <Section title={t('Facts')}>
+            <Facts
+              rows={[
+                [t('Asked by'), nameOf(askedBy)],
+                [t('When'), <When at={approval.askedAt} />],
+                [t('Expires'), state === 'awaiting' && <When at={approval.expiresAt} />],
+                [t('Decided by'), decidedBy && nameOf(decidedBy)],
+                [t('Reason'), approval.reason],
+              ]}
+            />
+          </Section>
+          <Effects of={{ quorum, changes }} />
+        </div>
+      </div>
+    </>
+  );
+};

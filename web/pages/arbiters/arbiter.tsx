@@ -1,0 +1,127 @@
+import { link } from '../../frame/address.ts';
+import { Action } from '../../parts/action.tsx';
+import { Terminal } from '../../parts/command.tsx';
+import { ConformanceSection } from '../../parts/conformance.tsx';
+import { Findings, Waiting } from '../../parts/findings.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { ClusterLink, CustomerLink } from '../../parts/links.tsx';
+import { Facts, Section } from '../../parts/section.tsx';
+import { State } from '../../parts/state.tsx';
+import { List, Table } from '../../parts/table.tsx';
+import { useLive } from '../../service/live.ts';
+import { may } from '../../service/session.ts';
+import { umpire } from '../../service/umpire.ts';
+import { STATES } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
+import { JobList } from '../jobs/jobs.tsx';
+import { chooseArbiterChange, chooseInstanceChange } from './arbiter-changes.tsx';
+import { useInstanceStates } from './arbiter-state.ts';
+
+const Restart = ({ id }: { id: string }) => {
+  const { value: impact, error, isStale } = useLive((options) => umpire.arbiters.restartImpact(id, options), [], { on: ['vote', 'arbiter'] });
+  if (!impact) return <Waiting error={error} />;
+  const obstacles = impact.instances.flatMap(({ wouldLose, notKnown }) => [...wouldLose, ...notKnown]);
+  const n = impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0);
+  const [state, answer] = isStale
+    ? (['unknown', t('Unknown. Do not restart it now.')] as const)
+    : impact.safe
+      ? (['ok', t('Yes. {n} cluster would keep running without it.|Yes. {n} clusters would keep running without it.', { n })] as const)
+      : (['lost', t('No. This page changes as soon as it is safe.')] as const);
+  return (
+    <Section title={t('Can it be restarted now?')} tone={STATES[state][0]}>
+      <p class="verdict" role="status">
+        <State is={state}>{answer}</State>
+      </p>
+      <Findings of={impact.instances.flatMap(({ findings }) => findings).slice(0, 5)} />
+      {obstacles.length > 0 && (
+        <Table
+          items={obstacles}
+          columns={[
+            [t('Cluster'), (one) => (one.clusterId ? <ClusterLink of={one} /> : one.name)],
+            [t('Customer'), ({ customerName }) => customerName, 'wide'],
+            [t('Reason'), ({ reason }) => <span lang="en">{reason.message}</span>],
+          ]}
+        />
+      )}
+    </Section>
+  );
+};
+
+const Tests = ({ id }: { id: string }) => {
+  const { value: tests } = useLive(() => umpire.arbiters.tests(id), []);
+  const proofs = tests?.instances.flatMap(({ proof }) => proof ?? []) ?? [];
+  const standby = tests?.standby;
+  return (
+    <Section title={t('Tests')}>
+      <Facts
+        rows={[
+          [t('Last test'), proofs.length > 0 ? <State is={proofs.every(({ passed }) => passed) ? 'met' : 'failed'} /> : '–'],
+          [t('Standby'), standby ? <a href={`/arbiters/${standby.id}`}><State is={standby.ready ? 'met' : 'failed'}>{standby.name}</State></a> : '–'],
+        ]}
+      />
+      <Findings of={tests?.instances.flatMap((one) => [one.proof?.finding ?? null, one.standby?.finding ?? null]) ?? []} />
+    </Section>
+  );
+};
+
+const Clients = ({ id }: { id: string }) => (
+  <Section title={t('Connected nodes')}>
+    <List
+      read={(page) => umpire.arbiters.clients(id, page)}
+      step={10}
+      on={['vote']}
+      columns={[
+        [t('Cluster'), (client) => (client.clusterId ? <ClusterLink of={client} /> : client.clusterName)],
+        [t('Address'), (client) => client.address],
+        [t('Customer'), ({ customerName }) => customerName, 'wide'],
+        ['TLS', ({ tls }) => (tls.certificateVerified ? t('confirmed') : <State is="unconfirmed" />), 'wide'],
+      ]}
+    />
+  </Section>
+);
+
+export const ArbiterPage = ({ id }: { id: string }) => {
+  const { value: arbiter, error } = useLive((options) => umpire.arbiters.get(id, options), [], { on: ['arbiter'] });
+  const stateOf = useInstanceStates();
+  if (!arbiter) return <Waiting error={error} />;
+  const { state, findings } = stateOf(arbiter.instances);
+  const standby = arbiter.standbyForName && `${t('Standby for')} ${arbiter.standbyForName}`;
+  return (
+    <>
+      <Heading above={<a href="/arbiters">{t('Arbiters')}</a>} state={state} title={arbiter.name} lead={[arbiter.address, standby].filter(Boolean).join(' · ')}>
+        <Action to={link('/clusters', { arbiterId: id })}>{t('Clusters')}</Action>
+        <Action needs="operate" opens={() => chooseArbiterChange(arbiter)}>
+          {t('Plan a change…')}
+        </Action>
+      </Heading>
+      <Findings of={findings} />
+      <div class="grid">
+        <div>
+          <Restart id={id} />
+          <Section title={t('qnetd')}>
+            <Table
+              items={arbiter.instances}
+              empty={t('Umpire starts one when you onboard the first cluster.')}
+              columns={[
+                [t('State'), (instance) => <State is={stateOf([instance]).state} />],
+                [t('Customer'), (instance) => (instance.customerId ? <CustomerLink of={instance} /> : t('all customers'))],
+                [t('Port'), ({ port }) => port],
+                [t('Firewall'), ({ firewalled }) => (firewalled ? t('on') : t('off')), 'wide'],
+                may('operate') && [t('Actions'), (instance) => <Action opens={() => chooseInstanceChange(arbiter, instance)}>{t('Plan a change…')}</Action>, 'actions'],
+              ]}
+            />
+          </Section>
+          <Clients id={id} />
+          <Section title={t('Changes')}>
+            <JobList only={{ arbiterId: id }} step={5} />
+          </Section>
+        </div>
+        <div>
+          <Tests id={id} />
+          <ConformanceSection read={() => umpire.conformance.ofArbiter(id)} check={() => umpire.conformance.checkArbiter(id)} />
+        </div>
+      </div>
+      <Terminal args={['restart-safe', arbiter.name]} />
+    </>
+  );
+};

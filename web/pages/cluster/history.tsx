@@ -1,0 +1,67 @@
+import { query } from '../../frame/address.ts';
+import { Waiting } from '../../parts/findings.tsx';
+import { Lanes, type Span } from '../../parts/lanes.tsx';
+import { Chips, Section } from '../../parts/section.tsx';
+import { useLive } from '../../service/live.ts';
+import { isMsp } from '../../service/session.ts';
+import { serviceNow } from '../../service/time.ts';
+import { umpire, type Cluster, type VoteChange, type VoteState } from '../../service/umpire.ts';
+import { clock, DAY_MS, dayAndTime, duration, iso, percent, shortDay } from '../../words/format.ts';
+import { STATES, type StateName } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
+
+const PERIODS = { '': t('24 hours'), '30': t('30 days') };
+
+const PRESENCE = { present: 'ok', degraded: 'degraded', absent: 'lost', unknown: 'unknown' } as const;
+
+const spanOf = (from: string, to: string | null, kind: Span['kind'], what: string): Span => {
+  const [start, end] = [Date.parse(from), to === null ? serviceNow() : Date.parse(to)];
+  return { from: start, to: end, kind, title: `${what}: ${dayAndTime(start)}, ${duration(end - start)}` };
+};
+
+const readPast = async ({ id, customerId, arbiterId }: Cluster, days: number) => {
+  const to = serviceNow();
+  const from = to - days * DAY_MS;
+  const [recent, before, windows] = await Promise.all([
+    umpire.votes.history(id, { from: iso(from), limit: 500 }),
+    umpire.votes.history(id, { to: iso(from), limit: 1 }),
+    Promise.all([{ clusterId: id }, { customerId }, ...(isMsp() ? [{ arbiterId }] : [])].map((about) => umpire.maintenanceWindows.list(about))),
+  ]);
+  const isCut = recent.nextCursor !== null;
+  const changes = [...recent.items, ...(isCut ? [] : before.items)];
+  // Time before the first record, or beyond the limit, must not look like time in which all was well.
+  const knownFrom = Math.max(from, Date.parse(changes.at(-1)?.at ?? iso(to)));
+  const own = windows.flatMap(({ items }) => items).filter(({ clusterId }) => clusterId === null || clusterId === id);
+  const availability = knownFrom < to - 2_000 ? await umpire.votes.availability(id, { from: iso(knownFrom), to: iso(to) }) : null;
+  return { from, to, knownFrom, changes, windows: own, availability };
+};
+
+export const History = ({ cluster, state }: { cluster: Cluster; state: VoteState }) => {
+  const days = query()['days'] === '30' ? 30 : 1;
+  const { value: past, error } = useLive(() => readPast(cluster, days), [days, state], { everyMs: 60_000 });
+  if (!past) return <Waiting error={error} />;
+  const { from, to, knownFrom, changes, windows, availability } = past;
+  const lane = (stateOf: (change: VoteChange) => StateName): Span[] =>
+    changes.map((change, at) => {
+      const [tone, word] = STATES[stateOf(change)];
+      return spanOf(change.at, changes[at - 1]?.at ?? null, tone === 'ok' ? 'plain' : tone, word);
+    });
+  const seconds = Object.values(availability?.seconds ?? {}).reduce((sum, part) => sum + part, 0);
+  return (
+    <Section title={t('History')} actions={<Chips name="days" options={PERIODS} />}>
+      <Lanes
+        from={from}
+        to={to}
+        tick={days === 1 ? clock : shortDay}
+        lanes={[
+          [t('Cluster'), lane((change) => change.to)],
+          [t('Arbiter’s vote'), lane((change) => PRESENCE[change.presence])],
+          [t('Maintenance'), windows.map((window) => spanOf(window.from, window.to, 'hatched', window.reason))],
+        ]}
+      />
+      {availability && seconds > 0 && (
+        <p class="soft">{t('Every node had the arbiter’s vote {share} of the time since {time}.', { share: percent(availability.seconds.present / seconds), time: dayAndTime(knownFrom) })}</p>
+      )}
+    </Section>
+  );
+};

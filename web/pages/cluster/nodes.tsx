@@ -1,0 +1,45 @@
+import { Action } from '../../parts/action.tsx';
+import { ask, askToDelete } from '../../parts/form.tsx';
+import { hostFields } from '../../parts/host-forms.tsx';
+import { Section } from '../../parts/section.tsx';
+import { Table } from '../../parts/table.tsx';
+import { may } from '../../service/session.ts';
+import { umpire, type Cluster, type HostChange, type NewNode, type Node } from '../../service/umpire.ts';
+import { t } from '../../words/translate.ts';
+
+const addNode = (cluster: Cluster): void =>
+  ask<NewNode>(t('Add a node'), {
+    intro: t('This changes only the record. If the cluster has its vote, plan “Follow changed nodes, or repair” instead.'),
+    fields: hostFields(),
+    submit: (node) => umpire.clusters.addNode(cluster, node),
+  });
+
+const editNode = (cluster: Cluster, node: Node): void =>
+  ask<HostChange>(node.name ?? node.address, { fields: hostFields(node), submit: (change) => umpire.clusters.updateNode(cluster, node.id, change) });
+
+export const Nodes = ({ cluster }: { cluster: Cluster }) => (
+  <Section
+    title={t('Nodes')}
+    actions={
+      <Action needs="operate" opens={() => addNode(cluster)}>
+        {t('Add a node')}
+      </Action>
+    }
+  >
+    <Table
+      items={cluster.nodes}
+      columns={[
+        [t('Name'), ({ name }) => name],
+        [t('Address'), ({ address, sshPort }) => (sshPort === 22 ? address : `[${address}]:${sshPort}`)],
+        [t('SSH key'), ({ credentialName }) => credentialName, 'wide'],
+        may('operate') &&
+          [t('Actions'), (node) => (
+            <>
+              <Action opens={() => editNode(cluster, node)}>{t('Edit')}</Action>
+              <Action opens={() => askToDelete(node.name ?? node.address, () => umpire.clusters.deleteNode(cluster, node.id))}>{t('Delete')}</Action>
+            </>
+          ), 'actions'],
+      ]}
+    />
+  </Section>
+);

@@ -1,0 +1,124 @@
+import { go, link } from '../frame/address.ts';
+import { showSearch } from '../frame/search.tsx';
+import { Action } from '../parts/action.tsx';
+import { Terminal } from '../parts/command.tsx';
+import { closeDialog, show } from '../parts/dialog.tsx';
+import type { Field } from '../parts/field.tsx';
+import { Findings, Waiting } from '../parts/findings.tsx';
+import { ask, askToDelete, typedConfirmation } from '../parts/form.tsx';
+import { Heading } from '../parts/heading.tsx';
+import { When } from '../parts/section.tsx';
+import { List } from '../parts/table.tsx';
+import { useLive } from '../service/live.ts';
+import { isMsp, may } from '../service/session.ts';
+import { umpire, type Customer, type NewCustomer } from '../service/umpire.ts';
+import { day } from '../words/format.ts';
+import { CHANGE_KINDS } from '../words/terms.ts';
+import { t } from '../words/translate.ts';
+import { ClusterList } from './fleet/clusters.tsx';
+import { planCampaign } from './jobs/campaign.tsx';
+import { Reports } from './reports.tsx';
+import { AlertRules, RenewalPolicies } from './settings/rules.tsx';
+import { planMaintenance } from './settings/schedules.tsx';
+
+interface CustomerValues {
+  readonly name: string;
+  readonly references?: readonly string[];
+}
+
+const referencesOf = ({ externalRefs }: Customer): string[] => externalRefs.map(({ system, id }) => `${system}:${id}`);
+
+const fieldsOf = (customer?: Customer): Field[] => [
+  { name: 'name', label: t('Name'), value: customer?.name },
+  { name: 'references', label: t('References in other systems'), type: 'words', value: customer && referencesOf(customer), hint: 'psa:4711, crm:A-17', isOptional: true },
+];
+
+const recordOf = ({ name, references = [] }: CustomerValues): NewCustomer => ({
+  name,
+  externalRefs: references.map((text) => {
+    const [, system = 'psa', id = text] = /^([^:]+):(.+)$/.exec(text) ?? [];
+    return { system: system.toLowerCase(), id };
+  }),
+});
+
+const addCustomer = (): void =>
+  ask<CustomerValues>(t('Add a customer'), { fields: fieldsOf(), submit: async (values) => go(`/customers/${(await umpire.customers.create(recordOf(values))).id}`) });
+
+export const CustomersPage = () => (
+  <>
+    <Heading title={t('Customers')}>
+      <Action opens={showSearch}>{t('Find')}</Action>
+      <Action needs="admin" opens={addCustomer}>
+        {t('Add a customer')}
+      </Action>
+    </Heading>
+    <div class="sheet section">
+      <List
+        read={umpire.customers.list}
+        on={['customer']}
+        columns={[
+          [t('Name'), ({ id, name }) => <a href={`/customers/${id}`}>{name}</a>],
+          [t('References in other systems'), (customer) => referencesOf(customer).join(', ')],
+          [t('Since'), ({ createdAt }) => <When at={createdAt} as={day} />, 'wide'],
+        ]}
+      />
+    </div>
+    <Terminal args={['customers']} />
+  </>
+);
+
+const erase = (customer: Customer): void =>
+  ask(t('Erase all data of {name}', { name: customer.name }), {
+    intro: t('Umpire deletes the customer’s history, keys and reports. Take the vote away from all its clusters first.'),
+    fields: [typedConfirmation(customer.name)],
+    button: t('Erase'),
+    submit: () => umpire.customers.erase(customer, { name: customer.name }).then(() => go('/customers')),
+  });
+
+const chooseCustomerChange = (customer: Customer): void => {
+  const { id: customerId, name } = customer;
+  const edit = (): void => ask<CustomerValues>(name, { fields: fieldsOf(customer), submit: (values) => umpire.customers.update(customer, recordOf(values)) });
+  show(
+    name,
+    <div class="choices">
+      <Action opens={() => planMaintenance({ customerId })}>{t('Plan maintenance')}</Action>
+      <Action opens={() => planCampaign('rotation', { selector: { customerId } })}>{t('Replace the certificates of all its clusters')}</Action>
+      {may('admin') && (
+        <>
+          <Action opens={edit}>{t('Edit')}</Action>
+          {customer.requiresApproval ? (
+            <Action run={async () => go(`/approvals/${(await umpire.customers.waiveApprovals(customer)).id}`)}>{CHANGE_KINDS['waive-approvals']}</Action>
+          ) : (
+            <Action run={() => umpire.customers.update(customer, { requiresApproval: true }).then(closeDialog)}>{t('Require a second person for dangerous changes')}</Action>
+          )}
+          {isMsp() && <Action opens={() => askToDelete(name, () => umpire.customers.delete(customer).then(() => go('/customers')))}>{t('Delete')}</Action>}
+          {isMsp() && <Action opens={() => erase(customer)}>{t('Erase')}</Action>}
+        </>
+      )}
+    </div>,
+  );
+};
+
+export const CustomerPage = ({ id: customerId }: { id: string }) => {
+  const { value: customer, error } = useLive((options) => umpire.customers.get(customerId, options), [], { on: ['customer'] });
+  if (!customer) return <Waiting error={error} />;
+  const lead = [...referencesOf(customer), customer.requiresApproval && t('Dangerous changes need a second person.')].filter(Boolean).join(' · ');
+  return (
+    <>
+      <Heading title={customer.name} lead={lead}>
+        <Action needs="operate" to={link('/onboard', { customerId })}>
+          {t('Onboard a cluster')}
+        </Action>
+        <Action to={link('/audit', { customerId })}>{t('Audit')}</Action>
+        <Action needs="operate" opens={() => chooseCustomerChange(customer)}>
+          {t('Plan a change…')}
+        </Action>
+      </Heading>
+      <Findings of={customer.findings} />
+      <ClusterList only={{ customerId }} />
+      {may('report') && <Reports customerId={customerId} />}
+      <AlertRules customerId={customerId} isFolded />
+      <RenewalPolicies customerId={customerId} />
+    </>
+  );
+};

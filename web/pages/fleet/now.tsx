@@ -1,0 +1,92 @@
+import { Action } from '../../parts/action.tsx';
+import { Terminal } from '../../parts/command.tsx';
+import { Waiting } from '../../parts/findings.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { ArbiterLink } from '../../parts/links.tsx';
+import { Section } from '../../parts/section.tsx';
+import { State } from '../../parts/state.tsx';
+import { Tally } from '../../parts/tally.tsx';
+import { useLive } from '../../service/live.ts';
+import { staleSummary } from '../../service/stale.ts';
+import { umpire, type FleetSummary } from '../../service/umpire.ts';
+import { t } from '../../words/translate.ts';
+import { ClusterList } from './clusters.tsx';
+import { FleetField } from './fleet-field.tsx';
+import { Trouble } from './trouble.tsx';
+
+const useSummary = () =>
+  useLive((options) => umpire.fleet.summary(options), [], { on: ['vote', 'cluster', 'job', 'alert'], whenStale: staleSummary });
+
+const headlineOf = ({ clusters: { onboarded, byState } }: FleetSummary, isStale: boolean) => {
+  const n = onboarded - byState.ok;
+  if (isStale) return { tone: 'unknown', title: t('The state of the clusters is unknown') } as const;
+  if (n === 0) return { tone: 'ok', title: t('Every cluster would survive its next failure'), lead: t('{n} cluster has the arbiter’s vote.|{n} clusters have the arbiter’s vote.', { n: onboarded }) } as const;
+  return {
+    tone: byState.lost > 0 ? 'lost' : byState['at-risk'] > 0 ? 'risk' : 'unknown',
+    title: onboarded === 1 ? t('The cluster needs attention') : t('{n} of {all} clusters needs attention|{n} of {all} clusters need attention', { n, all: onboarded }),
+    lead: byState.ok > 0 && t('The other one would survive its next failure.|The other {n} would survive their next failure.', { n: byState.ok }),
+  } as const;
+};
+
+const OtherTrouble = ({ summary: { arbiters, jobs } }: { summary: FleetSummary }) => (
+  <>
+    {[...Map.groupBy(arbiters?.notOk ?? [], ({ arbiterId }) => arbiterId).values()].slice(0, 5).map(
+      ([first]) =>
+        first && (
+          <p class="sheet call risk bar">
+            <State is={first.state} /> <ArbiterLink of={first} /> <span lang="en">{first.findings[0]?.message}</span>
+          </p>
+        ),
+    )}
+    {jobs.frozen > 0 && (
+      <p class="sheet call risk bar">
+        <a href="/jobs?state=frozen">{t('{n} job is frozen and needs you.|{n} jobs are frozen and need you.', { n: jobs.frozen })}</a>
+      </p>
+    )}
+  </>
+);
+
+const Welcome = () => (
+  <>
+    <Heading title={t('Your first cluster takes five minutes')} lead={t('An arbiter is a small machine of yours that gives your customers’ clusters one more vote.')} />
+    <Section title={t('If one of two nodes fails')}>
+      <div class="why">
+        <span>{t('without an arbiter')}</span>
+        <Tally votes={{ expected: 2, total: 1, quorum: 2, qdevice: 0 }} deviceVotes={0} />
+        <span>{t('the other one stops as well.')}</span>
+        <span>{t('with an arbiter')}</span>
+        <Tally votes={{ expected: 3, total: 2, quorum: 2, qdevice: 1 }} deviceVotes={1} />
+        <span>{t('the other one keeps running.')}</span>
+      </div>
+    </Section>
+    <div class="acts">
+      <Action needs="operate" class="primary" to="/onboard">
+        {t('Onboard a cluster')}
+      </Action>
+    </div>
+  </>
+);
+
+export const NowPage = () => {
+  const { value: summary, error, isStale } = useSummary();
+  if (!summary) return <Waiting error={error} />;
+  const { onboarded, byState } = summary.clusters;
+  return (
+    <>
+      {onboarded === 0 ? (
+        <Welcome />
+      ) : (
+        <Heading {...headlineOf(summary, isStale)}>
+          <Action needs="operate" class="wide" to="/onboard">
+            {t('Onboard a cluster')}
+          </Action>
+        </Heading>
+      )}
+      {onboarded > 0 && <FleetField />}
+      {!isStale && <OtherTrouble summary={summary} />}
+      {!isStale && byState.ok < onboarded && <Trouble />}
+      <ClusterList step={20} />
+      <Terminal args={['status']} />
+    </>
+  );
+};

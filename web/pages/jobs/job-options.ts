@@ -1,0 +1,55 @@
+import type { Field } from '../../parts/field.tsx';
+import { optionsOf } from '../../parts/form.tsx';
+import type { JobSummary } from '../../service/umpire.ts';
+import { t } from '../../words/translate.ts';
+
+const check = (name: string, label: string): Field => ({ name, label, type: 'check' });
+const optional = (name: string, label: string, more: Partial<Field> = {}): Field => ({ name, label, isOptional: true, ...more });
+
+const RESTORE = optional('restoreAfterSeconds', t('Seconds until the nodes restore themselves if Umpire disappears'), { type: 'number' });
+const DISARM_HA = check('disarmHa', t('Disarm HA during the change'));
+const ADJUST_SBD = check('adjustSbd', t('Adjust the timeouts of SBD'));
+const ARBITER_GONE = check('arbiterGone', t('The arbiter is gone for good'));
+const TO = optional('to', t('qnetd'), { options: { own: t('the customer’s own'), shared: t('the shared one') } });
+const CA = optional('caId', t('Id of the CA'));
+
+export const REVOCATION: readonly Field[] = [
+  optional('reason', t('Reason'), { options: optionsOf('keyCompromise', 'affiliationChanged', 'superseded', 'cessationOfOperation', 'privilegeWithdrawn') }),
+  check('now', t('End its connections at once')),
+];
+
+/** The options of each kind of job, except those that the page supplies: the customer, and accepting the risks of an odd cluster. */
+export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>> = {
+  onboard: [ADJUST_SBD, DISARM_HA, RESTORE],
+  reconcile: [
+    optional('deadNodes', t('Addresses of nodes that are gone for good'), { type: 'words' }),
+    optional('addresses', t('SSH addresses of new nodes'), { type: 'words' }),
+    optional('hostKeys', t('Fingerprints of new nodes'), { type: 'words' }),
+    check('nodesWillChange', t('A node is about to join or leave')),
+    optional('toArbiterId', t('Move to this arbiter'), { type: 'arbiter' }),
+    TO,
+    check('keepStockQnetd', t('Keep Debian’s own qnetd running')),
+    ...[ADJUST_SBD, DISARM_HA, RESTORE],
+  ],
+  offboard: [
+    check('removePackages', t('Remove the packages')),
+    optional('absentNodes', t('Addresses of nodes that are away'), { type: 'words' }),
+    ...[ARBITER_GONE, DISARM_HA, RESTORE],
+  ],
+  move: [TO, DISARM_HA, RESTORE],
+  rotate: [optional('proof', t('Proof that they work'), { options: { handshake: t('a TLS handshake'), restart: t('a restart') } })],
+  revoke: [optional('nodeId', t('Only this node id'), { type: 'number' }), ...REVOCATION],
+  'install-agent': [{ name: 'reportTo', label: t('Address at which the nodes reach Umpire'), value: location.origin }],
+  firewall: [
+    { ...check('on', t('Admit only the nodes')), value: true },
+    optional('admit', t('Further addresses to admit'), { type: 'words' }),
+  ],
+  'retire-instance': [ARBITER_GONE],
+  'trust-ca': [CA],
+  'distrust-ca': [CA],
+  verify: [],
+  'remove-agent': [],
+  'prepare-arbiter': [],
+  'prove-arbiter': [],
+  'sync-standby': [],
+};

@@ -1,0 +1,84 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { Action } from '../../parts/action.tsx';
+import { pathOf, Terminal } from '../../parts/command.tsx';
+import { Findings, Waiting } from '../../parts/findings.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { SubjectLink } from '../../parts/links.tsx';
+import { Section } from '../../parts/section.tsx';
+import { useLive } from '../../service/live.ts';
+import { umpire, type Job } from '../../service/umpire.ts';
+import { dayAndTime, nameOf } from '../../words/format.ts';
+import { JOB_KINDS } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
+import { survives } from '../../words/vote-words.ts';
+import { Effects, isUnderWay, rowsOf, Steps } from './steps.tsx';
+import { Transcript } from './transcript.tsx';
+
+const isOpen = (job: Job | undefined): boolean => job?.state === 'queued' || job?.state === 'running';
+
+const titleOfJob = ({ state, steps, kind, quorum, clusterName: name }: Job): string => {
+  const rows = rowsOf(steps);
+  const at = rows.findIndex((row) => row.some(isUnderWay));
+  if (state === 'running' && steps.some((step) => step.state.startsWith('undo'))) return t('restoring everything');
+  if (state === 'running' && at >= 0) return t('step {at} of {n}, {title}', { at: at + 1, n: rows.length, title: rows[at]?.[0]?.title });
+  if (state === 'undone' || state === 'cancelled') return t('everything was restored');
+  if (state === 'frozen') return t('fix the cause, then continue or undo');
+  return state === 'done' && kind === 'onboard' && quorum ? `${name} ${survives(quorum.after.nodeLossesSurvived)}` : JOB_KINDS[kind];
+};
+
+const JobActions = ({ job }: { job: Job }) => (
+  <>
+    {isOpen(job) && !job.cancelRequested && (
+      <Action needs="operate" run={() => umpire.jobs.cancel(job)}>
+        {t('Stop and undo')}
+      </Action>
+    )}
+    {job.state === 'frozen' && (
+      <>
+        <Action needs="operate" class="primary" run={() => umpire.jobs.retry(job)}>
+          {t('Continue')}
+        </Action>
+        <Action needs="operate" run={() => umpire.jobs.undo(job)}>
+          {t('Undo')}
+        </Action>
+      </>
+    )}
+  </>
+);
+
+/** The table of the plan, filling itself. @param children shown below the heading */
+export const JobView = ({ id, children }: { id: string; children?: (job: Job) => ComponentChildren }) => {
+  const [isRunning, setRunning] = useState(true);
+  const { value: job, error } = useLive((options) => umpire.jobs.get(id, options), [id], { on: ['job'], everyMs: isRunning ? 1_000 : undefined });
+  const nodes = useLive(async () => (job?.clusterId ? (await umpire.clusters.get(job.clusterId)).nodes : []), [job?.clusterId]).value ?? [];
+  useEffect(() => setRunning(!job || isOpen(job)), [job?.state]);
+  if (!job) return <Waiting error={error} />;
+  const findings = [job.finding, ...job.steps.map(({ finding }) => (finding?.code === job.finding?.code ? null : finding))].filter(Boolean);
+  const lead = `${t('Started by {name} on {time}.', { name: nameOf(job.askedBy), time: dayAndTime(job.createdAt) })} ${isOpen(job) ? t('You can close this page; the job continues.') : ''}`;
+  return (
+    <>
+      <Heading above={<SubjectLink of={job} />} name={JOB_KINDS[job.kind]} state={job.state} title={titleOfJob(job)} lead={lead}>
+        <JobActions job={job} />
+      </Heading>
+      {children?.(job)}
+      <div class="grid">
+        <div>
+          {findings.length > 0 && (
+            <Section title={t('What happened')} tone="risk">
+              <Findings of={findings} />
+            </Section>
+          )}
+          <Steps steps={job.steps} nodes={nodes} />
+          <Transcript job={job} nodes={nodes} isRunning={isRunning} />
+        </div>
+        <div>
+          <Effects of={job} />
+        </div>
+      </div>
+      <Terminal args={['watch', job.clusterName ? pathOf({ ...job, name: job.clusterName }) : (job.arbiterName ?? '')]} />
+    </>
+  );
+};
+
+export const JobPage = ({ id }: { id: string }) => <JobView id={id} />;

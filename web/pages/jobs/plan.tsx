@@ -1,0 +1,111 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { Failure, Findings } from '../../parts/findings.tsx';
+import { Form, typedConfirmation } from '../../parts/form.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { Section } from '../../parts/section.tsx';
+import { umpire, type Cluster, type Job, type NewJob, type Plan } from '../../service/umpire.ts';
+import { JOB_KINDS } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
+import { JOB_OPTIONS } from './job-options.ts';
+import { Effects, rowsOf, Steps } from './steps.tsx';
+
+const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
+const DANGEROUS = ['offboard', 'revoke', 'retire-instance', 'distrust-ca'];
+
+interface PlanProps {
+  readonly request: NewJob;
+  /** Of the cluster or the arbiter. */
+  readonly name: string;
+  readonly nodes?: Cluster['nodes'];
+  readonly above: ComponentChildren;
+  readonly onStart: (job: Job) => void;
+  /** Shown below the heading. */
+  readonly children?: ComponentChildren;
+}
+
+const titleOf = (plan: Plan | undefined, name: string, kind: NewJob['kind']): string => {
+  const [before, n] = [plan?.quorum?.now.nodeLossesSurvived, plan?.quorum?.after.nodeLossesSurvived];
+  if (plan && !plan.allowed) return t('Not possible yet: {change}', { change: JOB_KINDS[kind] });
+  if (plan?.steps.length === 0) return t('{name} needs no change', { name });
+  return before === n ? JOB_KINDS[kind] : t('{name} will survive {n} loss instead of {before}|{name} will survive {n} losses instead of {before}', { name, n, before });
+};
+
+/** Planning logs in to the hosts, so it happens only when the request changes or the user asks. */
+const usePlan = (request: NewJob, round: number): { plan?: Plan; error?: unknown; isCurrent: boolean } => {
+  const key = JSON.stringify([request, round]);
+  const [answer, setAnswer] = useState<{ key?: string; plan?: Plan; error?: unknown }>({});
+  useEffect(() => {
+    const stop = new AbortController();
+    umpire.jobs.plan(request, { signal: stop.signal }).then(
+      (plan) => setAnswer({ key, plan }),
+      (error: unknown) => stop.signal.aborted || setAnswer({ key, error }),
+    );
+    return () => stop.abort();
+  }, [key]);
+  return { ...answer, isCurrent: answer.key === key };
+};
+
+/** What a job would do. The button starts exactly the request whose plan is shown. */
+export const PlanView = ({ request: bare, name, nodes, above, onStart, children }: PlanProps) => {
+  const fields = JOB_OPTIONS[bare.kind];
+  const [options, setOptions] = useState<object>(Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))));
+  const [accepted, accept] = useState<readonly string[]>([]);
+  const [round, setRound] = useState(0);
+  const risk = accepted.length === ODD_RISKS.length ? { acceptOddNodeRisk: true } : {};
+  const request = { ...bare, options: { ...bare.options, ...options, ...risk } } as NewJob;
+  const { plan, error, isCurrent } = usePlan(request, round);
+  const mustAccept = accepted.length > 0 || plan?.findings.some(({ code }) => code === 'odd_node_risk_not_accepted');
+  const risks = plan?.findings.filter(({ code }) => mustAccept && ODD_RISKS.includes(code)) ?? [];
+  const findings = plan?.findings.filter((finding) => !risks.includes(finding) && finding.code !== 'odd_node_risk_not_accepted') ?? [];
+  const steps = rowsOf(plan?.steps ?? []).length;
+  const lead = !isCurrent ? t('Reading the hosts…') : steps > 0 && t('{n} step. Until you press the button, Umpire only reads.|{n} steps. Until you press the button, Umpire only reads.', { n: steps });
+  return (
+    <>
+      <Heading above={above} name={name} title={titleOf(plan, name, bare.kind)} lead={lead} />
+      {children}
+      <div class="grid" aria-busy={!isCurrent}>
+        <div>
+          <Failure error={error} />
+          {findings.length > 0 && (
+            <Section title={t('What Umpire found ({n})', { n: findings.length })}>
+              <Findings of={findings} />
+              {findings.some(({ code }) => code === 'device_already_there') && 'clusterId' in bare && (
+                <a href={`/clusters/${bare.clusterId}/plan/reconcile`}>{t('Take over the existing quorum device')}</a>
+              )}
+            </Section>
+          )}
+          {risks.length > 0 && (
+            <Section title={t('An odd number of nodes rarely needs an arbiter. Accept each risk to continue.')} tone="risk">
+              {risks.map(({ code, message }) => (
+                <label class="check" lang="en">
+                  <input type="checkbox" checked={accepted.includes(code)} onChange={() => accept(accepted.includes(code) ? accepted.filter((one) => one !== code) : [...accepted, code])} />
+                  {message}
+                </label>
+              ))}
+            </Section>
+          )}
+          <Steps steps={plan?.steps ?? []} nodes={nodes} />
+          {isCurrent && plan?.allowed && steps > 0 ? (
+            <Form
+              fields={[DANGEROUS.includes(bare.kind) && typedConfirmation(name)]}
+              button={`${JOB_KINDS[bare.kind]}: ${name}`}
+              submit={async () => onStart(await umpire.jobs.start(request))}
+            />
+          ) : (
+            <div class="acts">{isCurrent && <button onClick={() => setRound(round + 1)}>{t('Check again')}</button>}</div>
+          )}
+        </div>
+        <div>
+          {plan && <Effects of={plan} />}
+          {fields.length > 0 && (
+            <details class="sheet section">
+              <summary>{t('Options')}</summary>
+              <Form<object> fields={fields} button={t('Update the plan')} submit={setOptions} />
+            </details>
+          )}
+        </div>
+      </div>
+    </>
+  );
+};

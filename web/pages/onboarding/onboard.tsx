@@ -1,0 +1,110 @@
+import { go, link, query } from '../../frame/address.ts';
+import { Action } from '../../parts/action.tsx';
+import { Waiting } from '../../parts/findings.tsx';
+import { Form } from '../../parts/form.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { CustomerLink } from '../../parts/links.tsx';
+import { Section } from '../../parts/section.tsx';
+import { useLive } from '../../service/live.ts';
+import { isMsp, may } from '../../service/session.ts';
+import { umpire, type Cluster, type Instance, type Job, type NewJob } from '../../service/umpire.ts';
+import { dayAndTime } from '../../words/format.ts';
+import { JOB_KINDS } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
+import { JobView } from '../jobs/job.tsx';
+import { PlanView } from '../jobs/plan.tsx';
+import { HostsStep } from './hosts.tsx';
+import { WhereStep } from './where.tsx';
+
+const STEPS = [t('Where'), t('The right hosts?'), t('What will happen'), t('Watch it run')];
+
+const Way = ({ at }: { at: number }) => (
+  <ol class="way">
+    {STEPS.map((name, step) => (
+      <li class={step < at ? 'past' : ''} aria-current={step === at ? 'step' : undefined}>
+        <span>{name}</span>
+      </li>
+    ))}
+  </ol>
+);
+
+/** The customer's qnetd must run before a plan can be made. */
+const StartQnetd = ({ cluster, instance }: { cluster: Cluster; instance: Instance }) => {
+  const names = { customer: cluster.customerName, arbiter: cluster.arbiterName, port: String(instance.port) };
+  const request: NewJob = { kind: 'prepare-arbiter', arbiterId: cluster.arbiterId, options: { customerId: instance.customerId ?? undefined } };
+  return (
+    <>
+      <Heading above={<CustomerLink of={cluster} />} name={cluster.name} title={t('First, the arbiter needs a vote service for this customer')} />
+      <Way at={2} />
+      <div class="sheet section form">
+        <Form
+          intro={t('Umpire installs corosync-qnetd on {arbiter} if necessary, and starts it on port {port}, which the nodes must be able to reach. This can take a minute. The cluster is not changed yet.', names)}
+          button={JOB_KINDS['prepare-arbiter']}
+          submit={() => umpire.jobs.run(request)}
+        />
+      </div>
+    </>
+  );
+};
+
+const useClusterAndInstance = (clusterId: string) =>
+  useLive(async () => {
+    const cluster = await umpire.clusters.get(clusterId);
+    const instances = isMsp() ? (await umpire.arbiters.get(cluster.arbiterId)).instances : [];
+    return { cluster, instance: instances.find(({ id }) => id === cluster.instanceId) };
+  }, [clusterId]);
+
+const PlanStep = ({ clusterId }: { clusterId: string }) => {
+  const { value, error } = useClusterAndInstance(clusterId);
+  if (!value) return <Waiting error={error} />;
+  const { cluster, instance } = value;
+  if (instance?.state === 'unprepared') return <StartQnetd cluster={cluster} instance={instance} />;
+  return (
+    <PlanView request={{ kind: 'onboard', clusterId }} name={cluster.name} nodes={cluster.nodes} above={<CustomerLink of={cluster} />} onStart={({ id }) => go(link('/onboard', { clusterId, jobId: id }), 'replaceState')}>
+      <Way at={2} />
+    </PlanView>
+  );
+};
+
+const Finished = ({ job, clusterId }: { job: Job; clusterId: string }) => {
+  const instance = useClusterAndInstance(clusterId).value?.instance;
+  const names = { name: job.clusterName, arbiter: job.arbiterName ?? t('the arbiter'), time: dayAndTime(job.endedAt ?? 0) };
+  return (
+    <Section title={t('For the customer’s file')} tone="ok">
+      <p>{t('{name} has had the vote of {arbiter} since {time}. Its certificates renew by themselves.', names)}</p>
+      <div class="acts">
+        <Action class="primary" to={`/clusters/${clusterId}`}>
+          {t('Open the cluster')}
+        </Action>
+        {instance?.firewalled === false && (
+          <Action to={link(`/arbiters/${job.arbiterId}/plan/firewall`, { customerId: instance.customerId })}>{t('Close the arbiter’s port to all but the nodes')}</Action>
+        )}
+      </div>
+    </Section>
+  );
+};
+
+const WatchStep = ({ clusterId, jobId }: { clusterId: string; jobId: string }) => (
+  <JobView id={jobId}>
+    {(job) => (
+      <>
+        <Way at={job.state === 'done' ? 4 : 3} />
+        {job.state === 'done' && <Finished job={job} clusterId={clusterId} />}
+        {(job.state === 'undone' || job.state === 'cancelled') && (
+          <div class="acts">
+            <Action to={link('/onboard', { clusterId })}>{t('Back to the plan')}</Action>
+          </div>
+        )}
+      </>
+    )}
+  </JobView>
+);
+
+/** Each step has its own address, so that it can be left and taken up again. */
+export const OnboardPage = () => {
+  const { customerId, arbiterId, address: host, sshPort, clusterId, jobId } = query();
+  if (!may('operate')) return <Heading title={t('There is no such page')} />;
+  if (clusterId) return jobId ? <WatchStep clusterId={clusterId} jobId={jobId} /> : <PlanStep clusterId={clusterId} />;
+  if (customerId && arbiterId && host) return <HostsStep customerId={customerId} arbiterId={arbiterId} address={host} sshPort={Number(sshPort ?? 22)} way={<Way at={1} />} />;
+  return <WhereStep way={<Way at={0} />} />;
+};

@@ -1,0 +1,59 @@
+import type { ComponentChildren } from 'preact';
+import { go, link, query } from '../../frame/address.ts';
+import { Waiting } from '../../parts/findings.tsx';
+import { Form } from '../../parts/form.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { readAgain } from '../../service/changes.ts';
+import { useLive } from '../../service/live.ts';
+import { isMsp, may, me } from '../../service/session.ts';
+import { firstOf, umpire } from '../../service/umpire.ts';
+import { t } from '../../words/translate.ts';
+import { NewArbiterForm } from '../arbiters/new-arbiter.tsx';
+import { hostIn } from './host-in.ts';
+
+interface Where {
+  readonly customer?: string;
+  readonly arbiterId: string;
+  readonly address: string;
+  readonly sshPort: number;
+}
+
+/** A customer's token sees no arbiters, but knows those of its own clusters. */
+const readArbiters = async (): Promise<Record<string, string>> => {
+  if (!isMsp()) return Object.fromEntries((await umpire.clusters.list()).items.map(({ arbiterId, name }) => [arbiterId, t('the arbiter of {name}', { name })]));
+  const { items } = await firstOf(Infinity, umpire.arbiters.list);
+  return Object.fromEntries(items.filter(({ standbyFor }) => standbyFor === null).map(({ id, name }) => [id, name]));
+};
+
+const customerCalled = async (name: string): Promise<string> => {
+  const [known, namesake] = (await umpire.search.find({ q: name, type: 'customer' })).items.filter(({ match }) => match === 'exact');
+  if (namesake) throw new Error(t('Several have this name. Rename one of them.'));
+  return (known ?? (await umpire.customers.create({ name }))).id;
+};
+
+export const WhereStep = ({ way }: { way: ComponentChildren }) => {
+  const { value: arbiters, error } = useLive(readArbiters, []);
+  const givenId = me.value?.customerId ?? query()['customerId'];
+  if (!arbiters) return <Waiting error={error} />;
+  if (Object.keys(arbiters).length === 0) return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
+  const next = async ({ customer = '', arbiterId, address: host, sshPort }: Where): Promise<void> =>
+    go(link('/onboard', { customerId: givenId ?? (await customerCalled(customer)), arbiterId, address: hostIn(host), sshPort: String(sshPort) }));
+  return (
+    <>
+      <Heading title={t('Where is the cluster?')} lead={t('Umpire changes nothing until you have read the plan.')} />
+      {way}
+      <div class="sheet section form">
+        <Form<Where>
+          fields={[
+            !givenId && { name: 'customer', label: t('Customer'), suggests: 'customer', hint: may('admin') ? t('A new name creates the customer.') : undefined },
+            { name: 'arbiterId', label: t('Arbiter'), options: arbiters },
+            { name: 'address', label: t('Address of any one node'), hint: t('Umpire finds the cluster’s name and its other nodes from there.') },
+            { name: 'sshPort', label: t('SSH port'), type: 'number', value: 22 },
+          ]}
+          button={t('Next: compare the host keys')}
+          submit={next}
+        />
+      </div>
+    </>
+  );
+};

@@ -1,0 +1,93 @@
+import { Action } from '../parts/action.tsx';
+import type { Field } from '../parts/field.tsx';
+import { ask, askToDelete, customerField } from '../parts/form.tsx';
+import { Heading } from '../parts/heading.tsx';
+import { save } from '../parts/save.ts';
+import { Section, When } from '../parts/section.tsx';
+import { State } from '../parts/state.tsx';
+import { List } from '../parts/table.tsx';
+import { may } from '../service/session.ts';
+import { serviceNow } from '../service/time.ts';
+import { umpire, type NewReport, type NewReportSchedule } from '../service/umpire.ts';
+import { DAY_MS, iso, utcDay } from '../words/format.ts';
+import { REPORT_KINDS } from '../words/terms.ts';
+import { language, LANGUAGES, t } from '../words/translate.ts';
+import { cronFields } from './settings/schedules.tsx';
+
+const reportFields = (customerId?: string): (Field | false)[] => [
+  { name: 'kind', label: t('Report'), options: REPORT_KINDS },
+  !customerId && customerField(),
+  { name: 'format', label: t('Format'), options: { pdf: 'PDF', csv: 'CSV', json: 'JSON' } },
+  { name: 'language', label: t('Language'), options: { en: LANGUAGES.en, fr: LANGUAGES.fr }, value: language },
+  { name: 'frameworks', label: t('Map it to'), type: 'several', options: { iso27001: 'ISO 27001', soc2: 'SOC 2', nis2: 'NIS 2' } },
+];
+
+const createReport = (customerId?: string): void => {
+  const today = iso(serviceNow()).slice(0, 10);
+  ask<NewReport>(t('Create a report'), {
+    fields: [
+      ...reportFields(customerId),
+      { name: 'from', label: t('First day'), type: 'date', value: `${today.slice(0, 8)}01` },
+      { name: 'to', label: t('Last day'), type: 'date', value: today, hint: 'UTC' },
+    ],
+    button: t('Create a report'),
+    submit: ({ from, to, ...report }) => umpire.reports.create({ customerId, ...report, from: iso(from), to: iso(Math.min(Date.parse(to) + DAY_MS, serviceNow() - 1_000)) }),
+  });
+};
+
+const COVERS = { month: t('the previous month'), week: t('the previous week'), day: t('the previous day') };
+
+const scheduleReport = (): void =>
+  ask<NewReportSchedule>(t('Regular reports'), {
+    fields: [
+      ...reportFields(),
+      { name: 'covers', label: t('Period'), options: COVERS },
+      ...cronFields('0 6 1 * *'),
+      { name: 'deliver', label: t('Send it by'), type: 'several', options: { mail: t('E-mail'), webhook: t('Webhook') }, value: ['mail'] },
+    ],
+    submit: (schedule) => umpire.reportSchedules.create(schedule),
+  });
+
+export const Reports = ({ customerId }: { customerId?: string }) => (
+  <Section title={t('Reports')} actions={<Action opens={() => createReport(customerId)}>{t('Create a report')}</Action>}>
+    <List
+      read={(page) => umpire.reports.list({ customerId, ...page })}
+      step={10}
+      everyMs={4_000}
+      columns={[
+        [t('State'), ({ state }) => <State is={state} />],
+        [t('Report'), ({ kind, format, finding }) => `${REPORT_KINDS[kind]} (${format.toUpperCase()}) ${finding?.message ?? ''}`],
+        !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
+        [t('Period'), ({ from, to }) => `${utcDay(from)} – ${utcDay(Date.parse(to) - 1)}`, 'wide'],
+        [t('Actions'), (report) => (
+          <>
+            {report.state === 'done' && <Action run={async () => save(report.fileName, await umpire.reports.file(report))}>{t('Download')}</Action>}
+            {report.state === 'done' && <Action run={async () => save(`${report.fileName}.signature.json`, await umpire.reports.signature(report))}>{t('Signature')}</Action>}
+            <Action opens={() => askToDelete(report.fileName, () => umpire.reports.delete(report))}>{t('Delete')}</Action>
+          </>
+        ), 'actions'],
+      ]}
+    />
+  </Section>
+);
+
+export const ReportsPage = () =>
+  !may('report') ? (
+    <Heading title={t('There is no such page')} />
+  ) : (
+    <>
+      <Heading title={t('Proof for customers and auditors')} lead={t('Every report is signed.')} />
+      <Reports />
+      <Section title={t('Regular reports')} actions={<Action opens={scheduleReport}>{t('Add')}</Action>}>
+        <List
+          read={umpire.reportSchedules.list}
+          columns={[
+            [t('Report'), ({ kind, covers }) => `${REPORT_KINDS[kind]}, ${COVERS[covers]}`],
+            [t('Customer'), ({ customerName }) => customerName ?? t('all customers')],
+            [t('Next'), ({ nextAt }) => <When at={nextAt} />, 'wide'],
+            [t('Actions'), (schedule) => <Action run={() => umpire.reportSchedules.delete(schedule)}>{t('Delete')}</Action>, 'actions'],
+          ]}
+        />
+      </Section>
+    </>
+  );

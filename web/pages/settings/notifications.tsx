@@ -1,0 +1,112 @@
+import { Action } from '../../parts/action.tsx';
+import { show } from '../../parts/dialog.tsx';
+import type { Field } from '../../parts/field.tsx';
+import { ask, askToDelete, customerField, optionsOf } from '../../parts/form.tsx';
+import { ShownOnce } from '../../parts/secret.tsx';
+import { Section, When } from '../../parts/section.tsx';
+import { State } from '../../parts/state.tsx';
+import { List } from '../../parts/table.tsx';
+import { umpire, type NewMailRecipient, type NewWebhook, type SecretRotation, type Umpire, type Webhook, type WebhookChange } from '../../service/umpire.ts';
+import { t } from '../../words/translate.ts';
+
+const eventsField = (value?: readonly string[] | null): Field => ({
+  name: 'events',
+  label: t('Events'),
+  type: 'several',
+  options: optionsOf('alert.opened', 'alert.updated', 'alert.resolved', 'report.ready', 'audit.damaged', 'audit.checkpoint'),
+  hint: t('If you choose none, it gets all except checkpoints.'),
+  value,
+});
+
+type Receivers = Pick<Umpire['webhooks' | 'mailRecipients'], 'test' | 'deliveries' | 'redeliver'>;
+
+const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
+  show(
+    name,
+    <>
+      <div class="acts">
+        <Action run={() => receivers.test(id)}>{t('Send a test')}</Action>
+      </div>
+      <List
+        read={(page) => receivers.deliveries(id, page)}
+        step={10}
+        everyMs={2_000}
+        columns={[
+          [t('State'), ({ state }) => <State is={state} />],
+          [
+            t('Event'),
+            ({ event, createdAt, log }) => (
+              <>
+                {event}, <When at={createdAt} /> <small lang="en">{log.at(-1)?.finding?.message}</small>
+              </>
+            ),
+          ],
+          [t('Actions'), (delivery) => delivery.state !== 'pending' && <Action run={() => receivers.redeliver(id, delivery.id)}>{t('Send again')}</Action>, 'actions'],
+        ]}
+      />
+    </>,
+  );
+
+const webhookFields = (webhook?: Webhook): Field[] => [
+  { name: 'name', label: t('Name'), value: webhook?.name },
+  { name: 'url', label: 'URL', value: webhook?.url },
+  eventsField(webhook?.events),
+];
+
+const addWebhook = (): void =>
+  ask<NewWebhook>(t('Webhook'), { fields: [...webhookFields(), customerField()], submit: async (webhook) => <ShownOnce secret={(await umpire.webhooks.create(webhook)).secret} /> });
+
+const editWebhook = (webhook: Webhook): void =>
+  ask<WebhookChange>(webhook.name, {
+    fields: [...webhookFields(webhook), { name: 'state', label: t('State'), options: { active: t('on'), disabled: t('off') }, value: webhook.state }],
+    // The address may be shown without its secret part, so it is sent only if it was changed.
+    submit: ({ url, ...change }) => umpire.webhooks.update(webhook, { events: null, ...change, url: url === webhook.url ? undefined : url }),
+  });
+
+const replaceSecret = (webhook: Webhook): void =>
+  ask<SecretRotation>(t('New secret'), {
+    fields: [{ name: 'overlapHours', label: t('Hours for which the old one stays valid'), type: 'number', value: 24 }],
+    submit: async (body) => <ShownOnce secret={(await umpire.webhooks.rotateSecret(webhook, body)).secret} />,
+  });
+
+export const Webhooks = () => (
+  <Section title={t('Webhooks')} actions={<Action opens={addWebhook}>{t('Add')}</Action>}>
+    <List
+      read={umpire.webhooks.list}
+      columns={[
+        [t('State'), ({ state }) => <State is={state} />],
+        [t('Name'), ({ name, disabledBy }) => <>{name} <small lang="en">{disabledBy?.message}</small></>],
+        [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
+        [t('Actions'), (webhook) => (
+          <>
+            <Action opens={() => showDeliveries(umpire.webhooks, webhook.id, webhook.name)}>{t('Deliveries')}</Action>
+            <Action opens={() => editWebhook(webhook)}>{t('Edit')}</Action>
+            <Action opens={() => replaceSecret(webhook)}>{t('New secret')}</Action>
+            <Action opens={() => askToDelete(webhook.name, () => umpire.webhooks.delete(webhook))}>{t('Delete')}</Action>
+          </>
+        ), 'actions'],
+      ]}
+    />
+  </Section>
+);
+
+const addRecipient = (): void =>
+  ask<NewMailRecipient>(t('E-mail'), { fields: [{ name: 'address', label: t('E-mail address') }, customerField(), eventsField()], submit: (recipient) => umpire.mailRecipients.create(recipient) });
+
+export const MailRecipients = () => (
+  <Section title={t('E-mail')} actions={<Action opens={addRecipient}>{t('Add')}</Action>}>
+    <List
+      read={umpire.mailRecipients.list}
+      columns={[
+        [t('E-mail address'), (recipient) => recipient.address],
+        [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
+        [t('Actions'), (recipient) => (
+          <>
+            <Action opens={() => showDeliveries(umpire.mailRecipients, recipient.id, recipient.address)}>{t('Deliveries')}</Action>
+            <Action opens={() => askToDelete(recipient.address, () => umpire.mailRecipients.delete(recipient))}>{t('Delete')}</Action>
+          </>
+        ), 'actions'],
+      ]}
+    />
+  </Section>
+);

@@ -1,0 +1,74 @@
+import { Action } from '../../parts/action.tsx';
+import type { Field } from '../../parts/field.tsx';
+import { ask, REASON } from '../../parts/form.tsx';
+import { SubjectLink } from '../../parts/links.tsx';
+import { Section, When } from '../../parts/section.tsx';
+import { List } from '../../parts/table.tsx';
+import { isMsp, may } from '../../service/session.ts';
+import { serviceNow } from '../../service/time.ts';
+import { umpire, type NewMaintenanceWindow, type NewRotationSchedule } from '../../service/umpire.ts';
+import { duration, HOUR_MS, iso } from '../../words/format.ts';
+import { t } from '../../words/translate.ts';
+
+export const cronFields = (value: string): Field[] => [
+  { name: 'cron', label: t('When, as a cron expression'), value, hint: t('minute, hour, day, month, weekday') },
+  { name: 'timeZone', label: t('Time zone'), value: Intl.DateTimeFormat().resolvedOptions().timeZone },
+];
+
+const subjectFields = (): (Field | false)[] => [
+  { name: 'clusterId', label: t('Cluster'), type: 'cluster', isOptional: true },
+  isMsp() && { name: 'customerId', label: t('or all clusters of a customer'), type: 'customer', isOptional: true },
+  isMsp() && { name: 'arbiterId', label: t('or an arbiter'), type: 'arbiter', isOptional: true },
+];
+
+/** As `<input type="datetime-local">` takes it. */
+const localTime = (time: number): string => iso(time - new Date(time).getTimezoneOffset() * 60_000).slice(0, 16);
+
+export const planMaintenance = (about?: Pick<NewMaintenanceWindow, 'clusterId' | 'customerId' | 'arbiterId'>): void =>
+  ask<NewMaintenanceWindow>(t('Plan maintenance'), {
+    intro: t('Expected alerts stay quiet during maintenance, and reports count the time separately.'),
+    fields: [
+      ...(about ? [] : subjectFields()),
+      { name: 'from', label: t('From'), type: 'datetime-local', value: localTime(serviceNow() + 60_000) },
+      { name: 'to', label: t('Until'), type: 'datetime-local', value: localTime(serviceNow() + 2 * HOUR_MS) },
+      REASON,
+    ],
+    submit: (window) => umpire.maintenanceWindows.create({ ...about, ...window }),
+  });
+
+export const MaintenanceWindows = () => (
+  <Section title={t('Maintenance')} actions={<Action needs="operate" opens={() => planMaintenance()}>{t('Plan maintenance')}</Action>}>
+    <List
+      read={umpire.maintenanceWindows.list}
+      columns={[
+        [t('Where'), (window) => <SubjectLink of={window} />],
+        [t('From'), ({ from }) => <When at={from} />],
+        [t('Until'), ({ to }) => <When at={to} />, 'wide'],
+        [t('Reason'), ({ reason }) => reason, 'wide'],
+        may('operate') && [t('Actions'), (window) => Date.parse(window.to) > serviceNow() && <Action run={() => umpire.maintenanceWindows.delete(window)}>{t('End it')}</Action>, 'actions'],
+      ]}
+    />
+  </Section>
+);
+
+const addRotationSchedule = (): void =>
+  ask<NewRotationSchedule>(t('Hours for renewals'), {
+    fields: [...subjectFields(), ...cronFields('0 3 * * 6'), { name: 'durationMinutes', label: t('Duration in minutes'), type: 'number', value: 120 }, REASON],
+    submit: (schedule) => umpire.rotationSchedules.create(schedule),
+  });
+
+export const RotationSchedules = () => (
+  <Section title={t('Hours for renewals')} actions={<Action needs="operate" opens={addRotationSchedule}>{t('Add')}</Action>}>
+    <List
+      read={umpire.rotationSchedules.list}
+      empty={t('Certificates are renewed at any time of day.')}
+      columns={[
+        [t('Where'), (schedule) => <SubjectLink of={schedule} />],
+        [t('Next'), ({ nextAt }) => <When at={nextAt} />],
+        [t('Duration'), ({ durationMinutes }) => duration(60_000 * durationMinutes), 'wide'],
+        [t('Reason'), ({ reason }) => reason, 'wide'],
+        may('operate') && [t('Actions'), (schedule) => <Action run={() => umpire.rotationSchedules.delete(schedule)}>{t('Delete')}</Action>, 'actions'],
+      ]}
+    />
+  </Section>
+);

@@ -1,0 +1,55 @@
+import { Action } from '../../parts/action.tsx';
+import { Findings, Waiting } from '../../parts/findings.tsx';
+import { ask, Form, REASON } from '../../parts/form.tsx';
+import { Section, When } from '../../parts/section.tsx';
+import { State } from '../../parts/state.tsx';
+import { Table } from '../../parts/table.tsx';
+import { useLive } from '../../service/live.ts';
+import { umpire, type NewFreeze } from '../../service/umpire.ts';
+import { number } from '../../words/format.ts';
+import { t } from '../../words/translate.ts';
+
+export const FreezeSwitch = () => (
+  <Section title={t('Freeze all changes')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
+    <Form<NewFreeze> fields={[REASON]} button={t('Freeze all changes')} submit={(freeze) => umpire.freeze.set(freeze)} />
+  </Section>
+);
+
+export const SealingKeys = () => {
+  const { value: sealing, error } = useLive(() => umpire.sealing.get(), []);
+  return (
+    <Section title={t('Keys that encrypt the secrets')} actions={<Action run={() => umpire.sealing.rekey()}>{t('Encrypt everything with the current key')}</Action>}>
+      {!sealing ? (
+        <Waiting error={error} />
+      ) : (
+        <>
+          <Findings of={sealing.findings} />
+          <Table items={sealing.keys} columns={[[t('Name'), ({ id, role }) => <code>{`${id} (${role})`}</code>], [t('Secrets'), ({ sealed }) => number(sealed)]]} />
+        </>
+      )}
+    </Section>
+  );
+};
+
+const compareHosts = (): void =>
+  ask(t('Compare the records with the hosts'), {
+    intro: t('Do this after restoring a backup. It freezes all changes and stops every job.'),
+    button: t('Compare'),
+    submit: () => umpire.restore.compare(),
+  });
+
+export const Restores = () => {
+  const { value: restore } = useLive(() => umpire.restore.get(), [], { on: ['freeze'] });
+  return (
+    <Section title={t('After a restore')} actions={<Action opens={compareHosts}>{t('Compare the records with the hosts')}</Action>}>
+      {restore && (
+        <>
+          <p>
+            <State is={restore.comparedAt ? 'done' : 'running'} /> <When at={restore.comparedAt ?? restore.noticedAt} />
+          </p>
+          <Findings of={[...restore.unresolved, ...restore.adopted]} />
+        </>
+      )}
+    </Section>
+  );
+};

@@ -1,0 +1,92 @@
+import { query } from '../../frame/address.ts';
+import { Action } from '../../parts/action.tsx';
+import { Copyable } from '../../parts/command.tsx';
+import { show } from '../../parts/dialog.tsx';
+import type { Field } from '../../parts/field.tsx';
+import { Findings } from '../../parts/findings.tsx';
+import { ask, askToDelete, customerField } from '../../parts/form.tsx';
+import { Chips, Section } from '../../parts/section.tsx';
+import { State } from '../../parts/state.tsx';
+import { List } from '../../parts/table.tsx';
+import { isMsp, may } from '../../service/session.ts';
+import { umpire, type Credential, type CredentialChange, type HostKey, type NewCredential } from '../../service/umpire.ts';
+import { t } from '../../words/translate.ts';
+import { printedKeysIn, verdictOn } from '../onboarding/fingerprints.ts';
+import { ComparedHosts, PRINT_FINGERPRINTS } from '../onboarding/host-keys.tsx';
+
+const credentialFields = (credential?: Credential): Field[] => [
+  { name: 'name', label: t('Name'), value: credential?.name },
+  { name: 'user', label: t('User'), value: credential?.user ?? 'root' },
+  { name: 'privateKey', label: t('Private key'), type: 'lines', isOptional: true, hint: credential ? undefined : t('Leave it empty, and Umpire creates one.') },
+];
+
+const addCredential = (): void =>
+  ask<NewCredential>(t('SSH key'), {
+    fields: [...credentialFields(), customerField()],
+    submit: async (values) => <Copyable text={(await umpire.credentials.create(values.privateKey ? values : { ...values, generate: true })).publicKey} />,
+  });
+
+const editCredential = (credential: Credential): void =>
+  ask<CredentialChange>(credential.name, { fields: credentialFields(credential), submit: (change) => umpire.credentials.update(credential, change) });
+
+const replaceKey = (credential: Credential): void =>
+  ask(credential.name, {
+    intro: t('Umpire installs a new key on every host, tests it, and then removes the old one.'),
+    button: t('Replace'),
+    submit: () => umpire.credentials.rotate(credential),
+  });
+
+export const Credentials = () => (
+  <Section title={t('Umpire’s SSH keys')} actions={<Action needs="admin" opens={addCredential}>{t('Add')}</Action>}>
+    <List
+      read={umpire.credentials.list}
+      everyMs={10_000}
+      columns={[
+        [t('Name'), ({ name, rotation }) => <>{name} {rotation && <State is="running" />} <Findings of={rotation?.findings ?? []} /></>],
+        [t('User'), ({ user }) => user, 'wide'],
+        [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
+        [t('Actions'), (credential) => (
+          <>
+            <Action opens={() => show(credential.name, <Copyable text={credential.publicKey} />)}>{t('Public key')}</Action>
+            {may('admin') && (isMsp() || credential.customerId !== null) && (
+              <>
+                <Action opens={() => editCredential(credential)}>{t('Edit')}</Action>
+                {credential.rotation ? <Action run={() => umpire.credentials.cancelRotation(credential)}>{t('Stop and undo')}</Action> : <Action opens={() => replaceKey(credential)}>{t('Replace')}</Action>}
+                <Action opens={() => askToDelete(credential.name, () => umpire.credentials.delete(credential))}>{t('Delete')}</Action>
+              </>
+            )}
+          </>
+        ), 'actions'],
+      ]}
+    />
+  </Section>
+);
+
+const confirmKey = (key: HostKey): void =>
+  ask<{ printed: string }>(key.address, {
+    intro: <Copyable text={PRINT_FINGERPRINTS} />,
+    fields: [{ name: 'printed', label: t('Paste what it printed'), type: 'lines' }],
+    button: t('Compare'),
+    submit: async ({ printed }) => {
+      const { fingerprint } = await umpire.hostKeys.scan({ address: key.address, sshPort: key.port });
+      const verdict = verdictOn(fingerprint ?? '', null, printedKeysIn(printed));
+      if (fingerprint && verdict.is === 'matches') return umpire.hostKeys.confirm(key, { fingerprint });
+      return <ComparedHosts hosts={[{ name: key.address, presented: fingerprint, verdict }]} />;
+    },
+  });
+
+export const HostKeys = () => (
+  <Section title={t('Host keys')} actions={<Chips name="status" options={{ '': t('All'), unconfirmed: t('not confirmed') }} />}>
+    <List
+      read={(page) => umpire.hostKeys.list({ status: query()['status'] as HostKey['status'], ...page })}
+      keys={[query()]}
+      step={20}
+      columns={[
+        [t('State'), ({ status }) => <State is={status} />],
+        [t('Address'), (key) => key.address],
+        [t('Fingerprint of the host key'), ({ fingerprint }) => <code>{fingerprint}</code>, 'wide'],
+        may('operate') && [t('Actions'), (key) => <Action opens={() => confirmKey(key)}>{t('Compare')}</Action>, 'actions'],
+      ]}
+    />
+  </Section>
+);

@@ -1,0 +1,69 @@
+import { useEffect } from 'preact/hooks';
+import { Heading } from '../parts/heading.tsx';
+import { Tally } from '../parts/tally.tsx';
+import { useLive } from '../service/live.ts';
+import { providerLink, resumeSession, signInWith, whySignedOut } from '../service/session.ts';
+import { silentSince, umpire, UmpireError, Unreachable } from '../service/umpire.ts';
+import { t } from '../words/translate.ts';
+
+const REASONS: Readonly<Record<string, string>> = {
+  session_ended: t('Your session has ended. Sign in again to continue here.'),
+  token_invalid: t('Umpire does not accept this token. It may be incomplete, expired or revoked.'),
+  locked_out: t('Too many wrong tokens came from your network. Try again in a few minutes.'),
+  sign_in_expired: t('The sign-in took too long. Try again.'),
+  sign_in_refused: t('The identity provider refused the sign-in.'),
+  oidc_unavailable: t('The identity provider does not answer. Signing in with a token still works.'),
+  oidc_no_group: t('None of your groups has access to Umpire. Ask an administrator.'),
+  subject_refused: t('An administrator has blocked your access.'),
+  unreachable: t('Umpire does not answer. The votes continue without it.'),
+};
+
+const reasonFor = (thrown: unknown): string => {
+  if (thrown instanceof Unreachable) return 'unreachable';
+  return thrown instanceof UmpireError && thrown.status !== 401 ? thrown.code : 'token_invalid';
+};
+
+const signIn = (event: SubmitEvent): void => {
+  event.preventDefault();
+  const token = new FormData(event.currentTarget as HTMLFormElement).get('token') as string;
+  signInWith(token.trim().replace(/^bearer\s+/i, '')).catch((thrown: unknown) => (whySignedOut.value = reasonFor(thrown)));
+};
+
+export const SignIn = () => {
+  const provider = useLive(() => umpire.me.signIn(), []).value?.provider;
+  const why = silentSince.value === null ? whySignedOut.value : 'unreachable';
+  // The page may have been opened with a valid session while the service was down.
+  useEffect(() => void (why === null && resumeSession()), [why]);
+  return (
+    <main class="sign-in">
+      <p class="brand">
+        <Tally votes={{ expected: 3, total: 3, quorum: 2, qdevice: 1 }} deviceVotes={1} /> Umpire
+      </p>
+      <form class="sheet section" onSubmit={signIn}>
+        <Heading title={t('Sign in')} />
+        {why && (
+          <p class="sheet call risk failure" role="alert">
+            {Object.hasOwn(REASONS, why) ? REASONS[why] : t('The sign-in failed. The service’s log says why.')}
+          </p>
+        )}
+        {provider && (
+          <>
+            <a class="button primary" href={providerLink()}>
+              {t('Continue with {name}', { name: new URL(provider.issuer).hostname })}
+            </a>
+            <p class="or">{t('or')}</p>
+          </>
+        )}
+        <label>
+          <strong>{t('Token')}</strong>
+          <input name="token" class="mono" type="password" required autofocus placeholder="ump_…" autocomplete="current-password" />
+        </label>
+        <button class={provider ? '' : 'primary'}>{t('Sign in with the token')}</button>
+      </form>
+      <details>
+        <summary>{t('Where do I get a token?')}</summary>
+        <p>{t('From whoever runs Umpire at your company. A new installation prints its first token once, when it first starts.')}</p>
+      </details>
+    </main>
+  );
+};

@@ -1,0 +1,122 @@
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLive } from '../service/live.ts';
+import { umpire } from '../service/umpire.ts';
+import { t } from '../words/translate.ts';
+import { pathOf } from './command.tsx';
+
+type Options = Readonly<Record<string, string>>;
+type Named = { readonly id: string; readonly name: string };
+
+/** One input of a form, and the field of the request that it fills. */
+export interface Field {
+  readonly name: string;
+  readonly label: string;
+  /** `words`: a list, separated by commas or spaces. `several`: any number of the options. By default text, or one of the options. */
+  readonly type?: 'number' | 'check' | 'words' | 'lines' | 'several' | 'datetime-local' | 'date' | Findable;
+  readonly options?: Options;
+  readonly value?: string | number | boolean | readonly string[] | null | undefined;
+  readonly hint?: string | undefined;
+  /** For a name that may also be new. */
+  readonly suggests?: Findable;
+  readonly isOptional?: boolean;
+  /** The only text that it accepts. */
+  readonly mustBe?: string;
+}
+
+/** The records that can be chosen by name. */
+const FINDERS = {
+  customer: async (q: string): Promise<Named[]> => (await (q ? umpire.search.find({ q, type: 'customer' }) : umpire.customers.list())).items,
+  arbiter: async (q: string): Promise<Named[]> => (await (q ? umpire.search.find({ q, type: 'arbiter' }) : umpire.arbiters.list())).items,
+  cluster: async (q: string): Promise<Named[]> =>
+    (await umpire.clusters.list({ q: q.replaceAll('/', ' ').split(' ').slice(-6).join(' ') })).items.map((one) => ({ id: one.id, name: pathOf(one) })),
+  credential: async (): Promise<Named[]> => (await umpire.credentials.list({ limit: 500 })).items,
+};
+type Findable = keyof typeof FINDERS;
+
+/** People type a name, and the form gets its id. The service does the searching. */
+const Picker = ({ name, isOptional, type, suggests }: Field & { type: Findable }) => {
+  const [text, setText] = useState('');
+  const { value: found = [] } = useLive(() => FINDERS[type](text.trim()), [text]);
+  const [list, input] = [useId(), useRef<HTMLInputElement>(null)];
+  const [chosen, namesake] = found.filter((one) => one.name.toLowerCase() === text.trim().toLowerCase());
+  const complaint = namesake ? t('Several have this name. Rename one of them.') : text && !chosen && !suggests ? t('Choose one from the list.') : '';
+  useLayoutEffect(() => input.current?.setCustomValidity(complaint), [complaint]);
+  return (
+    <>
+      <input ref={input} list={list} required={!isOptional} autocomplete="off" onInput={(event) => setText(event.currentTarget.value)} />
+      <datalist id={list}>
+        {found.map((one) => (
+          <option value={one.name} />
+        ))}
+      </datalist>
+      <input type="hidden" name={name} value={suggests ? text : (chosen?.id ?? '')} />
+    </>
+  );
+};
+
+const Input = (field: Field) => {
+  const { name, type, options, value, isOptional, mustBe } = field;
+  const common = { name, required: !isOptional, defaultValue: String(value ?? '') };
+  if (field.suggests ?? (type && type in FINDERS)) return <Picker {...field} type={field.suggests ?? (type as Findable)} />;
+  if (type === 'lines') return <textarea {...common} class="mono" rows={4} spellcheck={false} />;
+  if (!options) {
+    const pattern = mustBe?.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+    return <input {...common} type={(type === 'words' ? 'text' : type) as 'text'} pattern={pattern} autocomplete="off" />;
+  }
+  return (
+    <select name={name}>
+      {Object.entries(isOptional ? { '': '–', ...options } : options).map(([key, text]) => (
+        <option value={key} defaultSelected={key === value}>
+          {text}
+        </option>
+      ))}
+    </select>
+  );
+};
+
+export const FieldView = (field: Field) => {
+  const { name, label, type, options = {}, value, hint, isOptional } = field;
+  if (type === 'several')
+    return (
+      <fieldset>
+        <legend>{label}</legend>
+        {Object.entries(options).map(([key, text]) => (
+          <label class="check">
+            <input type="checkbox" name={name} value={key} defaultChecked={Array.isArray(value) && value.includes(key)} /> {text}
+          </label>
+        ))}
+        {hint && <small>{hint}</small>}
+      </fieldset>
+    );
+  if (type === 'check')
+    return (
+      <label class="check">
+        <input type="checkbox" name={name} defaultChecked={value === true} /> {label}
+      </label>
+    );
+  return (
+    <label>
+      <strong>
+        {label} {isOptional && <span class="soft">{t('(optional)')}</span>}
+      </strong>
+      <Input {...field} />
+      {hint && <small>{hint}</small>}
+    </label>
+  );
+};
+
+const valueOf = ({ name, type }: Field, data: FormData): unknown => {
+  if (type === 'check') return data.has(name);
+  if (!data.get(name)) return undefined;
+  if (type === 'several') return data.getAll(name);
+  const text = (data.get(name) as string).trim();
+  if (type === 'number') return Number(text);
+  if (type === 'words') return text.split(/[\s,;]+/).filter(Boolean);
+  return type === 'datetime-local' ? new Date(text).toISOString() : text;
+};
+
+/** The values of a form as the API takes them. Empty ones are left out. */
+export const valuesOf = (form: HTMLFormElement, fields: readonly Field[]): Record<string, unknown> => {
+  const data = new FormData(form);
+  return Object.fromEntries(fields.map((field) => [field.name, valueOf(field, data)] as const).filter(([, value]) => value !== undefined));
+};

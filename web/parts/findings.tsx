@@ -1,0 +1,69 @@
+import { JobFailed, UmpireError, Unreachable, type Finding } from '../service/umpire.ts';
+import { t } from '../words/translate.ts';
+import { State } from './state.tsx';
+
+/** Shows what stands between backticks as code. */
+export const Prose = ({ text }: { text: string }) => (
+  <>{text.split('`').map((part, at) => (at % 2 === 1 ? <code>{part}</code> : part))}</>
+);
+
+const ORDER = ['error', 'warning', 'info'];
+
+/** The service words its findings in English only. */
+export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
+  const findings = of.filter((finding) => finding !== null).toSorted((a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity));
+  if (findings.length === 0) return null;
+  return (
+    <ul class="findings">
+      {findings.map(({ severity, message, remedy }) => (
+        <li>
+          <State is={severity} />
+          <p lang="en">
+            <Prose text={message} />
+            {remedy && severity !== 'info' && (
+              <small>
+                <Prose text={remedy} />
+              </small>
+            )}
+          </p>
+        </li>
+      ))}
+    </ul>
+  );
+};
+
+const wordsFor = (error: unknown): string => {
+  if (error instanceof Unreachable) return t('Umpire does not answer. If you asked for a change, check whether it was made before you try again.');
+  if (error instanceof UmpireError && error.status === 412)
+    return t('Somebody changed this a moment ago. Look at it again, then repeat your change.');
+  return error instanceof Error ? error.message : String(error);
+};
+
+/** An error, in the place where it happened. It stays until the next attempt. */
+export const Failure = ({ error }: { error: unknown }) => {
+  if (error === undefined) return null;
+  const problem = error instanceof UmpireError ? error.problem : null;
+  const findings = error instanceof UmpireError || error instanceof JobFailed ? error.findings : [];
+  return (
+    <div class="sheet call lost failure" role="alert">
+      {findings.length > 0 ? (
+        <Findings of={findings} />
+      ) : (
+        <p>
+          <Prose text={wordsFor(error)} />
+        </p>
+      )}
+      {problem && <small>{t('Request {id}', { id: problem.requestId })}</small>}
+    </div>
+  );
+};
+
+/** In place of what has not arrived. The frame already says so if the service is silent. */
+export const Waiting = ({ error }: { error: unknown }) =>
+  error === undefined || error instanceof Unreachable ? (
+    <p class="soft waiting" aria-busy="true">
+      {t('Loading…')}
+    </p>
+  ) : (
+    <Failure error={error} />
+  );

@@ -1,0 +1,61 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { STATES, type StateName, type Tone } from '../words/terms.ts';
+import { State } from './state.tsx';
+
+const ICONS: Readonly<Record<Tone, string>> = {
+  ok: '<circle cx="8" cy="8" r="6" fill="#2a7350"/>',
+  risk: '<path d="M8 1l7 13H1z" fill="#e08a00"/>',
+  lost: '<path d="M3 3l10 10M13 3L3 13" stroke="#d1243c" stroke-width="3.5"/>',
+  unknown: '<circle cx="8" cy="8" r="5" fill="none" stroke="#888" stroke-width="2" stroke-dasharray="2 2"/>',
+  busy: '<path d="M8 1l7 7-7 7-7-7z" fill="#4a72e0"/>',
+};
+
+interface HeadingProps {
+  /** A sentence. It is also the title of the tab. */
+  readonly title: string;
+  /** Shown before the title. */
+  readonly state?: StateName;
+  /** The icon of the tab, if there is no state. */
+  readonly tone?: Tone;
+  /** What the page is about, if the title does not say it. */
+  readonly name?: string;
+  readonly above?: ComponentChildren;
+  readonly lead?: ComponentChildren;
+  /** The actions of the page. */
+  readonly children?: ComponentChildren;
+}
+
+export const Heading = ({ title, state, tone = state ? STATES[state][0] : 'busy', name, above, lead, children }: HeadingProps) => {
+  const heading = useRef<HTMLHeadingElement>(null);
+  const sentence = state ? `${STATES[state][1]}: ${title}` : title;
+  useEffect(() => {
+    document.title = [name, sentence, 'Umpire'].filter(Boolean).join(' · ');
+    const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16">${ICONS[tone]}</svg>`;
+    document.querySelector('link[rel=icon]')?.setAttribute('href', `data:image/svg+xml,${encodeURIComponent(icon)}`);
+  }, [sentence, name, tone]);
+  // A screen reader learns of a new page only through the focus.
+  useEffect(() => {
+    if (!document.activeElement?.matches('input, textarea, dialog *')) heading.current?.focus({ preventScroll: true });
+  }, []);
+  return (
+    <header class="heading">
+      <div>
+        {(above ?? name) && (
+          <p class="soft">
+            {above}
+            {above && name && ' / '}
+            {name && <strong>{name}</strong>}
+          </p>
+        )}
+        <h1 ref={heading} tabIndex={-1} aria-live={tone === 'lost' ? 'assertive' : 'polite'}>
+          {state && <State is={state} />}
+          {state && ': '}
+          {title}
+        </h1>
+        {lead && <p class="soft">{lead}</p>}
+      </div>
+      <div class="acts">{children}</div>
+    </header>
+  );
+};

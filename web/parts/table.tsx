@@ -1,0 +1,72 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { useLive, type Following } from '../service/live.ts';
+import { firstOf, type Page, type ReadPage } from '../service/umpire.ts';
+import { t } from '../words/translate.ts';
+import { Waiting } from './findings.tsx';
+
+/** `wide` columns are left out on a phone. */
+export type Column<Item> = readonly [heading: string, cell: (item: Item) => ComponentChildren, kind?: 'wide' | 'actions' | 'tick'];
+
+interface TableProps<Item> {
+  readonly columns: readonly (Column<Item> | false)[];
+  readonly empty?: ComponentChildren;
+}
+
+export const Table = <Item extends object>({ items, columns: all, empty = t('None.') }: TableProps<Item> & { items: readonly Item[] }) => {
+  const columns = all.filter((column) => column !== false);
+  if (items.length === 0) return <p class="soft">{empty}</p>;
+  return (
+    <div class="table" tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            {columns.map(([heading, , kind]) => (
+              <th class={kind}>
+                <span>{heading}</span>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {items.map((item, at) => (
+            <tr key={'id' in item ? item.id : at}>
+              {columns.map(([, cell, kind]) => (
+                <td class={kind}>{kind === 'actions' ? <span class="acts">{cell(item)}</span> : cell(item)}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+};
+
+interface ListProps<Item> extends TableProps<Item>, Pick<Following<Item>, 'on' | 'everyMs' | 'whenStale'> {
+  readonly read: ReadPage<Item>;
+  /** What `read` depends on. */
+  readonly keys?: readonly unknown[];
+  readonly step?: number;
+  readonly below?: (page: Page<Item>) => ComponentChildren;
+}
+
+/** A list of the service as a table, one step at a time. */
+export const List = <Item extends object>({ read, keys = [], step = 50, on, everyMs, whenStale, below, ...table }: ListProps<Item>) => {
+  const [count, setCount] = useState(step);
+  const { value: page, error } = useLive(() => firstOf(count, read), [...keys, count], {
+    on,
+    everyMs,
+    whenStale: whenStale && ((old) => ({ ...old, items: old.items.map(whenStale) })),
+  });
+  if (!page) return <Waiting error={error} />;
+  return (
+    <>
+      {error !== undefined && <Waiting error={error} />}
+      <Table {...table} items={page.items} />
+      <div class="acts">
+        {page.nextCursor !== null && <button onClick={() => setCount(count + Math.max(step, 50))}>{t('Show more')}</button>}
+        {below?.(page)}
+      </div>
+    </>
+  );
+};

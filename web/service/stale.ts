@@ -1,0 +1,30 @@
+import type { ClusterWithVote, Field, FleetSummary, Vote } from './umpire.ts';
+
+/* What is left of an answer that has grown old: the names, but no claim about the present. */
+
+const UNKNOWN = {
+  state: 'unknown' as const,
+  since: null,
+  findings: [],
+  votes: { expected: null, total: null, quorum: null, qdevice: null },
+  lossesSurvived: { withArbiter: null, withoutArbiter: null },
+};
+
+export const staleCluster = (cluster: ClusterWithVote): ClusterWithVote => ({
+  ...cluster,
+  vote: cluster.vote && { ...UNKNOWN, presence: 'unknown' },
+});
+
+export const staleVote = ({ nodes }: Vote): Vote => ({
+  ...UNKNOWN,
+  nodes: nodes.map((node) => ({ ...node, online: null, qdevice: 'unknown' })),
+  arbiter: { vote: 'unknown' },
+  sources: [],
+});
+
+export const staleSummary = (summary: FleetSummary): FleetSummary => ({
+  ...summary,
+  clusters: { ...summary.clusters, byState: { ok: 0, 'at-risk': 0, lost: 0, unknown: summary.clusters.onboarded } },
+});
+
+export const staleField = (): Field => ({ arbiters: [] });

@@ -1,0 +1,15 @@
+import { defineConfig } from 'vite';
+
+export default defineConfig({
+  logLevel: 'warn',
+  oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
+  build: {
+    outDir: '../dist/web',
+    emptyOutDir: true,
+    // The Content-Security-Policy allows no inlined fonts.
+    assetsInlineLimit: 0,
+    target: ['chrome123', 'firefox128', 'safari18'],
+    modulePreload: { polyfill: false },
+    license: { fileName: 'licenses.md' },
+  },
+});

@@ -1,0 +1,52 @@
+import { serviceNow } from '../service/time.ts';
+import type { Actor, Party } from '../service/umpire.ts';
+import { locale, t } from './translate.ts';
+
+export const HOUR_MS = 3_600_000;
+export const DAY_MS = 24 * HOUR_MS;
+
+type Time = string | number;
+
+const dates = (options: Intl.DateTimeFormatOptions): ((time: Time) => string) => {
+  let format: Intl.DateTimeFormat | undefined;
+  return (time) => (format ??= new Intl.DateTimeFormat(locale, options)).format(new Date(time));
+};
+
+export const day = dates({ dateStyle: 'medium' });
+export const utcDay = dates({ dateStyle: 'medium', timeZone: 'UTC' });
+export const shortDay = dates({ day: 'numeric', month: 'short' });
+export const month = dates({ month: 'short' });
+export const clock = dates({ timeStyle: 'short' });
+export const exactClock = dates({ timeStyle: 'medium' });
+export const dayAndTime = dates({ dateStyle: 'medium', timeStyle: 'short' });
+
+export const iso = (time: Time): string => new Date(time).toISOString();
+
+const UNITS = { day: DAY_MS, hour: HOUR_MS, minute: 60_000, second: 1_000 };
+const formats = new Map<string, Intl.NumberFormat>();
+
+/** In one unit: "12 min", "0.4 sec". */
+export const duration = (ms: number, decimals = 0): string => {
+  const [unit, size] = Object.entries(UNITS).find(([, one]) => ms >= 1.5 * one) ?? ['second', 1_000];
+  const options = { style: 'unit', unit, maximumFractionDigits: decimals } as const;
+  const format = formats.get(unit + decimals) ?? new Intl.NumberFormat(locale, options);
+  formats.set(unit + decimals, format);
+  return format.format(Math.max(0, ms) / size);
+};
+
+export const age = (time: Time): string => duration(serviceNow() - new Date(time).getTime());
+
+export const number = (value: number): string => t('{n}', { n: value });
+
+/** Rounded down, so that only a perfect record reads 100 %. */
+export const percent = (share: number): string =>
+  share.toLocaleString(locale, { style: 'percent', maximumFractionDigits: 2, roundingMode: 'floor' });
+
+export const listed = (names: readonly string[]): string => new Intl.ListFormat(locale).format(names);
+
+export const nameOf = (who: Actor | Party | null): string =>
+  who && 'tokenId' in who ? (who.subject ?? who.tokenName ?? t('somebody')) : 'Umpire';
+
+/** As one word of a POSIX shell command. */
+export const quoted = (text: string): string =>
+  /^[\p{L}\d_@%+=:,./-]+$/u.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;

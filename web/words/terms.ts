@@ -1,0 +1,92 @@
+import type { JobSummary } from '../service/umpire.ts';
+import { t } from './translate.ts';
+
+/** The shape and colour of a state. */
+export type Tone = 'ok' | 'risk' | 'lost' | 'unknown' | 'busy';
+
+/** The states of everything, by their value in the API. */
+export const STATES = {
+  ok: ['ok', t('ok')],
+  'at-risk': ['risk', t('at risk')],
+  lost: ['lost', t('lost')],
+  unknown: ['unknown', t('unknown')],
+  registered: ['unknown', t('no vote yet')],
+  degraded: ['risk', t('degraded')],
+  unreachable: ['lost', t('unreachable')],
+  queued: ['busy', t('queued')],
+  pending: ['busy', t('queued')],
+  waiting: ['unknown', t('waiting')],
+  running: ['busy', t('running')],
+  'under-way': ['busy', t('running')],
+  done: ['ok', t('done')],
+  undone: ['unknown', t('undone')],
+  cancelled: ['unknown', t('stopped')],
+  aborted: ['unknown', t('stopped')],
+  dropped: ['unknown', t('left out')],
+  paused: ['unknown', t('paused')],
+  frozen: ['risk', t('needs you')],
+  stopped: ['risk', t('needs you')],
+  failed: ['lost', t('failed')],
+  awaiting: ['risk', t('waiting')],
+  approved: ['ok', t('approved')],
+  rejected: ['unknown', t('rejected')],
+  refused: ['lost', t('refused')],
+  expired: ['unknown', t('expired')],
+  critical: ['lost', t('critical')],
+  error: ['lost', t('error')],
+  warning: ['risk', t('warning')],
+  info: ['unknown', t('note')],
+  resolved: ['ok', t('resolved')],
+  muted: ['unknown', t('muted')],
+  met: ['ok', t('passed')],
+  delivered: ['ok', t('delivered')],
+  active: ['ok', t('on')],
+  disabled: ['unknown', t('off')],
+  confirmed: ['ok', t('confirmed')],
+  unconfirmed: ['risk', t('not confirmed')],
+  matches: ['ok', t('matches')],
+  differs: ['lost', t('differs')],
+  missing: ['unknown', t('missing')],
+} as const satisfies Record<string, readonly [Tone, string]>;
+
+export type StateName = keyof typeof STATES;
+
+export const JOB_KINDS: Readonly<Record<JobSummary['kind'], string>> = {
+  onboard: t('Onboard'),
+  verify: t('Verify the vote'),
+  reconcile: t('Follow changed nodes, or repair'),
+  rotate: t('Replace the certificates'),
+  move: t('Move to another qnetd'),
+  'install-agent': t('Install the agent'),
+  'remove-agent': t('Remove the agent'),
+  revoke: t('Revoke a certificate'),
+  offboard: t('Take the vote away'),
+  'prepare-arbiter': t('Start a qnetd'),
+  firewall: t('Set the firewall'),
+  'prove-arbiter': t('Test the qnetd'),
+  'sync-standby': t('Update the standby'),
+  'retire-instance': t('Retire a qnetd'),
+  'trust-ca': t('Trust a CA'),
+  'distrust-ca': t('Distrust a CA'),
+};
+
+/** Everything that can be started or approved. */
+export const CHANGE_KINDS = {
+  ...JOB_KINDS,
+  rotation: t('Replace the certificates'),
+  'ca-rollover': t('Replace the CA'),
+  rebuild: t('Replace the host'),
+  forget: t('Forget'),
+  'waive-approvals': t('Stop requiring approvals'),
+};
+
+export const REPORT_KINDS = {
+  availability: t('Availability'),
+  certificates: t('Certificates'),
+  rotations: t('Certificate replacements'),
+  conformance: t('Conformance'),
+  changes: t('Changes'),
+  access: t('Access'),
+};
+
+export const SCOPES = { read: t('read'), operate: t('operate'), report: t('create reports'), admin: t('administer') };

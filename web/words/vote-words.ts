@@ -1,0 +1,91 @@
+import type { Cluster, Vote } from '../service/umpire.ts';
+import { listed } from './format.ts';
+import { t } from './translate.ts';
+
+type Judged = Pick<Vote, 'state' | 'findings' | 'votes' | 'lossesSurvived'>;
+
+export const survives = (n: number): string =>
+  n === 0 ? t('survives no loss') : t('survives {n} loss|survives {n} losses', { n });
+
+export const countOf = ({ total, expected, quorum }: Vote['votes']): string =>
+  total === null ? t('The votes are not known') : t('{total} of {expected} votes, {quorum} needed', { total, expected, quorum });
+
+/** How urgent it is. */
+export const meaningOf = ({ state, findings, votes, lossesSurvived }: Judged): string => {
+  if (state === 'ok') return survives(lossesSurvived.withArbiter ?? 0);
+  if (state === 'lost') return t('the cluster has no quorum');
+  if (state === 'unknown') return t('there is no recent information');
+  if (findings.some(({ code }) => code === 'one_failure_from_loss')) return t('one more failure stops it');
+  return votes.qdevice === 0 ? t('the arbiter’s vote is missing') : t('it runs, but something is missing');
+};
+
+/** What is broken, and what to do about it. */
+export interface Cause {
+  readonly what: string;
+  readonly advice: string;
+}
+
+type Names = { readonly nodes: string; readonly n: number; readonly arbiter: string };
+
+/** The common causes in the reader's language, root causes first. The service has words for all others. */
+const CAUSES: readonly (readonly [codes: readonly string[], tell: (names: Names) => Cause])[] = [
+  [
+    ['node_offline', 'corosync_down'],
+    (names) => ({
+      what: t('{nodes} is down.|{nodes} are down.', names),
+      advice: t('Bring {nodes} back. Until then, do not restart the other nodes or {arbiter}.', names),
+    }),
+  ],
+  [
+    ['qnetd_down'],
+    (names) => ({
+      what: t('qnetd is not running on {arbiter}.', names),
+      advice: t('Start qnetd on {arbiter}. Until then, do not restart any node.', names),
+    }),
+  ],
+  [
+    ['arbiter_unreadable'],
+    (names) => ({
+      what: t('{arbiter} does not answer.', names),
+      advice: t('Check the power and the network of {arbiter}. Until then, do not restart any node.', names),
+    }),
+  ],
+  [
+    ['qdevice_down', 'device_not_registered'],
+    (names) => ({
+      what: t('The quorum device is not running on {nodes}.', names),
+      advice: t('Run `systemctl start corosync-qdevice` on {nodes}.', names),
+    }),
+  ],
+  [
+    ['cluster_absent_at_arbiter', 'device_not_connected'],
+    (names) => ({
+      what: t('The cluster cannot reach {arbiter}.', names),
+      advice: t('Check the firewalls and the line between the site and {arbiter}.', names),
+    }),
+  ],
+  [
+    ['node_unreachable'],
+    (names) => ({
+      what: t('Umpire cannot reach {nodes} over SSH.', names),
+      advice: t('Check the power, the network and the SSH port of {nodes}.', names),
+    }),
+  ],
+];
+
+export const hostName = ({ nodes }: Pick<Cluster, 'nodes'>, address: string): string =>
+  nodes.find((node) => node.address === address)?.name ?? address;
+
+/** @returns the most important first; empty if nothing is wrong */
+export const causesOf = ({ findings }: Judged, cluster: Pick<Cluster, 'nodes' | 'arbiterName'>): Cause[] => {
+  const explained = new Set<string>();
+  const known = CAUSES.flatMap(([codes, tell]) => {
+    const subjects = new Set(findings.filter(({ code }) => codes.includes(code)).map(({ subject }) => subject));
+    const names = [...subjects].filter((subject) => !explained.has(subject)).map((subject) => hostName(cluster, subject));
+    for (const subject of subjects) explained.add(subject);
+    const arbiter = cluster.arbiterName ?? t('the arbiter');
+    return names.length === 0 ? [] : [tell({ nodes: listed(names), n: names.length, arbiter })];
+  });
+  const first = findings.find(({ severity }) => severity !== 'info');
+  return known.length > 0 || !first ? known : [{ what: first.message, advice: first.remedy ?? '' }];
+};
