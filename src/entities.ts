@@ -39,7 +39,17 @@ import { Restore } from './backups/restore.entity.ts';
 
 /** Every table. */
 export const ENTITIES = [
-  ...[Customer, CustomerRef, Token, RevokedToken, AgentToken, RefusedSubject, BrowserSession, IdempotentAnswer, Approval],
+  ...[
+    Customer,
+    CustomerRef,
+    Token,
+    RevokedToken,
+    AgentToken,
+    RefusedSubject,
+    BrowserSession,
+    IdempotentAnswer,
+    Approval,
+  ],
   ...[AuditEventRow, AuditTreeRow, AuditNodeRow, AuditLogKeyRow, AuditCheckpointRow],
   ...[InstallationRow, SshCredential, HostKey, Arbiter, QnetdInstance, Cluster, Node],
   ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, Lease, Freeze],

@@ -64,7 +64,12 @@ export const fieldSchema = resource('Field', {
       arbiterId: uuid,
       total: z.int(),
       notOk: z.array(
-        z.object({ at: z.int().describe("Its place from 0. A customer's clusters are next to each other."), id: uuid, name: z.string(), state }),
+        z.object({
+          at: z.int().describe("Its place from 0. A customer's clusters are next to each other."),
+          id: uuid,
+          name: z.string(),
+          state,
+        }),
       ),
     }),
   ),

@@ -100,7 +100,11 @@ export class ClusterListStore {
     const marks = `SELECT arbiter_id, id, name, vote, ROW_NUMBER() OVER block AS place, LEAD(id) OVER block AS following ${sql}
       WINDOW block AS (PARTITION BY arbiter_id ORDER BY customer_id, id)`;
     const chosen = `vote <> 'ok' OR following IS NULL ORDER BY arbiter_id, place`;
-    return rowsAside(session, `SELECT arbiter_id, id, name, vote, place FROM (${marks}) AS marks WHERE ${chosen}`, values);
+    return rowsAside(
+      session,
+      `SELECT arbiter_id, id, name, vote, place FROM (${marks}) AS marks WHERE ${chosen}`,
+      values,
+    );
   }
 
   async votesOf(session: Session, ids: readonly string[]): Promise<Map<string, VoteStateRow>> {

@@ -45,7 +45,9 @@ export class ListClusters {
     const arbiters = [...Map.groupBy(marks, (mark) => mark.arbiter_id)].map(([arbiterId, own]) => ({
       arbiterId,
       total: Number(own.at(-1)?.place),
-      notOk: own.flatMap(({ place, id, name, vote: state }) => (state === 'ok' ? [] : [{ at: Number(place) - 1, id, name, state }])),
+      notOk: own.flatMap(({ place, id, name, vote: state }) =>
+        state === 'ok' ? [] : [{ at: Number(place) - 1, id, name, state }],
+      ),
     }));
     return { arbiters };
   }

@@ -27,6 +27,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'advice-sbd': { clusters: ['life:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
   failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true },
   'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true },
+  dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh' },
   spreadsheet: { clusters: ['a', 'b', 'c', 'd'].flatMap(tenClusters), arbiter: 'fresh' },
   histories: {
     clusters: ['revoked', 'rotated', 'offboarded', 'onboarded', 'moved', 'new-ca', 'unheard-of'].map(
@@ -89,6 +90,7 @@ export const QUICK: readonly string[] = [
   'failover',
   'situations',
   'command-line',
+  'dashboard',
   'backup',
   'sbd',
   'debian-13',

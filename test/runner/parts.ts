@@ -34,7 +34,13 @@ const shellFiles = (): string[] => [
 /** All parts, each kind in the order in which it runs: those aside, and those that need the machine for themselves. */
 export const allParts = (): Part[] => [
   { name: 'typecheck', argv: tool('@typescript/native/bin/tsc', '--noEmit'), needs: [], limitMinutes: 10, aside: true },
-  { name: 'typecheck-web', argv: tool('@typescript/native/bin/tsc', '--project', 'web'), needs: [], limitMinutes: 10, aside: true },
+  {
+    name: 'typecheck-web',
+    argv: tool('@typescript/native/bin/tsc', '--project', 'web'),
+    needs: [],
+    limitMinutes: 10,
+    aside: true,
+  },
   { name: 'lint', argv: tool('oxlint/bin/oxlint'), needs: [], limitMinutes: 10, aside: true },
   { name: 'format', argv: tool('oxfmt/bin/oxfmt', '--check'), needs: [], limitMinutes: 10, aside: true },
   { name: 'shell', argv: ['shellcheck', ...shellFiles()], needs: ['shellcheck'], limitMinutes: 10, aside: true },

@@ -28,7 +28,9 @@ const Freeze = () => {
   return (
     <div class="sheet call risk bar">
       <strong>{t('All changes are frozen.')}</strong>
-      {[freeze.since && dayAndTime(freeze.since), freeze.by && nameOf({ kind: 'token', ...freeze.by }), freeze.reason].filter(Boolean).join(' · ')}
+      {[freeze.since && dayAndTime(freeze.since), freeze.by && nameOf({ kind: 'token', ...freeze.by }), freeze.reason]
+        .filter(Boolean)
+        .join(' · ')}
       {isMsp() && (
         <Action needs="admin" class="end" run={() => umpire.freeze.release()}>
           {t('Allow changes again')}

@@ -45,7 +45,13 @@ export const showPreferences = (): void =>
     me.value?.name ?? '',
     <>
       <p class="soft">{t('Rights: {scopes}', { scopes: listed(me.value?.can.map((scope) => SCOPES[scope]) ?? []) })}</p>
-      <Preference name="language" label={t('Language')} value={language} options={LANGUAGES} apply={() => location.reload()} />
+      <Preference
+        name="language"
+        label={t('Language')}
+        value={language}
+        options={LANGUAGES}
+        apply={() => location.reload()}
+      />
       <Preference name="theme" label={t('Theme')} value={theme()} options={THEMES} apply={applyTheme} />
       <Shortcuts />
       <div class="acts">

@@ -51,7 +51,8 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/go/*': GoPage,
 };
 
-const decoded = (part: string): string => new URLSearchParams(`_=${part.replace(/[+&]/g, encodeURIComponent)}`).get('_') ?? '';
+const decoded = (part: string): string =>
+  new URLSearchParams(`_=${part.replace(/[+&]/g, encodeURIComponent)}`).get('_') ?? '';
 
 export const CurrentPage = () => {
   const path = may('read') ? address.value.pathname : '/reports';

@@ -33,7 +33,13 @@ const Search = () => {
   };
   return (
     <form onSubmit={openFirst}>
-      <input type="search" autofocus maxLength={200} aria-label={t('Find')} onInput={(event) => setQ(event.currentTarget.value)} />
+      <input
+        type="search"
+        autofocus
+        maxLength={200}
+        aria-label={t('Find')}
+        onInput={(event) => setQ(event.currentTarget.value)}
+      />
       <Hits hits={hits} q={q} />
     </form>
   );

@@ -27,7 +27,10 @@ export const ApprovalsPage = () => (
         on={['approval']}
         columns={[
           [t('State'), ({ state }) => <State is={state} />],
-          [t('Change'), ({ id, kind, subject }) => <a href={`/approvals/${id}`}>{`${CHANGE_KINDS[kind]}: ${subject}`}</a>],
+          [
+            t('Change'),
+            ({ id, kind, subject }) => <a href={`/approvals/${id}`}>{`${CHANGE_KINDS[kind]}: ${subject}`}</a>,
+          ],
           [t('Who'), ({ askedBy }) => nameOf(askedBy), 'wide'],
           [t('When'), ({ askedAt }) => <When at={askedAt} />, 'wide'],
         ]}
@@ -38,7 +41,12 @@ export const ApprovalsPage = () => (
 );
 
 const Decision = ({ approval }: { approval: Approval }) => {
-  const reject = (): void => ask<Rejection>(t('Reject'), { fields: [REASON], button: t('Reject'), submit: (body) => umpire.approvals.reject(approval, body) });
+  const reject = (): void =>
+    ask<Rejection>(t('Reject'), {
+      fields: [REASON],
+      button: t('Reject'),
+      submit: (body) => umpire.approvals.reject(approval, body),
+    });
   const isMine = approval.askedBy.tokenId === me.value?.id;
   return (
     <div class="acts">
@@ -73,7 +81,13 @@ export const ApprovalPage = ({ id }: { id: string }) => {
           <Steps steps={steps} />
           {waves && (
             <Section title={t('Clusters')}>
-              <Table items={waves} columns={[[t('Wave'), ({ wave }) => wave], [t('Clusters'), ({ clusters }) => clusters.map(({ name }) => name).join(', ')]]} />
+              <Table
+                items={waves}
+                columns={[
+                  [t('Wave'), ({ wave }) => wave],
+                  [t('Clusters'), ({ clusters }) => clusters.map(({ name }) => name).join(', ')],
+                ]}
+              />
             </Section>
           )}
           <details class="sheet section" open={steps.length === 0}>

@@ -17,7 +17,13 @@ type AuditFilter = Pick<NonNullable<AuditListData['query']>, 'kind' | 'customerI
 const filterEvents = (): void =>
   ask<Query>(t('Filter'), {
     fields: [
-      { name: 'kind', label: t('Event'), value: query()['kind'], hint: 'job.requested, token.created, …', isOptional: true },
+      {
+        name: 'kind',
+        label: t('Event'),
+        value: query()['kind'],
+        hint: 'job.requested, token.created, …',
+        isOptional: true,
+      },
       customerField(),
       { name: 'from', label: t('From'), type: 'datetime-local', isOptional: true },
       { name: 'to', label: t('Until'), type: 'datetime-local', isOptional: true },
@@ -30,10 +36,16 @@ const EventDetails = ({ event: { id, kind, data } }: { event: AuditEvent }) => (
   <details>
     <summary lang="en">
       <span class="sentence">{kind.replace(/[.-]/g, ' ')}</span>{' '}
-      <span class="soft">{[data['name'], data['rule'], data['kind'], data['state'], data['to'], data['step']].filter((text) => typeof text === 'string').join(', ')}</span>
+      <span class="soft">
+        {[data['name'], data['rule'], data['kind'], data['state'], data['to'], data['step']]
+          .filter((text) => typeof text === 'string')
+          .join(', ')}
+      </span>
     </summary>
     <pre>{JSON.stringify(data, null, 2)}</pre>
-    <Action run={async () => save(`proof-${id}.json`, await umpire.audit.proveInclusion({ eventId: id }))}>{t('Download the proof')}</Action>
+    <Action run={async () => save(`proof-${id}.json`, await umpire.audit.proveInclusion({ eventId: id }))}>
+      {t('Download the proof')}
+    </Action>
   </details>
 );
 
@@ -41,15 +53,23 @@ export const AuditPage = () => {
   const { kind, customerId, from, to } = query();
   const filter = { kind, customerId, from, to } as AuditFilter;
   const { value: checkpoint } = useLive(() => umpire.audit.checkpoint(), []);
-  const download = (format: 'csv' | 'ndjson') => async () => save(`audit.${format}`, await umpire.audit.export({ format, customerId, from, to }));
+  const download = (format: 'csv' | 'ndjson') => async () =>
+    save(`audit.${format}`, await umpire.audit.export({ format, customerId, from, to }));
   return (
     <>
-      <Heading title={t('Who did what')} lead={checkpoint && t('The signed log has {n} event.|The signed log has {n} events.', { n: checkpoint.size })}>
+      <Heading
+        title={t('Who did what')}
+        lead={checkpoint && t('The signed log has {n} event.|The signed log has {n} events.', { n: checkpoint.size })}
+      >
         <Action opens={filterEvents}>{t('Filter')}</Action>
         {(kind ?? customerId ?? from ?? to) && <Action to="/audit">{t('Clear')}</Action>}
         <Action run={download('csv')}>CSV</Action>
         <Action run={download('ndjson')}>NDJSON</Action>
-        {checkpoint && <Action run={async () => save('checkpoint.json', { ...checkpoint, key: await umpire.audit.key() })}>{t('Signature')}</Action>}
+        {checkpoint && (
+          <Action run={async () => save('checkpoint.json', { ...checkpoint, key: await umpire.audit.key() })}>
+            {t('Signature')}
+          </Action>
+        )}
       </Heading>
       <div class="sheet section">
         <List

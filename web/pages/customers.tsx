@@ -30,7 +30,14 @@ const referencesOf = ({ externalRefs }: Customer): string[] => externalRefs.map(
 
 const fieldsOf = (customer?: Customer): Field[] => [
   { name: 'name', label: t('Name'), value: customer?.name },
-  { name: 'references', label: t('References in other systems'), type: 'words', value: customer && referencesOf(customer), hint: 'psa:4711, crm:A-17', isOptional: true },
+  {
+    name: 'references',
+    label: t('References in other systems'),
+    type: 'words',
+    value: customer && referencesOf(customer),
+    hint: 'psa:4711, crm:A-17',
+    isOptional: true,
+  },
 ];
 
 const recordOf = ({ name, references = [] }: CustomerValues): NewCustomer => ({
@@ -42,7 +49,10 @@ const recordOf = ({ name, references = [] }: CustomerValues): NewCustomer => ({
 });
 
 const addCustomer = (): void =>
-  ask<CustomerValues>(t('Add a customer'), { fields: fieldsOf(), submit: async (values) => go(`/customers/${(await umpire.customers.create(recordOf(values))).id}`) });
+  ask<CustomerValues>(t('Add a customer'), {
+    fields: fieldsOf(),
+    submit: async (values) => go(`/customers/${(await umpire.customers.create(recordOf(values))).id}`),
+  });
 
 export const CustomersPage = () => (
   <>
@@ -69,7 +79,9 @@ export const CustomersPage = () => (
 
 const erase = (customer: Customer): void =>
   ask(t('Erase all data of {name}', { name: customer.name }), {
-    intro: t('Umpire deletes the customer’s history, keys and reports. Take the vote away from all its clusters first.'),
+    intro: t(
+      'Umpire deletes the customer’s history, keys and reports. Take the vote away from all its clusters first.',
+    ),
     fields: [typedConfirmation(customer.name)],
     button: t('Erase'),
     submit: () => umpire.customers.erase(customer, { name: customer.name }).then(() => go('/customers')),
@@ -77,21 +89,37 @@ const erase = (customer: Customer): void =>
 
 const chooseCustomerChange = (customer: Customer): void => {
   const { id: customerId, name } = customer;
-  const edit = (): void => ask<CustomerValues>(name, { fields: fieldsOf(customer), submit: (values) => umpire.customers.update(customer, recordOf(values)) });
+  const edit = (): void =>
+    ask<CustomerValues>(name, {
+      fields: fieldsOf(customer),
+      submit: (values) => umpire.customers.update(customer, recordOf(values)),
+    });
   show(
     name,
     <div class="choices">
       <Action opens={() => planMaintenance({ customerId })}>{t('Plan maintenance')}</Action>
-      <Action opens={() => planCampaign('rotation', { selector: { customerId } })}>{t('Replace the certificates of all its clusters')}</Action>
+      <Action opens={() => planCampaign('rotation', { selector: { customerId } })}>
+        {t('Replace the certificates of all its clusters')}
+      </Action>
       {may('admin') && (
         <>
           <Action opens={edit}>{t('Edit')}</Action>
           {customer.requiresApproval ? (
-            <Action run={async () => go(`/approvals/${(await umpire.customers.waiveApprovals(customer)).id}`)}>{CHANGE_KINDS['waive-approvals']}</Action>
+            <Action run={async () => go(`/approvals/${(await umpire.customers.waiveApprovals(customer)).id}`)}>
+              {CHANGE_KINDS['waive-approvals']}
+            </Action>
           ) : (
-            <Action run={() => umpire.customers.update(customer, { requiresApproval: true }).then(closeDialog)}>{t('Require a second person for dangerous changes')}</Action>
+            <Action run={() => umpire.customers.update(customer, { requiresApproval: true }).then(closeDialog)}>
+              {t('Require a second person for dangerous changes')}
+            </Action>
           )}
-          {isMsp() && <Action opens={() => askToDelete(name, () => umpire.customers.delete(customer).then(() => go('/customers')))}>{t('Delete')}</Action>}
+          {isMsp() && (
+            <Action
+              opens={() => askToDelete(name, () => umpire.customers.delete(customer).then(() => go('/customers')))}
+            >
+              {t('Delete')}
+            </Action>
+          )}
           {isMsp() && <Action opens={() => erase(customer)}>{t('Erase')}</Action>}
         </>
       )}
@@ -100,9 +128,13 @@ const chooseCustomerChange = (customer: Customer): void => {
 };
 
 export const CustomerPage = ({ id: customerId }: { id: string }) => {
-  const { value: customer, error } = useLive((options) => umpire.customers.get(customerId, options), [], { on: ['customer'] });
+  const { value: customer, error } = useLive((options) => umpire.customers.get(customerId, options), [], {
+    on: ['customer'],
+  });
   if (!customer) return <Waiting error={error} />;
-  const lead = [...referencesOf(customer), customer.requiresApproval && t('Dangerous changes need a second person.')].filter(Boolean).join(' · ');
+  const lead = [...referencesOf(customer), customer.requiresApproval && t('Dangerous changes need a second person.')]
+    .filter(Boolean)
+    .join(' · ');
   return (
     <>
       <Heading title={customer.name} lead={lead}>

@@ -19,7 +19,12 @@ const reportFields = (customerId?: string): (Field | false)[] => [
   !customerId && customerField(),
   { name: 'format', label: t('Format'), options: { pdf: 'PDF', csv: 'CSV', json: 'JSON' } },
   { name: 'language', label: t('Language'), options: { en: LANGUAGES.en, fr: LANGUAGES.fr }, value: language },
-  { name: 'frameworks', label: t('Map it to'), type: 'several', options: { iso27001: 'ISO 27001', soc2: 'SOC 2', nis2: 'NIS 2' } },
+  {
+    name: 'frameworks',
+    label: t('Map it to'),
+    type: 'several',
+    options: { iso27001: 'ISO 27001', soc2: 'SOC 2', nis2: 'NIS 2' },
+  },
 ];
 
 const createReport = (customerId?: string): void => {
@@ -31,7 +36,13 @@ const createReport = (customerId?: string): void => {
       { name: 'to', label: t('Last day'), type: 'date', value: today, hint: 'UTC' },
     ],
     button: t('Create a report'),
-    submit: ({ from, to, ...report }) => umpire.reports.create({ customerId, ...report, from: iso(from), to: iso(Math.min(Date.parse(to) + DAY_MS, serviceNow() - 1_000)) }),
+    submit: ({ from, to, ...report }) =>
+      umpire.reports.create({
+        customerId,
+        ...report,
+        from: iso(from),
+        to: iso(Math.min(Date.parse(to) + DAY_MS, serviceNow() - 1_000)),
+      }),
   });
 };
 
@@ -43,29 +54,57 @@ const scheduleReport = (): void =>
       ...reportFields(),
       { name: 'covers', label: t('Period'), options: COVERS },
       ...cronFields('0 6 1 * *'),
-      { name: 'deliver', label: t('Send it by'), type: 'several', options: { mail: t('E-mail'), webhook: t('Webhook') }, value: ['mail'] },
+      {
+        name: 'deliver',
+        label: t('Send it by'),
+        type: 'several',
+        options: { mail: t('E-mail'), webhook: t('Webhook') },
+        value: ['mail'],
+      },
     ],
     submit: (schedule) => umpire.reportSchedules.create(schedule),
   });
 
 export const Reports = ({ customerId }: { customerId?: string }) => (
-  <Section title={t('Reports')} actions={<Action opens={() => createReport(customerId)}>{t('Create a report')}</Action>}>
+  <Section
+    title={t('Reports')}
+    actions={<Action opens={() => createReport(customerId)}>{t('Create a report')}</Action>}
+  >
     <List
       read={(page) => umpire.reports.list({ customerId, ...page })}
       step={10}
       everyMs={4_000}
       columns={[
         [t('State'), ({ state }) => <State is={state} />],
-        [t('Report'), ({ kind, format, finding }) => `${REPORT_KINDS[kind]} (${format.toUpperCase()}) ${finding?.message ?? ''}`],
+        [
+          t('Report'),
+          ({ kind, format, finding }) => `${REPORT_KINDS[kind]} (${format.toUpperCase()}) ${finding?.message ?? ''}`,
+        ],
         !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
         [t('Period'), ({ from, to }) => `${utcDay(from)} – ${utcDay(Date.parse(to) - 1)}`, 'wide'],
-        [t('Actions'), (report) => (
-          <>
-            {report.state === 'done' && <Action run={async () => save(report.fileName, await umpire.reports.file(report))}>{t('Download')}</Action>}
-            {report.state === 'done' && <Action run={async () => save(`${report.fileName}.signature.json`, await umpire.reports.signature(report))}>{t('Signature')}</Action>}
-            <Action opens={() => askToDelete(report.fileName, () => umpire.reports.delete(report))}>{t('Delete')}</Action>
-          </>
-        ), 'actions'],
+        [
+          t('Actions'),
+          (report) => (
+            <>
+              {report.state === 'done' && (
+                <Action run={async () => save(report.fileName, await umpire.reports.file(report))}>
+                  {t('Download')}
+                </Action>
+              )}
+              {report.state === 'done' && (
+                <Action
+                  run={async () => save(`${report.fileName}.signature.json`, await umpire.reports.signature(report))}
+                >
+                  {t('Signature')}
+                </Action>
+              )}
+              <Action opens={() => askToDelete(report.fileName, () => umpire.reports.delete(report))}>
+                {t('Delete')}
+              </Action>
+            </>
+          ),
+          'actions',
+        ],
       ]}
     />
   </Section>
@@ -85,7 +124,11 @@ export const ReportsPage = () =>
             [t('Report'), ({ kind, covers }) => `${REPORT_KINDS[kind]}, ${COVERS[covers]}`],
             [t('Customer'), ({ customerName }) => customerName ?? t('all customers')],
             [t('Next'), ({ nextAt }) => <When at={nextAt} />, 'wide'],
-            [t('Actions'), (schedule) => <Action run={() => umpire.reportSchedules.delete(schedule)}>{t('Delete')}</Action>, 'actions'],
+            [
+              t('Actions'),
+              (schedule) => <Action run={() => umpire.reportSchedules.delete(schedule)}>{t('Delete')}</Action>,
+              'actions',
+            ],
           ]}
         />
       </Section>

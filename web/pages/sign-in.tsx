@@ -26,7 +26,9 @@ const reasonFor = (thrown: unknown): string => {
 const signIn = (event: SubmitEvent): void => {
   event.preventDefault();
   const token = new FormData(event.currentTarget as HTMLFormElement).get('token') as string;
-  signInWith(token.trim().replace(/^bearer\s+/i, '')).catch((thrown: unknown) => (whySignedOut.value = reasonFor(thrown)));
+  signInWith(token.trim().replace(/^bearer\s+/i, '')).catch(
+    (thrown: unknown) => (whySignedOut.value = reasonFor(thrown)),
+  );
 };
 
 export const SignIn = () => {
@@ -56,13 +58,25 @@ export const SignIn = () => {
         )}
         <label>
           <strong>{t('Token')}</strong>
-          <input name="token" class="mono" type="password" required autofocus placeholder="ump_…" autocomplete="current-password" />
+          <input
+            name="token"
+            class="mono"
+            type="password"
+            required
+            autofocus
+            placeholder="ump_…"
+            autocomplete="current-password"
+          />
         </label>
         <button class={provider ? '' : 'primary'}>{t('Sign in with the token')}</button>
       </form>
       <details>
         <summary>{t('Where do I get a token?')}</summary>
-        <p>{t('From whoever runs Umpire at your company. A new installation prints its first token once, when it first starts.')}</p>
+        <p>
+          {t(
+            'From whoever runs Umpire at your company. A new installation prints its first token once, when it first starts.',
+          )}
+        </p>
       </details>
     </main>
   );

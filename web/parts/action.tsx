@@ -25,7 +25,12 @@ export const Action = ({ needs, children, class: kind = '', ...action }: ActionP
       {children}
     </a>
   ) : (
-    <button type="button" class={kind} aria-busy={isBusy} onClick={() => ('run' in action ? run(action.run) : action.opens())}>
+    <button
+      type="button"
+      class={kind}
+      aria-busy={isBusy}
+      onClick={() => ('run' in action ? run(action.run) : action.opens())}
+    >
       {children}
     </button>
   );

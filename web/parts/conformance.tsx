@@ -23,7 +23,13 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
         <Waiting error={error} />
       ) : (
         <p class="soft">
-          {value.checkedAt ? t('{passed} of {n} checks passed on {time}.', { passed: n - open.length, n, time: dayAndTime(value.checkedAt) }) : t('Not checked yet.')}
+          {value.checkedAt
+            ? t('{passed} of {n} checks passed on {time}.', {
+                passed: n - open.length,
+                n,
+                time: dayAndTime(value.checkedAt),
+              })
+            : t('Not checked yet.')}
         </p>
       )}
       {open.length > 0 && (

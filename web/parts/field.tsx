@@ -25,10 +25,15 @@ export interface Field {
 
 /** The records that can be chosen by name. */
 const FINDERS = {
-  customer: async (q: string): Promise<Named[]> => (await (q ? umpire.search.find({ q, type: 'customer' }) : umpire.customers.list())).items,
-  arbiter: async (q: string): Promise<Named[]> => (await (q ? umpire.search.find({ q, type: 'arbiter' }) : umpire.arbiters.list())).items,
+  customer: async (q: string): Promise<Named[]> =>
+    (await (q ? umpire.search.find({ q, type: 'customer' }) : umpire.customers.list())).items,
+  arbiter: async (q: string): Promise<Named[]> =>
+    (await (q ? umpire.search.find({ q, type: 'arbiter' }) : umpire.arbiters.list())).items,
   cluster: async (q: string): Promise<Named[]> =>
-    (await umpire.clusters.list({ q: q.replaceAll('/', ' ').split(' ').slice(-6).join(' ') })).items.map((one) => ({ id: one.id, name: pathOf(one) })),
+    (await umpire.clusters.list({ q: q.replaceAll('/', ' ').split(' ').slice(-6).join(' ') })).items.map((one) => ({
+      id: one.id,
+      name: pathOf(one),
+    })),
   credential: async (): Promise<Named[]> => (await umpire.credentials.list({ limit: 500 })).items,
 };
 type Findable = keyof typeof FINDERS;
@@ -39,11 +44,21 @@ const Picker = ({ name, isOptional, type, suggests }: Field & { type: Findable }
   const { value: found = [] } = useLive(() => FINDERS[type](text.trim()), [text]);
   const [list, input] = [useId(), useRef<HTMLInputElement>(null)];
   const [chosen, namesake] = found.filter((one) => one.name.toLowerCase() === text.trim().toLowerCase());
-  const complaint = namesake ? t('Several have this name. Rename one of them.') : text && !chosen && !suggests ? t('Choose one from the list.') : '';
+  const complaint = namesake
+    ? t('Several have this name. Rename one of them.')
+    : text && !chosen && !suggests
+      ? t('Choose one from the list.')
+      : '';
   useLayoutEffect(() => input.current?.setCustomValidity(complaint), [complaint]);
   return (
     <>
-      <input ref={input} list={list} required={!isOptional} autocomplete="off" onInput={(event) => setText(event.currentTarget.value)} />
+      <input
+        ref={input}
+        list={list}
+        required={!isOptional}
+        autocomplete="off"
+        onInput={(event) => setText(event.currentTarget.value)}
+      />
       <datalist id={list}>
         {found.map((one) => (
           <option value={one.name} />
@@ -54,24 +69,32 @@ const Picker = ({ name, isOptional, type, suggests }: Field & { type: Findable }
   );
 };
 
-const Input = (field: Field) => {
-  const { name, type, options, value, isOptional, mustBe } = field;
-  const common = { name, required: !isOptional, defaultValue: String(value ?? '') };
-  if (field.suggests ?? (type && type in FINDERS)) return <Picker {...field} type={field.suggests ?? (type as Findable)} />;
-  if (type === 'lines') return <textarea {...common} class="mono" rows={4} spellcheck={false} />;
-  if (!options) {
-    const pattern = mustBe?.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
-    return <input {...common} type={(type === 'words' ? 'text' : type) as 'text'} pattern={pattern} autocomplete="off" />;
-  }
+const Choice = ({ name, options, value }: Pick<Field, 'name' | 'value'> & { options: Options }) => {
+  const [chosen, choose] = useState(value);
   return (
-    <select name={name}>
-      {Object.entries(isOptional ? { '': '–', ...options } : options).map(([key, text]) => (
-        <option value={key} defaultSelected={key === value}>
+    <select name={name} onChange={(event) => choose(event.currentTarget.value)}>
+      {Object.entries(options).map(([key, text]) => (
+        <option value={key} selected={key === chosen}>
           {text}
         </option>
       ))}
     </select>
   );
+};
+
+const Input = (field: Field) => {
+  const { name, type, options, value, isOptional, mustBe } = field;
+  const common = { name, required: !isOptional, defaultValue: String(value ?? '') };
+  if (field.suggests ?? (type && type in FINDERS))
+    return <Picker {...field} type={field.suggests ?? (type as Findable)} />;
+  if (type === 'lines') return <textarea {...common} class="mono" rows={4} spellcheck={false} />;
+  if (!options) {
+    const pattern = mustBe?.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+    return (
+      <input {...common} type={(type === 'words' ? 'text' : type) as 'text'} pattern={pattern} autocomplete="off" />
+    );
+  }
+  return <Choice name={name} options={isOptional ? { '': '–', ...options } : options} value={value} />;
 };
 
 export const FieldView = (field: Field) => {
@@ -82,7 +105,13 @@ export const FieldView = (field: Field) => {
         <legend>{label}</legend>
         {Object.entries(options).map(([key, text]) => (
           <label class="check">
-            <input type="checkbox" name={name} value={key} defaultChecked={Array.isArray(value) && value.includes(key)} /> {text}
+            <input
+              type="checkbox"
+              name={name}
+              value={key}
+              defaultChecked={Array.isArray(value) && value.includes(key)}
+            />{' '}
+            {text}
           </label>
         ))}
         {hint && <small>{hint}</small>}
@@ -118,5 +147,7 @@ const valueOf = ({ name, type }: Field, data: FormData): unknown => {
 /** The values of a form as the API takes them. Empty ones are left out. */
 export const valuesOf = (form: HTMLFormElement, fields: readonly Field[]): Record<string, unknown> => {
   const data = new FormData(form);
-  return Object.fromEntries(fields.map((field) => [field.name, valueOf(field, data)] as const).filter(([, value]) => value !== undefined));
+  return Object.fromEntries(
+    fields.map((field) => [field.name, valueOf(field, data)] as const).filter(([, value]) => value !== undefined),
+  );
 };

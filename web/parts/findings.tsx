@@ -11,7 +11,9 @@ const ORDER = ['error', 'warning', 'info'];
 
 /** The service words its findings in English only. */
 export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
-  const findings = of.filter((finding) => finding !== null).toSorted((a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity));
+  const findings = of
+    .filter((finding) => finding !== null)
+    .toSorted((a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity));
   if (findings.length === 0) return null;
   return (
     <ul class="findings">
@@ -33,7 +35,8 @@ export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
 };
 
 const wordsFor = (error: unknown): string => {
-  if (error instanceof Unreachable) return t('Umpire does not answer. If you asked for a change, check whether it was made before you try again.');
+  if (error instanceof Unreachable)
+    return t('Umpire does not answer. If you asked for a change, check whether it was made before you try again.');
   if (error instanceof UmpireError && error.status === 412)
     return t('Somebody changed this a moment ago. Look at it again, then repeat your change.');
   return error instanceof Error ? error.message : String(error);

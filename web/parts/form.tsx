@@ -18,7 +18,14 @@ export interface FormProps<Values> {
   readonly children?: ComponentChildren;
 }
 
-export const Form = <Values,>({ intro, fields: all = [], rarely = [], button = t('Save'), submit, children }: FormProps<Values>) => {
+export const Form = <Values,>({
+  intro,
+  fields: all = [],
+  rarely = [],
+  button = t('Save'),
+  submit,
+  children,
+}: FormProps<Values>) => {
   const { isBusy, error, run } = useAttempt();
   const fields = all.filter((field) => field !== false);
   return (
@@ -84,4 +91,5 @@ export const customerField = (): Field | false =>
 
 export const REASON: Field = { name: 'reason', label: t('Reason') };
 
-export const optionsOf = (...values: string[]): Record<string, string> => Object.fromEntries(values.map((value) => [value, value]));
+export const optionsOf = (...values: string[]): Record<string, string> =>
+  Object.fromEntries(values.map((value) => [value, value]));

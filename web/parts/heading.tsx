@@ -26,7 +26,15 @@ interface HeadingProps {
   readonly children?: ComponentChildren;
 }
 
-export const Heading = ({ title, state, tone = state ? STATES[state][0] : 'busy', name, above, lead, children }: HeadingProps) => {
+export const Heading = ({
+  title,
+  state,
+  tone = state ? STATES[state][0] : 'busy',
+  name,
+  above,
+  lead,
+  children,
+}: HeadingProps) => {
   const heading = useRef<HTMLHeadingElement>(null);
   const sentence = state ? `${STATES[state][1]}: ${title}` : title;
   useEffect(() => {

@@ -10,7 +10,12 @@ export const hostFields = (host?: { address: string; sshPort: number }): Field[]
   { name: 'address', label: t('Address'), value: host?.address },
   { name: 'sshPort', label: t('SSH port'), type: 'number', value: host?.sshPort ?? 22 },
   { name: 'credentialId', label: t('SSH key'), type: 'credential', isOptional: true },
-  { name: 'hostKeyFingerprint', label: t('Fingerprint of the host key'), hint: 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub → SHA256:…', isOptional: true },
+  {
+    name: 'hostKeyFingerprint',
+    label: t('Fingerprint of the host key'),
+    hint: 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub → SHA256:…',
+    isOptional: true,
+  },
 ];
 
 interface Rehearsal {
@@ -19,9 +24,24 @@ interface Rehearsal {
 }
 
 /** The second half of a change that cannot be undone: what its dry run found, and the button. */
-export const Rehearsed = ({ result, name, button, submit }: { result: Rehearsal; name: string; button: string; submit: () => Promise<unknown> }) =>
+export const Rehearsed = ({
+  result,
+  name,
+  button,
+  submit,
+}: {
+  result: Rehearsal;
+  name: string;
+  button: string;
+  submit: () => Promise<unknown>;
+}) =>
   result.allowed ? (
-    <Form intro={<Findings of={result.findings} />} fields={[typedConfirmation(name)]} button={button} submit={submit} />
+    <Form
+      intro={<Findings of={result.findings} />}
+      fields={[typedConfirmation(name)]}
+      button={button}
+      submit={submit}
+    />
   ) : (
     <Findings of={result.findings} />
   );

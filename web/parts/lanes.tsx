@@ -28,7 +28,11 @@ export const Lanes = ({ from, to, lanes, tick }: LanesProps) => {
             <span>{name}</span>
             <div class="lane" role="img" aria-label={spans.map(({ title }) => title).join('; ') || '–'}>
               {spans.map((span) => (
-                <b class={span.kind} title={span.title} style={{ '--from': place(span.from), '--to': place(span.to) }} />
+                <b
+                  class={span.kind}
+                  title={span.title}
+                  style={{ '--from': place(span.from), '--to': place(span.to) }}
+                />
               ))}
             </div>
           </>

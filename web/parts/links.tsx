@@ -2,7 +2,8 @@ import { isMsp } from '../service/session.ts';
 
 type Maybe = string | null;
 
-const Link = ({ to, id, name }: { to: string; id: Maybe; name: Maybe }) => (id && name ? <a href={`/${to}/${id}`}>{name}</a> : null);
+const Link = ({ to, id, name }: { to: string; id: Maybe; name: Maybe }) =>
+  id && name ? <a href={`/${to}/${id}`}>{name}</a> : null;
 
 export const CustomerLink = ({ of }: { of: { customerId: Maybe; customerName: Maybe } }) => (
   <Link to="customers" id={of.customerId} name={of.customerName} />

@@ -6,14 +6,22 @@ import { t } from '../words/translate.ts';
 import { Waiting } from './findings.tsx';
 
 /** `wide` columns are left out on a phone. */
-export type Column<Item> = readonly [heading: string, cell: (item: Item) => ComponentChildren, kind?: 'wide' | 'actions' | 'tick'];
+export type Column<Item> = readonly [
+  heading: string,
+  cell: (item: Item) => ComponentChildren,
+  kind?: 'wide' | 'actions' | 'tick',
+];
 
 interface TableProps<Item> {
   readonly columns: readonly (Column<Item> | false)[];
   readonly empty?: ComponentChildren;
 }
 
-export const Table = <Item extends object>({ items, columns: all, empty = t('None.') }: TableProps<Item> & { items: readonly Item[] }) => {
+export const Table = <Item extends object>({
+  items,
+  columns: all,
+  empty = t('None.'),
+}: TableProps<Item> & { items: readonly Item[] }) => {
   const columns = all.filter((column) => column !== false);
   if (items.length === 0) return <p class="soft">{empty}</p>;
   return (
@@ -51,7 +59,16 @@ interface ListProps<Item> extends TableProps<Item>, Pick<Following<Item>, 'on' |
 }
 
 /** A list of the service as a table, one step at a time. */
-export const List = <Item extends object>({ read, keys = [], step = 50, on, everyMs, whenStale, below, ...table }: ListProps<Item>) => {
+export const List = <Item extends object>({
+  read,
+  keys = [],
+  step = 50,
+  on,
+  everyMs,
+  whenStale,
+  below,
+  ...table
+}: ListProps<Item>) => {
   const [count, setCount] = useState(step);
   const { value: page, error } = useLive(() => firstOf(count, read), [...keys, count], {
     on,
@@ -64,7 +81,9 @@ export const List = <Item extends object>({ read, keys = [], step = 50, on, ever
       {error !== undefined && <Waiting error={error} />}
       <Table {...table} items={page.items} />
       <div class="acts">
-        {page.nextCursor !== null && <button onClick={() => setCount(count + Math.max(step, 50))}>{t('Show more')}</button>}
+        {page.nextCursor !== null && (
+          <button onClick={() => setCount(count + Math.max(step, 50))}>{t('Show more')}</button>
+        )}
         {below?.(page)}
       </div>
     </>

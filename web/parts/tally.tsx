@@ -17,7 +17,12 @@ export const Tally = ({ votes, deviceVotes }: { votes: VoteCount; deviceVotes: n
   const marks =
     expected === null || total === null
       ? times('maybe', 3)
-      : [...times('', nodes), ...times('a', cast), ...times('no', expected - Math.max(deviceVotes, cast) - nodes), ...times('a no', deviceVotes - cast)];
+      : [
+          ...times('', nodes),
+          ...times('a', cast),
+          ...times('no', expected - Math.max(deviceVotes, cast) - nodes),
+          ...times('a no', deviceVotes - cast),
+        ];
   return (
     <span class="tally" role="img" aria-label={countOf(votes)} title={countOf(votes)}>
       {marks.map((kind, at) => (
@@ -30,6 +35,8 @@ export const Tally = ({ votes, deviceVotes }: { votes: VoteCount; deviceVotes: n
   );
 };
 
-export const PlannedTally = ({ of: { expectedVotes: expected, quorum, nodeVotes, qdeviceVotes: qdevice } }: { of: QuorumFigures }) => (
-  <Tally votes={{ expected, quorum, qdevice, total: nodeVotes + qdevice }} deviceVotes={qdevice} />
-);
+export const PlannedTally = ({
+  of: { expectedVotes: expected, quorum, nodeVotes, qdeviceVotes: qdevice },
+}: {
+  of: QuorumFigures;
+}) => <Tally votes={{ expected, quorum, qdevice, total: nodeVotes + qdevice }} deviceVotes={qdevice} />;

@@ -9,21 +9,25 @@ const wishes = [localStorage.getItem('language') ?? '', ...navigator.languages];
 export const language = (wishes.map((tag) => tag.slice(0, 2)).find((tag) => tag in LANGUAGES) ?? 'en') as Language;
 
 /** The browser's variant of that language, for dates and numbers: `de-CH`. */
-export const locale = navigator.languages.find((tag) => /^\w\w-[A-Z]{2}$/.test(tag) && tag.startsWith(language)) ?? language;
+export const locale =
+  navigator.languages.find((tag) => /^\w\w-[A-Z]{2}$/.test(tag) && tag.startsWith(language)) ?? language;
 
 const DICTIONARIES = {
-  en: () => Promise.resolve({ dictionary: {} }),
-  de: () => import('./de.ts'),
-  fr: () => import('./fr.ts'),
+  en: () => Promise.resolve({ default: {} }),
+  de: () => import('./de.json'),
+  fr: () => import('./fr.json'),
 };
-const { dictionary }: { dictionary: Dictionary } = await DICTIONARIES[language]();
+const { default: dictionary }: { default: Dictionary } = await DICTIONARIES[language]();
 document.documentElement.lang = language;
 
 const plurals = new Intl.PluralRules(locale);
 const numbers = new Intl.NumberFormat(locale);
 
 /** Translates a text and fills in its `{values}`. `singular|plural` is chosen by the value `n`. */
-export const t = (english: string, values: Readonly<Record<string, string | number | null | undefined>> = {}): string => {
+export const t = (
+  english: string,
+  values: Readonly<Record<string, string | number | null | undefined>> = {},
+): string => {
   const [one = '', many = one] = (dictionary[english] ?? english).split('|');
   const text = plurals.select(Number(values['n'])) === 'one' ? one : many;
   return text.replace(/\{(\w+)\}/g, (_, name: string) => {

@@ -8,7 +8,9 @@ export const survives = (n: number): string =>
   n === 0 ? t('survives no loss') : t('survives {n} loss|survives {n} losses', { n });
 
 export const countOf = ({ total, expected, quorum }: Vote['votes']): string =>
-  total === null ? t('The votes are not known') : t('{total} of {expected} votes, {quorum} needed', { total, expected, quorum });
+  total === null
+    ? t('The votes are not known')
+    : t('{total} of {expected} votes, {quorum} needed', { total, expected, quorum });
 
 /** How urgent it is. */
 export const meaningOf = ({ state, findings, votes, lossesSurvived }: Judged): string => {
@@ -81,7 +83,9 @@ export const causesOf = ({ findings }: Judged, cluster: Pick<Cluster, 'nodes' | 
   const explained = new Set<string>();
   const known = CAUSES.flatMap(([codes, tell]) => {
     const subjects = new Set(findings.filter(({ code }) => codes.includes(code)).map(({ subject }) => subject));
-    const names = [...subjects].filter((subject) => !explained.has(subject)).map((subject) => hostName(cluster, subject));
+    const names = [...subjects]
+      .filter((subject) => !explained.has(subject))
+      .map((subject) => hostName(cluster, subject));
     for (const subject of subjects) explained.add(subject);
     const arbiter = cluster.arbiterName ?? t('the arbiter');
     return names.length === 0 ? [] : [tell({ nodes: listed(names), n: names.length, arbiter })];

@@ -70,7 +70,10 @@ const environment = z.object({
   UMPIRE_LISTEN: z.string().default('127.0.0.1:8750').pipe(listen),
   UMPIRE_PUBLIC_URL: z
     .string()
-    .refine((text) => /^https?:\/\/[^/?#@]+\/?$/i.test(text) && URL.canParse(text), 'must be an address without a path, such as https://umpire.example')
+    .refine(
+      (text) => /^https?:\/\/[^/?#@]+\/?$/i.test(text) && URL.canParse(text),
+      'must be an address without a path, such as https://umpire.example',
+    )
     .optional(),
   UMPIRE_ADMIN_TOKEN: z
     .string()

@@ -77,7 +77,10 @@ export const readOidc = (given: OidcVariables): SettingsResult<{ oidc: OidcConfi
   ];
   if (problems.length > 0 || typeof mapping === 'string' || clientSecret === null) return { ok: false, problems };
   const groupsClaim = given.UMPIRE_OIDC_GROUPS_CLAIM ?? 'groups';
-  return { ok: true, oidc: { issuer, audience, clientId: given.UMPIRE_OIDC_CLIENT_ID, clientSecret, groupsClaim, mapping } };
+  return {
+    ok: true,
+    oidc: { issuer, audience, clientId: given.UMPIRE_OIDC_CLIENT_ID, clientSecret, groupsClaim, mapping },
+  };
 };
 
 /** @returns null if the file has none */

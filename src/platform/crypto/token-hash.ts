@@ -10,7 +10,8 @@ export const hashToken = (secret: string): string => createHash('sha256').update
  * Whether a presented secret is the stored one. Takes the same time wherever the two differ.
  * @param storedHash as `hashToken` made it; anything else matches nothing
  */
-export const matchesTokenHash = (secret: string, storedHash: string): boolean => isSameHash(hashToken(secret), storedHash);
+export const matchesTokenHash = (secret: string, storedHash: string): boolean =>
+  isSameHash(hashToken(secret), storedHash);
 
 export const isSameHash = (hash: string, storedHash: string): boolean => {
   const expected = Buffer.from(storedHash, 'hex');

@@ -40,7 +40,8 @@ export class IssuerKeys {
     if (this.known && performance.now() < this.known.until) return this.known.document;
     const url = `${this.issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
     const document = (await this.read(url)) as Record<string, unknown> | null;
-    if (document?.['issuer'] !== this.issuer) throw new IssuerUnavailable('its discovery document names another issuer');
+    if (document?.['issuer'] !== this.issuer)
+      throw new IssuerUnavailable('its discovery document names another issuer');
     this.known = { document, until: performance.now() + REST_MS };
     return document;
   }
@@ -72,7 +73,12 @@ export class IssuerKeys {
 export const readJson = async (url: string, request: RequestInit = {}, statuses = [200]): Promise<unknown> => {
   try {
     const signal = AbortSignal.timeout(PATIENCE_MS);
-    const response = await fetch(url, { ...request, redirect: 'error', signal, headers: { accept: 'application/json' } });
+    const response = await fetch(url, {
+      ...request,
+      redirect: 'error',
+      signal,
+      headers: { accept: 'application/json' },
+    });
     if (!statuses.includes(response.status)) throw new Error(`it answered ${response.status}`);
     const document = parseJson(await bounded(response));
     if (document === undefined) throw new Error('its answer is not JSON');

@@ -1,8 +1,10 @@
-import { createServer, type Server } from 'node:http';
+import { createHash, randomUUID } from 'node:crypto';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { exportJWK, generateKeyPair, SignJWT, type CryptoKey, type JWK, type JWTPayload } from 'jose';
 import type { OidcConfig } from '../../../src/platform/config/oidc-config.ts';
-import type { TestClock } from '../app.ts';
+import type { Clock } from '../../../src/kernel/time.ts';
 
 export const AUDIENCE = 'umpire';
 
@@ -34,21 +36,27 @@ export class TestIssuer {
   page: string | null = null;
   /** Accepts connections but never answers. */
   isHung = false;
+  /** Who is signed in there; null refuses every sign-in. */
+  user: { sub: string; groups: string[]; wishes?: Wishes } | null = null;
   keys: Signing[];
+  /** The authorisation requests, by their unused codes. */
+  readonly #codes = new Map<string, URLSearchParams>();
   readonly #server: Server;
-  readonly #clock: TestClock;
+  readonly #clock: Clock;
 
-  private constructor(server: Server, first: Signing, clock: TestClock) {
+  private constructor(server: Server, first: Signing, clock: Clock) {
     this.#server = server;
     this.#clock = clock;
     this.keys = [first];
     this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/realms/msp`;
   }
 
-  static async start(clock: TestClock): Promise<TestIssuer> {
+  static async start(clock: Clock): Promise<TestIssuer> {
     let issuer: TestIssuer | null = null;
     const server = createServer((request, response) => {
       if (issuer?.isHung) return;
+      if (request.url?.startsWith('/realms/msp/auth?')) return issuer?.authorise(request, response);
+      if (request.url === '/realms/msp/token') return void issuer?.redeem(request, response);
       const answer = issuer?.answer(request.url ?? '') ?? { status: 500, body: '' };
       response.writeHead(answer.status, { 'Content-Type': 'application/json' }).end(answer.body);
     });
@@ -76,6 +84,30 @@ export class TestIssuer {
     return new SignJWT(payload).setProtectedHeader({ alg, kid, typ: 'JWT', ...header }).sign(privateKey);
   }
 
+  /** RFC 6749, section 4.1.1. */
+  authorise({ url = '' }: IncomingMessage, response: ServerResponse): void {
+    const [asked, code] = [new URL(url, this.url).searchParams, randomUUID()];
+    this.#codes.set(code, asked);
+    const isValid = asked.get('response_type') === 'code' && asked.get('code_challenge_method') === 'S256';
+    const answer = this.user && isValid ? `code=${code}` : 'error=access_denied';
+    response.writeHead(302, { Location: `${asked.get('redirect_uri')}?${answer}&state=${asked.get('state')}` }).end();
+  }
+
+  /** RFC 6749, section 4.1.3, with the check of RFC 7636, section 4.6. */
+  async redeem(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const sent = new URLSearchParams(await text(request));
+    const [asked, { user }] = [this.#codes.get(sent.get('code') ?? ''), this];
+    this.#codes.delete(sent.get('code') ?? '');
+    const challenge = createHash('sha256')
+      .update(sent.get('code_verifier') ?? '')
+      .digest('base64url');
+    const isSame = ['redirect_uri', 'client_id'].every((name) => sent.get(name) === asked?.get(name));
+    if (!user || !isSame || challenge !== asked?.get('code_challenge'))
+      return void response.writeHead(400).end('{"error":"invalid_grant"}');
+    const claims = { aud: asked.get('client_id') ?? '', nonce: asked.get('nonce'), ...user.wishes?.claims };
+    response.end(JSON.stringify({ id_token: await this.token(user.sub, user.groups, { ...user.wishes, claims }) }));
+  }
+
   close(): Promise<void> {
     this.#server.closeAllConnections();
     return new Promise((resolve) => this.#server.close(() => resolve()));
@@ -85,7 +117,13 @@ export class TestIssuer {
     this.asked.push(path);
     if (this.instead) return this.instead;
     if (path === '/realms/msp/.well-known/openid-configuration') {
-      const document = { issuer: this.url, jwks_uri: `${this.url}/keys`, ...this.document };
+      const document = {
+        issuer: this.url,
+        jwks_uri: `${this.url}/keys`,
+        authorization_endpoint: `${this.url}/auth`,
+        token_endpoint: `${this.url}/token`,
+        ...this.document,
+      };
       return { status: 200, body: JSON.stringify(document) };
     }
     const keys = this.keys.map(({ published }) => published);

@@ -16,7 +16,9 @@ export const whoHas = (alert: Alert): string =>
     alert.takenBy && t('taken by {name}', { name: nameOf(alert.takenBy) }),
     alert.ticket?.id,
     isMuted(alert) && t('muted until {time}', { time: dayAndTime(alert.mutedUntil ?? 0) }),
-  ].filter(Boolean).join(', ');
+  ]
+    .filter(Boolean)
+    .join(', ');
 
 /** Each button is its own way back, so none asks whether you are sure. @param alerts those with one cause */
 export const AlertActions = ({ alerts }: { alerts: readonly Alert[] }) => {
@@ -30,8 +32,13 @@ export const AlertActions = ({ alerts }: { alerts: readonly Alert[] }) => {
   const note: Field = { name: 'note', label: t('Note'), value: first.note, isOptional: true };
   const noteTicket = (): void =>
     ask<{ system: string; id?: string; note?: string }>(t('Ticket'), {
-      fields: [{ name: 'id', label: t('Ticket'), value: first.ticket?.id, isOptional: true }, { name: 'system', label: t('Ticket system'), value: first.ticket?.system ?? 'psa' }, note],
-      submit: ({ system, id, note: text = null }) => change({ ticket: id ? { system: system.toLowerCase(), id } : null, note: text }),
+      fields: [
+        { name: 'id', label: t('Ticket'), value: first.ticket?.id, isOptional: true },
+        { name: 'system', label: t('Ticket system'), value: first.ticket?.system ?? 'psa' },
+        note,
+      ],
+      submit: ({ system, id, note: text = null }) =>
+        change({ ticket: id ? { system: system.toLowerCase(), id } : null, note: text }),
     });
   const mute = (): void =>
     ask<{ hours: string; note?: string }>(t('Mute'), {
@@ -45,7 +52,11 @@ export const AlertActions = ({ alerts }: { alerts: readonly Alert[] }) => {
         {isMine ? t('Release') : first.takenBy ? t('Take over') : t('Take it')}
       </Action>
       <Action opens={noteTicket}>{t('Ticket')}</Action>
-      {isMuted(first) ? <Action run={() => change({ mutedUntil: null })}>{t('Unmute')}</Action> : <Action opens={mute}>{t('Mute')}</Action>}
+      {isMuted(first) ? (
+        <Action run={() => change({ mutedUntil: null })}>{t('Unmute')}</Action>
+      ) : (
+        <Action opens={mute}>{t('Mute')}</Action>
+      )}
     </div>
   );
 };

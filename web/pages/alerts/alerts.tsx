@@ -12,10 +12,16 @@ import { t } from '../../words/translate.ts';
 import { AlertActions, whoHas } from './alert-actions.tsx';
 
 const MOST = 500;
-const URGENCIES = { critical: t('Act now'), error: t('Act on this shift'), warning: t('Act this week'), info: t('For your information') };
+const URGENCIES = {
+  critical: t('Act now'),
+  error: t('Act on this shift'),
+  warning: t('Act this week'),
+  info: t('For your information'),
+};
 
 /** One cause, one line: the same rule in the same minute at one customer. */
-const causeOfAlert = ({ rule, customerId, arbiterId, since }: Alert): string => [rule, customerId ?? arbiterId, since.slice(0, 16)].join();
+const causeOfAlert = ({ rule, customerId, arbiterId, since }: Alert): string =>
+  [rule, customerId ?? arbiterId, since.slice(0, 16)].join();
 
 const useRules = () => useLive(() => umpire.alertRules.list({ limit: 100 }), []).value?.items ?? [];
 
@@ -31,7 +37,8 @@ const AlertLine = ({ alerts, rule }: { alerts: readonly Alert[]; rule: AlertRule
           </a>
         </h3>
         <p class="soft">
-          {first.customerName ?? first.arbiterName} · <Age of={first.since} /> · {whoHas(first) || t('unassigned')} {first.note && `· ${first.note}`}
+          {first.customerName ?? first.arbiterName} · <Age of={first.since} /> · {whoHas(first) || t('unassigned')}{' '}
+          {first.note && `· ${first.note}`}
         </p>
         <p lang="en">
           <Prose text={rule?.remedy ?? ''} />
@@ -50,20 +57,41 @@ const AlertLine = ({ alerts, rule }: { alerts: readonly Alert[]; rule: AlertRule
 };
 
 export const AlertsPage = () => {
-  const { value: page, error, isStale } = useLive((options) => umpire.alerts.list({ state: 'open', limit: MOST }, options), [], { on: ['alert'] });
+  const {
+    value: page,
+    error,
+    isStale,
+  } = useLive((options) => umpire.alerts.list({ state: 'open', limit: MOST }, options), [], { on: ['alert'] });
   // Beyond the limit, the newest warnings must not push out what is critical.
-  const critical = useLive(async () => (page?.nextCursor ? (await umpire.alerts.list({ state: 'open', severity: 'critical', limit: MOST })).items : []), [page?.nextCursor]).value ?? [];
+  const critical =
+    useLive(
+      async () =>
+        page?.nextCursor ? (await umpire.alerts.list({ state: 'open', severity: 'critical', limit: MOST })).items : [],
+      [page?.nextCursor],
+    ).value ?? [];
   const rules = useRules();
   if (!page) return <Waiting error={error} />;
   const open = [...new Map([...critical, ...page.items].map((alert) => [alert.id, alert])).values()];
   const n = open.filter((alert) => whoHas(alert) === '').length;
-  const title = open.length === 0 ? t('All quiet') : n === 0 ? t('Every alert has been taken') : t('{n} alert is unassigned|{n} alerts are unassigned', { n });
-  const lead = page.nextCursor ? t('Only the critical and the newest alerts are shown.') : t('Alerts with one cause are one line.');
+  const title =
+    open.length === 0
+      ? t('All quiet')
+      : n === 0
+        ? t('Every alert has been taken')
+        : t('{n} alert is unassigned|{n} alerts are unassigned', { n });
+  const lead = page.nextCursor
+    ? t('Only the critical and the newest alerts are shown.')
+    : t('Alerts with one cause are one line.');
   return (
     <>
       <Heading title={isStale ? t('The alerts may be out of date') : title} lead={lead} />
       {(Object.entries(URGENCIES) as [Alert['severity'], string][]).map(([severity, urgency]) => {
-        const lines = [...Map.groupBy(open.filter((alert) => alert.severity === severity), causeOfAlert)];
+        const lines = [
+          ...Map.groupBy(
+            open.filter((alert) => alert.severity === severity),
+            causeOfAlert,
+          ),
+        ];
         return (
           lines.length > 0 && (
             <Section key={severity} title={urgency} hint={<State is={severity} />}>
@@ -80,7 +108,14 @@ export const AlertsPage = () => {
           step={5}
           on={['alert']}
           columns={[
-            [t('Alert'), ({ id, summary }) => <a href={`/alerts/${id}`} lang="en">{summary}</a>],
+            [
+              t('Alert'),
+              ({ id, summary }) => (
+                <a href={`/alerts/${id}`} lang="en">
+                  {summary}
+                </a>
+              ),
+            ],
             [t('When'), ({ resolvedAt }) => <When at={resolvedAt} />],
           ]}
         />
@@ -97,7 +132,12 @@ export const AlertPage = ({ id }: { id: string }) => {
   const isOpen = alert.state === 'open';
   return (
     <>
-      <Heading above={<CustomerLink of={alert} />} state={isOpen ? alert.severity : 'resolved'} title={alert.summary} lead={<span lang="en">{rule?.why}</span>} />
+      <Heading
+        above={<CustomerLink of={alert} />}
+        state={isOpen ? alert.severity : 'resolved'}
+        title={alert.summary}
+        lead={<span lang="en">{rule?.why}</span>}
+      />
       <div class="grid">
         <div>
           {isOpen && (

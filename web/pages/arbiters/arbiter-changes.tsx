@@ -6,15 +6,37 @@ import { Findings } from '../../parts/findings.tsx';
 import { ask, askToDelete, customerField } from '../../parts/form.tsx';
 import { askToForget, hostFields, Rehearsed } from '../../parts/host-forms.tsx';
 import { may } from '../../service/session.ts';
-import { umpire, type Arbiter, type ArbiterChange, type ForgetArbiter, type Instance, type Promotion, type Rebuild, type Replacement } from '../../service/umpire.ts';
+import {
+  umpire,
+  type Arbiter,
+  type ArbiterChange,
+  type ForgetArbiter,
+  type Instance,
+  type Promotion,
+  type Rebuild,
+  type Replacement,
+} from '../../service/umpire.ts';
 import { CHANGE_KINDS, JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { planCampaign } from '../jobs/campaign.tsx';
 import { planMaintenance } from '../settings/schedules.tsx';
 
-const INSTANCE_JOBS = ['prepare-arbiter', 'prove-arbiter', 'firewall', 'rotate', 'sync-standby', 'trust-ca', 'distrust-ca', 'retire-instance'] as const;
+const INSTANCE_JOBS = [
+  'prepare-arbiter',
+  'prove-arbiter',
+  'firewall',
+  'rotate',
+  'sync-standby',
+  'trust-ca',
+  'distrust-ca',
+  'retire-instance',
+] as const;
 
-const OLD_HOST_IS_OFF: Field = { name: 'oldHostIsOff', label: t('I have made sure that the old host is off and stays off'), type: 'check' };
+const OLD_HOST_IS_OFF: Field = {
+  name: 'oldHostIsOff',
+  label: t('I have made sure that the old host is off and stays off'),
+  type: 'check',
+};
 
 export const chooseInstanceChange = ({ id, name }: Arbiter, { customerId, customerName }: Instance): void =>
   show(
@@ -25,18 +47,32 @@ export const chooseInstanceChange = ({ id, name }: Arbiter, { customerId, custom
         {INSTANCE_JOBS.map((kind) => (
           <a href={link(`/arbiters/${id}/plan/${kind}`, { customerId })}>{JOB_KINDS[kind]}</a>
         ))}
-        <button onClick={() => planCampaign('ca-rollover', { arbiterId: id, customerId: customerId ?? undefined })}>{CHANGE_KINDS['ca-rollover']}</button>
+        <button onClick={() => planCampaign('ca-rollover', { arbiterId: id, customerId: customerId ?? undefined })}>
+          {CHANGE_KINDS['ca-rollover']}
+        </button>
       </div>
     </>,
   );
 
-const replaceHost = <Request extends { dryRun?: boolean }>(arbiter: Arbiter, title: string, fields: Field[], send: (request: Request) => Promise<Replacement>): void =>
+const replaceHost = <Request extends { dryRun?: boolean }>(
+  arbiter: Arbiter,
+  title: string,
+  fields: Field[],
+  send: (request: Request) => Promise<Replacement>,
+): void =>
   ask<Request>(title, {
     fields: [...fields, OLD_HOST_IS_OFF],
     button: t('Show the plan'),
     submit: async (request) => {
       const start = async (): Promise<void> => go(`/campaigns/${(await send(request)).campaignId}`);
-      return <Rehearsed result={await send({ ...request, dryRun: true })} name={arbiter.name} button={title} submit={start} />;
+      return (
+        <Rehearsed
+          result={await send({ ...request, dryRun: true })}
+          name={arbiter.name}
+          button={title}
+          submit={start}
+        />
+      );
     },
   });
 
@@ -50,10 +86,19 @@ const edit = (arbiter: Arbiter): void =>
   });
 
 const forget = (arbiter: Arbiter): void =>
-  askToForget(arbiter.name, [{ name: 'withClusters', label: t('Forget its clusters too'), type: 'check' }], (request: ForgetArbiter) => umpire.arbiters.forget(arbiter, request), '/arbiters');
+  askToForget(
+    arbiter.name,
+    [{ name: 'withClusters', label: t('Forget its clusters too'), type: 'check' }],
+    (request: ForgetArbiter) => umpire.arbiters.forget(arbiter, request),
+    '/arbiters',
+  );
 
 const startQnetd = ({ id }: Arbiter): void =>
-  ask<Query>(JOB_KINDS['prepare-arbiter'], { fields: [customerField()], button: t('Show the plan'), submit: (values) => go(link(`/arbiters/${id}/plan/prepare-arbiter`, values)) });
+  ask<Query>(JOB_KINDS['prepare-arbiter'], {
+    fields: [customerField()],
+    button: t('Show the plan'),
+    submit: (values) => go(link(`/arbiters/${id}/plan/prepare-arbiter`, values)),
+  });
 
 export const chooseArbiterChange = (arbiter: Arbiter): void => {
   const selector = { arbiterId: arbiter.id };
@@ -62,14 +107,36 @@ export const chooseArbiterChange = (arbiter: Arbiter): void => {
     <div class="choices">
       <Action opens={() => planMaintenance(selector)}>{t('Plan maintenance')}</Action>
       <Action opens={() => startQnetd(arbiter)}>{JOB_KINDS['prepare-arbiter']}</Action>
-      <Action opens={() => planCampaign('rotation', { selector })}>{t('Replace the certificates of all its clusters')}</Action>
+      <Action opens={() => planCampaign('rotation', { selector })}>
+        {t('Replace the certificates of all its clusters')}
+      </Action>
       <Action opens={() => planCampaign('move', { selector })}>{t('Move all its clusters')}</Action>
       {may('admin') && (
         <>
-          <Action opens={() => replaceHost(arbiter, t('Switch to the standby'), [], (request: Promotion) => umpire.arbiters.promoteStandby(arbiter, request))}>{t('Switch to the standby')}</Action>
-          <Action opens={() => replaceHost(arbiter, CHANGE_KINDS.rebuild, hostFields(arbiter), (request: Rebuild) => umpire.arbiters.rebuild(arbiter, request))}>{CHANGE_KINDS.rebuild}</Action>
+          <Action
+            opens={() =>
+              replaceHost(arbiter, t('Switch to the standby'), [], (request: Promotion) =>
+                umpire.arbiters.promoteStandby(arbiter, request),
+              )
+            }
+          >
+            {t('Switch to the standby')}
+          </Action>
+          <Action
+            opens={() =>
+              replaceHost(arbiter, CHANGE_KINDS.rebuild, hostFields(arbiter), (request: Rebuild) =>
+                umpire.arbiters.rebuild(arbiter, request),
+              )
+            }
+          >
+            {CHANGE_KINDS.rebuild}
+          </Action>
           <Action opens={() => edit(arbiter)}>{t('Edit')}</Action>
-          <Action opens={() => askToDelete(arbiter.name, () => umpire.arbiters.delete(arbiter).then(() => go('/arbiters')))}>{t('Delete')}</Action>
+          <Action
+            opens={() => askToDelete(arbiter.name, () => umpire.arbiters.delete(arbiter).then(() => go('/arbiters')))}
+          >
+            {t('Delete')}
+          </Action>
           <Action opens={() => forget(arbiter)}>{t('Forget')}</Action>
         </>
       )}

@@ -18,14 +18,21 @@ import { chooseArbiterChange, chooseInstanceChange } from './arbiter-changes.tsx
 import { useInstanceStates } from './arbiter-state.ts';
 
 const Restart = ({ id }: { id: string }) => {
-  const { value: impact, error, isStale } = useLive((options) => umpire.arbiters.restartImpact(id, options), [], { on: ['vote', 'arbiter'] });
+  const {
+    value: impact,
+    error,
+    isStale,
+  } = useLive((options) => umpire.arbiters.restartImpact(id, options), [], { on: ['vote', 'arbiter'] });
   if (!impact) return <Waiting error={error} />;
   const obstacles = impact.instances.flatMap(({ wouldLose, notKnown }) => [...wouldLose, ...notKnown]);
   const n = impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0);
   const [state, answer] = isStale
     ? (['unknown', t('Unknown. Do not restart it now.')] as const)
     : impact.safe
-      ? (['ok', t('Yes. {n} cluster would keep running without it.|Yes. {n} clusters would keep running without it.', { n })] as const)
+      ? ([
+          'ok',
+          t('Yes. {n} cluster would keep running without it.|Yes. {n} clusters would keep running without it.', { n }),
+        ] as const)
       : (['lost', t('No. This page changes as soon as it is safe.')] as const);
   return (
     <Section title={t('Can it be restarted now?')} tone={STATES[state][0]}>
@@ -55,11 +62,25 @@ const Tests = ({ id }: { id: string }) => {
     <Section title={t('Tests')}>
       <Facts
         rows={[
-          [t('Last test'), proofs.length > 0 ? <State is={proofs.every(({ passed }) => passed) ? 'met' : 'failed'} /> : '–'],
-          [t('Standby'), standby ? <a href={`/arbiters/${standby.id}`}><State is={standby.ready ? 'met' : 'failed'}>{standby.name}</State></a> : '–'],
+          [
+            t('Last test'),
+            proofs.length > 0 ? <State is={proofs.every(({ passed }) => passed) ? 'met' : 'failed'} /> : '–',
+          ],
+          [
+            t('Standby'),
+            standby ? (
+              <a href={`/arbiters/${standby.id}`}>
+                <State is={standby.ready ? 'met' : 'failed'}>{standby.name}</State>
+              </a>
+            ) : (
+              '–'
+            ),
+          ],
         ]}
       />
-      <Findings of={tests?.instances.flatMap((one) => [one.proof?.finding ?? null, one.standby?.finding ?? null]) ?? []} />
+      <Findings
+        of={tests?.instances.flatMap((one) => [one.proof?.finding ?? null, one.standby?.finding ?? null]) ?? []}
+      />
     </Section>
   );
 };
@@ -88,7 +109,12 @@ export const ArbiterPage = ({ id }: { id: string }) => {
   const standby = arbiter.standbyForName && `${t('Standby for')} ${arbiter.standbyForName}`;
   return (
     <>
-      <Heading above={<a href="/arbiters">{t('Arbiters')}</a>} state={state} title={arbiter.name} lead={[arbiter.address, standby].filter(Boolean).join(' · ')}>
+      <Heading
+        above={<a href="/arbiters">{t('Arbiters')}</a>}
+        state={state}
+        title={arbiter.name}
+        lead={[arbiter.address, standby].filter(Boolean).join(' · ')}
+      >
         <Action to={link('/clusters', { arbiterId: id })}>{t('Clusters')}</Action>
         <Action needs="operate" opens={() => chooseArbiterChange(arbiter)}>
           {t('Plan a change…')}
@@ -104,10 +130,19 @@ export const ArbiterPage = ({ id }: { id: string }) => {
               empty={t('Umpire starts one when you onboard the first cluster.')}
               columns={[
                 [t('State'), (instance) => <State is={stateOf([instance]).state} />],
-                [t('Customer'), (instance) => (instance.customerId ? <CustomerLink of={instance} /> : t('all customers'))],
+                [
+                  t('Customer'),
+                  (instance) => (instance.customerId ? <CustomerLink of={instance} /> : t('all customers')),
+                ],
                 [t('Port'), ({ port }) => port],
                 [t('Firewall'), ({ firewalled }) => (firewalled ? t('on') : t('off')), 'wide'],
-                may('operate') && [t('Actions'), (instance) => <Action opens={() => chooseInstanceChange(arbiter, instance)}>{t('Plan a change…')}</Action>, 'actions'],
+                may('operate') && [
+                  t('Actions'),
+                  (instance) => (
+                    <Action opens={() => chooseInstanceChange(arbiter, instance)}>{t('Plan a change…')}</Action>
+                  ),
+                  'actions',
+                ],
               ]}
             />
           </Section>
@@ -118,7 +153,10 @@ export const ArbiterPage = ({ id }: { id: string }) => {
         </div>
         <div>
           <Tests id={id} />
-          <ConformanceSection read={() => umpire.conformance.ofArbiter(id)} check={() => umpire.conformance.checkArbiter(id)} />
+          <ConformanceSection
+            read={() => umpire.conformance.ofArbiter(id)}
+            check={() => umpire.conformance.checkArbiter(id)}
+          />
         </div>
       </div>
       <Terminal args={['restart-safe', arbiter.name]} />

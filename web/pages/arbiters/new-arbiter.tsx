@@ -25,20 +25,41 @@ export const NewArbiterForm = ({ title, onAdded }: { title: string; onAdded: (ar
     const host = hostIn(values.address);
     const { fingerprint } = await umpire.hostKeys.scan({ address: host, sshPort });
     const verdict = verdictOn(fingerprint ?? '', null, printedKeysIn(text));
-    if (fingerprint === null || verdict.is !== 'matches') return setRefused({ name: host, presented: fingerprint, verdict });
+    if (fingerprint === null || verdict.is !== 'matches')
+      return setRefused({ name: host, presented: fingerprint, verdict });
     const name = values.name ?? (printedKeysIn(text).find((key) => key.fingerprint === fingerprint)?.host || host);
-    onAdded(await umpire.arbiters.create({ ...values, name, address: host, sshPort, hostKeyFingerprint: fingerprint, credentialId: credential?.id ?? '' }));
+    onAdded(
+      await umpire.arbiters.create({
+        ...values,
+        name,
+        address: host,
+        sshPort,
+        hostKeyFingerprint: fingerprint,
+        credentialId: credential?.id ?? '',
+      }),
+    );
   };
 
   return (
     <>
-      <Heading title={title} lead={t('A small Debian 12 or 13 machine outside your customers’ sites, with 1 core and 512 MB. Not a Proxmox VE node.')} />
+      <Heading
+        title={title}
+        lead={t(
+          'A small Debian 12 or 13 machine outside your customers’ sites, with 1 core and 512 MB. Not a Proxmox VE node.',
+        )}
+      />
       <div class="sheet section form">
         {!credential ? (
           <Waiting error={error} />
         ) : (
           <Form<ArbiterValues>
-            fields={[{ name: 'address', label: t('Address of the machine'), hint: t('Your customers’ nodes connect to it, so choose one that will not change.') }]}
+            fields={[
+              {
+                name: 'address',
+                label: t('Address of the machine'),
+                hint: t('Your customers’ nodes connect to it, so choose one that will not change.'),
+              },
+            ]}
             rarely={[
               { name: 'name', label: t('Name'), isOptional: true },
               { name: 'sshPort', label: t('SSH port'), type: 'number', value: 22 },
@@ -48,7 +69,12 @@ export const NewArbiterForm = ({ title, onAdded }: { title: string; onAdded: (ar
             button={t('Add the arbiter')}
             submit={add}
           >
-            <PasteKeys credential={credential} label={t('Run this on the machine, as {user}', { user: credential.user })} text={text} onInput={setText} />
+            <PasteKeys
+              credential={credential}
+              label={t('Run this on the machine, as {user}', { user: credential.user })}
+              text={text}
+              onInput={setText}
+            />
             {refused && <ComparedHosts hosts={[refused]} />}
           </Form>
         )}
@@ -57,4 +83,6 @@ export const NewArbiterForm = ({ title, onAdded }: { title: string; onAdded: (ar
   );
 };
 
-export const NewArbiterPage = () => <NewArbiterForm title={t('Add an arbiter')} onAdded={({ id }) => go(`/arbiters/${id}`)} />;
+export const NewArbiterPage = () => (
+  <NewArbiterForm title={t('Add an arbiter')} onAdded={({ id }) => go(`/arbiters/${id}`)} />
+);

@@ -22,7 +22,10 @@ export const Authorities = () => {
   const lanes = [...Map.groupBy(inUse, ({ arbiterName }) => arbiterName ?? '')].map(([name, own]) => {
     const end = Math.min(...own.map(({ notAfter }) => Date.parse(notAfter)));
     const title = t('The first CA expires on {time}.', { time: day(end) });
-    const spans: Span[] = [{ from: now, to: end - YEAR_MS, kind: 'plain', title }, { from: end - YEAR_MS, to: end, kind: 'hatched', title }];
+    const spans: Span[] = [
+      { from: now, to: end - YEAR_MS, kind: 'plain', title },
+      { from: end - YEAR_MS, to: end, kind: 'hatched', title },
+    ];
     return [`${name} (${own.length})`, spans] as const;
   });
   if (lanes.length === 0) return null;
@@ -47,7 +50,9 @@ export const Authorities = () => {
 /** How many renewals fall into each of the next weeks. A week is a link to its list. */
 export const Year = ({ renewals }: { renewals: readonly Renewal[] }) => {
   const now = serviceNow();
-  const dated = renewals.flatMap((renewal) => (renewal.dueAt ? [{ ...renewal, due: Date.parse(renewal.dueAt) }] : [])).toSorted((a, b) => a.due - b.due);
+  const dated = renewals
+    .flatMap((renewal) => (renewal.dueAt ? [{ ...renewal, due: Date.parse(renewal.dueAt) }] : []))
+    .toSorted((a, b) => a.due - b.due);
   const weeks = Map.groupBy(dated, ({ due }) => Math.max(0, Math.floor((due - now) / WEEK_MS)));
   const most = Math.max(4, ...[...weeks.values()].map(({ length }) => length));
   const { week: chosen } = query();
@@ -60,7 +65,15 @@ export const Year = ({ renewals }: { renewals: readonly Renewal[] }) => {
           const label = `${t('Week of {day}', { day: shortDay(start) })}: ${number(n)}`;
           return (
             <div>
-              {n > 0 && <a href={linkHere({ week: String(week) })} title={label} aria-label={label} aria-current={chosen === String(week) ? 'true' : undefined} style={{ '--share': n / most }} />}
+              {n > 0 && (
+                <a
+                  href={linkHere({ week: String(week) })}
+                  title={label}
+                  aria-label={label}
+                  aria-current={chosen === String(week) ? 'true' : undefined}
+                  style={{ '--share': n / most }}
+                />
+              )}
               {week > 0 && week < WEEKS - 1 && month(start) !== month(start - WEEK_MS) && <span>{month(start)}</span>}
             </div>
           );

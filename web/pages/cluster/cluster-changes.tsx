@@ -9,15 +9,30 @@ import { t } from '../../words/translate.ts';
 import { planMaintenance } from '../settings/schedules.tsx';
 
 const BEFORE_ONBOARDING = ['onboard', 'reconcile', 'offboard'] as const;
-const AFTER_ONBOARDING = ['verify', 'reconcile', 'rotate', 'move', 'install-agent', 'remove-agent', 'trust-ca', 'distrust-ca', 'revoke', 'offboard'] as const;
+const AFTER_ONBOARDING = [
+  'verify',
+  'reconcile',
+  'rotate',
+  'move',
+  'install-agent',
+  'remove-agent',
+  'trust-ca',
+  'distrust-ca',
+  'revoke',
+  'offboard',
+] as const;
 
 const rename = (cluster: Cluster): void =>
-  ask<ClusterChange>(t('Rename'), { fields: [{ name: 'name', label: t('Name'), value: cluster.name }], submit: (change) => umpire.clusters.update(cluster, change) });
+  ask<ClusterChange>(t('Rename'), {
+    fields: [{ name: 'name', label: t('Name'), value: cluster.name }],
+    submit: (change) => umpire.clusters.update(cluster, change),
+  });
 
 const forget = (cluster: Cluster): void =>
   askToForget(cluster.name, [], (request: ForgetCluster) => umpire.clusters.forget(cluster, request), '/clusters');
 
-const remove = (cluster: Cluster): void => askToDelete(cluster.name, () => umpire.clusters.delete(cluster).then(() => go('/clusters')));
+const remove = (cluster: Cluster): void =>
+  askToDelete(cluster.name, () => umpire.clusters.delete(cluster).then(() => go('/clusters')));
 
 export const chooseClusterChange = (cluster: Cluster): void =>
   show(
@@ -32,7 +47,11 @@ export const chooseClusterChange = (cluster: Cluster): void =>
       <div class="acts">
         <Action opens={() => planMaintenance({ clusterId: cluster.id })}>{t('Plan maintenance')}</Action>
         <Action opens={() => rename(cluster)}>{t('Rename')}</Action>
-        {cluster.state === 'registered' ? <Action opens={() => remove(cluster)}>{t('Delete')}</Action> : <Action opens={() => forget(cluster)}>{t('Forget')}</Action>}
+        {cluster.state === 'registered' ? (
+          <Action opens={() => remove(cluster)}>{t('Delete')}</Action>
+        ) : (
+          <Action opens={() => forget(cluster)}>{t('Forget')}</Action>
+        )}
       </div>
     </>,
   );

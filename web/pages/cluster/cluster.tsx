@@ -21,7 +21,9 @@ import { Nodes } from './nodes.tsx';
 import { Seats } from './seats.tsx';
 
 const DoNow = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
-  const open = useLive((options) => umpire.alerts.list({ clusterId: cluster.id, state: 'open' }, options), [], { on: ['alert'] });
+  const open = useLive((options) => umpire.alerts.list({ clusterId: cluster.id, state: 'open' }, options), [], {
+    on: ['alert'],
+  });
   const alerts = open.value?.items ?? [];
   const causes = vote.state === 'ok' ? [] : causesOf(vote, cluster);
   if (causes.length + alerts.length === 0) return null;
@@ -49,7 +51,12 @@ const DoNow = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
 const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
   const renewal = useLive(() => umpire.renewals.list({ clusterId: cluster.id }), [cluster.state]).value?.items[0];
   const { withArbiter, withoutArbiter } = vote.lossesSurvived;
-  const readAt = (isArbiter: boolean) => vote.sources.filter(({ source }) => (source === 'arbiter') === isArbiter).map(({ at }) => at).toSorted().at(-1);
+  const readAt = (isArbiter: boolean) =>
+    vote.sources
+      .filter(({ source }) => (source === 'arbiter') === isArbiter)
+      .map(({ at }) => at)
+      .toSorted()
+      .at(-1);
   const ago = (at: string | undefined) => at && t('{age} ago', { age: age(at) });
   return (
     <Section title={t('Facts')}>
@@ -60,7 +67,10 @@ const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
           [t('Arbiter'), isMsp() && <ArbiterLink of={cluster} />],
           [t('Platform'), cluster.kind === 'pve' ? 'Proxmox VE' : 'Corosync'],
           [t('Algorithm'), cluster.device?.algorithm],
-          [t('Certificates renew'), renewal?.dueAt && <a href={link('/certificates', { clusterId: cluster.id })}>{day(renewal.dueAt)}</a>],
+          [
+            t('Certificates renew'),
+            renewal?.dueAt && <a href={link('/certificates', { clusterId: cluster.id })}>{day(renewal.dueAt)}</a>,
+          ],
           [t('Arbiter checked'), ago(readAt(true))],
           [t('Nodes checked'), ago(readAt(false))],
         ]}
@@ -71,15 +81,27 @@ const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
 
 export const ClusterPage = ({ id }: { id: string }) => {
   const { value: cluster, error } = useLive((options) => umpire.clusters.get(id, options), [], { on: ['cluster'] });
-  const { value: vote } = useLive((options) => umpire.votes.get(id, options), [], { on: ['vote', 'cluster'], clusterId: id, whenStale: staleVote });
+  const { value: vote } = useLive((options) => umpire.votes.get(id, options), [], {
+    on: ['vote', 'cluster'],
+    clusterId: id,
+    whenStale: staleVote,
+  });
   if (!cluster || !vote) return <Waiting error={error} />;
   const isOnboarded = cluster.state === 'onboarded';
   const since = vote.since && t('Since {time} ({age}).', { time: dayAndTime(vote.since), age: age(vote.since) });
-  const lead = [...(vote.state === 'ok' ? [] : causesOf(vote, cluster).map(({ what }) => what)), since].filter(Boolean).join(' ');
+  const lead = [...(vote.state === 'ok' ? [] : causesOf(vote, cluster).map(({ what }) => what)), since]
+    .filter(Boolean)
+    .join(' ');
   const findings = [...vote.findings, ...cluster.findings];
   return (
     <>
-      <Heading above={<CustomerLink of={cluster} />} name={cluster.name} {...(isOnboarded ? { state: vote.state, title: meaningOf(vote), lead } : { title: t('This cluster has no vote yet') })}>
+      <Heading
+        above={<CustomerLink of={cluster} />}
+        name={cluster.name}
+        {...(isOnboarded
+          ? { state: vote.state, title: meaningOf(vote), lead }
+          : { title: t('This cluster has no vote yet') })}
+      >
         {!isOnboarded && (
           <Action needs="operate" class="primary" to={link('/onboard', { clusterId: id })}>
             {t('Plan the onboarding')}
@@ -107,7 +129,12 @@ export const ClusterPage = ({ id }: { id: string }) => {
         <div>
           {isOnboarded && <DoNow cluster={cluster} vote={vote} />}
           <ClusterFacts cluster={cluster} vote={vote} />
-          {isOnboarded && <ConformanceSection read={() => umpire.conformance.ofCluster(id)} check={() => umpire.conformance.checkCluster(id)} />}
+          {isOnboarded && (
+            <ConformanceSection
+              read={() => umpire.conformance.ofCluster(id)}
+              check={() => umpire.conformance.checkCluster(id)}
+            />
+          )}
         </div>
       </div>
       <Terminal args={['vote', pathOf(cluster)]} />

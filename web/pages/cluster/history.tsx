@@ -25,14 +25,19 @@ const readPast = async ({ id, customerId, arbiterId }: Cluster, days: number) =>
   const [recent, before, windows] = await Promise.all([
     umpire.votes.history(id, { from: iso(from), limit: 500 }),
     umpire.votes.history(id, { to: iso(from), limit: 1 }),
-    Promise.all([{ clusterId: id }, { customerId }, ...(isMsp() ? [{ arbiterId }] : [])].map((about) => umpire.maintenanceWindows.list(about))),
+    Promise.all(
+      [{ clusterId: id }, { customerId }, ...(isMsp() ? [{ arbiterId }] : [])].map((about) =>
+        umpire.maintenanceWindows.list(about),
+      ),
+    ),
   ]);
   const isCut = recent.nextCursor !== null;
   const changes = [...recent.items, ...(isCut ? [] : before.items)];
   // Time before the first record, or beyond the limit, must not look like time in which all was well.
   const knownFrom = Math.max(from, Date.parse(changes.at(-1)?.at ?? iso(to)));
   const own = windows.flatMap(({ items }) => items).filter(({ clusterId }) => clusterId === null || clusterId === id);
-  const availability = knownFrom < to - 2_000 ? await umpire.votes.availability(id, { from: iso(knownFrom), to: iso(to) }) : null;
+  const availability =
+    knownFrom < to - 2_000 ? await umpire.votes.availability(id, { from: iso(knownFrom), to: iso(to) }) : null;
   return { from, to, knownFrom, changes, windows: own, availability };
 };
 
@@ -60,7 +65,12 @@ export const History = ({ cluster, state }: { cluster: Cluster; state: VoteState
         ]}
       />
       {availability && seconds > 0 && (
-        <p class="soft">{t('Every node had the arbiter’s vote {share} of the time since {time}.', { share: percent(availability.seconds.present / seconds), time: dayAndTime(knownFrom) })}</p>
+        <p class="soft">
+          {t('Every node had the arbiter’s vote {share} of the time since {time}.', {
+            share: percent(availability.seconds.present / seconds),
+            time: dayAndTime(knownFrom),
+          })}
+        </p>
       )}
     </Section>
   );

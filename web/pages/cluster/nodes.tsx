@@ -9,13 +9,18 @@ import { t } from '../../words/translate.ts';
 
 const addNode = (cluster: Cluster): void =>
   ask<NewNode>(t('Add a node'), {
-    intro: t('This changes only the record. If the cluster has its vote, plan “Follow changed nodes, or repair” instead.'),
+    intro: t(
+      'This changes only the record. If the cluster has its vote, plan “Follow changed nodes, or repair” instead.',
+    ),
     fields: hostFields(),
     submit: (node) => umpire.clusters.addNode(cluster, node),
   });
 
 const editNode = (cluster: Cluster, node: Node): void =>
-  ask<HostChange>(node.name ?? node.address, { fields: hostFields(node), submit: (change) => umpire.clusters.updateNode(cluster, node.id, change) });
+  ask<HostChange>(node.name ?? node.address, {
+    fields: hostFields(node),
+    submit: (change) => umpire.clusters.updateNode(cluster, node.id, change),
+  });
 
 export const Nodes = ({ cluster }: { cluster: Cluster }) => (
   <Section
@@ -32,13 +37,20 @@ export const Nodes = ({ cluster }: { cluster: Cluster }) => (
         [t('Name'), ({ name }) => name],
         [t('Address'), ({ address, sshPort }) => (sshPort === 22 ? address : `[${address}]:${sshPort}`)],
         [t('SSH key'), ({ credentialName }) => credentialName, 'wide'],
-        may('operate') &&
-          [t('Actions'), (node) => (
+        may('operate') && [
+          t('Actions'),
+          (node) => (
             <>
               <Action opens={() => editNode(cluster, node)}>{t('Edit')}</Action>
-              <Action opens={() => askToDelete(node.name ?? node.address, () => umpire.clusters.deleteNode(cluster, node.id))}>{t('Delete')}</Action>
+              <Action
+                opens={() => askToDelete(node.name ?? node.address, () => umpire.clusters.deleteNode(cluster, node.id))}
+              >
+                {t('Delete')}
+              </Action>
             </>
-          ), 'actions'],
+          ),
+          'actions',
+        ],
       ]}
     />
   </Section>

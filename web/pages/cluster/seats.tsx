@@ -35,7 +35,8 @@ const absenceInAddress = (): Absence | null => {
   return (down ?? arbiter) ? { down: down?.match(/\d+/g)?.map(Number) ?? [], isArbiterDown: arbiter === 'down' } : null;
 };
 
-const asQuery = ({ down, isArbiterDown }: Absence) => ({ down: down.toSorted((a, b) => a - b).join(), arbiter: isArbiterDown ? 'down' : 'up' }) as const;
+const asQuery = ({ down, isArbiterDown }: Absence) =>
+  ({ down: down.toSorted((a, b) => a - b).join(), arbiter: isArbiterDown ? 'down' : 'up' }) as const;
 
 const isSame = (a: Absence, b: Absence): boolean => JSON.stringify(asQuery(a)) === JSON.stringify(asQuery(b));
 
@@ -45,7 +46,16 @@ const seatsOf = (cluster: Cluster, vote: Vote, shown: Absence): Seat[] => {
     const [id, node] = [nodeId ?? 0, cluster.nodes.find((one) => one.nodeId === nodeId)];
     const isAway = shown.down.includes(id);
     const toggled = { ...shown, down: isAway ? shown.down.filter((one) => one !== id) : [...shown.down, id] };
-    return { key: `node-${id}`, name: node?.name ?? name, detail: node?.address ?? '', isArbiter: false, isAway, isAwayNow: online === false, isKnown: online !== null, toggled };
+    return {
+      key: `node-${id}`,
+      name: node?.name ?? name,
+      detail: node?.address ?? '',
+      isArbiter: false,
+      isAway,
+      isAwayNow: online === false,
+      isKnown: online !== null,
+      toggled,
+    };
   });
   const arbiter = Array.from({ length: cluster.device?.votes ?? 0 }, (_, at): Seat => ({
     key: `arbiter-${at}`,
@@ -75,8 +85,10 @@ const Answer = ({ cluster, asked }: { cluster: Cluster; asked: Absence }) => {
   return (
     <div>
       <p>
-        <State is={stops ? 'lost' : total === answer.quorum ? 'at-risk' : 'running'}>{stops ? t('The cluster would stop.') : t('The cluster would keep running.')}</State> {count}.{' '}
-        {stops && t('Running VMs continue, new ones cannot start, and nodes with HA reset themselves.')}
+        <State is={stops ? 'lost' : total === answer.quorum ? 'at-risk' : 'running'}>
+          {stops ? t('The cluster would stop.') : t('The cluster would keep running.')}
+        </State>{' '}
+        {count}. {stops && t('Running VMs continue, new ones cannot start, and nodes with HA reset themselves.')}
       </p>
       <details>
         <summary>{t('Why?')}</summary>
@@ -89,10 +101,16 @@ const Answer = ({ cluster, asked }: { cluster: Cluster; asked: Absence }) => {
 /** The tally, large. Clicking a voter asks the service what would happen without it. */
 export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
   const [now, asked] = [absenceNow(vote), absenceInAddress()];
-  const ask = (absence: Absence): void => setQuery(isSame(absence, now) ? { down: null, arbiter: null } : asQuery(absence));
+  const ask = (absence: Absence): void =>
+    setQuery(isSame(absence, now) ? { down: null, arbiter: null } : asQuery(absence));
   const { total, quorum } = vote.votes;
   const seats = seatsOf(cluster, vote, asked ?? now).map((seat) => (
-    <button key={seat.key} class={`seat ${seat.isArbiter ? 'a' : ''} ${seat.isKnown ? '' : 'maybe'}`} aria-pressed={seat.isAway} onClick={() => ask(seat.toggled)}>
+    <button
+      key={seat.key}
+      class={`seat ${seat.isArbiter ? 'a' : ''} ${seat.isKnown ? '' : 'maybe'}`}
+      aria-pressed={seat.isAway}
+      onClick={() => ask(seat.toggled)}
+    >
       <strong>{seat.name}</strong> <small>{seat.detail}</small> <em>{noteOn(seat)}</em>
     </button>
   ));
@@ -102,7 +120,14 @@ export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
     </div>
   );
   return (
-    <Section title={t('Votes')} hint={<span class="screen">{t('Click a node to see what happens if it fails or returns. This changes nothing.')}</span>}>
+    <Section
+      title={t('Votes')}
+      hint={
+        <span class="screen">
+          {t('Click a node to see what happens if it fails or returns. This changes nothing.')}
+        </span>
+      }
+    >
       <div class="seats">{quorum === null ? seats : seats.toSpliced(quorum, 0, line)}</div>
       <div class="answer" role="status">
         {asked ? (

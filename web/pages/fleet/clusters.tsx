@@ -17,7 +17,12 @@ import { planCampaign } from '../jobs/campaign.tsx';
 type Filter = NonNullable<ClustersListData['query']>;
 
 const FILTERS = { '': t('All'), 'not-ok': t('Need attention'), registered: t('Not onboarded') };
-const ORDERS = { name: t('by name'), trouble: t('by urgency'), customer: t('by customer'), since: t('by latest change') };
+const ORDERS = {
+  name: t('by name'),
+  trouble: t('by urgency'),
+  customer: t('by customer'),
+  since: t('by latest change'),
+};
 
 /** A state among the words is a filter: `hansen at-risk`. */
 const STATE_WORD = /(?<=^|\s)(ok|at-risk|lost|unknown)(?=\s|$)/i;
@@ -25,7 +30,13 @@ const STATE_WORD = /(?<=^|\s)(ok|at-risk|lost|unknown)(?=\s|$)/i;
 const filterInAddress = (): Filter => {
   const { q = '', state, sort = 'name', customerId, arbiterId } = query();
   const said = STATE_WORD.exec(q)?.[0].toLowerCase();
-  return { q: q.replace(STATE_WORD, '').trim() || undefined, state: said ?? state, sort, customerId, arbiterId } as Filter;
+  return {
+    q: q.replace(STATE_WORD, '').trim() || undefined,
+    state: said ?? state,
+    sort,
+    customerId,
+    arbiterId,
+  } as Filter;
 };
 
 const columns = (): (Column<ClusterWithVote> | false)[] => [
@@ -40,7 +51,9 @@ const columns = (): (Column<ClusterWithVote> | false)[] => [
 ];
 
 const idsOf = async (filter: Filter): Promise<string[]> =>
-  (await firstOf(Infinity, (page) => umpire.clusters.list({ ...filter, ...page }))).items.flatMap(({ id, vote }) => (vote ? [id] : []));
+  (await firstOf(Infinity, (page) => umpire.clusters.list({ ...filter, ...page }))).items.flatMap(({ id, vote }) =>
+    vote ? [id] : [],
+  );
 
 /** The service searches, filters and sorts. A selection is kept by id, so it outlives every refresh. */
 export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number }) => {
@@ -66,9 +79,17 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
       {selected.length > 0 && (
         <span class="acts selection sheet">
           <strong>{t('{n} selected', { n: selected.length })}</strong>
-          <Action run={async () => select(await idsOf(filter))}>{t('Select all {n} that match this filter', { n: total })}</Action>
-          <Action opens={() => planCampaign('rotation', { selector: { clusterIds: [...selected] } })}>{CHANGE_KINDS.rotation}…</Action>
-          {isMsp() && <Action opens={() => planCampaign('move', { selector: { clusterIds: [...selected] } })}>{CHANGE_KINDS.move}…</Action>}
+          <Action run={async () => select(await idsOf(filter))}>
+            {t('Select all {n} that match this filter', { n: total })}
+          </Action>
+          <Action opens={() => planCampaign('rotation', { selector: { clusterIds: [...selected] } })}>
+            {CHANGE_KINDS.rotation}…
+          </Action>
+          {isMsp() && (
+            <Action opens={() => planCampaign('move', { selector: { clusterIds: [...selected] } })}>
+              {CHANGE_KINDS.move}…
+            </Action>
+          )}
           <Action opens={() => select([])}>{t('Clear')}</Action>
         </span>
       )}
@@ -83,8 +104,20 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
     <section class="sheet section" aria-label={t('Clusters')}>
       <div class="row filters">
         <Chips name="state" options={FILTERS} />
-        <input class="end" type="search" value={q} aria-label={t('Filter')} placeholder={t('Name, customer or address')} onInput={(event) => setQuery({ q: event.currentTarget.value })} />
-        <select class="wide" aria-label={t('Order')} value={filter.sort} onChange={(event) => setQuery({ sort: event.currentTarget.value })}>
+        <input
+          class="end"
+          type="search"
+          value={q}
+          aria-label={t('Filter')}
+          placeholder={t('Name, customer or address')}
+          onInput={(event) => setQuery({ q: event.currentTarget.value })}
+        />
+        <select
+          class="wide"
+          aria-label={t('Order')}
+          value={filter.sort}
+          onChange={(event) => setQuery({ sort: event.currentTarget.value })}
+        >
           {Object.entries(ORDERS).map(([value, label]) => (
             <option value={value}>{label}</option>
           ))}

@@ -26,7 +26,11 @@ const Block = ({ block, scale }: { block: FieldBlock; scale: number }) => {
         <ArbiterLink of={block} /> <span class="soft">{number(total)}</span>
       </figcaption>
       <svg width={width * scale} viewBox={`-1 -1 ${width} ${height}`} aria-hidden="true">
-        <path class="well" fill="url(#mark)" d={`M0 0h${full * CELL}v${rows * CELL}H0zM${full * CELL} 0h${CELL}v${rest * CELL}h-${CELL}z`} />
+        <path
+          class="well"
+          fill="url(#mark)"
+          d={`M0 0h${full * CELL}v${rows * CELL}H0zM${full * CELL} 0h${CELL}v${rest * CELL}h-${CELL}z`}
+        />
         {notOk.map(({ at, id, name, state }) => (
           <g class={STATES[state][0]} transform={placeOf(at)} onClick={() => go(`/clusters/${id}`)}>
             <title>{`${name}: ${STATES[state][1]}`}</title>
@@ -41,7 +45,10 @@ const Block = ({ block, scale }: { block: FieldBlock; scale: number }) => {
 
 /** A mark for each cluster, in the block of its arbiter. A site that lost its line is a clump, and a dead arbiter a whole block. */
 export const FleetField = () => {
-  const { value } = useLive((options) => umpire.fleet.field(options), [], { on: ['vote', 'cluster'], whenStale: staleField });
+  const { value } = useLive((options) => umpire.fleet.field(options), [], {
+    on: ['vote', 'cluster'],
+    whenStale: staleField,
+  });
   const total = value?.arbiters.reduce((sum, block) => sum + block.total, 0) ?? 0;
   const scale = total > 3_000 ? 0.5 : total > 200 ? 1 : 2;
   return (

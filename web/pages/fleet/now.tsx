@@ -15,16 +15,31 @@ import { FleetField } from './fleet-field.tsx';
 import { Trouble } from './trouble.tsx';
 
 const useSummary = () =>
-  useLive((options) => umpire.fleet.summary(options), [], { on: ['vote', 'cluster', 'job', 'alert'], whenStale: staleSummary });
+  useLive((options) => umpire.fleet.summary(options), [], {
+    on: ['vote', 'cluster', 'job', 'alert'],
+    whenStale: staleSummary,
+  });
 
 const headlineOf = ({ clusters: { onboarded, byState } }: FleetSummary, isStale: boolean) => {
   const n = onboarded - byState.ok;
   if (isStale) return { tone: 'unknown', title: t('The state of the clusters is unknown') } as const;
-  if (n === 0) return { tone: 'ok', title: t('Every cluster would survive its next failure'), lead: t('{n} cluster has the arbiter’s vote.|{n} clusters have the arbiter’s vote.', { n: onboarded }) } as const;
+  if (n === 0)
+    return {
+      tone: 'ok',
+      title: t('Every cluster would survive its next failure'),
+      lead: t('{n} cluster has the arbiter’s vote.|{n} clusters have the arbiter’s vote.', { n: onboarded }),
+    } as const;
   return {
     tone: byState.lost > 0 ? 'lost' : byState['at-risk'] > 0 ? 'risk' : 'unknown',
-    title: onboarded === 1 ? t('The cluster needs attention') : t('{n} of {all} clusters needs attention|{n} of {all} clusters need attention', { n, all: onboarded }),
-    lead: byState.ok > 0 && t('The other one would survive its next failure.|The other {n} would survive their next failure.', { n: byState.ok }),
+    title:
+      onboarded === 1
+        ? t('The cluster needs attention')
+        : t('{n} of {all} clusters needs attention|{n} of {all} clusters need attention', { n, all: onboarded }),
+    lead:
+      byState.ok > 0 &&
+      t('The other one would survive its next failure.|The other {n} would survive their next failure.', {
+        n: byState.ok,
+      }),
   } as const;
 };
 
@@ -40,7 +55,9 @@ const OtherTrouble = ({ summary: { arbiters, jobs } }: { summary: FleetSummary }
     )}
     {jobs.frozen > 0 && (
       <p class="sheet call risk bar">
-        <a href="/jobs?state=frozen">{t('{n} job is frozen and needs you.|{n} jobs are frozen and need you.', { n: jobs.frozen })}</a>
+        <a href="/jobs?state=frozen">
+          {t('{n} job is frozen and needs you.|{n} jobs are frozen and need you.', { n: jobs.frozen })}
+        </a>
       </p>
     )}
   </>
@@ -48,7 +65,10 @@ const OtherTrouble = ({ summary: { arbiters, jobs } }: { summary: FleetSummary }
 
 const Welcome = () => (
   <>
-    <Heading title={t('Your first cluster takes five minutes')} lead={t('An arbiter is a small machine of yours that gives your customers’ clusters one more vote.')} />
+    <Heading
+      title={t('Your first cluster takes five minutes')}
+      lead={t('An arbiter is a small machine of yours that gives your customers’ clusters one more vote.')}
+    />
     <Section title={t('If one of two nodes fails')}>
       <div class="why">
         <span>{t('without an arbiter')}</span>

@@ -16,7 +16,13 @@ const MOST_NAMES = 3;
 
 /** One cause, one line: a customer's clusters with the same findings since the same minute. */
 const causeOf = ({ customerId, vote }: ClusterWithVote): string =>
-  JSON.stringify([customerId, vote?.state, vote?.votes, vote?.since?.slice(0, 16), vote?.findings.map(({ code }) => code)]);
+  JSON.stringify([
+    customerId,
+    vote?.state,
+    vote?.votes,
+    vote?.since?.slice(0, 16),
+    vote?.findings.map(({ code }) => code),
+  ]);
 
 const Line = ({ clusters, alerts }: { clusters: readonly ClusterWithVote[]; alerts: readonly Alert[] }) => {
   const [first] = clusters;
@@ -55,11 +61,16 @@ const Line = ({ clusters, alerts }: { clusters: readonly ClusterWithVote[]; aler
 
 /** What is broken, how urgent it is, and what to do. */
 export const Trouble = () => {
-  const { value: page } = useLive((options) => umpire.clusters.list({ state: 'not-ok', sort: 'trouble', limit: MOST_CLUSTERS }, options), [], {
-    on: ['vote', 'cluster'],
-    whenStale: (old) => ({ ...old, items: old.items.map(staleCluster) }),
-  });
-  const alerts = useLive((options) => umpire.alerts.list({ state: 'open' }, options), [], { on: ['alert'] }).value?.items ?? [];
+  const { value: page } = useLive(
+    (options) => umpire.clusters.list({ state: 'not-ok', sort: 'trouble', limit: MOST_CLUSTERS }, options),
+    [],
+    {
+      on: ['vote', 'cluster'],
+      whenStale: (old) => ({ ...old, items: old.items.map(staleCluster) }),
+    },
+  );
+  const alerts =
+    useLive((options) => umpire.alerts.list({ state: 'open' }, options), [], { on: ['alert'] }).value?.items ?? [];
   if (!page?.items.length) return null;
   const lines = [...Map.groupBy(page.items, causeOf).values()].slice(0, MOST_LINES);
   return (

@@ -23,7 +23,11 @@ const FIELDS: Readonly<Record<NewCampaign['kind'], readonly Field[]>> = {
   rotation: [],
   move: [{ name: 'toArbiterId', label: t('Move to this arbiter'), type: 'arbiter', isOptional: true }],
   'ca-rollover': [
-    { name: 'clients', label: t('Replace the nodes’ certificates'), options: { waves: t('now, in waves'), renewal: t('when they are due') } },
+    {
+      name: 'clients',
+      label: t('Replace the nodes’ certificates'),
+      options: { waves: t('now, in waves'), renewal: t('when they are due') },
+    },
     { name: 'restMinutes', label: t('Minutes between the phases'), type: 'number', isOptional: true },
   ],
 };
@@ -44,7 +48,11 @@ const WavesPlan = ({ request, plan: { waves } }: { request: NewCampaign; plan: W
   const intro = (
     <ol>
       {waves.map(({ clusters }) => (
-        <li>{clusters.length > 8 ? t('{n} cluster|{n} clusters', { n: clusters.length }) : clusters.map(({ name }) => name).join(', ')}</li>
+        <li>
+          {clusters.length > 8
+            ? t('{n} cluster|{n} clusters', { n: clusters.length })
+            : clusters.map(({ name }) => name).join(', ')}
+        </li>
       ))}
     </ol>
   );
@@ -59,8 +67,15 @@ export const planCampaign = (kind: NewCampaign['kind'], about: object): void =>
     rarely: PACE,
     button: t('Show the plan'),
     submit: async ({ canaries, largestWave, perArbiter, perCustomer, ...values }) => {
-      const request = { kind, ...about, ...values, pace: { canaries, largestWave, perArbiter, perCustomer } } as NewCampaign;
-      return <WavesPlan request={request} plan={(await umpire.campaigns.create({ ...request, dryRun: true })) as Waves} />;
+      const request = {
+        kind,
+        ...about,
+        ...values,
+        pace: { canaries, largestWave, perArbiter, perCustomer },
+      } as NewCampaign;
+      return (
+        <WavesPlan request={request} plan={(await umpire.campaigns.create({ ...request, dryRun: true })) as Waves} />
+      );
     },
   });
 
@@ -88,11 +103,26 @@ export const CampaignPage = ({ id }: { id: string }) => {
   const isHalted = state === 'paused' || state === 'stopped';
   return (
     <>
-      <Heading name={CHANGE_KINDS[kind]} state={state} title={t('{done} of {n} are done', { done: progress.members['done'] ?? 0, n })} lead={reason}>
+      <Heading
+        name={CHANGE_KINDS[kind]}
+        state={state}
+        title={t('{done} of {n} are done', { done: progress.members['done'] ?? 0, n })}
+        lead={reason}
+      >
         {may('operate') && state === 'running' && <Action run={() => umpire.campaigns.pause(id)}>{t('Pause')}</Action>}
         {may('operate') && isHalted && <Action run={() => umpire.campaigns.resume(id)}>{t('Continue')}</Action>}
         {may('operate') && (isHalted || state === 'running') && (
-          <Action opens={() => ask(t('Abort'), { intro: t('What is done stays done. The rest is left out.'), button: t('Abort'), submit: () => umpire.campaigns.abort(id) })}>{t('Abort')}</Action>
+          <Action
+            opens={() =>
+              ask(t('Abort'), {
+                intro: t('What is done stays done. The rest is left out.'),
+                button: t('Abort'),
+                submit: () => umpire.campaigns.abort(id),
+              })
+            }
+          >
+            {t('Abort')}
+          </Action>
         )}
       </Heading>
       <Findings of={[stoppedBecause, ...(rollover?.waitsFor ?? [])]} />
@@ -101,7 +131,17 @@ export const CampaignPage = ({ id }: { id: string }) => {
           read={(page) => umpire.campaigns.members(id, page)}
           on={['job']}
           columns={[
-            [t('State'), (member) => (member.jobId ? <a href={`/jobs/${member.jobId}`}><State is={member.state} /></a> : <State is={member.state} />)],
+            [
+              t('State'),
+              (member) =>
+                member.jobId ? (
+                  <a href={`/jobs/${member.jobId}`}>
+                    <State is={member.state} />
+                  </a>
+                ) : (
+                  <State is={member.state} />
+                ),
+            ],
             [t('Where'), (member) => <SubjectLink of={member} />],
             [t('Wave'), ({ wave, phase }) => `${wave} (${phase})`],
             [t('Details'), ({ finding }) => finding?.message, 'wide'],

@@ -4,9 +4,16 @@ import type { JobSummary } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 
 const check = (name: string, label: string): Field => ({ name, label, type: 'check' });
-const optional = (name: string, label: string, more: Partial<Field> = {}): Field => ({ name, label, isOptional: true, ...more });
+const optional = (name: string, label: string, more: Partial<Field> = {}): Field => ({
+  name,
+  label,
+  isOptional: true,
+  ...more,
+});
 
-const RESTORE = optional('restoreAfterSeconds', t('Seconds until the nodes restore themselves if Umpire disappears'), { type: 'number' });
+const RESTORE = optional('restoreAfterSeconds', t('Seconds until the nodes restore themselves if Umpire disappears'), {
+  type: 'number',
+});
 const DISARM_HA = check('disarmHa', t('Disarm HA during the change'));
 const ADJUST_SBD = check('adjustSbd', t('Adjust the timeouts of SBD'));
 const ARBITER_GONE = check('arbiterGone', t('The arbiter is gone for good'));
@@ -14,7 +21,15 @@ const TO = optional('to', t('qnetd'), { options: { own: t('the customer’s own'
 const CA = optional('caId', t('Id of the CA'));
 
 export const REVOCATION: readonly Field[] = [
-  optional('reason', t('Reason'), { options: optionsOf('keyCompromise', 'affiliationChanged', 'superseded', 'cessationOfOperation', 'privilegeWithdrawn') }),
+  optional('reason', t('Reason'), {
+    options: optionsOf(
+      'keyCompromise',
+      'affiliationChanged',
+      'superseded',
+      'cessationOfOperation',
+      'privilegeWithdrawn',
+    ),
+  }),
   check('now', t('End its connections at once')),
 ];
 
@@ -37,7 +52,11 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
     ...[ARBITER_GONE, DISARM_HA, RESTORE],
   ],
   move: [TO, DISARM_HA, RESTORE],
-  rotate: [optional('proof', t('Proof that they work'), { options: { handshake: t('a TLS handshake'), restart: t('a restart') } })],
+  rotate: [
+    optional('proof', t('Proof that they work'), {
+      options: { handshake: t('a TLS handshake'), restart: t('a restart') },
+    }),
+  ],
   revoke: [optional('nodeId', t('Only this node id'), { type: 'number' }), ...REVOCATION],
   'install-agent': [{ name: 'reportTo', label: t('Address at which the nodes reach Umpire'), value: location.origin }],
   firewall: [

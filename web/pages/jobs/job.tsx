@@ -21,10 +21,13 @@ const titleOfJob = ({ state, steps, kind, quorum, clusterName: name }: Job): str
   const rows = rowsOf(steps);
   const at = rows.findIndex((row) => row.some(isUnderWay));
   if (state === 'running' && steps.some((step) => step.state.startsWith('undo'))) return t('restoring everything');
-  if (state === 'running' && at >= 0) return t('step {at} of {n}, {title}', { at: at + 1, n: rows.length, title: rows[at]?.[0]?.title });
+  if (state === 'running' && at >= 0)
+    return t('step {at} of {n}, {title}', { at: at + 1, n: rows.length, title: rows[at]?.[0]?.title });
   if (state === 'undone' || state === 'cancelled') return t('everything was restored');
   if (state === 'frozen') return t('fix the cause, then continue or undo');
-  return state === 'done' && kind === 'onboard' && quorum ? `${name} ${survives(quorum.after.nodeLossesSurvived)}` : JOB_KINDS[kind];
+  return state === 'done' && kind === 'onboard' && quorum
+    ? `${name} ${survives(quorum.after.nodeLossesSurvived)}`
+    : JOB_KINDS[kind];
 };
 
 const JobActions = ({ job }: { job: Job }) => (
@@ -50,15 +53,29 @@ const JobActions = ({ job }: { job: Job }) => (
 /** The table of the plan, filling itself. @param children shown below the heading */
 export const JobView = ({ id, children }: { id: string; children?: (job: Job) => ComponentChildren }) => {
   const [isRunning, setRunning] = useState(true);
-  const { value: job, error } = useLive((options) => umpire.jobs.get(id, options), [id], { on: ['job'], everyMs: isRunning ? 1_000 : undefined });
-  const nodes = useLive(async () => (job?.clusterId ? (await umpire.clusters.get(job.clusterId)).nodes : []), [job?.clusterId]).value ?? [];
+  const { value: job, error } = useLive((options) => umpire.jobs.get(id, options), [id], {
+    on: ['job'],
+    everyMs: isRunning ? 1_000 : undefined,
+  });
+  const nodes =
+    useLive(async () => (job?.clusterId ? (await umpire.clusters.get(job.clusterId)).nodes : []), [job?.clusterId])
+      .value ?? [];
   useEffect(() => setRunning(!job || isOpen(job)), [job?.state]);
   if (!job) return <Waiting error={error} />;
-  const findings = [job.finding, ...job.steps.map(({ finding }) => (finding?.code === job.finding?.code ? null : finding))].filter(Boolean);
+  const findings = [
+    job.finding,
+    ...job.steps.map(({ finding }) => (finding?.code === job.finding?.code ? null : finding)),
+  ].filter(Boolean);
   const lead = `${t('Started by {name} on {time}.', { name: nameOf(job.askedBy), time: dayAndTime(job.createdAt) })} ${isOpen(job) ? t('You can close this page; the job continues.') : ''}`;
   return (
     <>
-      <Heading above={<SubjectLink of={job} />} name={JOB_KINDS[job.kind]} state={job.state} title={titleOfJob(job)} lead={lead}>
+      <Heading
+        above={<SubjectLink of={job} />}
+        name={JOB_KINDS[job.kind]}
+        state={job.state}
+        title={titleOfJob(job)}
+        lead={lead}
+      >
         <JobActions job={job} />
       </Heading>
       {children?.(job)}
@@ -76,7 +93,9 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
           <Effects of={job} />
         </div>
       </div>
-      <Terminal args={['watch', job.clusterName ? pathOf({ ...job, name: job.clusterName }) : (job.arbiterName ?? '')]} />
+      <Terminal
+        args={['watch', job.clusterName ? pathOf({ ...job, name: job.clusterName }) : (job.arbiterName ?? '')]}
+      />
     </>
   );
 };

@@ -32,7 +32,15 @@ export const JobList = ({ only, step }: { only: JobFilter; step?: number }) => (
 export const JobsPage = () => (
   <>
     <Heading title={t('Jobs')} lead={t('To start one, open a cluster or an arbiter.')} />
-    <Section title={t('Changes')} actions={<Chips name="state" options={{ '': t('All'), running: t('running'), frozen: t('needs you'), undone: t('undone') }} />}>
+    <Section
+      title={t('Changes')}
+      actions={
+        <Chips
+          name="state"
+          options={{ '': t('All'), running: t('running'), frozen: t('needs you'), undone: t('undone') }}
+        />
+      }
+    >
       <JobList only={{ state: query()['state'] } as JobFilter} step={20} />
     </Section>
     <Campaigns />

@@ -17,7 +17,15 @@ export const ClusterPlanPage = ({ id, kind }: { id: string; kind: string }) => {
   const { value: cluster, error } = useLive(() => umpire.clusters.get(id), []);
   if (!canPlan(kind)) return <Heading title={t('There is no such page')} />;
   if (!cluster) return <Waiting error={error} />;
-  return <PlanView request={{ kind, clusterId: id } as NewJob} name={cluster.name} nodes={cluster.nodes} above={<CustomerLink of={cluster} />} onStart={watch} />;
+  return (
+    <PlanView
+      request={{ kind, clusterId: id } as NewJob}
+      name={cluster.name}
+      nodes={cluster.nodes}
+      above={<CustomerLink of={cluster} />}
+      onStart={watch}
+    />
+  );
 };
 
 /** `?customerId=` chooses the customer's own qnetd; without it, the shared one. */
@@ -27,5 +35,12 @@ export const ArbiterPlanPage = ({ id, kind }: { id: string; kind: string }) => {
   if (!arbiter) return <Waiting error={error} />;
   const { customerId } = query();
   const owner = arbiter.instances.find((instance) => instance.customerId === customerId);
-  return <PlanView request={{ kind, arbiterId: id, options: { customerId } } as NewJob} name={arbiter.name} above={owner && <CustomerLink of={owner} />} onStart={watch} />;
+  return (
+    <PlanView
+      request={{ kind, arbiterId: id, options: { customerId } } as NewJob}
+      name={arbiter.name}
+      above={owner && <CustomerLink of={owner} />}
+      onStart={watch}
+    />
+  );
 };

@@ -28,7 +28,13 @@ const titleOf = (plan: Plan | undefined, name: string, kind: NewJob['kind']): st
   const [before, n] = [plan?.quorum?.now.nodeLossesSurvived, plan?.quorum?.after.nodeLossesSurvived];
   if (plan && !plan.allowed) return t('Not possible yet: {change}', { change: JOB_KINDS[kind] });
   if (plan?.steps.length === 0) return t('{name} needs no change', { name });
-  return before === n ? JOB_KINDS[kind] : t('{name} will survive {n} loss instead of {before}|{name} will survive {n} losses instead of {before}', { name, n, before });
+  return before === n
+    ? JOB_KINDS[kind]
+    : t('{name} will survive {n} loss instead of {before}|{name} will survive {n} losses instead of {before}', {
+        name,
+        n,
+        before,
+      });
 };
 
 /** Planning logs in to the hosts, so it happens only when the request changes or the user asks. */
@@ -49,7 +55,9 @@ const usePlan = (request: NewJob, round: number): { plan?: Plan; error?: unknown
 /** What a job would do. The button starts exactly the request whose plan is shown. */
 export const PlanView = ({ request: bare, name, nodes, above, onStart, children }: PlanProps) => {
   const fields = JOB_OPTIONS[bare.kind];
-  const [options, setOptions] = useState<object>(Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))));
+  const [options, setOptions] = useState<object>(
+    Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))),
+  );
   const [accepted, accept] = useState<readonly string[]>([]);
   const [round, setRound] = useState(0);
   const risk = accepted.length === ODD_RISKS.length ? { acceptOddNodeRisk: true } : {};
@@ -57,9 +65,16 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
   const { plan, error, isCurrent } = usePlan(request, round);
   const mustAccept = accepted.length > 0 || plan?.findings.some(({ code }) => code === 'odd_node_risk_not_accepted');
   const risks = plan?.findings.filter(({ code }) => mustAccept && ODD_RISKS.includes(code)) ?? [];
-  const findings = plan?.findings.filter((finding) => !risks.includes(finding) && finding.code !== 'odd_node_risk_not_accepted') ?? [];
+  const findings =
+    plan?.findings.filter((finding) => !risks.includes(finding) && finding.code !== 'odd_node_risk_not_accepted') ?? [];
   const steps = rowsOf(plan?.steps ?? []).length;
-  const lead = !isCurrent ? t('Reading the hosts…') : steps > 0 && t('{n} step. Until you press the button, Umpire only reads.|{n} steps. Until you press the button, Umpire only reads.', { n: steps });
+  const lead = !isCurrent
+    ? t('Reading the hosts…')
+    : steps > 0 &&
+      t(
+        '{n} step. Until you press the button, Umpire only reads.|{n} steps. Until you press the button, Umpire only reads.',
+        { n: steps },
+      );
   return (
     <>
       <Heading above={above} name={name} title={titleOf(plan, name, bare.kind)} lead={lead} />
@@ -76,10 +91,19 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
             </Section>
           )}
           {risks.length > 0 && (
-            <Section title={t('An odd number of nodes rarely needs an arbiter. Accept each risk to continue.')} tone="risk">
+            <Section
+              title={t('An odd number of nodes rarely needs an arbiter. Accept each risk to continue.')}
+              tone="risk"
+            >
               {risks.map(({ code, message }) => (
                 <label class="check" lang="en">
-                  <input type="checkbox" checked={accepted.includes(code)} onChange={() => accept(accepted.includes(code) ? accepted.filter((one) => one !== code) : [...accepted, code])} />
+                  <input
+                    type="checkbox"
+                    checked={accepted.includes(code)}
+                    onChange={() =>
+                      accept(accepted.includes(code) ? accepted.filter((one) => one !== code) : [...accepted, code])
+                    }
+                  />
                   {message}
                 </label>
               ))}
@@ -93,7 +117,9 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
               submit={async () => onStart(await umpire.jobs.start(request))}
             />
           ) : (
-            <div class="acts">{isCurrent && <button onClick={() => setRound(round + 1)}>{t('Check again')}</button>}</div>
+            <div class="acts">
+              {isCurrent && <button onClick={() => setRound(round + 1)}>{t('Check again')}</button>}
+            </div>
           )}
         </div>
         <div>

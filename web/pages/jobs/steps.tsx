@@ -21,13 +21,20 @@ const WORDS: Readonly<Record<Step['state'], string>> = {
 };
 
 /** A step that runs on several hosts is one row. */
-export const rowsOf = <One extends PlannedStep>(steps: readonly One[]): One[][] => [...Map.groupBy(steps, ({ name }) => name).values()];
+export const rowsOf = <One extends PlannedStep>(steps: readonly One[]): One[][] => [
+  ...Map.groupBy(steps, ({ name }) => name).values(),
+];
 
 export const isUnderWay = ({ state }: AnyStep): boolean => state === 'running' || state === 'undoing';
 
 const Mark = ({ step: { state = 'pending', startedAt, endedAt }, on }: { step: AnyStep; on?: string }) => (
   <span class={`step ${state}`} title={WORDS[state]}>
-    {on} {state === 'done' && startedAt && endedAt ? duration(Date.parse(endedAt) - Date.parse(startedAt), 1) : state === 'pending' ? '' : WORDS[state]}
+    {on}{' '}
+    {state === 'done' && startedAt && endedAt
+      ? duration(Date.parse(endedAt) - Date.parse(startedAt), 1)
+      : state === 'pending'
+        ? ''
+        : WORDS[state]}
   </span>
 );
 
@@ -59,7 +66,13 @@ export const Steps = ({ steps, nodes = [] }: { steps: readonly AnyStep[]; nodes?
         <tbody>
           {rowsOf(steps).map((row) => {
             const [{ title, undo, lasting }] = row as [AnyStep];
-            const wayBack = lasting ? t('cannot be undone') : undo ? <span lang="en">{undo}</span> : t('nothing to undo');
+            const wayBack = lasting ? (
+              t('cannot be undone')
+            ) : undo ? (
+              <span lang="en">{undo}</span>
+            ) : (
+              t('nothing to undo')
+            );
             return (
               <tr aria-current={row.some(isUnderWay) ? 'step' : undefined}>
                 <td>
@@ -76,12 +89,22 @@ export const Steps = ({ steps, nodes = [] }: { steps: readonly AnyStep[]; nodes?
   );
 };
 
-const DiffLine = ({ line }: { line: string }) => (line.startsWith('+') ? <ins>{line}</ins> : line.startsWith('-') ? <del>{line}</del> : <span>{line}</span>);
+const DiffLine = ({ line }: { line: string }) =>
+  line.startsWith('+') ? <ins>{line}</ins> : line.startsWith('-') ? <del>{line}</del> : <span>{line}</span>;
 
 /** The votes before and after, and the change of each file. */
-export const Effects = ({ of: { quorum, changes = [] } }: { of: Pick<Plan, 'quorum'> & Partial<Pick<Plan, 'changes'>> }) => {
+export const Effects = ({
+  of: { quorum, changes = [] },
+}: {
+  of: Pick<Plan, 'quorum'> & Partial<Pick<Plan, 'changes'>>;
+}) => {
   if (!quorum && changes.length === 0) return null;
-  const moments = quorum ? ([[t('before'), quorum.now], [t('after'), quorum.after]] as const) : [];
+  const moments = quorum
+    ? ([
+        [t('before'), quorum.now],
+        [t('after'), quorum.after],
+      ] as const)
+    : [];
   return (
     <Section title={t('What changes')}>
       <div class="why">

@@ -10,7 +10,13 @@ import { hostName } from '../../words/vote-words.ts';
 
 const LATEST = 6;
 
-const Line = ({ command: { host, step, command, exitCode, stdout, stderr, failure, startedAt }, nodes }: { command: Command; nodes: Cluster['nodes'] }) => (
+const Line = ({
+  command: { host, step, command, exitCode, stdout, stderr, failure, startedAt },
+  nodes,
+}: {
+  command: Command;
+  nodes: Cluster['nodes'];
+}) => (
   <details>
     <summary>
       <span class="soft wide">{exactClock(startedAt)}</span>
@@ -25,14 +31,20 @@ const Line = ({ command: { host, step, command, exitCode, stdout, stderr, failur
 /** The commands that a job ran, each with its output. */
 export const Transcript = ({ job, nodes, isRunning }: { job: Job; nodes: Cluster['nodes']; isRunning: boolean }) => {
   const [isWhole, setWhole] = useState(false);
-  const { value: page } = useLive(() => firstOf(isWhole ? Infinity : LATEST, (asked) => umpire.jobs.transcript(job, asked)), [isWhole, job.state], {
-    everyMs: isRunning ? 2_000 : undefined,
-  });
+  const { value: page } = useLive(
+    () => firstOf(isWhole ? Infinity : LATEST, (asked) => umpire.jobs.transcript(job, asked)),
+    [isWhole, job.state],
+    {
+      everyMs: isRunning ? 2_000 : undefined,
+    },
+  );
   const commands = page?.items.toSorted((a, b) => a.startedAt.localeCompare(b.startedAt)) ?? [];
   const more = (
     <>
       {page?.nextCursor && <button onClick={() => setWhole(true)}>{t('Show all')}</button>}
-      <Action run={async () => save(`evidence-${job.id}.json`, await umpire.jobs.evidence(job))}>{t('Download the evidence')}</Action>
+      <Action run={async () => save(`evidence-${job.id}.json`, await umpire.jobs.evidence(job))}>
+        {t('Download the evidence')}
+      </Action>
     </>
   );
   return (

@@ -13,10 +13,15 @@ let creating: Promise<Credential> | undefined;
 export const credentialFor = async (customerId: string | null): Promise<Credential> => {
   const { items } = await firstOf(Infinity, umpire.credentials.list);
   const rank = (one: Credential): number => 2 * Number(one.customerId === null) + Number(one.user !== 'root');
-  const [best] = items.filter((one) => one.customerId === null || one.customerId === customerId).toReversed().toSorted((a, b) => rank(a) - rank(b));
+  const [best] = items
+    .filter((one) => one.customerId === null || one.customerId === customerId)
+    .toReversed()
+    .toSorted((a, b) => rank(a) - rank(b));
   if (best) return best;
   if (!may('admin')) throw new Error(t('Umpire has no SSH key yet. Ask an administrator to add one under Settings.'));
-  return (creating ??= umpire.credentials.create({ name: 'umpire (root)', user: 'root', generate: true }).finally(() => (creating = undefined)));
+  return (creating ??= umpire.credentials
+    .create({ name: 'umpire (root)', user: 'root', generate: true })
+    .finally(() => (creating = undefined)));
 };
 
 export const PRINT_FINGERPRINTS = 'for key in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf "$key"; done';
@@ -45,12 +50,21 @@ export const PasteKeys = ({ credential, label, text, onInput }: PasteProps) => (
     </div>
     <label>
       <strong>{t('Paste what it printed')}</strong>
-      <textarea class="mono" rows={5} spellcheck={false} value={text} placeholder="256 SHA256:… (ED25519)" onInput={(event) => onInput(event.currentTarget.value)} />
+      <textarea
+        class="mono"
+        rows={5}
+        spellcheck={false}
+        value={text}
+        placeholder="256 SHA256:… (ED25519)"
+        onInput={(event) => onInput(event.currentTarget.value)}
+      />
     </label>
   </>
 );
 
-const Marked = ({ text, other }: { text: string; other: string }) => <code>{text.split('').map((letter, at) => (letter === other[at] ? letter : <mark>{letter}</mark>))}</code>;
+const Marked = ({ text, other }: { text: string; other: string }) => (
+  <code>{text.split('').map((letter, at) => (letter === other[at] ? letter : <mark>{letter}</mark>))}</code>
+);
 
 export interface ComparedHost {
   readonly name: string;
@@ -61,7 +75,12 @@ export interface ComparedHost {
 
 const Comparison = ({ presented, verdict }: ComparedHost) => {
   if (presented === null) return <>{t('No SSH server answers there. Check the address and the firewalls.')}</>;
-  if (verdict.is !== 'differs') return verdict.is === 'matches' ? <code>{presented}</code> : <>{t('Run the command there too, and paste its output as well.')}</>;
+  if (verdict.is !== 'differs')
+    return verdict.is === 'matches' ? (
+      <code>{presented}</code>
+    ) : (
+      <>{t('Run the command there too, and paste its output as well.')}</>
+    );
   return (
     <Facts
       rows={[
@@ -87,7 +106,11 @@ export const ComparedHosts = ({ hosts }: { hosts: readonly ComparedHost[] }) => 
       ))}
     </ul>
     {hosts.some(({ presented, verdict }) => presented !== null && verdict.is === 'differs') && (
-      <p class="sheet call lost failure">{t('Check the address, and that you ran the command on this host. If both are right, somebody may be intercepting the connection: stop and find out.')}</p>
+      <p class="sheet call lost failure">
+        {t(
+          'Check the address, and that you ran the command on this host. If both are right, somebody may be intercepting the connection: stop and find out.',
+        )}
+      </p>
     )}
   </>
 );

@@ -32,12 +32,19 @@ export const HostsStep = ({ customerId, arbiterId, address: host, sshPort, way }
   const [text, setText] = usePasted(`keys ${customerId} ${host}`);
   const pasted = printedKeysIn(text);
   const { value: first, error } = useLive(async () => {
-    const [credential, { fingerprint }] = await Promise.all([credentialFor(customerId), umpire.hostKeys.scan({ address: host, sshPort })]);
+    const [credential, { fingerprint }] = await Promise.all([
+      credentialFor(customerId),
+      umpire.hostKeys.scan({ address: host, sshPort }),
+    ]);
     return { credential, fingerprint };
   }, [host]);
   const verdict = verdictOn(first?.fingerprint ?? '', null, pasted);
   const request = { customerId, address: host, sshPort, credentialId: first?.credential.id };
-  const found = useLive(async () => (verdict.is === 'matches' ? umpire.clusters.discover({ ...request, hostKeys: [first?.fingerprint ?? ''] }) : null), [verdict.is]);
+  const found = useLive(
+    async () =>
+      verdict.is === 'matches' ? umpire.clusters.discover({ ...request, hostKeys: [first?.fingerprint ?? ''] }) : null,
+    [verdict.is],
+  );
   const discovery = verdict.is === 'matches' ? found.value : null;
   const hosts: ComparedHost[] = discovery?.nodes.map(({ name, address: at, hostKey: { fingerprint, status } }) => ({
     name: name ? `${name} (${at})` : at,
@@ -49,20 +56,33 @@ export const HostsStep = ({ customerId, arbiterId, address: host, sshPort, way }
   const register = async (): Promise<void> => {
     const known = discovery?.findings.find(({ code }) => code === 'node_in_two_clusters')?.params['clusterId'];
     if (typeof known === 'string') return go(`/clusters/${known}`);
-    const { id } = await umpire.clusters.create({ ...request, arbiterId, hostKeys: hosts.flatMap(({ presented }) => presented ?? []) });
+    const { id } = await umpire.clusters.create({
+      ...request,
+      arbiterId,
+      hostKeys: hosts.flatMap(({ presented }) => presented ?? []),
+    });
     go(link('/onboard', { clusterId: id }), 'replaceState');
   };
 
   return (
     <>
-      <Heading name={discovery?.name} title={allMatch ? t('These are the right hosts') : t('Are these the right hosts?')} lead={t('Umpire logs in only where the host key matches.')} />
+      <Heading
+        name={discovery?.name}
+        title={allMatch ? t('These are the right hosts') : t('Are these the right hosts?')}
+        lead={t('Umpire logs in only where the host key matches.')}
+      />
       {way}
       <div class="sheet section form">
         {!first ? (
           <Waiting error={error} />
         ) : (
           <>
-            <PasteKeys credential={first.credential} label={t('Run this on every node, as {user}', { user: first.credential.user })} text={text} onInput={setText} />
+            <PasteKeys
+              credential={first.credential}
+              label={t('Run this on every node, as {user}', { user: first.credential.user })}
+              text={text}
+              onInput={setText}
+            />
             {(pasted.length > 0 || first.fingerprint === null) && <ComparedHosts hosts={hosts} />}
             {verdict.is === 'matches' && !discovery && <Waiting error={found.error} />}
           </>

@@ -31,14 +31,25 @@ const Way = ({ at }: { at: number }) => (
 /** The customer's qnetd must run before a plan can be made. */
 const StartQnetd = ({ cluster, instance }: { cluster: Cluster; instance: Instance }) => {
   const names = { customer: cluster.customerName, arbiter: cluster.arbiterName, port: String(instance.port) };
-  const request: NewJob = { kind: 'prepare-arbiter', arbiterId: cluster.arbiterId, options: { customerId: instance.customerId ?? undefined } };
+  const request: NewJob = {
+    kind: 'prepare-arbiter',
+    arbiterId: cluster.arbiterId,
+    options: { customerId: instance.customerId ?? undefined },
+  };
   return (
     <>
-      <Heading above={<CustomerLink of={cluster} />} name={cluster.name} title={t('First, the arbiter needs a vote service for this customer')} />
+      <Heading
+        above={<CustomerLink of={cluster} />}
+        name={cluster.name}
+        title={t('First, the arbiter needs a vote service for this customer')}
+      />
       <Way at={2} />
       <div class="sheet section form">
         <Form
-          intro={t('Umpire installs corosync-qnetd on {arbiter} if necessary, and starts it on port {port}, which the nodes must be able to reach. This can take a minute. The cluster is not changed yet.', names)}
+          intro={t(
+            'Umpire installs corosync-qnetd on {arbiter} if necessary, and starts it on port {port}, which the nodes must be able to reach. This can take a minute. The cluster is not changed yet.',
+            names,
+          )}
           button={JOB_KINDS['prepare-arbiter']}
           submit={() => umpire.jobs.run(request)}
         />
@@ -60,7 +71,13 @@ const PlanStep = ({ clusterId }: { clusterId: string }) => {
   const { cluster, instance } = value;
   if (instance?.state === 'unprepared') return <StartQnetd cluster={cluster} instance={instance} />;
   return (
-    <PlanView request={{ kind: 'onboard', clusterId }} name={cluster.name} nodes={cluster.nodes} above={<CustomerLink of={cluster} />} onStart={({ id }) => go(link('/onboard', { clusterId, jobId: id }), 'replaceState')}>
+    <PlanView
+      request={{ kind: 'onboard', clusterId }}
+      name={cluster.name}
+      nodes={cluster.nodes}
+      above={<CustomerLink of={cluster} />}
+      onStart={({ id }) => go(link('/onboard', { clusterId, jobId: id }), 'replaceState')}
+    >
       <Way at={2} />
     </PlanView>
   );
@@ -68,7 +85,11 @@ const PlanStep = ({ clusterId }: { clusterId: string }) => {
 
 const Finished = ({ job, clusterId }: { job: Job; clusterId: string }) => {
   const instance = useClusterAndInstance(clusterId).value?.instance;
-  const names = { name: job.clusterName, arbiter: job.arbiterName ?? t('the arbiter'), time: dayAndTime(job.endedAt ?? 0) };
+  const names = {
+    name: job.clusterName,
+    arbiter: job.arbiterName ?? t('the arbiter'),
+    time: dayAndTime(job.endedAt ?? 0),
+  };
   return (
     <Section title={t('For the customer’s file')} tone="ok">
       <p>{t('{name} has had the vote of {arbiter} since {time}. Its certificates renew by themselves.', names)}</p>
@@ -77,7 +98,9 @@ const Finished = ({ job, clusterId }: { job: Job; clusterId: string }) => {
           {t('Open the cluster')}
         </Action>
         {instance?.firewalled === false && (
-          <Action to={link(`/arbiters/${job.arbiterId}/plan/firewall`, { customerId: instance.customerId })}>{t('Close the arbiter’s port to all but the nodes')}</Action>
+          <Action to={link(`/arbiters/${job.arbiterId}/plan/firewall`, { customerId: instance.customerId })}>
+            {t('Close the arbiter’s port to all but the nodes')}
+          </Action>
         )}
       </div>
     </Section>
@@ -105,6 +128,15 @@ export const OnboardPage = () => {
   const { customerId, arbiterId, address: host, sshPort, clusterId, jobId } = query();
   if (!may('operate')) return <Heading title={t('There is no such page')} />;
   if (clusterId) return jobId ? <WatchStep clusterId={clusterId} jobId={jobId} /> : <PlanStep clusterId={clusterId} />;
-  if (customerId && arbiterId && host) return <HostsStep customerId={customerId} arbiterId={arbiterId} address={host} sshPort={Number(sshPort ?? 22)} way={<Way at={1} />} />;
+  if (customerId && arbiterId && host)
+    return (
+      <HostsStep
+        customerId={customerId}
+        arbiterId={arbiterId}
+        address={host}
+        sshPort={Number(sshPort ?? 22)}
+        way={<Way at={1} />}
+      />
+    );
   return <WhereStep way={<Way at={0} />} />;
 };

@@ -20,13 +20,21 @@ interface Where {
 
 /** A customer's token sees no arbiters, but knows those of its own clusters. */
 const readArbiters = async (): Promise<Record<string, string>> => {
-  if (!isMsp()) return Object.fromEntries((await umpire.clusters.list()).items.map(({ arbiterId, name }) => [arbiterId, t('the arbiter of {name}', { name })]));
+  if (!isMsp())
+    return Object.fromEntries(
+      (await umpire.clusters.list()).items.map(({ arbiterId, name }) => [
+        arbiterId,
+        t('the arbiter of {name}', { name }),
+      ]),
+    );
   const { items } = await firstOf(Infinity, umpire.arbiters.list);
   return Object.fromEntries(items.filter(({ standbyFor }) => standbyFor === null).map(({ id, name }) => [id, name]));
 };
 
 const customerCalled = async (name: string): Promise<string> => {
-  const [known, namesake] = (await umpire.search.find({ q: name, type: 'customer' })).items.filter(({ match }) => match === 'exact');
+  const [known, namesake] = (await umpire.search.find({ q: name, type: 'customer' })).items.filter(
+    ({ match }) => match === 'exact',
+  );
   if (namesake) throw new Error(t('Several have this name. Rename one of them.'));
   return (known ?? (await umpire.customers.create({ name }))).id;
 };
@@ -35,9 +43,17 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
   const { value: arbiters, error } = useLive(readArbiters, []);
   const givenId = me.value?.customerId ?? query()['customerId'];
   if (!arbiters) return <Waiting error={error} />;
-  if (Object.keys(arbiters).length === 0) return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
+  if (Object.keys(arbiters).length === 0)
+    return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
   const next = async ({ customer = '', arbiterId, address: host, sshPort }: Where): Promise<void> =>
-    go(link('/onboard', { customerId: givenId ?? (await customerCalled(customer)), arbiterId, address: hostIn(host), sshPort: String(sshPort) }));
+    go(
+      link('/onboard', {
+        customerId: givenId ?? (await customerCalled(customer)),
+        arbiterId,
+        address: hostIn(host),
+        sshPort: String(sshPort),
+      }),
+    );
   return (
     <>
       <Heading title={t('Where is the cluster?')} lead={t('Umpire changes nothing until you have read the plan.')} />
@@ -45,9 +61,18 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
       <div class="sheet section form">
         <Form<Where>
           fields={[
-            !givenId && { name: 'customer', label: t('Customer'), suggests: 'customer', hint: may('admin') ? t('A new name creates the customer.') : undefined },
+            !givenId && {
+              name: 'customer',
+              label: t('Customer'),
+              suggests: 'customer',
+              hint: may('admin') ? t('A new name creates the customer.') : undefined,
+            },
             { name: 'arbiterId', label: t('Arbiter'), options: arbiters },
-            { name: 'address', label: t('Address of any one node'), hint: t('Umpire finds the cluster’s name and its other nodes from there.') },
+            {
+              name: 'address',
+              label: t('Address of any one node'),
+              hint: t('Umpire finds the cluster’s name and its other nodes from there.'),
+            },
             { name: 'sshPort', label: t('SSH port'), type: 'number', value: 22 },
           ]}
           button={t('Next: compare the host keys')}

@@ -22,7 +22,9 @@ const addToken = (): void =>
 
 const rotateToken = (token: Token): void =>
   ask<TokenRotation>(t('New secret'), {
-    fields: [{ name: 'overlapMinutes', label: t('Minutes for which the old one stays valid'), type: 'number', value: 60 }],
+    fields: [
+      { name: 'overlapMinutes', label: t('Minutes for which the old one stays valid'), type: 'number', value: 60 },
+    ],
     submit: async (body) => <ShownOnce secret={(await umpire.tokens.rotate(token, body)).token} />,
   });
 
@@ -36,19 +38,26 @@ export const Tokens = () => (
         [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
         [t('Last used'), ({ lastUsedAt }) => <When at={lastUsedAt} />, 'wide'],
         [t('Expires'), ({ expiresAt }) => <When at={expiresAt} as={day} />, 'wide'],
-        [t('Actions'), (token) => (
-          <>
-            <Action opens={() => rotateToken(token)}>{t('New secret')}</Action>
-            <Action opens={() => askToDelete(token.name, () => umpire.tokens.delete(token))}>{t('Delete')}</Action>
-          </>
-        ), 'actions'],
+        [
+          t('Actions'),
+          (token) => (
+            <>
+              <Action opens={() => rotateToken(token)}>{t('New secret')}</Action>
+              <Action opens={() => askToDelete(token.name, () => umpire.tokens.delete(token))}>{t('Delete')}</Action>
+            </>
+          ),
+          'actions',
+        ],
       ]}
     />
   </Section>
 );
 
 const blockUser = (): void =>
-  ask<NewRefusedSubject>(t('Blocked users'), { fields: [{ name: 'subject', label: t('Subject at the identity provider') }, REASON], submit: (user) => umpire.refusedSubjects.create(user) });
+  ask<NewRefusedSubject>(t('Blocked users'), {
+    fields: [{ name: 'subject', label: t('Subject at the identity provider') }, REASON],
+    submit: (user) => umpire.refusedSubjects.create(user),
+  });
 
 export const BlockedUsers = () =>
   isMsp() ? (
@@ -58,7 +67,11 @@ export const BlockedUsers = () =>
         columns={[
           [t('Who'), ({ subject }) => subject],
           [t('Reason'), ({ reason }) => reason],
-          [t('Actions'), (user) => <Action run={() => umpire.refusedSubjects.delete(user)}>{t('Unblock')}</Action>, 'actions'],
+          [
+            t('Actions'),
+            (user) => <Action run={() => umpire.refusedSubjects.delete(user)}>{t('Unblock')}</Action>,
+            'actions',
+          ],
         ]}
       />
     </Section>

@@ -6,14 +6,29 @@ import { ShownOnce } from '../../parts/secret.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
-import { umpire, type NewMailRecipient, type NewWebhook, type SecretRotation, type Umpire, type Webhook, type WebhookChange } from '../../service/umpire.ts';
+import {
+  umpire,
+  type NewMailRecipient,
+  type NewWebhook,
+  type SecretRotation,
+  type Umpire,
+  type Webhook,
+  type WebhookChange,
+} from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 
 const eventsField = (value?: readonly string[] | null): Field => ({
   name: 'events',
   label: t('Events'),
   type: 'several',
-  options: optionsOf('alert.opened', 'alert.updated', 'alert.resolved', 'report.ready', 'audit.damaged', 'audit.checkpoint'),
+  options: optionsOf(
+    'alert.opened',
+    'alert.updated',
+    'alert.resolved',
+    'report.ready',
+    'audit.damaged',
+    'audit.checkpoint',
+  ),
   hint: t('If you choose none, it gets all except checkpoints.'),
   value,
 });
@@ -41,7 +56,14 @@ const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
               </>
             ),
           ],
-          [t('Actions'), (delivery) => delivery.state !== 'pending' && <Action run={() => receivers.redeliver(id, delivery.id)}>{t('Send again')}</Action>, 'actions'],
+          [
+            t('Actions'),
+            (delivery) =>
+              delivery.state !== 'pending' && (
+                <Action run={() => receivers.redeliver(id, delivery.id)}>{t('Send again')}</Action>
+              ),
+            'actions',
+          ],
         ]}
       />
     </>,
@@ -54,13 +76,20 @@ const webhookFields = (webhook?: Webhook): Field[] => [
 ];
 
 const addWebhook = (): void =>
-  ask<NewWebhook>(t('Webhook'), { fields: [...webhookFields(), customerField()], submit: async (webhook) => <ShownOnce secret={(await umpire.webhooks.create(webhook)).secret} /> });
+  ask<NewWebhook>(t('Webhook'), {
+    fields: [...webhookFields(), customerField()],
+    submit: async (webhook) => <ShownOnce secret={(await umpire.webhooks.create(webhook)).secret} />,
+  });
 
 const editWebhook = (webhook: Webhook): void =>
   ask<WebhookChange>(webhook.name, {
-    fields: [...webhookFields(webhook), { name: 'state', label: t('State'), options: { active: t('on'), disabled: t('off') }, value: webhook.state }],
+    fields: [
+      ...webhookFields(webhook),
+      { name: 'state', label: t('State'), options: { active: t('on'), disabled: t('off') }, value: webhook.state },
+    ],
     // The address may be shown without its secret part, so it is sent only if it was changed.
-    submit: ({ url, ...change }) => umpire.webhooks.update(webhook, { events: null, ...change, url: url === webhook.url ? undefined : url }),
+    submit: ({ url, ...change }) =>
+      umpire.webhooks.update(webhook, { events: null, ...change, url: url === webhook.url ? undefined : url }),
   });
 
 const replaceSecret = (webhook: Webhook): void =>
@@ -75,23 +104,39 @@ export const Webhooks = () => (
       read={umpire.webhooks.list}
       columns={[
         [t('State'), ({ state }) => <State is={state} />],
-        [t('Name'), ({ name, disabledBy }) => <>{name} <small lang="en">{disabledBy?.message}</small></>],
+        [
+          t('Name'),
+          ({ name, disabledBy }) => (
+            <>
+              {name} <small lang="en">{disabledBy?.message}</small>
+            </>
+          ),
+        ],
         [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
-        [t('Actions'), (webhook) => (
-          <>
-            <Action opens={() => showDeliveries(umpire.webhooks, webhook.id, webhook.name)}>{t('Deliveries')}</Action>
-            <Action opens={() => editWebhook(webhook)}>{t('Edit')}</Action>
-            <Action opens={() => replaceSecret(webhook)}>{t('New secret')}</Action>
-            <Action opens={() => askToDelete(webhook.name, () => umpire.webhooks.delete(webhook))}>{t('Delete')}</Action>
-          </>
-        ), 'actions'],
+        [
+          t('Actions'),
+          (webhook) => (
+            <>
+              <Action opens={() => showDeliveries(umpire.webhooks, webhook.id, webhook.name)}>{t('Deliveries')}</Action>
+              <Action opens={() => editWebhook(webhook)}>{t('Edit')}</Action>
+              <Action opens={() => replaceSecret(webhook)}>{t('New secret')}</Action>
+              <Action opens={() => askToDelete(webhook.name, () => umpire.webhooks.delete(webhook))}>
+                {t('Delete')}
+              </Action>
+            </>
+          ),
+          'actions',
+        ],
       ]}
     />
   </Section>
 );
 
 const addRecipient = (): void =>
-  ask<NewMailRecipient>(t('E-mail'), { fields: [{ name: 'address', label: t('E-mail address') }, customerField(), eventsField()], submit: (recipient) => umpire.mailRecipients.create(recipient) });
+  ask<NewMailRecipient>(t('E-mail'), {
+    fields: [{ name: 'address', label: t('E-mail address') }, customerField(), eventsField()],
+    submit: (recipient) => umpire.mailRecipients.create(recipient),
+  });
 
 export const MailRecipients = () => (
   <Section title={t('E-mail')} actions={<Action opens={addRecipient}>{t('Add')}</Action>}>
@@ -100,12 +145,20 @@ export const MailRecipients = () => (
       columns={[
         [t('E-mail address'), (recipient) => recipient.address],
         [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
-        [t('Actions'), (recipient) => (
-          <>
-            <Action opens={() => showDeliveries(umpire.mailRecipients, recipient.id, recipient.address)}>{t('Deliveries')}</Action>
-            <Action opens={() => askToDelete(recipient.address, () => umpire.mailRecipients.delete(recipient))}>{t('Delete')}</Action>
-          </>
-        ), 'actions'],
+        [
+          t('Actions'),
+          (recipient) => (
+            <>
+              <Action opens={() => showDeliveries(umpire.mailRecipients, recipient.id, recipient.address)}>
+                {t('Deliveries')}
+              </Action>
+              <Action opens={() => askToDelete(recipient.address, () => umpire.mailRecipients.delete(recipient))}>
+                {t('Delete')}
+              </Action>
+            </>
+          ),
+          'actions',
+        ],
       ]}
     />
   </Section>

@@ -9,7 +9,9 @@ import { duration } from '../../words/format.ts';
 import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
-const SEVERITIES = Object.fromEntries((['critical', 'error', 'warning', 'info'] as const).map((severity) => [severity, STATES[severity][1]]));
+const SEVERITIES = Object.fromEntries(
+  (['critical', 'error', 'warning', 'info'] as const).map((severity) => [severity, STATES[severity][1]]),
+);
 
 interface OfCustomer {
   /** Without it, the settings for all customers. */
@@ -18,7 +20,8 @@ interface OfCustomer {
 
 const ifUnchanged = ({ version }: { version: number }) => ({ ifMatch: `"${version}"` });
 
-const isOwn = ({ source }: { source: string }, customerId: string | undefined): boolean => source === ((customerId ?? !isMsp()) ? 'customer' : 'everybody');
+const isOwn = ({ source }: { source: string }, customerId: string | undefined): boolean =>
+  source === ((customerId ?? !isMsp()) ? 'customer' : 'everybody');
 
 export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: boolean }) => {
   const edit = (rule: AlertRule): void =>
@@ -28,7 +31,12 @@ export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: b
         { name: 'enabled', label: t('Raise this alert'), type: 'check', value: rule.enabled },
         { name: 'severity', label: t('Severity'), options: SEVERITIES, value: rule.severity },
         { name: 'afterSeconds', label: t('Seconds until it opens'), type: 'number', value: rule.afterSeconds },
-        { name: 'resolveAfterSeconds', label: t('Seconds until it resolves'), type: 'number', value: rule.resolveAfterSeconds },
+        {
+          name: 'resolveAfterSeconds',
+          label: t('Seconds until it resolves'),
+          type: 'number',
+          value: rule.resolveAfterSeconds,
+        },
       ],
       submit: (settings) => umpire.alertRules.set(rule.rule, settings, { customerId }, ifUnchanged(rule)),
     });
@@ -41,13 +49,20 @@ export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: b
           [t('Alert'), ({ title }) => <span lang="en">{title}</span>],
           [t('Severity'), ({ enabled, severity }) => <State is={enabled ? severity : 'disabled'} />],
           [t('Opens after'), ({ afterSeconds }) => duration(1_000 * afterSeconds), 'wide'],
-          may('admin') &&
-            [t('Actions'), (rule) => (
+          may('admin') && [
+            t('Actions'),
+            (rule) => (
               <>
-                {isOwn(rule, customerId) && <Action run={() => umpire.alertRules.reset(rule.rule, { customerId }, ifUnchanged(rule))}>{t('Reset')}</Action>}
+                {isOwn(rule, customerId) && (
+                  <Action run={() => umpire.alertRules.reset(rule.rule, { customerId }, ifUnchanged(rule))}>
+                    {t('Reset')}
+                  </Action>
+                )}
                 <Action opens={() => edit(rule)}>{t('Edit')}</Action>
               </>
-            ), 'actions'],
+            ),
+            'actions',
+          ],
         ]}
       />
     </details>
@@ -63,10 +78,21 @@ export const RenewalPolicies = ({ customerId }: OfCustomer) => {
     ask<{ lifetime: number; before?: number }>(HOLDERS[policy.certificates], {
       fields: [
         { name: 'lifetime', label: t('Lifetime in days'), type: 'number', value: inDays(policy.validityMinutes) },
-        { name: 'before', label: t('Days before the end to renew'), type: 'number', value: inDays(policy.renewBeforeMinutes), isOptional: true },
+        {
+          name: 'before',
+          label: t('Days before the end to renew'),
+          type: 'number',
+          value: inDays(policy.renewBeforeMinutes),
+          isOptional: true,
+        },
       ],
       submit: ({ lifetime, before }) =>
-        umpire.renewalPolicies.set(policy.certificates, { validityMinutes: lifetime * MINUTES_A_DAY, renewBeforeMinutes: before ? before * MINUTES_A_DAY : null }, { customerId }, ifUnchanged(policy)),
+        umpire.renewalPolicies.set(
+          policy.certificates,
+          { validityMinutes: lifetime * MINUTES_A_DAY, renewBeforeMinutes: before ? before * MINUTES_A_DAY : null },
+          { customerId },
+          ifUnchanged(policy),
+        ),
     });
   return (
     <Section title={t('Lifetime of certificates')}>
@@ -76,13 +102,22 @@ export const RenewalPolicies = ({ customerId }: OfCustomer) => {
           [t('Certificates'), ({ certificates }) => HOLDERS[certificates]],
           [t('Lifetime in days'), ({ validityMinutes }) => inDays(validityMinutes)],
           [t('Days before the end to renew'), ({ windowMinutes }) => inDays(windowMinutes), 'wide'],
-          may('admin') &&
-            [t('Actions'), (policy) => (
+          may('admin') && [
+            t('Actions'),
+            (policy) => (
               <>
-                {isOwn(policy, customerId) && <Action run={() => umpire.renewalPolicies.reset(policy.certificates, { customerId }, ifUnchanged(policy))}>{t('Reset')}</Action>}
+                {isOwn(policy, customerId) && (
+                  <Action
+                    run={() => umpire.renewalPolicies.reset(policy.certificates, { customerId }, ifUnchanged(policy))}
+                  >
+                    {t('Reset')}
+                  </Action>
+                )}
                 <Action opens={() => edit(policy)}>{t('Edit')}</Action>
               </>
-            ), 'actions'],
+            ),
+            'actions',
+          ],
         ]}
       />
     </Section>

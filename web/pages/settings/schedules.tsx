@@ -37,7 +37,14 @@ export const planMaintenance = (about?: Pick<NewMaintenanceWindow, 'clusterId' |
   });
 
 export const MaintenanceWindows = () => (
-  <Section title={t('Maintenance')} actions={<Action needs="operate" opens={() => planMaintenance()}>{t('Plan maintenance')}</Action>}>
+  <Section
+    title={t('Maintenance')}
+    actions={
+      <Action needs="operate" opens={() => planMaintenance()}>
+        {t('Plan maintenance')}
+      </Action>
+    }
+  >
     <List
       read={umpire.maintenanceWindows.list}
       columns={[
@@ -45,7 +52,14 @@ export const MaintenanceWindows = () => (
         [t('From'), ({ from }) => <When at={from} />],
         [t('Until'), ({ to }) => <When at={to} />, 'wide'],
         [t('Reason'), ({ reason }) => reason, 'wide'],
-        may('operate') && [t('Actions'), (window) => Date.parse(window.to) > serviceNow() && <Action run={() => umpire.maintenanceWindows.delete(window)}>{t('End it')}</Action>, 'actions'],
+        may('operate') && [
+          t('Actions'),
+          (window) =>
+            Date.parse(window.to) > serviceNow() && (
+              <Action run={() => umpire.maintenanceWindows.delete(window)}>{t('End it')}</Action>
+            ),
+          'actions',
+        ],
       ]}
     />
   </Section>
@@ -53,12 +67,24 @@ export const MaintenanceWindows = () => (
 
 const addRotationSchedule = (): void =>
   ask<NewRotationSchedule>(t('Hours for renewals'), {
-    fields: [...subjectFields(), ...cronFields('0 3 * * 6'), { name: 'durationMinutes', label: t('Duration in minutes'), type: 'number', value: 120 }, REASON],
+    fields: [
+      ...subjectFields(),
+      ...cronFields('0 3 * * 6'),
+      { name: 'durationMinutes', label: t('Duration in minutes'), type: 'number', value: 120 },
+      REASON,
+    ],
     submit: (schedule) => umpire.rotationSchedules.create(schedule),
   });
 
 export const RotationSchedules = () => (
-  <Section title={t('Hours for renewals')} actions={<Action needs="operate" opens={addRotationSchedule}>{t('Add')}</Action>}>
+  <Section
+    title={t('Hours for renewals')}
+    actions={
+      <Action needs="operate" opens={addRotationSchedule}>
+        {t('Add')}
+      </Action>
+    }
+  >
     <List
       read={umpire.rotationSchedules.list}
       empty={t('Certificates are renewed at any time of day.')}
@@ -67,7 +93,11 @@ export const RotationSchedules = () => (
         [t('Next'), ({ nextAt }) => <When at={nextAt} />],
         [t('Duration'), ({ durationMinutes }) => duration(60_000 * durationMinutes), 'wide'],
         [t('Reason'), ({ reason }) => reason, 'wide'],
-        may('operate') && [t('Actions'), (schedule) => <Action run={() => umpire.rotationSchedules.delete(schedule)}>{t('Delete')}</Action>, 'actions'],
+        may('operate') && [
+          t('Actions'),
+          (schedule) => <Action run={() => umpire.rotationSchedules.delete(schedule)}>{t('Delete')}</Action>,
+          'actions',
+        ],
       ]}
     />
   </Section>

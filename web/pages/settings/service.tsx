@@ -11,20 +11,33 @@ import { t } from '../../words/translate.ts';
 
 export const FreezeSwitch = () => (
   <Section title={t('Freeze all changes')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
-    <Form<NewFreeze> fields={[REASON]} button={t('Freeze all changes')} submit={(freeze) => umpire.freeze.set(freeze)} />
+    <Form<NewFreeze>
+      fields={[REASON]}
+      button={t('Freeze all changes')}
+      submit={(freeze) => umpire.freeze.set(freeze)}
+    />
   </Section>
 );
 
 export const SealingKeys = () => {
   const { value: sealing, error } = useLive(() => umpire.sealing.get(), []);
   return (
-    <Section title={t('Keys that encrypt the secrets')} actions={<Action run={() => umpire.sealing.rekey()}>{t('Encrypt everything with the current key')}</Action>}>
+    <Section
+      title={t('Keys that encrypt the secrets')}
+      actions={<Action run={() => umpire.sealing.rekey()}>{t('Encrypt everything with the current key')}</Action>}
+    >
       {!sealing ? (
         <Waiting error={error} />
       ) : (
         <>
           <Findings of={sealing.findings} />
-          <Table items={sealing.keys} columns={[[t('Name'), ({ id, role }) => <code>{`${id} (${role})`}</code>], [t('Secrets'), ({ sealed }) => number(sealed)]]} />
+          <Table
+            items={sealing.keys}
+            columns={[
+              [t('Name'), ({ id, role }) => <code>{`${id} (${role})`}</code>],
+              [t('Secrets'), ({ sealed }) => number(sealed)],
+            ]}
+          />
         </>
       )}
     </Section>
@@ -41,7 +54,10 @@ const compareHosts = (): void =>
 export const Restores = () => {
   const { value: restore } = useLive(() => umpire.restore.get(), [], { on: ['freeze'] });
   return (
-    <Section title={t('After a restore')} actions={<Action opens={compareHosts}>{t('Compare the records with the hosts')}</Action>}>
+    <Section
+      title={t('After a restore')}
+      actions={<Action opens={compareHosts}>{t('Compare the records with the hosts')}</Action>}
+    >
       {restore && (
         <>
           <p>

@@ -22,7 +22,11 @@ const TABS: Readonly<Record<string, Tab>> = {
   renewal: { name: t('Renewal'), sections: [RenewalPolicies, RotationSchedules] },
   ssh: { name: 'SSH', sections: [Credentials, HostKeys] },
   access: { name: t('Access'), sections: [Tokens, BlockedUsers], isOffered: () => may('admin') },
-  service: { name: t('Service'), sections: [FreezeSwitch, SealingKeys, Restores], isOffered: () => may('admin') && isMsp() },
+  service: {
+    name: t('Service'),
+    sections: [FreezeSwitch, SealingKeys, Restores],
+    isOffered: () => may('admin') && isMsp(),
+  },
 };
 
 export const SettingsPage = ({ id }: { id: string }) => {

@@ -9,7 +9,13 @@ import { Chips, Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
 import { isMsp, may } from '../../service/session.ts';
-import { umpire, type Credential, type CredentialChange, type HostKey, type NewCredential } from '../../service/umpire.ts';
+import {
+  umpire,
+  type Credential,
+  type CredentialChange,
+  type HostKey,
+  type NewCredential,
+} from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { printedKeysIn, verdictOn } from '../onboarding/fingerprints.ts';
 import { ComparedHosts, PRINT_FINGERPRINTS } from '../onboarding/host-keys.tsx';
@@ -17,17 +23,30 @@ import { ComparedHosts, PRINT_FINGERPRINTS } from '../onboarding/host-keys.tsx';
 const credentialFields = (credential?: Credential): Field[] => [
   { name: 'name', label: t('Name'), value: credential?.name },
   { name: 'user', label: t('User'), value: credential?.user ?? 'root' },
-  { name: 'privateKey', label: t('Private key'), type: 'lines', isOptional: true, hint: credential ? undefined : t('Leave it empty, and Umpire creates one.') },
+  {
+    name: 'privateKey',
+    label: t('Private key'),
+    type: 'lines',
+    isOptional: true,
+    hint: credential ? undefined : t('Leave it empty, and Umpire creates one.'),
+  },
 ];
 
 const addCredential = (): void =>
   ask<NewCredential>(t('SSH key'), {
     fields: [...credentialFields(), customerField()],
-    submit: async (values) => <Copyable text={(await umpire.credentials.create(values.privateKey ? values : { ...values, generate: true })).publicKey} />,
+    submit: async (values) => (
+      <Copyable
+        text={(await umpire.credentials.create(values.privateKey ? values : { ...values, generate: true })).publicKey}
+      />
+    ),
   });
 
 const editCredential = (credential: Credential): void =>
-  ask<CredentialChange>(credential.name, { fields: credentialFields(credential), submit: (change) => umpire.credentials.update(credential, change) });
+  ask<CredentialChange>(credential.name, {
+    fields: credentialFields(credential),
+    submit: (change) => umpire.credentials.update(credential, change),
+  });
 
 const replaceKey = (credential: Credential): void =>
   ask(credential.name, {
@@ -37,26 +56,52 @@ const replaceKey = (credential: Credential): void =>
   });
 
 export const Credentials = () => (
-  <Section title={t('Umpire’s SSH keys')} actions={<Action needs="admin" opens={addCredential}>{t('Add')}</Action>}>
+  <Section
+    title={t('Umpire’s SSH keys')}
+    actions={
+      <Action needs="admin" opens={addCredential}>
+        {t('Add')}
+      </Action>
+    }
+  >
     <List
       read={umpire.credentials.list}
       everyMs={10_000}
       columns={[
-        [t('Name'), ({ name, rotation }) => <>{name} {rotation && <State is="running" />} <Findings of={rotation?.findings ?? []} /></>],
+        [
+          t('Name'),
+          ({ name, rotation }) => (
+            <>
+              {name} {rotation && <State is="running" />} <Findings of={rotation?.findings ?? []} />
+            </>
+          ),
+        ],
         [t('User'), ({ user }) => user, 'wide'],
         [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
-        [t('Actions'), (credential) => (
-          <>
-            <Action opens={() => show(credential.name, <Copyable text={credential.publicKey} />)}>{t('Public key')}</Action>
-            {may('admin') && (isMsp() || credential.customerId !== null) && (
-              <>
-                <Action opens={() => editCredential(credential)}>{t('Edit')}</Action>
-                {credential.rotation ? <Action run={() => umpire.credentials.cancelRotation(credential)}>{t('Stop and undo')}</Action> : <Action opens={() => replaceKey(credential)}>{t('Replace')}</Action>}
-                <Action opens={() => askToDelete(credential.name, () => umpire.credentials.delete(credential))}>{t('Delete')}</Action>
-              </>
-            )}
-          </>
-        ), 'actions'],
+        [
+          t('Actions'),
+          (credential) => (
+            <>
+              <Action opens={() => show(credential.name, <Copyable text={credential.publicKey} />)}>
+                {t('Public key')}
+              </Action>
+              {may('admin') && (isMsp() || credential.customerId !== null) && (
+                <>
+                  <Action opens={() => editCredential(credential)}>{t('Edit')}</Action>
+                  {credential.rotation ? (
+                    <Action run={() => umpire.credentials.cancelRotation(credential)}>{t('Stop and undo')}</Action>
+                  ) : (
+                    <Action opens={() => replaceKey(credential)}>{t('Replace')}</Action>
+                  )}
+                  <Action opens={() => askToDelete(credential.name, () => umpire.credentials.delete(credential))}>
+                    {t('Delete')}
+                  </Action>
+                </>
+              )}
+            </>
+          ),
+          'actions',
+        ],
       ]}
     />
   </Section>
@@ -76,7 +121,10 @@ const confirmKey = (key: HostKey): void =>
   });
 
 export const HostKeys = () => (
-  <Section title={t('Host keys')} actions={<Chips name="status" options={{ '': t('All'), unconfirmed: t('not confirmed') }} />}>
+  <Section
+    title={t('Host keys')}
+    actions={<Chips name="status" options={{ '': t('All'), unconfirmed: t('not confirmed') }} />}
+  >
     <List
       read={(page) => umpire.hostKeys.list({ status: query()['status'] as HostKey['status'], ...page })}
       keys={[query()]}
@@ -85,7 +133,11 @@ export const HostKeys = () => (
         [t('State'), ({ status }) => <State is={status} />],
         [t('Address'), (key) => key.address],
         [t('Fingerprint of the host key'), ({ fingerprint }) => <code>{fingerprint}</code>, 'wide'],
-        may('operate') && [t('Actions'), (key) => <Action opens={() => confirmKey(key)}>{t('Compare')}</Action>, 'actions'],
+        may('operate') && [
+          t('Actions'),
+          (key) => <Action opens={() => confirmKey(key)}>{t('Compare')}</Action>,
+          'actions',
+        ],
       ]}
     />
   </Section>

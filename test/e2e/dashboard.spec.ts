@@ -1,0 +1,320 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { instant } from '../../src/kernel/time.ts';
+import { launchBrowser, LOOKS, SCREENSHOTS, Visitor } from '../browser/browser.ts';
+import { AUDIENCE, TestIssuer } from '../features/access/issuer.ts';
+import type { LabHost } from '../lab/host.ts';
+import { Lab, labObstacle } from '../lab/lab.ts';
+import { runsEverything } from '../runner/selection.ts';
+import { startMailServer, type MailServer } from '../unit/platform/mail/mail-server.ts';
+import { holdReload } from './held-command.ts';
+import { Service, TOKEN } from './service.ts';
+
+/** The suite has a network of its own, so any port is free. */
+const PORT = 8750;
+const URL = `http://127.0.0.1:${PORT}`;
+const MARKUP = '<img src=x onerror=alert(1)> & Söhne';
+
+describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has not read the manual', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'umpire-dashboard-'));
+  const blemishes: string[] = [];
+  const paths = { cluster: '', odd: '' };
+  let lab: Lab,
+    service: Service,
+    issuer: TestIssuer,
+    mail: MailServer,
+    browser: Browser,
+    admin: Visitor,
+    second: Visitor;
+
+  beforeAll(async () => {
+    [lab, issuer, mail] = await Promise.all([
+      Lab.attach(),
+      TestIssuer.start({ now: () => instant(Date.now()) }),
+      startMailServer(),
+    ]);
+    writeFileSync(join(directory, 'groups.json'), JSON.stringify([{ group: 'noc', scopes: ['operate'] }]));
+    const env = {
+      UMPIRE_PUBLIC_URL: URL,
+      UMPIRE_OIDC_ISSUER: issuer.url,
+      UMPIRE_OIDC_AUDIENCE: AUDIENCE,
+      UMPIRE_OIDC_MAPPING_FILE: join(directory, 'groups.json'),
+      UMPIRE_SMTP_URL: `smtp://127.0.0.1:${mail.port}`,
+      UMPIRE_MAIL_FROM: 'umpire@msp.example',
+      UMPIRE_REQUIRE_APPROVAL: 'offboard',
+    };
+    [service, browser] = await Promise.all([
+      Service.start({ env, listenOn: { host: '127.0.0.1', port: PORT } }),
+      launchBrowser(),
+    ]);
+    [admin, second] = [await Visitor.of(browser, URL), await Visitor.of(browser, URL)];
+  });
+  afterEach(async ({ task }) => {
+    if (task.result?.state === 'fail')
+      await admin.page.screenshot({ path: join(SCREENSHOTS, `failed-${task.id}.png`), fullPage: true });
+  });
+  afterAll(async () => {
+    await Promise.all([browser.close(), service.stop(), issuer.close(), mail.close()]);
+    rmSync(directory, { recursive: true });
+  });
+
+  /** `npm test` looks at each page in the light theme, and in the dark one on a phone. */
+  const inspect = async (name: string, visitor = admin): Promise<void> =>
+    void blemishes.push(...(await visitor.inspect(name, runsEverything ? LOOKS : LOOKS.slice(0, 3))));
+  const here = (): string => admin.page.url().replace(URL, '');
+  /** Does what the page asks: runs its command on the hosts. */
+  const printedBy = async (...hosts: readonly LabHost[]): Promise<string> => {
+    const command = (await admin.page.locator('.command code').textContent()) ?? '';
+    return (await Promise.all(hosts.map(async (host) => (await host.run(`HOME=/root; ${command}`)).stdout))).join('');
+  };
+  const enterAddress = async (customer: string, host: LabHost): Promise<void> => {
+    await admin.fill(/^Customer/, customer);
+    await admin.fill('Address of any one node', `https://${host.address}:8006/`);
+    await inspect('onboard-where');
+    await admin.click('Next: compare the host keys');
+  };
+
+  it('signs in with a token, which no script can read afterwards', async () => {
+    await admin.page.goto('/');
+    await admin.fill('Token', 'ump_wrong');
+    await admin.click('Sign in with the token');
+    await admin.sees('does not accept this token');
+    await inspect('sign-in');
+    await admin.signIn(TOKEN);
+    await admin.heading('Your first cluster takes five minutes');
+    expect(await admin.page.evaluate('[document.cookie, localStorage.length, sessionStorage.length]')).toEqual([
+      '',
+      0,
+      0,
+    ]);
+    await inspect('empty');
+  });
+
+  it('adds an arbiter, but not with the key of another host', async () => {
+    await admin.click('Onboard a cluster');
+    await admin.fill('Address of the machine', lab.arbiter.address);
+    await admin.fill('Paste what it printed', await printedBy(lab.host('lager-1')));
+    await admin.click('Add the arbiter');
+    await admin.sees('differs');
+    await inspect('new-arbiter');
+    expect(await service.client.get('/v1/arbiters')).toMatchObject({ items: [] });
+    await admin.fill('Paste what it printed', await printedBy(lab.arbiter));
+    await admin.click('Add the arbiter');
+    await admin.heading('Where is the cluster?');
+  });
+
+  it('onboards a cluster by clicking, also across a reload', async () => {
+    const [one, two] = lab.cluster('hansen-pve').nodes as [LabHost, LabHost];
+    await enterAddress('Bäckerei Hansen', one);
+    await admin.fill('Paste what it printed', await printedBy(one));
+    await admin.sees('Run the command there too');
+    await inspect('onboard-hosts');
+    await admin.fill('Paste what it printed', await printedBy(one, two));
+    await admin.heading('These are the right hosts');
+    await admin.page.reload();
+    await admin.click('Next: see the plan');
+    await admin.click('Start a qnetd');
+    await admin.heading('hansen-pve will survive 1 loss instead of 0');
+    await admin.sees('algorithm: ffsplit');
+    await inspect('onboard-plan');
+    await admin.click('Onboard: hansen-pve');
+    await admin.heading('done: hansen-pve survives 1 loss');
+    await inspect('onboard-done');
+    await admin.click('Open the cluster');
+    await admin.heading('ok: survives 1 loss');
+    expect((await one.run('corosync-quorumtool -s')).stdout).toMatch(/Total votes: +3/);
+    paths.cluster = here();
+  });
+
+  it('asks for each risk of an odd cluster, and shows a job live until it is undone', async () => {
+    const { nodes } = lab.cluster('lager');
+    await admin.open('/onboard');
+    await admin.fill(/^Customer/, MARKUP);
+    await admin.fill('Address of any one node', nodes[0]?.address ?? '');
+    await admin.click('Next: compare the host keys');
+    await admin.fill('Paste what it printed', await printedBy(...nodes));
+    await admin.click('Next: see the plan');
+    await admin.click('Start a qnetd');
+    await admin.heading('Not possible yet');
+    for (const box of await admin.page.locator('.call [type=checkbox]').all()) await box.check();
+    const held = await holdReload(lab.host('lager-1'));
+    await admin.click('Onboard: lager');
+    await held.reached();
+    await admin.heading(/running: step \d+ of/);
+    await held.fail();
+    await admin.heading('undone: everything was restored');
+    await inspect('job-undone');
+    await admin.click('lager');
+    await admin.heading('This cluster has no vote yet');
+    await admin.sees(MARKUP);
+    paths.odd = here();
+  });
+
+  it('adds a mail recipient, a token and a report through its forms', async () => {
+    await admin.open('/settings/notifications');
+    await admin.page.getByRole('button', { name: 'Add' }).last().click();
+    await admin.fill('E-mail address', 'noc@msp.example');
+    await inspect('dialog');
+    await admin.click('Save');
+    await admin.sees('noc@msp.example');
+    await admin.open('/settings/alerts');
+    await admin.page
+      .getByRole('row', { name: /one more failure|next failure/i })
+      .getByRole('button', { name: 'Edit' })
+      .click();
+    await admin.fill('Seconds until it opens', '0');
+    await admin.click('Save');
+    await admin.sees('Reset');
+    await admin.open('/reports');
+    await admin.click('Create a report');
+    await admin.fill('Only for this customer', 'bäckerei hansen');
+    await admin.page.locator('dialog [name=customerId]:not([value=""])').waitFor({ state: 'attached' });
+    await admin.click('Create a report');
+    await admin.page.locator('dialog[open]').waitFor({ state: 'detached' });
+    const [download] = await Promise.all([admin.page.waitForEvent('download'), admin.click('Download')]);
+    expect(download.suggestedFilename()).toMatch(/\.pdf$/);
+  });
+
+  it('never shows a false green: offline, with a wrong clock, or after sleeping', async () => {
+    const visitor = await Visitor.of(browser, URL, { storageState: await admin.page.context().storageState() });
+    const { page } = visitor;
+    await page.clock.install({ time: Date.now() - 3 * 86_400_000 });
+    await page.goto(paths.cluster);
+    await visitor.heading('ok');
+    await visitor.sees(/^\d+ secs? ago/);
+    // After waking up, the network is often slow to fail.
+    await page.route('**/v1/**', () => undefined);
+    await page.clock.setSystemTime(Date.now());
+    await page.clock.runFor(300);
+    expect(await page.locator('h1').textContent()).toContain('unknown');
+    await page.unrouteAll();
+    await page.clock.runFor(25_000);
+    await visitor.heading('ok');
+    await visitor.open('/');
+    await page.context().setOffline(true);
+    await page.clock.runFor(11_000);
+    await visitor.sees('Umpire has not responded since');
+    expect(await page.locator('.state.ok').count()).toBe(0);
+    await inspect('offline', visitor);
+    await page.context().setOffline(false);
+    await visitor.heading('Every cluster would survive its next failure');
+    await page.context().close();
+  });
+
+  it('shows a power cut in seven tabs, as what-if predicted', async () => {
+    await admin.open(paths.cluster);
+    await inspect('cluster');
+    await admin.click(/^hansen-pve-2/);
+    await admin.sees('The cluster would keep running. 2 of 3 votes, 2 needed');
+    await admin.click(/the arbiter/);
+    await admin.sees('The cluster would stop.');
+    await inspect('what-if');
+    await admin.click('Back to now');
+    const tabs = await Promise.all(Array.from({ length: 6 }, () => admin.page.context().newPage()));
+    await Promise.all(tabs.map((tab) => tab.goto(paths.cluster).then(() => tab.getByText('3 of 3 votes').waitFor())));
+    const cutAt = performance.now();
+    await lab.host('hansen-pve-2').powerOff();
+    await Promise.all([admin.page, ...tabs].map((tab) => tab.locator('h1 .state:not(.ok)').waitFor()));
+    console.log(`seven tabs showed the power cut after ${Math.round(performance.now() - cutAt)} ms`);
+    await Promise.all(tabs.map((tab) => tab.close()));
+    await admin.heading('at risk: one more failure stops it');
+    await admin.sees('2 of 3 votes, 2 needed');
+    await admin.sees('Bring hansen-pve-2 back');
+  });
+
+  it('leads from a link in a mail through the identity provider to the alert', async () => {
+    const linkIn = (): string | undefined =>
+      /http:\S+\/alerts\/\S+/.exec(mail.seen[0]?.source.replaceAll('=\r\n', '') ?? '')?.[0];
+    await expect.poll(linkIn, { timeout: 60_000 }).toBeDefined();
+    issuer.user = { sub: 'night shift', groups: ['noc'], wishes: { expiresIn: 3_600 } };
+    await second.page.goto(linkIn() ?? '');
+    await second.click(/^Continue with/);
+    await second.click('Take it');
+    await second.sees('taken by night shift');
+    expect(second.page.url()).toBe(linkIn());
+    expect(await second.page.getByRole('link', { name: 'Reports' }).count()).toBe(0);
+    await inspect('alert', second);
+  });
+
+  it('has every page', async () => {
+    const { items } = await service.client.get<{ items: { arbiterId: string; customerId: string }[] }>('/v1/clusters');
+    const pages = {
+      now: '/',
+      'cluster-at-risk': paths.cluster,
+      arbiter: `/arbiters/${items[0]?.arbiterId}`,
+      customer: `/customers/${items[0]?.customerId}`,
+      ...Object.fromEntries(
+        ['clusters', 'arbiters', 'customers', 'alerts', 'jobs', 'certificates', 'reports', 'audit'].map((name) => [
+          name,
+          `/${name}`,
+        ]),
+      ),
+      ...Object.fromEntries(
+        ['alerts', 'notifications', 'maintenance', 'renewal', 'ssh', 'access', 'service'].map((name) => [
+          `settings-${name}`,
+          `/settings/${name}`,
+        ]),
+      ),
+    };
+    for (const [name, path] of Object.entries(pages)) {
+      await admin.open(path);
+      expect(await admin.page.locator('.failure, img').allInnerTexts(), path).toEqual([]);
+      await inspect(name);
+    }
+  });
+
+  it('prints a cluster on one page, speaks German and French, and works by keyboard', async () => {
+    await admin.page.keyboard.press('/');
+    await admin.page.keyboard.type('hansen-pve\n');
+    await admin.heading('at risk');
+    await admin.settled();
+    const pdf = await admin.page.pdf({ preferCSSPageSize: true, path: join(SCREENSHOTS, 'cluster.pdf') });
+    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+    await admin.page.keyboard.type('gc');
+    await admin.settled();
+    await admin.page.keyboard.type('jj\n');
+    await admin.heading('This cluster has no vote yet');
+    const storageState = await admin.page.context().storageState();
+    for (const [locale, sentence, date] of [
+      ['de-DE', 'gefährdet: ein weiterer Ausfall', /Seit \d\d\.\d\d\.\d{4}/],
+      ['fr-FR', 'à risque', /Depuis le \d+ \S+ \d{4}/],
+    ] as const) {
+      const visitor = await Visitor.of(browser, URL, { locale, storageState });
+      await visitor.page.goto('/go/hansen-pve');
+      await visitor.heading(sentence);
+      await visitor.sees(date);
+      await visitor.settled();
+      await inspect(`cluster-${locale}`, visitor);
+      await visitor.page.context().close();
+    }
+  });
+
+  it('takes a vote away only when a second person approves', async () => {
+    await lab.host('hansen-pve-2').powerOn();
+    await admin.open(paths.cluster);
+    await admin.heading('ok');
+    await admin.click('Plan a change…');
+    await admin.click('Take the vote away');
+    await admin.fill('to confirm', 'hansen-pve');
+    await admin.click('Take the vote away: hansen-pve');
+    await admin.sees('Somebody else has to approve this');
+    await second.open('/approvals');
+    await inspect('approvals', second);
+    await second.click(/^Take the vote away/);
+    await second.sees('The exact request');
+    await inspect('approval', second);
+    await second.click('Approve and start');
+    await admin.click('Watch it run');
+    await admin.heading('done');
+  });
+
+  it('returns to the sign-in page when the session ends, and has shown no fault on any page', async () => {
+    await admin.page.locator('.me').click();
+    await admin.click('Sign out');
+    await admin.heading('Sign in');
+    expect([...admin.faults, ...second.faults, ...blemishes]).toEqual([]);
+  });
+});
