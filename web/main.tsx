@@ -1,3 +1,4 @@
+import { WithFleet } from './service/fleet.tsx';
 import '@fontsource-variable/source-sans-3/wght.css';
 import './style/frame.css';
 import './style/parts.css';
@@ -7,9 +8,18 @@ import { Frame } from './frame/frame.tsx';
 import { applyTheme } from './frame/preferences.tsx';
 import { followLinks } from './frame/address.ts';
 import { SignIn } from './pages/sign-in.tsx';
-import { me, resumeSession } from './service/session.ts';
+import { may, me, resumeSession } from './service/session.ts';
 
-const App = () => (me.value ? <Frame /> : <SignIn />);
+const App = () => {
+  if (!me.value) return <SignIn />;
+  return may('read') ? (
+    <WithFleet>
+      <Frame />
+    </WithFleet>
+  ) : (
+    <Frame />
+  );
+};
 
 applyTheme();
 followLinks();

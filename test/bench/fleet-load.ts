@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Service } from '../e2e/service.ts';
+import { Browsers } from './fleet-load/browsers.ts';
 import { GeneratorProcess } from './fleet-load/generator-process.ts';
 import { Lists } from './fleet-load/lists.ts';
 import type { Generated, ServiceOrder, ServiceReport } from './fleet-load/messages.ts';
@@ -13,7 +14,7 @@ import { seed } from './fleet-load/seed.ts';
 
 /*
  * The service under the reports and probes of a whole fleet, for some minutes: `npm run build && npm run bench -- fleet-load
- * [--clusters 10000] [--minutes 10] [--profile] [--outage]`. The built service in a process of its own on SQLite, the fleet in
+ * [--clusters 10000] [--minutes 10] [--browsers 0] [--profile] [--outage]`. The built service in a process of its own on SQLite, the fleet in
  * another: two nodes a cluster that report every 60 s over HTTP, qnetds of 200 clusters each that are probed every 10 s over SSH; with
  * `--outage` none of them has its clusters any more while it is measured. See docs/metrics.md.
  */
@@ -21,6 +22,7 @@ const { values } = parseArgs({
   options: {
     clusters: { type: 'string', default: '10000' },
     minutes: { type: 'string', default: '10' },
+    browsers: { type: 'string', default: '0' },
     profile: { type: 'boolean', default: false },
     outage: { type: 'boolean', default: false },
   },
@@ -31,7 +33,7 @@ const MINUTE_MS = 60_000;
 const FIRST_LOOKS_MS = 12_000;
 /** By then each node has reported twice and each cluster has been evaluated. A first report costs more than later ones. */
 const SETTLE_MS = 120_000;
-const GOALS = { lagP99Ms: 50, listP99Ms: 100, rssGrowth: 1.1 };
+const GOALS = { lagP99Ms: 50, listP99Ms: 100, rssGrowth: 1.1, firstPageMs: 1_000 };
 const RESULT = 'bench-results/fleet-load.json';
 const PROFILE = 'bench-results/fleet-load.cpuprofile';
 
@@ -72,6 +74,7 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
   const agentsFile = join(dataDirectory, 'agents.json');
   writeFileSync(agentsFile, JSON.stringify(agents));
   const { service, ask, startMs } = await watched(dataDirectory);
+  await using browsers = new Browsers();
   try {
     console.log(`${CLUSTERS} clusters, ${agents.length} agents; the service was ready after ${startMs.toFixed(0)} ms`);
     await wait(FIRST_LOOKS_MS);
@@ -79,6 +82,7 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
     const lists = new Lists(service.client);
     const speed = new MachineSpeed();
     await wait(SETTLE_MS);
+    await browsers.open(service.client.url, Number(values.browsers));
     await generator.measure(values.outage);
     await ask({ kind: 'measure', profile: values.profile });
     lists.begin();
@@ -93,6 +97,7 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
     const listMs = lists.end();
     const fixedWorkMs = await speed.end();
     const last = await ask({ kind: 'end', profileFile: values.profile ? PROFILE : null });
+    const pages = await browsers.end();
     const generated = await generator.end();
     await service.stop();
     const errors = service.log.split('\n').filter((line) => line.includes('"level":50'));
@@ -102,6 +107,7 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
       minutes,
       last,
       listMs,
+      pages,
       listFailures: lists.failures,
       generated,
       errors: errors.slice(0, 5).map((line) => line.slice(0, 500)),
@@ -125,7 +131,7 @@ const saidOf = ({ sent, acknowledged, failures, pushMs, measured, looks }: Gener
 });
 
 const figuresOf = (
-  { startMs, fixedWorkMs, minutes, last, listMs, listFailures, generated, errors }: Measured,
+  { startMs, fixedWorkMs, minutes, last, listMs, pages, listFailures, generated, errors }: Measured,
   directory: string,
 ) => {
   const record = onRecord(directory, generated);
@@ -141,6 +147,7 @@ const figuresOf = (
     lagMs: last.lag,
     collections: last.collections,
     listMs,
+    browsers: pages,
     listFailures,
     reports: saidOf(generated),
     perSecond: generated.measured / (MINUTES * 60),
@@ -162,12 +169,14 @@ try {
   const figures = figuresOf(await measure(dataDirectory, generator), dataDirectory);
   console.log(JSON.stringify(figures, null, 2));
   writeFileSync(RESULT, `${JSON.stringify(figures, null, 2)}\n`);
-  const { lagMs, listMs, rssMb, record } = figures;
+  const { lagMs, listMs, rssMb, record, browsers } = figures;
   const onEachDay = [
     lagMs.p99 > GOALS.lagP99Ms ? 'the event loop lags' : '',
     ...Object.entries(listMs).map(([path, { p99 }]) =>
       path.startsWith('/v1') && p99 > GOALS.listP99Ms ? `${path} is slow` : '',
     ),
+    browsers && browsers.live < browsers.open ? 'pages went stale' : '',
+    browsers && browsers.firstPageMs.p50 > GOALS.firstPageMs ? 'the first page is slow' : '',
     rssMb.last > GOALS.rssGrowth * rssMb.half ? 'memory grows' : '',
   ];
   const inAnOutage = [record.states['ok'] ? 'clusters without their arbiter are reported as healthy' : ''];

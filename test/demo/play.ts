@@ -10,7 +10,7 @@ import { buildWhenStale } from '../machine/build.ts';
 import { installLab } from '../machine/packages.ts';
 import { runAndTell, type Following } from './follow-job.ts';
 import { ServiceInLab } from './service-in-lab.ts';
-import { tryNext } from './try-next.ts';
+import { dashboardAt, tryNext } from './try-next.ts';
 import { voteTable, type ClusterVote } from './vote-table.ts';
 import { allAreOk, watchVotes, type Clusters } from './votes.ts';
 
@@ -57,6 +57,7 @@ export const play = async (demo: Demo): Promise<void> => {
 };
 
 const perform = async (demo: Demo, stage: Stage): Promise<void> => {
+  if (!demo.once) demo.show(`\nWatch it in the dashboard: ${dashboardAt(stage.service.url, stage.token)}\n`);
   const clusters = await onboardAll(demo, stage);
   demo.show(`\n${voteTable(await untilAllAreOk(demo, stage, clusters))}\n`);
   if (demo.once) return;

@@ -10,6 +10,10 @@ const text = tryNext({
 });
 
 describe('What to try next', () => {
+  it('begins with the dashboard, already signed in', () => {
+    expect(text.split('\n')[0]).toContain('http://127.0.0.1:8750/#token=made-for-this-test');
+  });
+
   it('names the page to browse the API with', () => {
     expect(text).toContain('http://127.0.0.1:8750/docs');
   });

@@ -7,10 +7,14 @@ export interface Surroundings {
   readonly cluster: { readonly name: string; readonly id: string };
 }
 
+/** Browsers never send the fragment, so the token reaches no log. */
+export const dashboardAt = (url: string, token: string): string => `${url}/#token=${token}`;
+
 /** Suggested next steps, each a line to copy into another terminal. */
 export const tryNext = ({ lab, url, token, logFile, cluster: { name, id } }: Surroundings): string => {
   const inLab = `UMPIRE_LAB=${lab} npm run lab --`;
   return [
+    `The dashboard, signed in:  ${dashboardAt(url, token)}`,
     `The API, to browse:        ${url}/docs`,
     `The admin token:           ${token}`,
     `The service's log:         ${logFile}`,

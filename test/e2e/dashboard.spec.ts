@@ -43,6 +43,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
       UMPIRE_OIDC_AUDIENCE: AUDIENCE,
       UMPIRE_OIDC_MAPPING_FILE: join(directory, 'groups.json'),
       UMPIRE_SMTP_URL: `smtp://127.0.0.1:${mail.port}`,
+      UMPIRE_WEBHOOK_ALLOW: '127.0.0.0/8',
       UMPIRE_MAIL_FROM: 'umpire@msp.example',
       UMPIRE_REQUIRE_APPROVAL: 'offboard',
     };
@@ -153,7 +154,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     paths.odd = here();
   });
 
-  it('adds a mail recipient, a token and a report through its forms', async () => {
+  it('adds a mail recipient, changes an alert rule and makes a report', async () => {
     await admin.open('/settings/notifications');
     await admin.page.getByRole('button', { name: 'Add' }).last().click();
     await admin.fill('E-mail address', 'noc@msp.example');
@@ -292,8 +293,119 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     }
   });
 
-  it('takes a vote away only when a second person approves', async () => {
+  it('changes the settings, and changes them back', { tags: ['thorough'] }, async () => {
+    const inSection = (title: string, name: string) =>
+      admin.page
+        .locator('.section', { has: admin.page.getByText(title, { exact: true }) })
+        .getByRole('button', { name, exact: true })
+        .first()
+        .click();
+    /** Fills in the open dialog and submits it. */
+    const submit = async (values: Record<string, string> = {}, isClosed = true): Promise<void> => {
+      for (const [label, text] of Object.entries(values)) await admin.fill(new RegExp(`^${label}`), text);
+      await admin.page.locator('dialog input:invalid').first().waitFor({ state: 'detached' });
+      await admin.page.locator('dialog .primary').click();
+      await admin.settled();
+      expect(await admin.page.locator('.failure').allInnerTexts()).toEqual([]);
+      if (!isClosed) await admin.click('Close');
+      await admin.page.locator('dialog[open]').waitFor({ state: 'detached' });
+    };
+    const change = async (title: string, button: string, values?: Record<string, string>, isClosed?: boolean) => {
+      await inSection(title, button);
+      await (values ? submit(values, isClosed) : admin.settled());
+      expect(await admin.page.locator('.failure').allInnerTexts(), `${title}: ${button}`).toEqual([]);
+    };
+    await admin.open('/settings/access');
+    await change('Tokens', 'Add', { Name: 'wall display' }, false);
+    await admin.sees('wall display');
+    await change('Tokens', 'New secret', {}, false);
+    await change('Tokens', 'Delete', {});
+    await change('Blocked users', 'Add', { Subject: 'eve', Reason: 'left' });
+    await change('Blocked users', 'Unblock');
+    await admin.open('/settings/notifications');
+    await change('Webhooks', 'Add', { Name: 'tickets', URL: 'http://127.0.0.1:9/hook' }, false);
+    await change('Webhooks', 'Edit', { Name: 'desk' });
+    await admin.sees('desk');
+    await change('Webhooks', 'New secret', {}, false);
+    await change('Webhooks', 'Delete', {});
+    await inSection('E-mail', 'Deliveries');
+    await admin.click('Send a test');
+    await admin.sees(/^test,/);
+    await admin.open('/settings/maintenance');
+    await change('Maintenance', 'Plan maintenance', { Cluster: 'Bäckerei Hansen/hansen-pve', Reason: 'a new disk' });
+    await change('Maintenance', 'End it');
+    await admin.open('/settings/renewal');
+    await change('Lifetime of certificates', 'Edit', { Lifetime: '400' });
+    await change('Lifetime of certificates', 'Reset');
+    await change('Hours for renewals', 'Add', { 'or an arbiter': 'arbiter', Reason: 'at night' });
+    await change('Hours for renewals', 'Delete');
+    await admin.open('/settings/ssh');
+    await change('Umpire’s SSH keys', 'Add', { Name: 'spare' }, false);
+    await admin.sees('spare');
+    await change('Umpire’s SSH keys', 'Edit', { User: 'admin' });
+    await change('Umpire’s SSH keys', 'Delete', {});
+    await admin.open('/reports');
+    await change('Regular reports', 'Add', {});
+    await change('Regular reports', 'Delete');
+    await admin.open(paths.cluster);
+    await change('Do now', 'Ticket', { 'Ticket \\(': 'T-2042' });
+    await change('Do now', 'Mute', {});
+    await change('Do now', 'Unmute');
+    await change('Nodes', 'Edit', {});
+    await admin.open('/settings/service');
+    await change('Keys that encrypt the secrets', 'Encrypt everything with the current key');
+    await admin.fill('Reason', 'a storm');
+    await admin.click('Freeze all changes');
+    await admin.sees('All changes are frozen.');
+    await admin.click('Allow changes again');
+    await admin.page.getByText('All changes are frozen.').waitFor({ state: 'detached' });
+  });
+
+  it('shows a customer only its own, and offers a reader no change', async () => {
+    const { customerId } = await service.client.get<{ customerId: string }>(`/v1${paths.cluster}`);
+    const { token } = await service.client.post<{ token: string }>('/v1/tokens', {
+      name: 'Hansen',
+      scopes: ['read'],
+      customerId,
+    });
+    const customer = await Visitor.of(browser, URL);
+    await customer.page.goto(`/#token=${token}`);
+    await customer.heading('The cluster needs attention');
+    expect(customer.page.url()).toBe(`${URL}/`);
+    for (const path of [
+      '/',
+      paths.cluster,
+      '/alerts',
+      '/jobs',
+      '/certificates',
+      '/audit',
+      '/settings',
+      '/settings/ssh',
+    ]) {
+      await customer.open(path);
+      expect(await customer.page.locator('.failure').allInnerTexts(), path).toEqual([]);
+      expect(await customer.page.locator('body').innerText(), path).not.toMatch(
+        /lager|Arbiters|Plan a change|Onboard a|Take it|\bEdit\b/,
+      );
+    }
+    await customer.page.context().close();
+  });
+
+  it('replaces the certificates of selected clusters in a campaign', { tags: ['thorough'] }, async () => {
     await lab.host('hansen-pve-2').powerOn();
+    await admin.open('/clusters');
+    await admin.page.locator('td .state.ok').waitFor();
+    await admin.page.getByLabel('Select hansen-pve').check();
+    await admin.click('Replace the certificates…');
+    await admin.fill('Reason', 'a test');
+    await admin.click('Show the plan');
+    await admin.click('Start for 1 cluster');
+    await admin.heading('done: 1 of 1');
+    await inspect('campaign');
+  });
+
+  it('takes a vote away only when a second person approves', async () => {
+    if ((await lab.host('hansen-pve-2').pid()) === null) await lab.host('hansen-pve-2').powerOn();
     await admin.open(paths.cluster);
     await admin.heading('ok');
     await admin.click('Plan a change…');

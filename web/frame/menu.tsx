@@ -1,3 +1,4 @@
+import { useFleet } from '../service/fleet.tsx';
 import { useLive } from '../service/live.ts';
 import { isMsp, may, me } from '../service/session.ts';
 import { umpire } from '../service/umpire.ts';
@@ -19,7 +20,7 @@ const Entry = ({ to, name, count }: { to: string; name: string; count?: number |
 };
 
 const FleetEntries = () => {
-  const { value: fleet } = useLive((options) => umpire.fleet.summary(options), [], { on: ['vote', 'alert', 'job'] });
+  const { value: fleet } = useFleet();
   const approvals = useLive((options) => umpire.approvals.list({ state: 'awaiting' }, options), [], {
     on: ['approval'],
     everyMs: 60_000,
@@ -56,7 +57,7 @@ export const Menu = () => (
       </>
     )}
     <button class="me" onClick={showPreferences}>
-      {me.value?.name}
+      <b>{me.value?.name}</b> <small>{t('Language, theme, sign out')}</small>
     </button>
   </nav>
 );

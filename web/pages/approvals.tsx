@@ -108,7 +108,7 @@ export const ApprovalPage = ({ id }: { id: string }) => {
               ]}
             />
           </Section>
-          <Effects of={{ quorum, changes }} />
+          <Effects of={{ quorum, changes }} order="first" />
         </div>
       </div>
     </>

@@ -38,7 +38,7 @@ const EventDetails = ({ event: { id, kind, data } }: { event: AuditEvent }) => (
       <span class="sentence">{kind.replace(/[.-]/g, ' ')}</span>{' '}
       <span class="soft">
         {[data['name'], data['rule'], data['kind'], data['state'], data['to'], data['step']]
-          .filter((text) => typeof text === 'string')
+          .filter((text) => typeof text === 'string' && !/^\d{4}-/.test(text))
           .join(', ')}
       </span>
     </summary>

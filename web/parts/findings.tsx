@@ -7,6 +7,9 @@ export const Prose = ({ text }: { text: string }) => (
   <>{text.split('`').map((part, at) => (at % 2 === 1 ? <code>{part}</code> : part))}</>
 );
 
+/** Such a remedy points to a field of the API, whose value is already in the message. */
+const isForPrograms = (remedy: string): boolean => remedy.includes('`params.');
+
 const ORDER = ['error', 'warning', 'info'];
 
 /** The service words its findings in English only. */
@@ -22,7 +25,7 @@ export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
           <State is={severity} />
           <p lang="en">
             <Prose text={message} />
-            {remedy && severity !== 'info' && (
+            {remedy && severity !== 'info' && !isForPrograms(remedy) && (
               <small>
                 <Prose text={remedy} />
               </small>

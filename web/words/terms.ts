@@ -1,4 +1,4 @@
-import type { JobSummary } from '../service/umpire.ts';
+import type { Alert, JobSummary } from '../service/umpire.ts';
 import { t } from './translate.ts';
 
 /** The shape and colour of a state. */
@@ -34,6 +34,8 @@ export const STATES = {
   expired: ['unknown', t('expired')],
   critical: ['lost', t('critical')],
   error: ['lost', t('error')],
+  /** The severity `error` of an alert, which must not look like a lost cluster. */
+  serious: ['risk', t('error')],
   warning: ['risk', t('warning')],
   info: ['unknown', t('note')],
   resolved: ['ok', t('resolved')],
@@ -50,6 +52,9 @@ export const STATES = {
 } as const satisfies Record<string, readonly [Tone, string]>;
 
 export type StateName = keyof typeof STATES;
+
+export const stateOfSeverity = (severity: Alert['severity']): StateName =>
+  severity === 'error' ? 'serious' : severity;
 
 export const JOB_KINDS: Readonly<Record<JobSummary['kind'], string>> = {
   onboard: t('Onboard'),

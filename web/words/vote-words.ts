@@ -78,10 +78,11 @@ const CAUSES: readonly (readonly [codes: readonly string[], tell: (names: Names)
 export const hostName = ({ nodes }: Pick<Cluster, 'nodes'>, address: string): string =>
   nodes.find((node) => node.address === address)?.name ?? address;
 
-/** @returns the most important first; empty if nothing is wrong */
-export const causesOf = ({ findings }: Judged, cluster: Pick<Cluster, 'nodes' | 'arbiterName'>): Cause[] => {
+type Hosts = Pick<Cluster, 'nodes' | 'arbiterName'>;
+
+export const commonCausesIn = (findings: Judged['findings'], cluster: Hosts): Cause[] => {
   const explained = new Set<string>();
-  const known = CAUSES.flatMap(([codes, tell]) => {
+  return CAUSES.flatMap(([codes, tell]) => {
     const subjects = new Set(findings.filter(({ code }) => codes.includes(code)).map(({ subject }) => subject));
     const names = [...subjects]
       .filter((subject) => !explained.has(subject))
@@ -90,6 +91,11 @@ export const causesOf = ({ findings }: Judged, cluster: Pick<Cluster, 'nodes' | 
     const arbiter = cluster.arbiterName ?? t('the arbiter');
     return names.length === 0 ? [] : [tell({ nodes: listed(names), n: names.length, arbiter })];
   });
+};
+
+/** @returns the most important first; empty if nothing is wrong */
+export const causesOf = ({ findings }: Judged, cluster: Hosts): Cause[] => {
+  const known = commonCausesIn(findings, cluster);
   const first = findings.find(({ severity }) => severity !== 'info');
   return known.length > 0 || !first ? known : [{ what: first.message, advice: first.remedy ?? '' }];
 };

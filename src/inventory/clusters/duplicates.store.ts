@@ -4,10 +4,12 @@ import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { marks } from '../../platform/database/entity-rows.ts';
 import { plainRows } from '../../platform/database/plain-rows.ts';
-import { rowsAside } from '../../platform/database/reads-aside.ts';
 
 type Sighting = { readonly address: string; readonly fingerprint: string | null; readonly cluster_id: string | null };
 
+type Pair = Readonly<Record<'fingerprint' | 'cluster_id', string>>;
+
+const SPARE_ROWS = 20;
 const NODE_KEYS = 'nodes n JOIN host_keys k ON k.id = n.host_key_id';
 
 /** Finds nodes that are in more than one cluster. It compares host keys, because different customers use the same private addresses. */
@@ -27,17 +29,27 @@ export class DuplicatesStore {
     return nodes.flatMap(await this.lookUp(session, scope, nodes));
   }
 
-  /** Reads only the first and the last cluster of each key, because thousands of cloned hosts may share one. */
+  /** At least two clusters for each key that several share, but not all: thousands of cloned hosts may share one. */
+  private async clustersWith(session: Session, scope: Scope, keys: readonly string[]): Promise<Map<string, Pair[]>> {
+    if (keys.length === 0) return new Map();
+    const sql = `SELECT DISTINCT k.fingerprint, n.cluster_id FROM ${NODE_KEYS}
+      WHERE (CAST(? AS varchar) IS NULL OR n.customer_id = ?) AND k.fingerprint IN (${marks(keys)}) LIMIT ?`;
+    const limit = 2 * keys.length + SPARE_ROWS;
+    const rows = await plainRows<Pair>(session, sql, [customerOf(scope), customerOf(scope), ...keys, limit]);
+    const found = Map.groupBy(
+      rows.toSorted((a, b) => a.cluster_id.localeCompare(b.cluster_id)),
+      (row) => row.fingerprint,
+    );
+    if (rows.length < limit) return found;
+    const open = keys.filter((key) => (found.get(key)?.length ?? 0) < 2);
+    return new Map([...found, ...(await this.clustersWith(session, scope, open))]);
+  }
+
   private async lookUp(session: Session, scope: Scope, nodes: readonly Sighting[]) {
     const keys = [...new Set(nodes.map(({ fingerprint }) => fingerprint ?? ''))];
-    const sql = `SELECT k.fingerprint, MIN(n.cluster_id) AS oldest, MAX(n.cluster_id) AS newest FROM ${NODE_KEYS}
-      WHERE (CAST(? AS varchar) IS NULL OR n.customer_id = ?) AND k.fingerprint IN (${marks(keys)}) GROUP BY k.fingerprint`;
-    const values = [customerOf(scope), customerOf(scope), ...keys];
-    const rows =
-      keys.length > 0 ? await rowsAside<Record<'fingerprint' | 'oldest' | 'newest', string>>(session, sql, values) : [];
-    const clustersOf = new Map(rows.map(({ fingerprint, oldest, newest }) => [fingerprint, [oldest, newest]]));
+    const clustersOf = await this.clustersWith(session, scope, keys);
     return ({ address, fingerprint, cluster_id }: Sighting): Finding[] => {
-      const clusterId = clustersOf.get(fingerprint ?? '')?.find((id) => id !== cluster_id);
+      const clusterId = clustersOf.get(fingerprint ?? '')?.find((other) => other.cluster_id !== cluster_id)?.cluster_id;
       if (clusterId === undefined) return [];
       const message = `${address} has the same SSH host key as a node of cluster ${clusterId}. If it is the same machine, keep only one entry. If it is a clone, give it a host key of its own.`;
       return [warning('node_in_two_clusters', address, message, { clusterId })];

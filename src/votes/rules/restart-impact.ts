@@ -51,7 +51,7 @@ const byVotes = (name: string, { own, quorum }: NonNullable<ClusterStanding['vot
     const text = `Its nodes have ${own} votes of their own, and ${quorum} are needed for quorum.`;
     return { impact: 'stays-quorate', reason: info('restart_keeps_quorum', name, text, params) };
   }
-  const text = `Its nodes have only ${own} votes of their own, and ${quorum} are needed for quorum, so it depends on the arbiter's vote. Bring its nodes back first.`;
+  const text = `Its nodes have only ${own} of the ${quorum} votes needed for quorum, so it depends on the arbiter's vote. Bring its nodes back first.`;
   return { impact: 'would-lose', reason: error('restart_loses_quorum', name, text, params) };
 };
 

@@ -12,6 +12,7 @@ import type { Agent } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import type { Row } from './route-row.ts';
 import { ROUTES } from './route-table.ts';
+import { pageWith, sessionOf } from './signed-in.ts';
 import { SCOPES, startWorld, type HeldScope, type Things, type World } from './world.ts';
 
 interface Answer {
@@ -76,11 +77,26 @@ const operationsOf = (document: OpenAPIObject): { route: string; ids: string[] }
 const itWhere = (applies: boolean): ((name: string, statement: () => Promise<void>) => void) =>
   applies ? it : () => undefined;
 
-onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (start) => {
+const withSessions = async (world: World, agents: World['msp'], origin?: string): Promise<World['msp']> => {
+  const pages = SCOPES.map(async (scope) => [scope, pageWith(world.url, await sessionOf(agents[scope]), origin)]);
+  return Object.fromEntries(await Promise.all(pages));
+};
+
+const matrix = (by: 'token' | 'session') => (start: Parameters<typeof startWorld>[0]) => {
+  // A session cannot open another one.
+  const cases = rows.filter(({ route }) => by === 'token' || route !== 'post /session');
   let world: World;
+  let foreign: World['msp'];
   let document: OpenAPIObject;
   beforeAll(async () => {
     world = await startWorld(start);
+    foreign = await withSessions(world, world.msp, 'http://127.0.0.1:1');
+    if (by === 'session')
+      world = {
+        ...world,
+        customers: await withSessions(world, world.customers),
+        msp: await withSessions(world, world.msp),
+      };
     document = (await world.nobody.get('/openapi.json').expect(200)).body as OpenAPIObject;
   });
   afterAll(() => world.close());
@@ -110,15 +126,20 @@ onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (sta
     expect(rows.map(({ route }) => route).toSorted()).toEqual(served.toSorted());
   });
 
-  describe.each(rows)('$route', ({ method, row }: Case) => {
+  describe.each(cases)('$route', ({ method, row }: Case) => {
     const { needs } = row;
     const send = (agent: Agent, things: Things) => ask(agent, method, row.at(things), row.body?.(world.ours));
+
+    itWhere(by === 'session' && needs !== 'open')('is closed to pages of other sites', async () => {
+      const { status, text } = await send(foreign.admin, world.ours);
+      expect([status, JSON.parse(text)]).toEqual([403, expect.objectContaining({ code: 'cross_site' })]);
+    });
 
     itWhere(needs === 'open' || row.alsoWithout === true)('is open to everybody', async () => {
       expect((await send(world.nobody, world.ours)).status).toBe(row.own);
     });
 
-    itWhere(needs !== 'open')('lets nobody in without a token, nor with a wrong one', async () => {
+    itWhere(by === 'token' && needs !== 'open')('lets nobody in without a token, nor with a wrong one', async () => {
       for (const things of [world.ours, world.theirs, world.absent]) {
         const bare = row.alsoWithout ? null : await send(world.nobody, things);
         if (bare)
@@ -144,7 +165,7 @@ onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (sta
           }
     });
 
-    itWhere(needs !== 'open' && needs !== 'agent')('is closed to the agents on nodes', async () => {
+    itWhere(by === 'token' && needs !== 'open' && needs !== 'agent')('is closed to the agents on nodes', async () => {
       for (const things of [world.ours, world.theirs, world.absent]) {
         const { status, text } = await send(world.nodeAgent, things);
         expect([status, JSON.parse(text)]).toEqual([403, expect.objectContaining({ code: 'agent_token' })]);
@@ -206,7 +227,7 @@ onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (sta
     }
   });
 
-  it.each(rows.toSorted((a, b) => ORDER.indexOf(a.method) - ORDER.indexOf(b.method)))(
+  it.each(cases.toSorted((a, b) => ORDER.indexOf(a.method) - ORDER.indexOf(b.method)))(
     '$route answers a customer’s token without revealing another customer',
     async ({ method, row }) => {
       if (row.needs === 'open') return;
@@ -231,4 +252,7 @@ onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', (sta
     const job = await ask(world.msp.read, 'get', `/v1/jobs/${world.ours.jobId}/transcript`);
     expect(tracesOfTheirs(job.text)).toContain('borealis');
   });
-});
+};
+
+onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', matrix('token'));
+onEachDatabasePreferringPostgres('the same matrix for browser sessions', matrix('session'));

@@ -60,6 +60,8 @@ const REST: Readonly<Record<string, Row>> = {
   'get /readyz': open('/readyz'),
   'get /cli': open('/cli'),
   'get /v1/sign-in': open('/v1/sign-in'),
+  'post /session': anybody('/session', { own: 204 }),
+  'delete /session': open('/session', { own: 204 }),
   'get /v1/me': anybody('/v1/me'),
   'get /v1/search': read('/v1/search?q=a'),
   'get /v1/events': read('/v1/events', { streams: true }),
@@ -303,6 +305,7 @@ const REST: Readonly<Record<string, Row>> = {
   ),
 
   ...RECORD_ROUTES,
+  'get /v1/fleet/field': read('/v1/fleet/field'),
   'get /v1/fleet/summary': read('/v1/fleet/summary'),
   'get /v1/audit/events': read('/v1/audit/events?limit=500'),
   'post /v1/reports': report('/v1/reports', {

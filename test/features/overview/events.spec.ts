@@ -43,6 +43,19 @@ onEachDatabase('the stream of events', (start) => {
     expect(await next()).toMatchObject({ event: 'deleted', data: { type: 'customer', id } });
   });
 
+  it('sends only the type and the id on request', async () => {
+    app.clock.advance(10_000);
+    const stream = new Umpire({ url: app.url, token: ADMIN_TOKEN }).events.follow({ detail: 'id' });
+    streams.push(stream);
+    await stream.next();
+    const id = await app.customer('Brief');
+    expect((await stream.next()).value).toEqual({
+      id: expect.any(String),
+      event: 'changed',
+      data: { type: 'customer', id },
+    });
+  });
+
   it('resumes with what was missed', async () => {
     app.clock.advance(10_000);
     const { id } = await begun('customer,vote');

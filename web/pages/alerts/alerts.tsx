@@ -1,3 +1,4 @@
+import { commonCausesIn } from '../../words/vote-words.ts';
 import { Terminal } from '../../parts/command.tsx';
 import { Findings, Prose, Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -7,7 +8,7 @@ import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire, type Alert, type AlertRule } from '../../service/umpire.ts';
-import { STATES } from '../../words/terms.ts';
+import { stateOfSeverity, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { AlertActions, whoHas } from './alert-actions.tsx';
 
@@ -94,7 +95,7 @@ export const AlertsPage = () => {
         ];
         return (
           lines.length > 0 && (
-            <Section key={severity} title={urgency} hint={<State is={severity} />}>
+            <Section key={severity} title={urgency} hint={<State is={stateOfSeverity(severity)} />}>
               {lines.map(([cause, alerts]) => (
                 <AlertLine key={cause} alerts={alerts} rule={rules.find(({ rule }) => rule === alerts[0]?.rule)} />
               ))}
@@ -128,29 +129,42 @@ export const AlertsPage = () => {
 export const AlertPage = ({ id }: { id: string }) => {
   const { value: alert, error } = useLive((options) => umpire.alerts.get(id, options), [], { on: ['alert'] });
   const rule = useRules().find((one) => one.rule === alert?.rule);
+  const cluster = useLive(
+    async () => (alert?.clusterId ? umpire.clusters.get(alert.clusterId) : null),
+    [alert?.clusterId],
+  ).value;
   if (!alert) return <Waiting error={error} />;
+  const causes = cluster ? commonCausesIn(alert.findings, cluster) : [];
   const isOpen = alert.state === 'open';
   return (
     <>
       <Heading
         above={<CustomerLink of={alert} />}
-        state={isOpen ? alert.severity : 'resolved'}
+        state={isOpen ? stateOfSeverity(alert.severity) : 'resolved'}
         title={alert.summary}
         lead={<span lang="en">{rule?.why}</span>}
       />
       <div class="grid">
         <div>
           {isOpen && (
-            <Section title={t('Do now')} tone={STATES[alert.severity][0]}>
-              <p lang="en">
-                <Prose text={rule?.remedy ?? ''} />
-              </p>
+            <Section title={t('Do now')} tone={STATES[stateOfSeverity(alert.severity)][0]}>
+              {causes.map(({ what, advice }) => (
+                <p>
+                  <strong>{what}</strong> <Prose text={advice} />
+                </p>
+              ))}
+              {causes.length === 0 && (
+                <p lang="en">
+                  <Prose text={rule?.remedy ?? ''} />
+                </p>
+              )}
               <AlertActions alerts={[alert]} />
             </Section>
           )}
-          <Section title={t('What Umpire found ({n})', { n: alert.findings.length })}>
+          <details class="sheet section" open={causes.length === 0}>
+            <summary>{t('What Umpire found ({n})', { n: alert.findings.length })}</summary>
             <Findings of={alert.findings} />
-          </Section>
+          </details>
         </div>
         <Section title={t('Facts')}>
           <Facts

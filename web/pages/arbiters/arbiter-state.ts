@@ -1,14 +1,12 @@
-import { useLive } from '../../service/live.ts';
-import { umpire, type Finding, type Instance } from '../../service/umpire.ts';
+import { useFleet } from '../../service/fleet.tsx';
+import { type Finding, type Instance } from '../../service/umpire.ts';
 import type { StateName } from '../../words/terms.ts';
 
 const WORST_FIRST = ['unreachable', 'degraded', 'unknown'] as const;
 
 /** @returns the state of some qnetd instances, which is `ok` only while the service vouches for all of them */
 export const useInstanceStates = () => {
-  const { value, isStale } = useLive((options) => umpire.fleet.summary(options), [], {
-    on: ['arbiter', 'vote', 'alert'],
-  });
+  const { value, isStale } = useFleet();
   return (instances: readonly Instance[]): { state: StateName; findings: Finding[] } => {
     const running = instances.filter(({ state }) => state === 'prepared');
     if (running.length === 0) return { state: 'disabled', findings: [] };

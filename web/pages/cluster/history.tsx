@@ -10,7 +10,7 @@ import { clock, DAY_MS, dayAndTime, duration, iso, percent, shortDay } from '../
 import { STATES, type StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
-const PERIODS = { '': t('24 hours'), '30': t('30 days') };
+const PERIODS = { '': t('24 hours'), '30d': t('30 days') };
 
 const PRESENCE = { present: 'ok', degraded: 'degraded', absent: 'lost', unknown: 'unknown' } as const;
 
@@ -42,7 +42,7 @@ const readPast = async ({ id, customerId, arbiterId }: Cluster, days: number) =>
 };
 
 export const History = ({ cluster, state }: { cluster: Cluster; state: VoteState }) => {
-  const days = query()['days'] === '30' ? 30 : 1;
+  const days = query()['period'] === '30d' ? 30 : 1;
   const { value: past, error } = useLive(() => readPast(cluster, days), [days, state], { everyMs: 60_000 });
   if (!past) return <Waiting error={error} />;
   const { from, to, knownFrom, changes, windows, availability } = past;
@@ -53,7 +53,7 @@ export const History = ({ cluster, state }: { cluster: Cluster; state: VoteState
     });
   const seconds = Object.values(availability?.seconds ?? {}).reduce((sum, part) => sum + part, 0);
   return (
-    <Section title={t('History')} actions={<Chips name="days" options={PERIODS} />}>
+    <Section title={t('History')} actions={<Chips name="period" options={PERIODS} />}>
       <Lanes
         from={from}
         to={to}

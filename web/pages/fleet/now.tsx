@@ -1,3 +1,4 @@
+import { useFleet } from '../../service/fleet.tsx';
 import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Waiting } from '../../parts/findings.tsx';
@@ -7,18 +8,11 @@ import { Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { Tally } from '../../parts/tally.tsx';
 import { useLive } from '../../service/live.ts';
-import { staleSummary } from '../../service/stale.ts';
 import { umpire, type FleetSummary } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { ClusterList } from './clusters.tsx';
 import { FleetField } from './fleet-field.tsx';
 import { Trouble } from './trouble.tsx';
-
-const useSummary = () =>
-  useLive((options) => umpire.fleet.summary(options), [], {
-    on: ['vote', 'cluster', 'job', 'alert'],
-    whenStale: staleSummary,
-  });
 
 const headlineOf = ({ clusters: { onboarded, byState } }: FleetSummary, isStale: boolean) => {
   const n = onboarded - byState.ok;
@@ -88,7 +82,12 @@ const Welcome = () => (
 );
 
 export const NowPage = () => {
-  const { value: summary, error, isStale } = useSummary();
+  const { value: summary, error, isStale } = useFleet();
+  const isEmpty = summary?.clusters.onboarded === 0;
+  const hasRegistered = useLive(
+    async () => isEmpty && (await umpire.clusters.list({ limit: 1 })).total > 0,
+    [isEmpty],
+  ).value;
   if (!summary) return <Waiting error={error} />;
   const { onboarded, byState } = summary.clusters;
   return (
@@ -105,7 +104,7 @@ export const NowPage = () => {
       {onboarded > 0 && <FleetField />}
       {!isStale && <OtherTrouble summary={summary} />}
       {!isStale && byState.ok < onboarded && <Trouble />}
-      <ClusterList step={20} />
+      {(onboarded > 0 || hasRegistered) && <ClusterList step={20} />}
       <Terminal args={['status']} />
     </>
   );

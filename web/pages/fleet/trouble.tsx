@@ -10,7 +10,7 @@ import { t } from '../../words/translate.ts';
 import { causesOf, meaningOf } from '../../words/vote-words.ts';
 import { whoHas } from '../alerts/alert-actions.tsx';
 
-const MOST_CLUSTERS = 50;
+const MOST_CLUSTERS = 30;
 const MOST_LINES = 12;
 const MOST_NAMES = 3;
 

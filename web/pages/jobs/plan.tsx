@@ -123,7 +123,7 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
           )}
         </div>
         <div>
-          {plan && <Effects of={plan} />}
+          {plan && <Effects of={plan} order="first" />}
           {fields.length > 0 && (
             <details class="sheet section">
               <summary>{t('Options')}</summary>

@@ -48,7 +48,7 @@ export const Steps = ({ steps, nodes = [] }: { steps: readonly AnyStep[]; nodes?
     ) : (
       <td colSpan={Math.max(1, hosts.length)}>
         {row.map((step) => (
-          <Mark step={step} on={hostName({ nodes }, step.subject)} />
+          <Mark step={step} on={hosts.length > 0 && row.length === 1 ? '' : hostName({ nodes }, step.subject)} />
         ))}
       </td>
     );
@@ -95,8 +95,10 @@ const DiffLine = ({ line }: { line: string }) =>
 /** The votes before and after, and the change of each file. */
 export const Effects = ({
   of: { quorum, changes = [] },
+  order,
 }: {
   of: Pick<Plan, 'quorum'> & Partial<Pick<Plan, 'changes'>>;
+  order?: 'first';
 }) => {
   if (!quorum && changes.length === 0) return null;
   const moments = quorum
@@ -106,7 +108,7 @@ export const Effects = ({
       ] as const)
     : [];
   return (
-    <Section title={t('What changes')}>
+    <Section title={t('What changes')} class={order}>
       <div class="why">
         {moments.map(([when, figures]) => (
           <>

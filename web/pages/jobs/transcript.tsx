@@ -31,17 +31,13 @@ const Line = ({
 /** The commands that a job ran, each with its output. */
 export const Transcript = ({ job, nodes, isRunning }: { job: Job; nodes: Cluster['nodes']; isRunning: boolean }) => {
   const [isWhole, setWhole] = useState(false);
-  const { value: page } = useLive(
-    () => firstOf(isWhole ? Infinity : LATEST, (asked) => umpire.jobs.transcript(job, asked)),
-    [isWhole, job.state],
-    {
-      everyMs: isRunning ? 2_000 : undefined,
-    },
-  );
+  const { value: page } = useLive(() => firstOf(Infinity, (asked) => umpire.jobs.transcript(job, asked)), [job.state], {
+    everyMs: isRunning ? 2_000 : undefined,
+  });
   const commands = page?.items.toSorted((a, b) => a.startedAt.localeCompare(b.startedAt)) ?? [];
   const more = (
     <>
-      {page?.nextCursor && <button onClick={() => setWhole(true)}>{t('Show all')}</button>}
+      {!isWhole && commands.length > LATEST && <button onClick={() => setWhole(true)}>{t('Show all')}</button>}
       <Action run={async () => save(`evidence-${job.id}.json`, await umpire.jobs.evidence(job))}>
         {t('Download the evidence')}
       </Action>
@@ -50,7 +46,7 @@ export const Transcript = ({ job, nodes, isRunning }: { job: Job; nodes: Cluster
   return (
     <Section title={t('On the hosts')} actions={more}>
       <div class="log mono">
-        {commands.map((command) => (
+        {commands.slice(isWhole ? 0 : -LATEST).map((command) => (
           <Line key={command.id} command={command} nodes={nodes} />
         ))}
       </div>

@@ -6,7 +6,12 @@ export interface PrintedKey {
   readonly type: string;
 }
 
-const LINE = /(SHA256:[A-Za-z0-9+/]{43})(?![A-Za-z0-9+/])(?:[ \t]+(?:[^\s@]*@)?([^\s(]+))?(?:[^\n(]{0,200}\((\w+)\))?/g;
+const FINGERPRINT = /SHA256:[A-Za-z0-9+/]{43}(?![A-Za-z0-9+/])/;
+/** The rest of the line is only looked at, so that it cannot swallow another fingerprint. */
+const LINE = new RegExp(
+  String.raw`(${FINGERPRINT.source})(?=(?:[ \t]+(?:[^\s@]*@)?([^\s(]+))?(?:[^\n(]{0,200}\((\w+)\))?)`,
+  'g',
+);
 
 /** Every fingerprint in what somebody pasted, whatever else is in it. */
 export const printedKeysIn = (text: string): PrintedKey[] =>

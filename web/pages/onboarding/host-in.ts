@@ -3,5 +3,6 @@ export const hostIn = (text: string): string =>
   text
     .replace(/^\w+:\/\//, '')
     .replace(/^[^@]*@/, '')
-    .replace(/(:8006)?(\/.*)?$/, '')
+    .replace(/\/.*/, '')
+    .replace(/^([^:]*|\[.*\]):8006$/, '$1')
     .replace(/^\[(.*)\]$/, '$1');

@@ -6,7 +6,7 @@ import { List } from '../../parts/table.tsx';
 import { isMsp, may } from '../../service/session.ts';
 import { umpire, type AlertRule, type AlertRuleSettings, type RenewalPolicy } from '../../service/umpire.ts';
 import { duration } from '../../words/format.ts';
-import { STATES } from '../../words/terms.ts';
+import { stateOfSeverity, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
 const SEVERITIES = Object.fromEntries(
@@ -47,7 +47,7 @@ export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: b
         read={(page) => umpire.alertRules.list({ customerId, ...page })}
         columns={[
           [t('Alert'), ({ title }) => <span lang="en">{title}</span>],
-          [t('Severity'), ({ enabled, severity }) => <State is={enabled ? severity : 'disabled'} />],
+          [t('Severity'), ({ enabled, severity }) => <State is={enabled ? stateOfSeverity(severity) : 'disabled'} />],
           [t('Opens after'), ({ afterSeconds }) => duration(1_000 * afterSeconds), 'wide'],
           may('admin') && [
             t('Actions'),

@@ -2,6 +2,7 @@ import type { INestApplication } from '@nestjs/common';
 import { DocumentBuilder, SwaggerModule, type OpenAPIObject, type SwaggerDocumentOptions } from '@nestjs/swagger';
 import type { ZodType } from 'zod';
 import { VERSION } from '../../version.ts';
+import { SESSION_COOKIE } from '../cookies.ts';
 import { problemSchema } from '../schemas.ts';
 import { exampleOf } from './examples.ts';
 import { toJsonSchema, type Components, type JsonSchema } from './json-schema.ts';
@@ -33,7 +34,12 @@ const describe = (app: INestApplication, detailed: ReturnType<DetailedSchemas>):
     .setVersion(VERSION)
     .setLicense('MIT', 'https://opensource.org/license/mit')
     .addServer('/')
-    .addBearerAuth({ type: 'http', scheme: 'bearer', bearerFormat: 'ump_…, or a token of your identity provider' });
+    .addBearerAuth({ type: 'http', scheme: 'bearer', bearerFormat: 'ump_…, or a token of your identity provider' })
+    .addCookieAuth(
+      SESSION_COOKIE,
+      { type: 'apiKey', description: 'Set by `POST /session`. Only for pages of this service.' },
+      'session',
+    );
   for (const [noun, description] of Object.entries(NOUNS)) head.addTag(noun, description);
   const standardSchemaConverter = ((schema: ZodType, { schemaType }: { schemaType: 'input' | 'output' }) =>
     toJsonSchema(detailed.get(schema) ?? schema, schemaType)) as SwaggerDocumentOptions['standardSchemaConverter'];
@@ -63,6 +69,7 @@ const addNameAndScope = (operation: Operation & { 'x-scope'?: string }): void =>
   operation.tags = operation.operationId.split('.', 1);
   operation.description = `${description}\n\n${NEEDS[scope] ?? `Needs the scope \`${scope}\`.`}`;
   operation.security ??= [];
+  if (!['nothing', 'agent'].includes(scope) && id !== 'me.openSession') operation.security.push({ session: [] });
 };
 
 interface WithContent {

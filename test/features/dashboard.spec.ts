@@ -1,0 +1,48 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { PROJECT } from '../machine/build.ts';
+import { startApp, type TestApp } from './app.ts';
+
+const ASSETS = join(PROJECT, 'dist/web/assets');
+
+describe('the files of the dashboard', () => {
+  let app: TestApp;
+  beforeAll(async () => void (app = await startApp()));
+  afterAll(() => app.close());
+
+  const browse = (path: string) => app.nobody.get(path).accept('text/html');
+
+  it.each(['/', '/clusters/x?down=1', '/go/%E0%A4', '/clients'])(
+    'has the page at %s, under a strict policy',
+    async (path) => {
+      const { text, headers } = await browse(path).expect(200).expect('Cache-Control', 'no-cache');
+      expect(text).toContain('<title>Umpire</title>');
+      expect(headers['content-security-policy']).toMatch(/^default-src 'none'; script-src 'self'; style-src 'self';/);
+    },
+  );
+
+  it.each(['/v1/nothing', '/session/nothing', '/session/login', '/assets/gone.js'])(
+    'answers %s with a problem',
+    async (path) => {
+      await browse(path)
+        .expect(404)
+        .expect('Content-Type', /problem\+json/);
+    },
+  );
+
+  it('lets browsers keep the files, of which the first page needs less than 100 kB in any language', async () => {
+    const files = readdirSync(ASSETS).filter((name) => /^index-|-latin-wght-normal|^(de|fr)-/.test(name));
+    await app.nobody
+      .get(`/assets/${files[0]}`)
+      .expect(200)
+      .expect('Cache-Control', /immutable/);
+    const bytesWithout = (language: string): number =>
+      files
+        .filter((name) => !name.startsWith(language))
+        .reduce((sum, name) => sum + gzipSync(readFileSync(join(ASSETS, name))).length, 0);
+    expect(files).toHaveLength(5);
+    expect(Math.max(bytesWithout('de-'), bytesWithout('fr-'))).toBeLessThan(99_000);
+  });
+});

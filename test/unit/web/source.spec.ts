@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { operationsOn } from '../../../client/generated/operations.ts';
+import type { Connection } from '../../../client/connection.ts';
+import { pathsIn, read } from '../../architecture/house.ts';
+
+const source = [...pathsIn('web', '.ts'), ...pathsIn('web', '.tsx')].map(read).join('\n');
+
+/** The operations that need no place in the dashboard, and why. */
+const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
+  'for programs': [
+    'service.health',
+    'service.readiness',
+    'service.metrics',
+    'service.cli',
+    'votes.report',
+    'audit.checkpoints',
+    'audit.proveConsistency',
+  ],
+  'another operation does the same': [
+    'jobs.create',
+    'jobs.events',
+    'renewalPolicies.update',
+    'certificates.ofCluster',
+    'customers.getByRef',
+  ],
+  'called through a variable': ['webhooks', 'mailRecipients'].flatMap((noun) =>
+    ['test', 'deliveries', 'redeliver'].map((verb) => `${noun}.${verb}`),
+  ),
+};
+
+describe('the source of the dashboard', () => {
+  it('offers every operation of the API, except reading one item of a list that it shows', () => {
+    const operations = Object.entries(operationsOn({} as Connection)).flatMap(([noun, verbs]) =>
+      Object.keys(verbs).map((verb) => `${noun}.${verb}`),
+    );
+    const unused = operations.filter(
+      (name) =>
+        !/\.(all\w*|get|delivery)$/.test(name) &&
+        !new RegExp(String.raw`\b${name.replace('.', String.raw`\s*\.`)}\b`).test(source),
+    );
+    expect(unused.toSorted()).toEqual(Object.values(LEFT_OUT).flat().toSorted());
+  });
+
+  it('never inserts HTML, and reaches the service only through the client', () => {
+    expect(source).not.toMatch(/innerHTML|insertAdjacentHTML|EventSource|XMLHttpRequest/i);
+    expect(source.match(/\bfetch\(/g)).toHaveLength(1);
+  });
+
+  it.each(['de', 'fr'])('has each text in %s, with the same values and forms, and no other', (language) => {
+    const texts = new Set([...source.matchAll(/\bt\(\s*'((?:[^'\\]|\\.)*)'/g)].map(([, text]) => text));
+    const dictionary = JSON.parse(read(`web/words/${language}.json`)) as Record<string, string>;
+    expect(Object.keys(dictionary).toSorted()).toEqual([...texts].toSorted());
+    const shapeOf = (text: string): string =>
+      text
+        .split('|')
+        .map((form) => form.match(/\{\w+\}/g)?.toSorted())
+        .join('|');
+    expect(Object.entries(dictionary).filter(([english, text]) => shapeOf(english) !== shapeOf(text))).toEqual([]);
+  });
+});
