@@ -323,7 +323,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await change('Blocked users', 'Add', { Subject: 'eve', Reason: 'left' });
     await change('Blocked users', 'Unblock');
     await admin.open('/settings/notifications');
-    await change('Webhooks', 'Add', { Name: 'tickets', URL: 'http://127.0.0.1:9/hook' }, false);
+    await change('Webhooks', 'Add', { Name: 'tickets', URL: `${issuer.url}/hook` }, false);
     await change('Webhooks', 'Edit', { Name: 'desk' });
     await admin.sees('desk');
     await change('Webhooks', 'New secret', {}, false);

@@ -22,6 +22,20 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
   const listed = async (query: string, agent = app.admin): Promise<string[]> =>
     (await agent.get(`/v1/clusters?${query}`).expect(200)).body.items.map(short);
 
+  it('GET /v1/fleet/field counts the onboarded clusters of each arbiter, and places those that are not ok', async () => {
+    const notOk = [
+      { at: 0, id: app.id('Bäckerei Hansen/hansen-pve'), name: 'hansen-pve', state: 'at-risk' },
+      { at: 2, id: app.id('Spedition Krüger/pve'), name: 'pve', state: 'lost' },
+    ];
+    const { arbiterId } = app;
+    await app.admin
+      .get('/v1/fleet/field')
+      .expect(200, { arbiters: [{ arbiterId, arbiterName: 'arb-fra-1', total: 4, notOk }] });
+    await hansen
+      .get('/v1/fleet/field')
+      .expect(200, { arbiters: [{ arbiterId, arbiterName: null, total: 1, notOk: notOk.slice(0, 1) }] });
+  });
+
   describe('GET /v1/clusters', () => {
     it('has the vote and the names beside the ids', async () => {
       const { body } = await app.admin.get('/v1/clusters?state=at-risk').expect(200);

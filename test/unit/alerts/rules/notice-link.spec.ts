@@ -1,0 +1,27 @@
+import { describe, expect, it } from 'vitest';
+import { withLink, type Notice } from '../../../../src/alerts/delivery/rules/notice.ts';
+import { instant } from '../../../../src/kernel/time.ts';
+
+const NOTICE: Notice = {
+  event: 'alert.opened',
+  customerId: null,
+  occurredAt: instant(0),
+  page: '/alerts/1',
+  data: { links: { alert: '/v1/alerts/1' } },
+  subject: 'Lost',
+  text: 'No quorum.\n',
+};
+
+describe('the link in a notice', () => {
+  it('is added to the links of a webhook and to the end of a mail', () => {
+    expect(withLink(NOTICE, 'https://umpire.example')).toMatchObject({
+      data: { links: { alert: '/v1/alerts/1', page: 'https://umpire.example/alerts/1' } },
+      text: 'No quorum.\n\nhttps://umpire.example/alerts/1\n',
+    });
+  });
+
+  it('is left out without a public address, and from the signed text of a checkpoint', () => {
+    expect(withLink(NOTICE, null)).toEqual(NOTICE);
+    expect(withLink({ ...NOTICE, event: 'audit.checkpoint' }, 'https://umpire.example').text).toBe(NOTICE.text);
+  });
+});
