@@ -58,6 +58,7 @@ describe('the image', () => {
       'client',
       'src',
       'migrations',
+      'web',
     ];
     expect(fromContext.flatMap((words) => words.slice(0, -1)).toSorted()).toEqual(read.toSorted());
     const { include } = JSON.parse(textOf('tsconfig.build.json')) as { include: string[] };

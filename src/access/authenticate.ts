@@ -78,6 +78,9 @@ export class Authenticate {
 const sessionIn = (request: Request): string | null =>
   request.header('authorization') === undefined ? cookieIn(request, SESSION_COOKIE) : null;
 
+export const isAnonymous = (request: Request): boolean =>
+  request.header('authorization') === undefined && sessionIn(request) === null;
+
 /** @throws a problem: 401 without a token */
 export const shownIn = (request: Request): string => {
   const token = BEARER.exec(request.header('authorization') ?? '')?.groups?.token;

@@ -11,7 +11,7 @@ import {
   REQUIRED_SCOPE,
   type NeededScope,
 } from '../platform/http/requires.ts';
-import { Authenticate } from './authenticate.ts';
+import { Authenticate, isAnonymous } from './authenticate.ts';
 import { mayDo } from './rules/permission.ts';
 import { RateLimits } from './rate-limits.ts';
 
@@ -28,8 +28,7 @@ export class TokenGuard implements CanActivate {
     if (this.metadata<boolean>(OPEN_TO_ALL, context)) return true;
     const http = context.switchToHttp();
     const request = http.getRequest<Authenticated>();
-    if (this.metadata<boolean>(ALSO_WITHOUT_TOKEN, context) && request.header('authorization') === undefined)
-      return true;
+    if (this.metadata<boolean>(ALSO_WITHOUT_TOKEN, context) && isAnonymous(request)) return true;
     const response = http.getResponse<Response>();
     if (this.metadata<boolean>(FOR_AGENTS, context)) return this.letAgentIn(request, response);
     const identity = await this.authenticate.run(request);

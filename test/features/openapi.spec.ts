@@ -93,6 +93,9 @@ const routesOf = (app: TestApp): Route[] =>
         });
     });
 
+/** They lead a browser to the identity provider and back. No program can call them. */
+const REDIRECTS = ['get /session/callback', 'get /session/login'];
+
 describe('the OpenAPI document', () => {
   let app: TestApp;
   let document: OpenAPIObject;
@@ -115,7 +118,7 @@ describe('the OpenAPI document', () => {
   const idsOf = (all: { route: string }[]) => all.map(({ route }) => route).sort();
 
   it('has each route that is served, and no other', () => {
-    expect(idsOf(operations)).toEqual(idsOf(routes));
+    expect([...idsOf(operations), ...REDIRECTS].toSorted()).toEqual(idsOf(routes));
     expect(operations.length).toBeGreaterThan(15);
   });
 
@@ -128,8 +131,15 @@ describe('the OpenAPI document', () => {
 
   it('only the health routes, the command and the way to sign in are public', () => {
     const open = routes.filter((route) => route.open !== undefined);
-    expect(idsOf(open)).toEqual(['get /cli', 'get /healthz', 'get /readyz', 'get /v1/sign-in']);
-    for (const { route } of open)
+    expect(idsOf(open)).toEqual([
+      'delete /session',
+      'get /cli',
+      'get /healthz',
+      'get /readyz',
+      ...REDIRECTS,
+      'get /v1/sign-in',
+    ]);
+    for (const { route } of open.filter((one) => !REDIRECTS.includes(one.route)))
       expect(operations.find((operation) => operation.route === route)?.security).toEqual([]);
   });
 

@@ -33,8 +33,7 @@ export const reportsInTurn = (): ((request: Request, response: Response, next: N
       else open();
     }
   };
-  return (request, response, next) => {
-    if (request.method === 'GET' && request.url.startsWith('/v1/')) response.once('close', rightOfWay.take());
+  return (request, _, next) => {
     if (!isReport(request)) return next();
     waiting.push({ request, next });
     if (isOpen) return;

@@ -14,6 +14,7 @@ import { explainOversizedHeads } from './oversized-heads.ts';
 import { onlyHealth } from './only-health.ts';
 import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
+import { readsFirst } from './reads-first.ts';
 import { reportsInTurn } from './reports-in-turn.ts';
 import { giveRequestId } from './request-id.ts';
 import { validationPipe } from './validation.ts';
@@ -45,7 +46,7 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.use(giveRequestId);
   app.use(measureRequests(app.get(Metrics)));
   if (role === 'worker') app.use(onlyHealth);
-  app.use(reportsInTurn());
+  app.use(readsFirst, reportsInTurn());
   // There may be no TLS in front of us, so our pages must not demand it.
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));
   // Downloads keep their Content-Length.

@@ -13,10 +13,19 @@ const problems = (env: Record<string, string>): readonly string[] => {
 };
 
 describe('the configuration', () => {
+  it('takes the public address as an origin, and refuses one with a path', () => {
+    expect(config({ UMPIRE_PUBLIC_URL: 'HTTPS://Umpire.example:443/' }).publicUrl).toBe('https://umpire.example');
+    for (const UMPIRE_PUBLIC_URL of ['umpire.example', 'https://msp.example/umpire'])
+      expect(readConfig({ UMPIRE_PUBLIC_URL })).toMatchObject({
+        problems: [expect.stringContaining('without a path')],
+      });
+  });
+
   it('has a default for every variable', () => {
     expect(config({})).toEqual({
       dataDirectory: './data',
       listen: { host: '127.0.0.1', port: 8750 },
+      publicUrl: null,
       arbiterTestsCron: '17 3 * * *',
       startFrozen: 'auto',
       backups: null,
