@@ -34,7 +34,7 @@ const HAS_WORD = `(folded_name LIKE ? ESCAPE '!' OR owner LIKE ? ESCAPE '!'
   OR id IN (SELECT cluster_id FROM nodes WHERE address LIKE ? ESCAPE '!' OR LOWER(name) LIKE ? ESCAPE '!')
   OR customer_id IN (SELECT customer_id FROM customer_refs WHERE system || ':' || LOWER(ref) LIKE ? ESCAPE '!'))`;
 
-type Mark = Readonly<Record<'arbiter_id' | 'id' | 'name' | 'vote', string> & { place: number | string }>;
+export type Mark = Readonly<Record<'arbiter_id' | 'id' | 'name' | 'vote', string> & { place: number | string }>;
 
 type Condition = readonly [sql: string, ...values: Bound[]];
 

@@ -2,29 +2,31 @@ import { umpire, type Event } from './umpire.ts';
 
 export type ThingType = Extract<Event, { event: 'changed' }>['data']['type'];
 
-/** null: anything may have changed. */
-export type Change = { readonly type: ThingType; readonly id: string } | null;
+export type Change = { readonly type: ThingType; readonly id: string } | 'anything';
 
 type Message =
   | { readonly kind: 'who-leads' | 'leaving' }
   | { readonly kind: 'leading'; readonly term: number }
   | { readonly kind: 'change'; readonly change: Change };
 
+/** `own`: the user has just changed something. */
+type Listener = (change: Change | 'own') => void;
+
 const BEAT_MS = 2_000;
 const MISSED_MS = 5_000;
 const ANSWER_MS = 300;
 
-const listeners = new Set<(change: Change) => void>();
+const listeners = new Set<Listener>();
 
-export const onChange = (listener: (change: Change) => void): (() => void) => {
+export const onChange = (listener: Listener): (() => void) => {
   listeners.add(listener);
   return () => void listeners.delete(listener);
 };
 
-const announce = (change: Change): void => listeners.forEach((listener) => listener(change));
+const announce: Listener = (change) => listeners.forEach((listener) => listener(change));
 
 /** After an action of the user, whose result should not wait for the stream. */
-export const readAgain = (): void => announce(null);
+export const readAgain = (): void => announce('own');
 
 /**
  * Over HTTP/1.1 a browser opens six connections to a host, so a seventh tab with its own stream would hang. One tab therefore leads and
@@ -44,9 +46,9 @@ export const followChanges = (): (() => void) => {
   };
 
   const read = async ({ signal }: AbortController): Promise<void> => {
-    const onConnection = (): void => share(null);
+    const onConnection = (): void => share('anything');
     for await (const { event, data } of umpire.events.follow({ detail: 'id' }, { signal, onConnection }))
-      share(event === 'changed' || event === 'deleted' ? data : null);
+      share(event === 'changed' || event === 'deleted' ? data : 'anything');
   };
 
   const follow = (takeOverInMs: number): void => {

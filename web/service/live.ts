@@ -1,14 +1,11 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { onChange, type ThingType } from './changes.ts';
+import { onChange, type Change, type ThingType } from './changes.ts';
+import { EVERY_MS, nextPause, SHORTEST_PAUSE_MS } from './pace.ts';
 import { moment, msSince, onPulse, type Moment } from './time.ts';
 import { noteSilence, silentSince, Unreachable } from './umpire.ts';
 
-/** Even without an event, because a state can also change by growing old. */
-const EVERY_MS = 10_000;
 /** An answer to a question older than this says nothing about the present. */
 const TRUSTED_MS = 20_000;
-/** The pause between two readings doubles while changes keep coming, so that a large fleet does not flood its service. */
-const SHORTEST_PAUSE_MS = 250;
 const RETRY_MS = 3_000;
 
 export interface Following<Value> {
@@ -27,6 +24,11 @@ export interface Live<Value> {
   readonly isStale: boolean;
 }
 
+const concerns = (change: Change, on: readonly ThingType[], clusterId: string | undefined): boolean =>
+  change === 'anything'
+    ? on.length > 0
+    : on.includes(change.type) && (change.type !== 'vote' || change.id === (clusterId ?? change.id));
+
 /** Reads something from the service and keeps it up to date. When `keys` change, the old value stays until the new one arrives. */
 export const useLive = <Value>(
   read: (options: { signal: AbortSignal }) => Promise<Value>,
@@ -39,14 +41,15 @@ export const useLive = <Value>(
   const isOld = (): boolean => valueAskedAt.current !== null && msSince(valueAskedAt.current) > TRUSTED_MS;
 
   useEffect(() => {
-    let [askedAt, pauseMs, isDue, hasFailed] = [moment(), 0, true, false];
+    let [askedAt, pauseMs, hasFailed, isUrgent] = [moment(), SHORTEST_PAUSE_MS, false, false];
+    /** From the last reading to the first change after it. */
+    let quietMs = Infinity;
     let asking: AbortController | null = null;
 
     const ask = async (): Promise<void> => {
       const own = (asking = new AbortController());
-      const isBusy = msSince(askedAt) < 1.5 * pauseMs;
-      pauseMs = isBusy ? Math.min(2 * pauseMs, EVERY_MS) : Math.max(SHORTEST_PAUSE_MS, pauseMs / 4);
-      [askedAt, isDue] = [moment(), false];
+      const wasQuietMs = quietMs;
+      [askedAt, quietMs, isUrgent] = [moment(), Infinity, false];
       try {
         const value = await read({ signal: own.signal });
         if (asking !== own) return;
@@ -58,6 +61,7 @@ export const useLive = <Value>(
         if (hasFailed) noteSilence();
         setAnswer(({ value }) => ({ value, error }));
       }
+      pauseMs = nextPause(pauseMs, wasQuietMs, msSince(askedAt));
       asking = null;
     };
 
@@ -68,18 +72,16 @@ export const useLive = <Value>(
         asking = null;
         noteSilence();
       }
-      const dueInMs = Math.min(everyMs, isDue ? pauseMs : Infinity, hasFailed ? RETRY_MS : Infinity);
-      if (!asking && waitedMs >= dueInMs) void ask();
+      const dueInMs = Math.min(everyMs, quietMs < Infinity ? pauseMs : Infinity, hasFailed ? RETRY_MS : Infinity);
+      if (!asking && (isUrgent || waitedMs >= dueInMs)) void ask();
       if (on.length > 0) redraw(isOld());
     };
 
     const stops = [
       onPulse(askIfDue),
       onChange((change) => {
-        const isOfAnother = change?.type === 'vote' && clusterId !== undefined && change.id !== clusterId;
-        if (change && (!on.includes(change.type) || isOfAnother)) return;
-        isDue = true;
-        if (!change) pauseMs = SHORTEST_PAUSE_MS;
+        if (change === 'own') isUrgent = true;
+        else if (concerns(change, on, clusterId)) quietMs = Math.min(quietMs, msSince(askedAt));
         askIfDue();
       }),
     ];

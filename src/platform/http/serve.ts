@@ -1,6 +1,5 @@
 import { Reflector } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
-import compression from 'compression';
 import helmet from 'helmet';
 import type { ExceptionFilter, NestInterceptor } from '@nestjs/common';
 import type { Role } from '../config/config.ts';
@@ -8,6 +7,7 @@ import { measureRequests } from '../metrics/http-durations.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { AnswerCheck } from './answer-check.ts';
 import { readJsonBodies } from './body.ts';
+import { compress } from './compress.ts';
 import { dashboard } from './dashboard.ts';
 import { trustProxies } from './remote-address.ts';
 import { explainOversizedHeads } from './oversized-heads.ts';
@@ -49,13 +49,7 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.use(readsFirst, reportsInTurn());
   // There may be no TLS in front of us, so our pages must not demand it.
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));
-  // Downloads keep their Content-Length.
-  app.use(
-    compression({
-      filter: (request, response) =>
-        !response.hasHeader('Content-Disposition') && compression.filter(request, response),
-    }),
-  );
+  app.use(compress());
   readJsonBodies(app);
   explainOversizedHeads(app.getHttpServer());
   app.getHttpServer().keepAliveTimeout = KEEP_ALIVE_MS;

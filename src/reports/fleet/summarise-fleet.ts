@@ -3,11 +3,13 @@ import type { Clock, Instant } from '../../kernel/time.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import { AlertsStore } from '../../alerts/alerts.store.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
+import { SharedAnswer } from '../../platform/clock/shared-answer.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { FleetStore, type FleetVotes, type InstanceHealth, type JobCount } from './fleet.store.ts';
 
 const WORST = 10;
+const SHARED_MS = 2_000;
 
 export interface FleetSummary extends FleetVotes {
   readonly at: Instant;
@@ -19,6 +21,10 @@ export interface FleetSummary extends FleetVotes {
 
 @Injectable()
 export class SummariseFleet {
+  private readonly shared = new SharedAnswer<FleetSummary>(SHARED_MS, ({ counts }) =>
+    counts.reduce((sum, { clusters }) => sum + clusters, 0),
+  );
+
   constructor(
     private readonly database: Database,
     private readonly fleet: FleetStore,
@@ -26,7 +32,11 @@ export class SummariseFleet {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async run({ scope }: Caller): Promise<FleetSummary> {
+  run({ scope }: Caller): Promise<FleetSummary> {
+    return scope.kind === 'all' ? this.shared.of(() => this.read(scope)) : this.read(scope);
+  }
+
+  private async read(scope: Caller['scope']): Promise<FleetSummary> {
     const session = this.database.read;
     const at = this.clock.now();
     const [votes, instances, jobs, openAlerts] = await Promise.all([

@@ -1,4 +1,5 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readdirSync } from 'node:fs';
+import { setPriority } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
@@ -8,6 +9,17 @@ import { percentiles } from './percentiles.ts';
 
 /** People do not open their browsers in step. */
 const APART_MS = 1_370;
+
+/** Real browsers run on other machines, so these get only the processor time that the service leaves. */
+const stepBack = async (browser: Browser): Promise<void> => {
+  const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
+  for (const { id } of processInfo)
+    try {
+      for (const thread of readdirSync(`/proc/${id}/task`)) setPriority(Number(thread), 19);
+    } catch {
+      // It has just ended.
+    }
+};
 
 /** People who keep the first page of the dashboard open, each with their own session and stream. */
 export class Browsers implements AsyncDisposable {
@@ -25,6 +37,7 @@ export class Browsers implements AsyncDisposable {
       const { metrics } = await devTools.send('Performance.getMetrics');
       this.firstPageMs.push(1_000 * (metrics.find(({ name }) => name === 'ProcessTime')?.value ?? NaN));
       this.visitors.push(visitor);
+      await stepBack(this.browser);
       await wait(APART_MS);
     }
   }

@@ -101,9 +101,9 @@ export const NowPage = () => {
           </Action>
         </Heading>
       )}
-      {onboarded > 0 && <FleetField />}
       {!isStale && <OtherTrouble summary={summary} />}
-      {!isStale && byState.ok < onboarded && <Trouble />}
+      {byState.ok < onboarded && <Trouble />}
+      {onboarded > 1 && <FleetField />}
       {(onboarded > 0 || hasRegistered) && <ClusterList step={20} />}
       <Terminal args={['status']} />
     </>

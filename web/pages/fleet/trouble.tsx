@@ -4,14 +4,13 @@ import { Age } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { Tally } from '../../parts/tally.tsx';
 import { useLive } from '../../service/live.ts';
-import { staleCluster } from '../../service/stale.ts';
 import { umpire, type Alert, type ClusterWithVote } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { causesOf, meaningOf } from '../../words/vote-words.ts';
 import { whoHas } from '../alerts/alert-actions.tsx';
 
-const MOST_CLUSTERS = 30;
-const MOST_LINES = 12;
+const MOST_CLUSTERS = 20;
+const MOST_LINES = 6;
 const MOST_NAMES = 3;
 
 /** One cause, one line: a customer's clusters with the same findings since the same minute. */
@@ -61,17 +60,16 @@ const Line = ({ clusters, alerts }: { clusters: readonly ClusterWithVote[]; aler
 
 /** What is broken, how urgent it is, and what to do. */
 export const Trouble = () => {
-  const { value: page } = useLive(
+  const { value: page, isStale } = useLive(
     (options) => umpire.clusters.list({ state: 'not-ok', sort: 'trouble', limit: MOST_CLUSTERS }, options),
     [],
     {
       on: ['vote', 'cluster'],
-      whenStale: (old) => ({ ...old, items: old.items.map(staleCluster) }),
     },
   );
   const alerts =
     useLive((options) => umpire.alerts.list({ state: 'open' }, options), [], { on: ['alert'] }).value?.items ?? [];
-  if (!page?.items.length) return null;
+  if (isStale || !page?.items.length) return null;
   const lines = [...Map.groupBy(page.items, causeOf).values()].slice(0, MOST_LINES);
   return (
     <ul class="needs sheet" aria-label={t('Need attention')}>
