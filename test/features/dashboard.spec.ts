@@ -36,6 +36,8 @@ describe('the files of the dashboard', () => {
     const files = readdirSync(ASSETS).filter((name) => /^index-|-latin-wght-normal|^(de|fr)-/.test(name));
     await app.nobody
       .get(`/assets/${files[0]}`)
+      .set('Accept-Encoding', 'gzip, deflate, br, zstd')
+      .expect('Content-Encoding', 'gzip')
       .expect(200)
       .expect('Cache-Control', /immutable/);
     const bytesWithout = (language: string): number =>

@@ -48,7 +48,10 @@ describe('the package, on a machine without a compiler', () => {
     expect((await user.run('--version')).out).toBe(`${VERSION}\n`);
     const service = user.start('serve');
     try {
-      await service.says(/listening on/);
+      await service.says(/listening on \S+\n/);
+      const url = /listening on (\S+)/.exec(service.out)?.[1] ?? '';
+      const page = await (await fetch(url, { headers: { Accept: 'text/html' } })).text();
+      expect((await fetch(`${url}${/\/assets\/[^"]+/.exec(page)?.[0]}`)).status).toBe(200);
       expect((await user.run('add', 'customer', 'ACME')).exitCode).toBe(0);
       expect(await user.json('api', 'GET', 'customers/nothing')).toMatchObject({
         remedy: expect.stringContaining('Correct the request'),
