@@ -84,7 +84,7 @@ export const ApprovalPage = ({ id }: { id: string }) => {
               <Table
                 items={waves}
                 columns={[
-                  [t('Wave'), ({ wave }) => wave],
+                  [t('Wave'), ({ wave }) => wave + 1],
                   [t('Clusters'), ({ clusters }) => clusters.map(({ name }) => name).join(', ')],
                 ]}
               />

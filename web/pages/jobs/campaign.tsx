@@ -106,7 +106,7 @@ export const CampaignPage = ({ id }: { id: string }) => {
       <Heading
         name={CHANGE_KINDS[kind]}
         state={state}
-        title={t('{done} of {n} are done', { done: progress.members['done'] ?? 0, n })}
+        title={t('{done} of {n} finished', { done: progress.members['done'] ?? 0, n })}
         lead={reason}
       >
         {may('operate') && state === 'running' && <Action run={() => umpire.campaigns.pause(id)}>{t('Pause')}</Action>}
@@ -143,7 +143,7 @@ export const CampaignPage = ({ id }: { id: string }) => {
                 ),
             ],
             [t('Where'), (member) => <SubjectLink of={member} />],
-            [t('Wave'), ({ wave, phase }) => `${wave} (${phase})`],
+            [t('Wave'), ({ wave, phase }) => `${wave + 1} (${phase})`],
             [t('Details'), ({ finding }) => finding?.message, 'wide'],
           ]}
         />
