@@ -72,11 +72,7 @@ export const SignIn = () => {
       </form>
       <details>
         <summary>{t('Where do I get a token?')}</summary>
-        <p>
-          {t(
-            'From whoever runs Umpire at your company. A new installation prints its first token once, when it first starts.',
-          )}
-        </p>
+        <p>{t('Ask your Umpire administrator. A new installation prints an admin token once, at its first start.')}</p>
       </details>
     </main>
   );
