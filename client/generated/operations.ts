@@ -294,6 +294,9 @@ export const operationsOn = (connection: Connection) => ({
       connection.events<T.Event>('/v1/events', { ...options, query }),
   },
   fleet: {
+    /** Get the last 30 days of several clusters. For the changes of one cluster, use `votes.history`. Needs the scope `read`. */
+    days: (query: T.FleetDaysData['query'], options?: CallOptions) =>
+      connection.json<T.FleetDays>('GET', '/v1/fleet/days', { ...options, query }),
     /** List who would not survive the next failure. Each cluster comes with the cheapest way to fix it. A cluster whose state is unknown is listed too. Needs the scope `read`. */
     exposure: (query?: T.FleetExposureData['query'], options?: CallOptions) =>
       connection.json<T.ExposedClusterPage>('GET', '/v1/fleet/exposure', { ...options, query }),
@@ -480,6 +483,9 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.RenewalsListData['query'], options?: CallOptions) =>
       connection.all<T.RenewalPage['items'][number]>('/v1/renewals', { ...options, query }),
+    /** Count renewals by week. To list those of one week, pass its `week` to `renewals.list`. Needs the scope `read`. */
+    weeks: (query?: T.RenewalsWeeksData['query'], options?: CallOptions) =>
+      connection.send('GET', '/v1/renewals/weeks', { ...options, query }),
   },
   reportSchedules: {
     /** Schedule a report. Each run covers the previous day, week or month. Needs the scope `report`. */
@@ -506,8 +512,8 @@ export const operationsOn = (connection: Connection) => ({
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/reports/{id}', { ...options, refs: [id] }),
     /** Download a report. The content type depends on the format of the report. Needs the scope `report`. */
-    file: (id: Ref, options?: CallOptions) =>
-      connection.send('GET', '/v1/reports/{id}/file', { ...options, refs: [id] }),
+    file: (id: Ref, query?: T.ReportsFileData['query'], options?: CallOptions) =>
+      connection.send('GET', '/v1/reports/{id}/file', { ...options, refs: [id], query }),
     /** Get a report. Its file is ready when the state is `done`. Needs the scope `report`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Report>('GET', '/v1/reports/{id}', { ...options, refs: [id] }),

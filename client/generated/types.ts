@@ -184,6 +184,10 @@ export type NewCustomer = {
      * A second person must approve off-boardings and campaigns of this customer’s clusters, and switching this off.
      */
     requiresApproval?: boolean;
+    /**
+     * Such as whom to call. Only the MSP sees them.
+     */
+    notes?: string | null;
 };
 
 export type Customer = {
@@ -197,6 +201,10 @@ export type Customer = {
      * A second person must approve off-boardings and campaigns of this customer’s clusters, and switching this off.
      */
     requiresApproval: boolean;
+    /**
+     * Always null for a customer’s token.
+     */
+    notes: string | null;
     /**
      * Warnings about this entry, such as another customer with the same name.
      */
@@ -247,6 +255,10 @@ export type CustomerChange = {
      * A second person must approve off-boardings and campaigns of this customer’s clusters, and switching this off.
      */
     requiresApproval?: boolean;
+    /**
+     * Such as whom to call. Only the MSP sees them.
+     */
+    notes?: string | null;
 };
 
 export type Me = {
@@ -276,6 +288,12 @@ export type Me = {
      */
     customerName: string | null;
     expiresAt: string | null;
+    /**
+     * The page of a customer in each other system, with `{id}` for its reference. Empty for a customer’s token.
+     */
+    referenceLinks: {
+        [key: string]: string;
+    };
 };
 
 export type SignIn = {
@@ -2596,6 +2614,14 @@ export type Renewal = {
     updatedAt: string;
 };
 
+export type RenewalWeek = {
+    /**
+     * Its Monday.
+     */
+    week: string;
+    renewals: number;
+};
+
 export type NewRotationSchedule = {
     customerId?: string;
     clusterId?: string;
@@ -3818,6 +3844,20 @@ export type Event = {
     };
 };
 
+export type FleetDays = {
+    /**
+     * When the first day began. The last one ends now.
+     */
+    from: string;
+    clusters: Array<{
+        id: string;
+        /**
+         * Oldest first; null before the history of the cluster begins.
+         */
+        days: Array<'ok' | 'at-risk' | 'lost' | 'unknown' | null>;
+    }>;
+};
+
 export type StatusPageLinks = {
     /**
      * For a link or an iframe. Add `&language=de` or `fr` to set the language.
@@ -4030,6 +4070,7 @@ export type TokensListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        customerId?: string;
     };
     url: '/v1/tokens';
 };
@@ -4116,9 +4157,13 @@ export type ClustersListData = {
          */
         q?: string;
         /**
+         * Like `q`, but as people type it: `hansen at-risk arbiter:fra -customer:"Spedition Krüger"`. A minus excludes.
+         */
+        filter?: string;
+        /**
          * The state of the vote or of the record. `not-ok`: at risk, lost or unknown.
          */
-        state?: 'ok' | 'at-risk' | 'lost' | 'unknown' | 'not-ok' | 'registered' | 'onboarded';
+        state?: 'ok' | 'at-risk' | 'lost' | 'unknown' | 'not-ok' | 'in-maintenance' | 'registered' | 'onboarded';
         presence?: 'present' | 'degraded' | 'absent' | 'unknown';
         kind?: 'pve' | 'corosync';
         customerId?: string;
@@ -4386,8 +4431,25 @@ export type RenewalsListData = {
          * resting: no certificate needs replacing; due: at least one does; asked: a job was requested.
          */
         state?: 'resting' | 'due' | 'asked';
+        /**
+         * Only those that are due, and whose last rotation was refused or undone.
+         */
+        failing?: 'true';
+        /**
+         * Only those that are due in the seven days from this day (UTC).
+         */
+        week?: string;
     };
     url: '/v1/renewals';
+};
+
+export type RenewalsWeeksData = {
+    body?: never;
+    path?: never;
+    query?: {
+        clusterId?: string;
+    };
+    url: '/v1/renewals/weeks';
 };
 
 export type RotationSchedulesListData = {
@@ -4491,6 +4553,10 @@ export type AlertsListData = {
         rule?: 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
         severity?: 'critical' | 'error' | 'warning' | 'info';
         clusterId?: string;
+        /**
+         * Up to 100 ids, separated by commas.
+         */
+        clusterIds?: string;
         arbiterId?: string;
         customerId?: string;
     };
@@ -4573,6 +4639,18 @@ export type ReportsListData = {
     url: '/v1/reports';
 };
 
+export type ReportsFileData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * `inline`: a browser shows the file.
+         */
+        disposition?: 'attachment' | 'inline';
+    };
+    url: '/v1/reports/{id}/file';
+};
+
 export type ReportSchedulesListData = {
     body?: never;
     path?: never;
@@ -4634,6 +4712,18 @@ export type EventsFollowData = {
         detail?: 'whole' | 'id';
     };
     url: '/v1/events';
+};
+
+export type FleetDaysData = {
+    body?: never;
+    path?: never;
+    query: {
+        /**
+         * Up to 100 ids, separated by commas.
+         */
+        clusterIds: string;
+    };
+    url: '/v1/fleet/days';
 };
 
 export type RenewalPoliciesListData = {

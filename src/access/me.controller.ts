@@ -24,6 +24,11 @@ const meSchema = resource('Me', {
   can: scopes.describe('The scopes, together with those that they include.'),
   customerId: uuid.nullable().describe('null if the token covers all customers.'),
   expiresAt: time.nullable(),
+  referenceLinks: z
+    .record(z.string(), z.string())
+    .describe(
+      'The page of a customer in each other system, with `{id}` for its reference. Empty for a customer’s token.',
+    ),
 });
 
 const signInSchema = resource('SignIn', {
@@ -52,6 +57,7 @@ export class MeController {
       can: TOKEN_SCOPES.filter((needed) => mayDo(caller.scopes, needed)),
       customerId: customerOf(scope),
       expiresAt: isoOrNull(expiresAt),
+      referenceLinks: scope.kind === 'all' ? this.config.referenceLinks : {},
     };
   }
 

@@ -7,7 +7,7 @@ import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { withEtag } from '../platform/http/etag.ts';
-import { pageQuery, pageRequest, presentPage } from '../platform/http/paging.ts';
+import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
@@ -16,6 +16,7 @@ import {
   newToken,
   presentToken,
   tokenPageSchema,
+  tokenQuery,
   tokenRotation,
   tokenSchema,
   type NewToken,
@@ -50,10 +51,9 @@ export class TokensController {
   @Operation('tokens.list', 'List tokens', 'Shows when each was last used, but never its secret.')
   @Requires('admin')
   @Answers(200, 'The tokens, newest first.', tokenPageSchema)
-  async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    return presentPage(
-      mapPage(await this.store.page(this.database.read, caller.scope, pageRequest(query)), presentToken),
-    );
+  async list(@TheCaller() caller: Caller, @Query({ schema: tokenQuery }) query: z.output<typeof tokenQuery>) {
+    const page = await this.store.page(this.database.read, caller.scope, query.customerId, pageRequest(query));
+    return presentPage(mapPage(page, presentToken));
   }
 
   @Get(':id')

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
-import { pageOf } from '../platform/http/paging.ts';
+import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { label, time, uuid } from '../platform/http/schemas.ts';
 import type { Token } from './token.entity.ts';
 import { resource } from '../platform/http/resource.ts';
@@ -60,6 +60,7 @@ export const issuedTokenSchema = tokenSchema
     token: z.string().describe('Send it as `Authorization: Bearer …`. It is shown only this once.'),
   })
   .meta({ id: 'IssuedToken' });
+export const tokenQuery = pageQuery.extend({ customerId: uuid.optional() });
 export const tokenPageSchema = pageOf(tokenSchema);
 
 /** Leaves out the hashes. */

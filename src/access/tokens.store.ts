@@ -4,8 +4,9 @@ import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/entity-rows.ts';
 import { insertRows } from '../platform/database/rows.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { covers, ownedBy, type Scope } from '../kernel/scope.ts';
+import { pageInScope } from '../platform/database/filters.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
+import { covers, type Scope } from '../kernel/scope.ts';
 import { IdempotentAnswer } from './idempotency.entity.ts';
 import { RevokedToken, Token } from './token.entity.ts';
 
@@ -16,8 +17,8 @@ export class TokensStore {
     return token && covers(scope, token.customerId) ? token : null;
   }
 
-  page(session: Session, scope: Scope, request: PageRequest): Promise<Page<Token>> {
-    return findPage(session.manager, Token, ownedBy(scope), request);
+  page(session: Session, scope: Scope, customerId: string | undefined, request: PageRequest): Promise<Page<Token>> {
+    return pageInScope(session, Token, scope, { customerId }, request);
   }
 
   /** By its current or previous secret. Takes no scope, because the scope follows from the token. */

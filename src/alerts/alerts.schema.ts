@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES } from './rules/rule.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, idList, label, time, uuid } from '../platform/http/schemas.ts';
 import type { Alert } from './alert.entity.ts';
 import { resource } from '../platform/http/resource.ts';
 import { actorSchema } from '../audit/audit.schema.ts';
@@ -16,6 +16,7 @@ export const alertQuery = pageQuery.extend({
   rule: ruleName.optional(),
   severity: severity.optional(),
   clusterId: uuid.optional(),
+  clusterIds: idList.optional(),
   arbiterId: uuid.optional(),
   customerId: uuid.optional(),
 });

@@ -27,13 +27,14 @@ export class AlertsStore {
   async page(
     session: Session,
     scope: Scope,
-    { customerId, ...filter }: AlertFilter,
+    { customerId, clusterIds, ...filter }: AlertFilter & { readonly clusterIds?: string[] },
     request: PageRequest,
   ): Promise<Page<Alert>> {
     const visible = narrowed(scope, customerId);
     if (visible === null) return { items: [], next: null };
     const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
     const where: FindOptionsWhere<Alert> = { ...given, ...ownedBy(visible) };
+    if (clusterIds) where.clusterId = In(clusterIds.filter((id) => id === (filter.clusterId ?? id)));
     return findPage(session.manager, Alert, where, request);
   }
 

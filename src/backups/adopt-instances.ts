@@ -170,7 +170,7 @@ export class AdoptInstances {
     const [id, now] = [randomUUIDv7(), this.clock.now()];
     await this.customers.insert(
       tx,
-      { id, name, requiresApproval: false, version: 1, createdAt: now, updatedAt: now },
+      { id, name, requiresApproval: false, notes: null, version: 1, createdAt: now, updatedAt: now },
       [],
     );
     await this.audit.record(tx, THE_SERVICE, id, { kind: 'customer.created', data: { customerId: id, name } });

@@ -5,6 +5,7 @@ import { count, id, instant, json, word } from '../platform/database/columns.ts'
 
 /** The last check results of a cluster or an arbiter. */
 @Entity('conformance_results')
+@Index('not_conformant', ['subjectId'], { where: `state <> 'conformant'` })
 export class ConformanceRow {
   /** The cluster's or the arbiter's id. */
   @PrimaryColumn(id({ name: 'subject_id' }))

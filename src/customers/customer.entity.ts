@@ -18,6 +18,10 @@ export class Customer {
   @Column(flag({ name: 'requires_approval', default: false }))
   requiresApproval!: boolean;
 
+  /** For the MSP only, such as whom to call. */
+  @Column(text({ nullable: true }))
+  notes!: string | null;
+
   @Column(count())
   version!: number;
 

@@ -57,7 +57,7 @@ export class CustomersController {
   async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
     const page = await this.store.page(this.database.read, caller.scope, pageRequest(query));
     const findingsOf = await this.customers.duplicates(caller, page.items);
-    return presentPage(mapPage(page, (customer) => presentCustomer(customer, findingsOf(customer))));
+    return presentPage(mapPage(page, (customer) => presentCustomer(caller.scope, customer, findingsOf(customer))));
   }
 
   @Get('by-ref/:system/:id')
@@ -128,6 +128,6 @@ export class CustomersController {
 
   private async present(caller: Caller, response: Response, customer: CustomerWithRefs) {
     const findingsOf = await this.customers.duplicates(caller, [customer]);
-    return withEtag(response, presentCustomer(customer, findingsOf(customer)));
+    return withEtag(response, presentCustomer(caller.scope, customer, findingsOf(customer)));
   }
 }

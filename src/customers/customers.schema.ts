@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Finding } from '../kernel/finding.ts';
+import type { Scope } from '../kernel/scope.ts';
 import { iso } from '../kernel/time.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
@@ -25,11 +26,14 @@ const requiresApproval = z
     'A second person must approve off-boardings and campaigns of this customer’s clusters, and switching this off.',
   );
 
+const notes = z.string().trim().min(1).max(2_000).nullable().describe('Such as whom to call. Only the MSP sees them.');
+
 export const newCustomer = z
   .strictObject({
     name: label,
     externalRefs: externalRefs.default([]),
     requiresApproval: requiresApproval.default(false),
+    notes: notes.optional(),
   })
   .meta({ id: 'NewCustomer' });
 export const customerChange = z
@@ -37,6 +41,7 @@ export const customerChange = z
     name: label.optional(),
     externalRefs: externalRefs.optional(),
     requiresApproval: requiresApproval.optional(),
+    notes: notes.optional(),
   })
   .meta({ id: 'CustomerChange' });
 export const refParams = z.strictObject({ system: externalRef.shape.system, id: label });
@@ -46,6 +51,7 @@ export const customerSchema = resource('Customer', {
   name: z.string(),
   externalRefs: z.array(z.object({ system: z.string(), id: z.string() })),
   requiresApproval,
+  notes: z.string().nullable().describe('Always null for a customer’s token.'),
   findings: z.array(findingSchema).describe('Warnings about this entry, such as another customer with the same name.'),
   version: z.int(),
   createdAt: time,
@@ -56,8 +62,9 @@ export const customerPageSchema = pageOf(customerSchema);
 export type NewCustomer = z.output<typeof newCustomer>;
 export type CustomerChange = z.output<typeof customerChange>;
 
-export const presentCustomer = (customer: CustomerWithRefs, findings: readonly Finding[]) => ({
+export const presentCustomer = (scope: Scope, customer: CustomerWithRefs, findings: readonly Finding[]) => ({
   ...customer,
+  notes: scope.kind === 'all' ? customer.notes : null,
   findings,
   createdAt: iso(customer.createdAt),
   updatedAt: iso(customer.updatedAt),

@@ -65,11 +65,11 @@ export class CustomersStore {
 
   /** @returns false when the row no longer has the version that the change was made on */
   async update(tx: Transaction, customer: Customer, expectedVersion: number): Promise<boolean> {
-    const { id, name, requiresApproval, version, updatedAt } = customer;
+    const { id, name, requiresApproval, notes, version, updatedAt } = customer;
     const result = await tx.manager.update(
       Customer,
       { id, version: expectedVersion },
-      { name, foldedName: folded(name), requiresApproval, version, updatedAt },
+      { name, foldedName: folded(name), requiresApproval, notes, version, updatedAt },
     );
     return result.affected === 1;
   }

@@ -27,8 +27,8 @@ export class Customers {
   async register(caller: Caller, asked: NewCustomer): Promise<CustomerWithRefs> {
     if (caller.scope.kind === 'customer') throw forbidden('forbidden', 'A customer’s token cannot create customers.');
     const now = this.clock.now();
-    const { name, requiresApproval, externalRefs } = asked;
-    const customer = { id: randomUUIDv7(), name, requiresApproval, version: 1, createdAt: now, updatedAt: now };
+    const { name, requiresApproval, externalRefs, notes = null } = asked;
+    const customer = { id: randomUUIDv7(), name, requiresApproval, notes, version: 1, createdAt: now, updatedAt: now };
     const registering = this.database.write(async (tx) => {
       await this.demandFreeRefs(tx, externalRefs, null);
       await this.customers.insert(tx, customer, externalRefs);
@@ -41,7 +41,7 @@ export class Customers {
 
   /**
    * @throws a problem: 404, 412 and 428 as for every PATCH; 409 `approvals_required` for switching approvals off alone; 403 for a
-   *   customer's own token that would do so, or would change external references: a taken one would reveal another customer
+   *   customer's own token that would do so, or would change the notes or external references: a taken one would reveal another customer
    */
   async change(
     caller: Caller,
@@ -51,6 +51,8 @@ export class Customers {
   ): Promise<CustomerWithRefs> {
     if (caller.scope.kind === 'customer' && change.externalRefs !== undefined)
       throw forbidden('forbidden', 'A customer’s token cannot change references to other systems.');
+    if (caller.scope.kind === 'customer' && change.notes !== undefined)
+      throw forbidden('forbidden', 'A customer’s token cannot change the notes about the customer.');
     if (caller.scope.kind === 'customer' && change.requiresApproval === false)
       throw forbidden('forbidden', 'A customer’s token can switch approvals on, but not off.');
     const changing = this.database.write(async (tx) => {
@@ -59,10 +61,10 @@ export class Customers {
       demandMatch(ifMatch, before.version);
       if (change.requiresApproval === false) demandApprovalsWaived(before);
       const { name = before.name, requiresApproval = before.requiresApproval } = change;
-      const { externalRefs = before.externalRefs } = change;
+      const { externalRefs = before.externalRefs, notes = before.notes } = change;
       await this.demandFreeRefs(tx, externalRefs, id);
       const version = before.version + 1;
-      const after = { ...before, name, requiresApproval, externalRefs, version, updatedAt: this.clock.now() };
+      const after = { ...before, name, requiresApproval, externalRefs, notes, version, updatedAt: this.clock.now() };
       demandWritten(await this.customers.update(tx, after, before.version));
       await this.customers.replaceRefs(tx, id, externalRefs);
       const data = { customerId: id, name, requiresApproval };

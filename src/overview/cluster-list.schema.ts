@@ -8,6 +8,7 @@ import { uuid } from '../platform/http/schemas.ts';
 import { isCurrent } from '../votes/rules/state-now.ts';
 import type { VoteStateRow } from '../votes/vote.entity.ts';
 import { presence, state, voteSchema } from '../votes/votes.schema.ts';
+import { termsIn } from './rules/filter-terms.ts';
 
 const MAX_WORDS = 6;
 
@@ -23,8 +24,15 @@ const filter = z
       .describe(
         'Each word must occur in the name of the cluster, its customer or a node, in an address or in a reference.',
       ),
+    filter: z
+      .string()
+      .max(200)
+      .refine((text) => termsIn(text).length <= MAX_WORDS, `can have at most ${MAX_WORDS} words`)
+      .describe(
+        'Like `q`, but as people type it: `hansen at-risk arbiter:fra -customer:"Spedition Krüger"`. A minus excludes.',
+      ),
     state: z
-      .enum([...state.options, 'not-ok', 'registered', 'onboarded'])
+      .enum([...state.options, 'not-ok', 'in-maintenance', 'registered', 'onboarded'])
       .describe('The state of the vote or of the record. `not-ok`: at risk, lost or unknown.'),
     presence,
     kind,

@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { folded } from '../kernel/folded.ts';
-import { customerOf, type Scope } from '../kernel/scope.ts';
+import type { Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import { entityRows, marks } from '../platform/database/entity-rows.ts';
@@ -9,11 +8,10 @@ import { rowsAside } from '../platform/database/reads-aside.ts';
 import { countsSince } from '../votes/rules/state-now.ts';
 import { VoteStateRow } from '../votes/vote.entity.ts';
 import type { ClusterFilter, Place, Sort } from './cluster-list.schema.ts';
-import { literally } from './like.ts';
+import { conditionsOf, type Condition } from './cluster-conditions.ts';
 import type { State } from '../votes/rules/vote-state.ts';
-import { MAY_BE_UNWELL } from '../votes/unwell-clusters.ts';
 
-/** A state without recent reports counts as unknown (invariant 21), as in `stateNow`. The databases drop what is not used. */
+/** A state without recent reports counts as unknown (invariant 21), as in `stateNow`. */
 const CLUSTERS = `(SELECT c.id, c.customer_id, c.arbiter_id, c.kind, c.state, c.name, c.folded_name, o.folded_name AS owner,
     CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN v.fresh_until >= ? THEN v.state ELSE 'unknown' END AS vote,
     CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN v.fresh_until >= ? THEN v.presence ELSE 'unknown' END AS presence,
@@ -32,35 +30,7 @@ const KEYS: Readonly<Record<Sort, string | null>> = {
   trouble: `${URGENCY} * 100000000000000 + since`,
 };
 
-const HAS_WORD = `(folded_name LIKE ? ESCAPE '!' OR owner LIKE ? ESCAPE '!'
-  OR id IN (SELECT cluster_id FROM nodes WHERE address LIKE ? ESCAPE '!' OR LOWER(name) LIKE ? ESCAPE '!')
-  OR customer_id IN (SELECT customer_id FROM customer_refs WHERE system || ':' || LOWER(ref) LIKE ? ESCAPE '!'))`;
-
 export type Mark = Readonly<Record<'arbiter_id' | 'id' | 'name' | 'vote', string> & { place: number | string }>;
-
-type Condition = readonly [sql: string, ...values: Bound[]];
-
-const equal = (column: string, value: string | null | undefined): Condition[] =>
-  value ? [[`${column} = ?`, value]] : [];
-
-const inState = (state: ClusterFilter['state'], now: Instant): Condition[] => {
-  if (state === 'not-ok') return [[`vote NOT IN ('ok', 'none') AND id IN (${MAY_BE_UNWELL})`, countsSince(now)]];
-  return equal(state === 'registered' || state === 'onboarded' ? 'state' : 'vote', state);
-};
-
-const conditionsOf = (scope: Scope, { q = '', ...filter }: ClusterFilter, now: Instant): Condition[] => [
-  ['1 = 1'],
-  ...equal('customer_id', customerOf(scope)),
-  ...equal('customer_id', filter.customerId),
-  ...equal('arbiter_id', filter.arbiterId),
-  ...equal('kind', filter.kind),
-  ...equal('presence', filter.presence),
-  ...inState(filter.state, now),
-  ...(folded(q).match(/\S+/g) ?? []).map((word): Condition => [
-    HAS_WORD,
-    ...Array<string>(5).fill(`%${literally(word)}%`),
-  ]),
-];
 
 const behind = (key: string | null, after: Place | null): Condition[] => {
   if (after === null) return [];
@@ -69,32 +39,49 @@ const behind = (key: string | null, after: Place | null): Condition[] => {
   ];
 };
 
-const fromWhere = (conditions: readonly Condition[], now: Instant): { sql: string; values: Bound[] } => ({
-  sql: `FROM ${CLUSTERS} WHERE ${conditions.map(([sql]) => sql).join(' AND ')}`,
-  values: [countsSince(now), countsSince(now), ...conditions.flatMap(([, ...values]) => values)],
+type Clause = { readonly sql: string; readonly values: Bound[] };
+
+const from = ([table, ...own]: Condition, conditions: readonly Condition[]): Clause => ({
+  sql: `FROM ${table} WHERE ${conditions.map(([sql]) => sql).join(' AND ')}`,
+  values: [...own, ...conditions.flatMap(([, ...values]) => values)],
 });
+
+const fromWhere = (conditions: readonly Condition[], now: Instant): Clause =>
+  from([CLUSTERS, countsSince(now), countsSince(now)], conditions);
+
+/** Whether few clusters may match, and finding them takes more than their own rows. */
+const isSelective = ({ q, filter, presence, state }: ClusterFilter): boolean =>
+  Boolean(q || filter || presence || state);
+
+/** SQLite does not drop unused joins from a count, which then takes twenty times as long. */
+const counting = (scope: Scope, filter: ClusterFilter, now: Instant): Clause => {
+  const conditions = conditionsOf(scope, filter, now);
+  return isSelective(filter) ? fromWhere(conditions, now) : from(['clusters'], conditions);
+};
 
 @Injectable()
 export class ClusterListStore {
   async count(session: Session, scope: Scope, filter: ClusterFilter, now: Instant): Promise<number> {
-    const { sql, values } = fromWhere(conditionsOf(scope, filter, now), now);
+    const { sql, values } = counting(scope, filter, now);
     const [row] = await rowsAside(session, `SELECT COUNT(*) AS total ${sql}`, values);
     return Number(row?.['total']);
   }
 
-  /** The first clusters after a place in this order. Each has the number of all clusters after that place. */
+  /** The first clusters after a place in this order. Without a place, each has the number of all that match. */
   places(
     session: Session,
     scope: Scope,
     filter: ClusterFilter,
     { sort, after, limit, now }: { sort: Sort; after: Place | null; limit: number; now: Instant },
-  ): Promise<(Place & { readonly remaining: number })[]> {
+  ): Promise<(Place & { readonly total: number })[]> {
     const key = KEYS[sort];
     const { sql, values } = fromWhere([...conditionsOf(scope, filter, now), ...behind(key, after)], now);
     // Counting in the same pass has to buffer every match. That pays only if few match and finding them is the work.
-    const isSelective = Boolean(filter.q || filter.presence || filter.state);
-    const [count, counted] = isSelective ? ['COUNT(*) OVER ()', []] : [`(SELECT COUNT(*) ${sql})`, values];
-    const columns = `id, ${key ?? 'NULL'} AS "key", ${count} AS remaining`;
+    const all = counting(scope, filter, now);
+    const [count, counted] = isSelective(filter)
+      ? ['COUNT(*) OVER ()', []]
+      : [`(SELECT COUNT(*) ${all.sql})`, all.values];
+    const columns = `id, ${key ?? 'NULL'} AS "key", ${count} AS total`;
     const order = key === null ? 'id DESC' : '2, id DESC';
     return rowsAside(session, `SELECT ${columns} ${sql} ORDER BY ${order} LIMIT ?`, [...counted, ...values, limit]);
   }
@@ -109,6 +96,7 @@ export class ClusterListStore {
       session,
       `SELECT arbiter_id, id, name, vote, place FROM (${marks}) AS marks WHERE ${chosen}`,
       values,
+      'slow',
     );
   }
 

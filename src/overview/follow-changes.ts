@@ -7,6 +7,7 @@ import { covers, type Scope } from '../kernel/scope.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
+import { WatchClosely } from '../votes/watch-closely.ts';
 import { ChangesStore } from './changes.store.ts';
 import type { EventQuery } from './events.schema.ts';
 import { ReadThings } from './read-things.ts';
@@ -48,6 +49,7 @@ export class FollowChanges {
     private readonly database: Database,
     private readonly changes: ChangesStore,
     private readonly things: ReadThings,
+    private readonly watch: WatchClosely,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -62,6 +64,7 @@ export class FollowChanges {
     let from = positionIn(lastId);
     let sent = new Map<string, number>();
     do {
+      if (query.types.includes('vote')) this.watch.goOn();
       const to = { at: this.clock.now(), seq: await this.changes.head(session) };
       const logged = from && from.seq < to.seq ? await this.changes.logged(session, scope, from.seq, to.seq, MOST) : [];
       const since = Math.min((from ?? to).at, to.at) - OVERLAP_MS;

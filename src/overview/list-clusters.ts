@@ -46,7 +46,7 @@ export class ListClusters {
         places.slice(0, limit).map(({ id }) => id),
       ),
       nextCursor: last ? cursorAt(last, sort) : null,
-      total: isFirstPage ? Number(places[0]?.remaining ?? 0) : await this.list.count(session, scope, query, now),
+      total: isFirstPage ? Number(places[0]?.total ?? 0) : await this.list.count(session, scope, query, now),
     };
   }
 

@@ -7,8 +7,11 @@ import { CustomersModule } from '../customers/customers.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
+import { VotesModule } from '../votes/votes.module.ts';
 import { ChangesStore } from './changes.store.ts';
 import { ClusterListStore } from './cluster-list.store.ts';
+import { DaysController } from './days/days.controller.ts';
+import { DaysStore } from './days/days.store.ts';
 import { FollowChanges } from './follow-changes.ts';
 import { ListClusters } from './list-clusters.ts';
 import { OverviewController } from './overview.controller.ts';
@@ -28,12 +31,14 @@ import { StatusController } from './status/status.controller.ts';
     FreezeModule,
     JobsModule,
     AlertsModule,
+    VotesModule,
   ],
-  controllers: [OverviewController, StatusController],
+  controllers: [OverviewController, DaysController, StatusController],
   providers: [
     ClusterListStore,
     ListClusters,
     SearchStore,
+    DaysStore,
     ChangesStore,
     ReadThings,
     FollowChanges,

@@ -41,7 +41,7 @@ export class ReadThings {
         return (await this.clusters.withIds(scope, [id]))[0] ?? null;
       case 'customer': {
         const customer = await this.customers.find(session, scope, id);
-        return customer && presentCustomer(customer, []);
+        return customer && presentCustomer(scope, customer, []);
       }
       case 'arbiter': {
         const arbiter = await this.arbiters.find(session, scope, id);

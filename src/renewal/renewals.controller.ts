@@ -9,7 +9,14 @@ import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
-import { presentRenewal, renewalPageSchema, renewalQuery, renewalSchema } from './renewals.schema.ts';
+import {
+  presentRenewal,
+  renewalPageSchema,
+  renewalQuery,
+  renewalSchema,
+  weeksQuery,
+  weeksSchema,
+} from './renewals.schema.ts';
 import { RenewalsStore } from './renewals.store.ts';
 
 @Controller('v1/renewals')
@@ -31,6 +38,18 @@ export class RenewalsController {
     const { limit, cursor, ...filter } = query;
     const page = await this.renewals.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
     return presentPage(mapPage(page, presentRenewal));
+  }
+
+  @Get('weeks')
+  @Operation(
+    'renewals.weeks',
+    'Count renewals by week',
+    'To list those of one week, pass its `week` to `renewals.list`.',
+  )
+  @Requires('read')
+  @Answers(200, 'The weeks in which a renewal is or was due, earliest first.', weeksSchema)
+  async weeks(@TheCaller() { scope }: Caller, @Query({ schema: weeksQuery }) query: z.output<typeof weeksQuery>) {
+    return { items: await this.renewals.weeks(this.database.read, scope, query.clusterId ?? null) };
   }
 
   @Get(':id')

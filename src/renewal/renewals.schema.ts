@@ -17,6 +17,17 @@ export const renewalQuery = pageQuery.extend({
   state: state
     .optional()
     .describe('resting: no certificate needs replacing; due: at least one does; asked: a job was requested.'),
+  failing: z
+    .enum(['true'])
+    .optional()
+    .describe('Only those that are due, and whose last rotation was refused or undone.'),
+  week: z.iso.date().optional().describe('Only those that are due in the seven days from this day (UTC).'),
+});
+
+export const weeksQuery = z.strictObject({ clusterId: uuid.optional() });
+
+export const weeksSchema = z.object({
+  items: z.array(resource('RenewalWeek', { week: z.iso.date().describe('Its Monday.'), renewals: z.int() })),
 });
 
 export const renewalSchema = resource('Renewal', {

@@ -1,19 +1,43 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, LessThanOrEqual, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
+import { Between, In, IsNull, LessThanOrEqual, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
 import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { type Filter, pageInScope } from '../platform/database/filters.ts';
 import type { Subject } from '../inventory/maintenance/find-subject.ts';
 import { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import type { RenewedKind } from './rules/policy.ts';
 import type { RenewalReason } from './rules/reasons.ts';
-import type { Instant } from '../kernel/time.ts';
+import { DAY_MS, instant, iso, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
+import { rowsAside } from '../platform/database/reads-aside.ts';
 import { insertRows } from '../platform/database/rows.ts';
-import { ownedBy, type Scope } from '../kernel/scope.ts';
+import { customerOf, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Renewal } from './renewal.entity.ts';
 
-type RenewalFilter = Filter<Renewal, 'customerId' | 'arbiterId' | 'reason' | 'state'> & { readonly clusterId?: string };
+type RenewalFilter = Filter<Renewal, 'customerId' | 'arbiterId' | 'reason' | 'state'> & {
+  readonly clusterId?: string;
+  readonly failing?: 'true';
+  /** Its first day. */
+  readonly week?: string;
+};
+
+const WEEK_MS = 7 * DAY_MS;
+/** Time began on a Thursday. */
+const FIRST_MONDAY = 4 * DAY_MS;
+
+const WEEKS = `SELECT (due_at - ${FIRST_MONDAY}) / ${WEEK_MS} AS week, COUNT(*) AS renewals FROM renewals
+  WHERE due_at IS NOT NULL AND id = COALESCE(?, id) AND (CAST(? AS varchar) IS NULL OR customer_id = ?) GROUP BY 1 ORDER BY 1`;
+
+const conditionsOf = ({ clusterId: id, failing, week, ...columns }: RenewalFilter) => {
+  const from = Date.parse(week ?? '');
+  return {
+    ...columns,
+    id,
+    state: columns.state ?? (failing && Not('resting' as const)),
+    failures: failing && MoreThan(0),
+    dueAt: week === undefined ? undefined : Between(instant(from), instant(from + WEEK_MS - 1)),
+  };
+};
 
 @Injectable()
 export class RenewalsStore {
@@ -22,10 +46,17 @@ export class RenewalsStore {
   }
 
   page(session: Session, scope: Scope, filter: RenewalFilter, request: PageRequest): Promise<Page<Renewal>> {
-    const { clusterId: id, ...columns } = filter;
     // A cursor would replace the condition on the id, and one row needs no cursor.
-    const after = id === undefined ? request.after : null;
-    return pageInScope(session, Renewal, scope, { ...columns, id }, { ...request, after });
+    const after = filter.clusterId === undefined ? request.after : null;
+    return pageInScope(session, Renewal, scope, conditionsOf(filter), { ...request, after });
+  }
+
+  async weeks(session: Session, scope: Scope, clusterId: string | null): Promise<{ week: string; renewals: number }[]> {
+    const rows = await rowsAside(session, WEEKS, [clusterId, customerOf(scope), customerOf(scope)]);
+    return rows.map(({ week, renewals }) => ({
+      week: iso(instant(FIRST_MONDAY + Number(week) * WEEK_MS)).slice(0, 10),
+      renewals: Number(renewals),
+    }));
   }
 
   /** The targets to evaluate now, the longest overdue first. */

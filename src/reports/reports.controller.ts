@@ -12,6 +12,7 @@ import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import {
+  fileQuery,
   newReport,
   presentReport,
   presentSignature,
@@ -85,13 +86,14 @@ export class ReportsController {
   async file(
     @TheCaller() { scope }: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
+    @Query({ schema: fileQuery }) { disposition }: z.output<typeof fileQuery>,
     @Res({ passthrough: true }) response: Response,
   ) {
     const report = await this.reports.getFinished(scope, id);
     response.setHeader('Cache-Control', 'private, no-store');
     return new StreamableFile(this.reports.file(report), {
       type: MEDIA_TYPES[report.format],
-      disposition: `attachment; filename="${report.fileName}"`,
+      disposition: `${disposition}; filename="${report.fileName}"`,
       length: report.byteCount,
     });
   }

@@ -35,6 +35,11 @@ export const newReport = z
   .meta({ id: 'NewReport' });
 export type NewReport = z.output<typeof newReport>;
 
+/** Not strict: this route has always ignored its query. */
+export const fileQuery = z.object({
+  disposition: z.enum(['attachment', 'inline']).default('attachment').describe('`inline`: a browser shows the file.'),
+});
+
 export const reportQuery = pageQuery.extend({
   customerId: uuid.optional(),
   kind: kind.optional(),

@@ -19,6 +19,7 @@ import { ReportsController } from './reports.controller.ts';
 import { TakeReport } from './take-report.ts';
 import { VotesController } from './votes.controller.ts';
 import { VotesStore } from './votes.store.ts';
+import { WatchClosely } from './watch-closely.ts';
 import { WatchFreshness } from './watch-freshness.ts';
 import { WatchVotes } from './watch-votes.ts';
 
@@ -28,8 +29,18 @@ import { WatchVotes } from './watch-votes.ts';
   providers: [
     ...[VotesStore, FreshnessStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
     ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadVotes],
-    ...[WatchVotes, WatchFreshness, PruneHistory, ReportSequences, TakeReport],
+    ...[WatchVotes, WatchClosely, WatchFreshness, PruneHistory, ReportSequences, TakeReport],
   ],
-  exports: [ReadVotes, WatchVotes, VotesStore, PruneHistory, KeepReadings, KeepStates, NewestViews, JudgeVotes],
+  exports: [
+    ReadVotes,
+    WatchVotes,
+    WatchClosely,
+    VotesStore,
+    PruneHistory,
+    KeepReadings,
+    KeepStates,
+    NewestViews,
+    JudgeVotes,
+  ],
 })
 export class VotesModule {}

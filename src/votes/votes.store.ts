@@ -4,6 +4,7 @@ import { instant, type Instant, type Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../platform/database/each-row.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
 import { lockIfShared } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { NodeSource, Source } from './source.ts';
@@ -188,6 +189,16 @@ export class VotesStore {
       .getMany();
     if (old.length > 0) await tx.manager.delete(VoteTransition, { id: In(old.map(({ id }) => id)) });
     return old.length;
+  }
+
+  async countStates(session: Session): Promise<number> {
+    return Number((await plainRows(session, 'SELECT COUNT(*) AS states FROM vote_states', []))[0]?.['states']);
+  }
+
+  /** The ids of the arbiters that were reached when they were last checked. */
+  async answeringArbiters(session: Session): Promise<string[]> {
+    const sql = `SELECT DISTINCT arbiter_id FROM instance_states WHERE state <> 'unreachable'`;
+    return (await plainRows(session, sql, [])).map((row) => String(row['arbiter_id']));
   }
 
   findInstanceState(session: Session, instanceId: string): Promise<InstanceStateRow | null> {

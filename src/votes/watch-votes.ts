@@ -104,8 +104,12 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     const { signal } = this.stopping;
     await wait(SOON_MS, undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return;
-    await this.queue.wake(LOOK_AT_NODES, clusterId);
-    await this.queue.wake(LOOK_AT_ARBITER, cluster.arbiterId);
+    await this.nodesNow(clusterId);
+    await this.arbiterNow(cluster.arbiterId);
+  }
+
+  async arbiterNow(arbiterId: string): Promise<void> {
+    await this.queue.wake(LOOK_AT_ARBITER, arbiterId);
   }
 
   /** Reads the nodes of one cluster now, to confirm what an agent or the arbiter reported. */

@@ -88,6 +88,7 @@ export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {
     dataDirectory,
     listen: { host: '127.0.0.1', port: 0 },
     publicUrl: null,
+    referenceLinks: {},
     adminToken: ADMIN_TOKEN,
     kekFile: join(dataDirectory, 'kek'),
     pkcs11: null,

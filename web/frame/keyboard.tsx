@@ -17,6 +17,8 @@ const move = (by: number): void => {
   rows[Math.max(0, at + by)]?.querySelector('a')?.focus();
 };
 
+export const FILTER_EXAMPLE = 'hansen at-risk arbiter:fra -customer:krüger';
+
 export const Shortcuts = () => (
   <Facts
     rows={[
@@ -26,6 +28,7 @@ export const Shortcuts = () => (
       [t('Select the row'), <kbd>x</kbd>],
       [t('Take the alert'), <kbd>t</kbd>],
       [t('Keyboard shortcuts'), <kbd>?</kbd>],
+      [t('Filter'), <code>{FILTER_EXAMPLE}</code>],
     ]}
   />
 );

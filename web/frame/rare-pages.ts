@@ -1,7 +1,10 @@
 /* Loaded when one of them is first opened, which keeps the first page small. */
+export { ApprovalPage, ApprovalsPage } from '../pages/approvals.tsx';
+export { NewArbiterPage } from '../pages/arbiters/new-arbiter.tsx';
 export { AuditPage } from '../pages/audit.tsx';
 export { CertificatesPage } from '../pages/certificates/certificates.tsx';
 export { CustomerPage, CustomersPage } from '../pages/customers.tsx';
 export { ExposurePage } from '../pages/fleet/exposure.tsx';
+export { OnboardPage } from '../pages/onboarding/onboard.tsx';
 export { ReportsPage } from '../pages/reports.tsx';
 export { SettingsPage } from '../pages/settings/settings.tsx';

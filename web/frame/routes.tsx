@@ -1,9 +1,7 @@
 import type { ComponentType } from 'preact';
 import { AlertPage, AlertsPage } from '../pages/alerts/alerts.tsx';
-import { ApprovalPage, ApprovalsPage } from '../pages/approvals.tsx';
 import { ArbiterPage } from '../pages/arbiters/arbiter.tsx';
 import { ArbitersPage } from '../pages/arbiters/arbiters.tsx';
-import { NewArbiterPage } from '../pages/arbiters/new-arbiter.tsx';
 import { ClusterPage } from '../pages/cluster/cluster.tsx';
 import { ClustersPage } from '../pages/fleet/clusters.tsx';
 import { NowPage } from '../pages/fleet/now.tsx';
@@ -11,7 +9,6 @@ import { CampaignPage } from '../pages/jobs/campaign.tsx';
 import { JobPage } from '../pages/jobs/job.tsx';
 import { JobsPage } from '../pages/jobs/jobs.tsx';
 import { ArbiterPlanPage, ClusterPlanPage } from '../pages/jobs/plan-pages.tsx';
-import { OnboardPage } from '../pages/onboarding/onboard.tsx';
 import { Waiting } from '../parts/findings.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { useLive } from '../service/live.ts';
@@ -36,9 +33,9 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/clusters/*': ClusterPage,
   '/clusters/*/plan/*': ClusterPlanPage,
   '/exposure': rare('ExposurePage'),
-  '/onboard': OnboardPage,
+  '/onboard': rare('OnboardPage'),
   '/arbiters': ArbitersPage,
-  '/arbiters/new': NewArbiterPage,
+  '/arbiters/new': rare('NewArbiterPage'),
   '/arbiters/*': ArbiterPage,
   '/arbiters/*/plan/*': ArbiterPlanPage,
   '/customers': rare('CustomersPage'),
@@ -48,8 +45,8 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/jobs': JobsPage,
   '/jobs/*': JobPage,
   '/campaigns/*': CampaignPage,
-  '/approvals': ApprovalsPage,
-  '/approvals/*': ApprovalPage,
+  '/approvals': rare('ApprovalsPage'),
+  '/approvals/*': rare('ApprovalPage'),
   '/certificates': rare('CertificatesPage'),
   '/reports': rare('ReportsPage'),
   '/audit': rare('AuditPage'),

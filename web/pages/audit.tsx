@@ -1,6 +1,7 @@
 import { go, link, query, type Query } from '../frame/address.ts';
 import { Action } from '../parts/action.tsx';
 import { Terminal } from '../parts/command.tsx';
+import { Said } from '../parts/findings.tsx';
 import { ask, customerField } from '../parts/form.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { CustomerLink } from '../parts/links.tsx';
@@ -10,7 +11,9 @@ import { List } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
 import { umpire, type AuditEvent, type AuditListData } from '../service/umpire.ts';
 import { nameOf } from '../words/format.ts';
+import { say } from '../words/service/say.ts';
 import { t } from '../words/translate.ts';
+import { EVENT_WORDS } from '../words/service/events.ts';
 
 type AuditFilter = Pick<NonNullable<AuditListData['query']>, 'kind' | 'customerId' | 'from' | 'to'>;
 
@@ -21,7 +24,7 @@ const filterEvents = (): void =>
         name: 'kind',
         label: t('Event'),
         value: query()['kind'],
-        hint: 'job.requested, token.created, …',
+        options: Object.fromEntries(Object.entries(EVENT_WORDS).map(([kind, words]) => [kind, say(words, kind)])),
         isOptional: true,
       },
       customerField(),
@@ -34,9 +37,9 @@ const filterEvents = (): void =>
 
 const EventDetails = ({ event: { id, kind, data } }: { event: AuditEvent }) => (
   <details>
-    <summary lang="en">
-      <span class="sentence">{kind.replace(/[.-]/g, ' ')}</span>{' '}
-      <span class="soft">
+    <summary>
+      <Said text={EVENT_WORDS[kind]} code={kind} />{' '}
+      <span class="soft" lang="en">
         {[data['name'], data['rule'], data['kind'], data['state'], data['to'], data['step']]
           .filter((text) => typeof text === 'string' && !/^\d{4}-/.test(text))
           .join(', ')}

@@ -1,5 +1,6 @@
 import { go, link } from '../frame/address.ts';
 import { showSearch } from '../frame/search.tsx';
+import { Notes } from '../parts/about-customer.tsx';
 import { Action } from '../parts/action.tsx';
 import { Terminal } from '../parts/command.tsx';
 import { closeDialog, show } from '../parts/dialog.tsx';
@@ -18,6 +19,7 @@ import { t } from '../words/translate.ts';
 import { ClusterList } from './fleet/clusters.tsx';
 import { planCampaign } from './jobs/campaign.tsx';
 import { Reports } from './reports.tsx';
+import { Tokens } from './settings/access.tsx';
 import { AlertRules, RenewalPolicies } from './settings/rules.tsx';
 import { planMaintenance } from './settings/schedules.tsx';
 import { StatusPage } from './status-page.tsx';
@@ -25,13 +27,14 @@ import { StatusPage } from './status-page.tsx';
 interface CustomerValues {
   readonly name: string;
   readonly references?: readonly string[];
+  readonly notes?: string;
 }
 
 const referencesOf = ({ externalRefs }: Customer): string[] => externalRefs.map(({ system, id }) => `${system}:${id}`);
 
-const fieldsOf = (customer?: Customer): Field[] => [
+const fieldsOf = (customer?: Customer): (Field | false)[] => [
   { name: 'name', label: t('Name'), value: customer?.name },
-  {
+  isMsp() && {
     name: 'references',
     label: t('References in other systems'),
     type: 'words',
@@ -39,10 +42,19 @@ const fieldsOf = (customer?: Customer): Field[] => [
     hint: 'psa:4711, crm:A-17',
     isOptional: true,
   },
+  isMsp() && {
+    name: 'notes',
+    label: t('Notes'),
+    type: 'lines',
+    value: customer?.notes,
+    hint: t('Whom to call, and when. The customer does not see this.'),
+    isOptional: true,
+  },
 ];
 
-const recordOf = ({ name, references = [] }: CustomerValues): NewCustomer => ({
+const recordOf = ({ name, references = [], notes }: CustomerValues): NewCustomer => ({
   name,
+  notes: notes ?? null,
   externalRefs: references.map((text) => {
     const [, system = 'psa', id = text] = /^([^:]+):(.+)$/.exec(text) ?? [];
     return { system: system.toLowerCase(), id };
@@ -59,9 +71,11 @@ export const CustomersPage = () => (
   <>
     <Heading title={t('Customers')}>
       <Action opens={showSearch}>{t('Find')}</Action>
-      <Action needs="admin" opens={addCustomer}>
-        {t('Add a customer')}
-      </Action>
+      {isMsp() && (
+        <Action needs="admin" opens={addCustomer}>
+          {t('Add a customer')}
+        </Action>
+      )}
     </Heading>
     <div class="sheet section">
       <List
@@ -88,13 +102,14 @@ const erase = (customer: Customer): void =>
     submit: () => umpire.customers.erase(customer, { name: customer.name }).then(() => go('/customers')),
   });
 
+const edit = (customer: Customer): void =>
+  ask<CustomerValues>(customer.name, {
+    fields: fieldsOf(customer),
+    submit: (values) => umpire.customers.update(customer, isMsp() ? recordOf(values) : { name: values.name }),
+  });
+
 const chooseCustomerChange = (customer: Customer): void => {
   const { id: customerId, name } = customer;
-  const edit = (): void =>
-    ask<CustomerValues>(name, {
-      fields: fieldsOf(customer),
-      submit: (values) => umpire.customers.update(customer, recordOf(values)),
-    });
   show(
     name,
     <div class="choices">
@@ -104,7 +119,6 @@ const chooseCustomerChange = (customer: Customer): void => {
       </Action>
       {may('admin') && (
         <>
-          <Action opens={edit}>{t('Edit')}</Action>
           {customer.requiresApproval ? (
             <Action run={async () => go(`/approvals/${(await umpire.customers.waiveApprovals(customer)).id}`)}>
               {CHANGE_KINDS['waive-approvals']}
@@ -133,9 +147,7 @@ export const CustomerPage = ({ id: customerId }: { id: string }) => {
     on: ['customer'],
   });
   if (!customer) return <Waiting error={error} />;
-  const lead = [...referencesOf(customer), customer.requiresApproval && t('Dangerous changes need a second person.')]
-    .filter(Boolean)
-    .join(' · ');
+  const lead = customer.requiresApproval && t('Dangerous changes need a second person.');
   return (
     <>
       <Heading title={customer.name} lead={lead}>
@@ -143,14 +155,19 @@ export const CustomerPage = ({ id: customerId }: { id: string }) => {
           {t('Onboard a cluster')}
         </Action>
         <Action to={link('/audit', { customerId })}>{t('Audit')}</Action>
+        <Action needs="admin" opens={() => edit(customer)}>
+          {t('Edit')}
+        </Action>
         <Action needs="operate" opens={() => chooseCustomerChange(customer)}>
           {t('Plan a change…')}
         </Action>
       </Heading>
       <Findings of={customer.findings} />
+      <Notes of={customer} title={t('Notes')} />
       <ClusterList only={{ customerId }} />
       {may('report') && <Reports customerId={customerId} />}
       <StatusPage customerId={customerId} />
+      {may('admin') && <Tokens customerId={customerId} />}
       <AlertRules customerId={customerId} isFolded />
       <RenewalPolicies customerId={customerId} />
     </>

@@ -95,6 +95,11 @@ export const Reports = ({ customerId }: { customerId?: string }) => (
           t('Actions'),
           (report) => (
             <>
+              {report.state === 'done' && report.format === 'pdf' && (
+                <a class="button" href={`/v1/reports/${report.id}/file?disposition=inline`} target="_blank">
+                  {t('Preview')}
+                </a>
+              )}
               {report.state === 'done' && (
                 <Action run={async () => save(report.fileName, await umpire.reports.file(report))}>
                   {t('Download')}

@@ -3,7 +3,7 @@ import type { Conformance } from '../service/umpire.ts';
 import { dayAndTime } from '../words/format.ts';
 import { t } from '../words/translate.ts';
 import { Action } from './action.tsx';
-import { Prose, Waiting } from './findings.tsx';
+import { Said, Waiting } from './findings.tsx';
 import { Section } from './section.tsx';
 import { State } from './state.tsx';
 
@@ -36,13 +36,13 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
         <details>
           <summary>{t('Details')}</summary>
           <ul class="findings">
-            {open.map(({ result, title, subject, mend }) => (
+            {open.map(({ code, result, title, subject, mend }) => (
               <li>
                 <State is={result} />
-                <p lang="en">
-                  {subject}: {title}
+                <p>
+                  {subject}: <Said text={title} code={code} />
                   <small>
-                    <Prose text={mend ?? ''} />
+                    <Said text={mend} />
                   </small>
                 </p>
               </li>

@@ -1,4 +1,5 @@
 import { JobFailed, UmpireError, Unreachable, type Finding } from '../service/umpire.ts';
+import { say } from '../words/service/say.ts';
 import { t } from '../words/translate.ts';
 import { State } from './state.tsx';
 
@@ -7,12 +8,32 @@ export const Prose = ({ text }: { text: string }) => (
   <>{text.split('`').map((part, at) => (at % 2 === 1 ? <code>{part}</code> : part))}</>
 );
 
+/** A text of the service, translated if possible. */
+export const Said = ({ text, code }: { text: string | null | undefined; code?: string }) => {
+  if (!text) return null;
+  const words = say(text, code);
+  return (
+    <span lang={words === text ? 'en' : undefined}>
+      <Prose text={words} />
+    </span>
+  );
+};
+
+/** A message has the details, but only in English. Where there is a short translation, that comes first. */
+const Message = ({ code, message }: Pick<Finding, 'code' | 'message'>) => {
+  const cause = say('', code);
+  return (
+    <>
+      {cause && <strong class="sentence">{cause}.</strong>} <Said text={message} />
+    </>
+  );
+};
+
 /** Such a remedy points to a field of the API, whose value is already in the message. */
 const isForPrograms = (remedy: string): boolean => remedy.includes('`params.');
 
 const ORDER = ['error', 'warning', 'info'];
 
-/** The service words its findings in English only. */
 export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
   const findings = of
     .filter((finding) => finding !== null)
@@ -20,14 +41,14 @@ export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
   if (findings.length === 0) return null;
   return (
     <ul class="findings">
-      {findings.map(({ severity, message, remedy }) => (
+      {findings.map(({ code, severity, message, remedy }) => (
         <li>
           <State is={severity} />
-          <p lang="en">
-            <Prose text={message} />
+          <p>
+            <Message code={code} message={message} />
             {remedy && severity !== 'info' && !isForPrograms(remedy) && (
               <small>
-                <Prose text={remedy} />
+                <Said text={remedy} />
               </small>
             )}
           </p>

@@ -4,6 +4,7 @@ import { useLive, type Following } from '../service/live.ts';
 import { firstOf, type Page, type ReadPage } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
 import { Waiting } from './findings.tsx';
+import { useSteadyRows } from './steady-rows.ts';
 
 /** `wide` columns are left out on a phone. */
 export type Column<Item> = readonly [
@@ -21,11 +22,18 @@ export const Table = <Item extends object>({
   items,
   columns: all,
   empty = t('None.'),
-}: TableProps<Item> & { items: readonly Item[] }) => {
+  question,
+}: TableProps<Item> & { items: readonly Item[]; question?: string }) => {
   const columns = all.filter((column) => column !== false);
+  const { rows, waiting, showAll, frame } = useSteadyRows(items, question);
   if (items.length === 0) return <p class="soft">{empty}</p>;
   return (
-    <div class="table" tabIndex={0}>
+    <div class="table" tabIndex={0} {...frame}>
+      {waiting > 0 && (
+        <button class="primary new" onClick={showAll}>
+          {t('{n} new|{n} new', { n: waiting })}
+        </button>
+      )}
       <table>
         <thead>
           <tr>
@@ -37,7 +45,7 @@ export const Table = <Item extends object>({
           </tr>
         </thead>
         <tbody>
-          {items.map((item, at) => (
+          {rows.map((item, at) => (
             <tr key={'id' in item ? item.id : at}>
               {columns.map(([, cell, kind]) => (
                 <td class={kind}>{kind === 'actions' ? <span class="acts">{cell(item)}</span> : cell(item)}</td>
@@ -70,7 +78,8 @@ export const List = <Item extends object>({
   ...table
 }: ListProps<Item>) => {
   const [count, setCount] = useState(step);
-  const { value: page, error } = useLive(() => firstOf(count, read), [...keys, count], {
+  const question = JSON.stringify([keys, count]);
+  const { value: page, error } = useLive(async () => ({ ...(await firstOf(count, read)), question }), [question], {
     on,
     everyMs,
     whenStale: whenStale && ((old) => ({ ...old, items: old.items.map(whenStale) })),
@@ -79,7 +88,7 @@ export const List = <Item extends object>({
   return (
     <>
       {error !== undefined && <Waiting error={error} />}
-      <Table {...table} items={page.items} />
+      <Table {...table} items={page.items} question={page.question} />
       <div class="acts">
         {page.nextCursor !== null && (
           <button onClick={() => setCount(count + Math.max(step, 50))}>{t('Show more')}</button>

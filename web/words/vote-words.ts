@@ -1,5 +1,6 @@
 import type { Cluster, Vote } from '../service/umpire.ts';
 import { listed } from './format.ts';
+import { say } from './service/say.ts';
 import { t } from './translate.ts';
 
 type Judged = Pick<Vote, 'state' | 'findings' | 'votes' | 'lossesSurvived'>;
@@ -97,5 +98,10 @@ export const commonCausesIn = (findings: Judged['findings'], cluster: Hosts): Ca
 export const causesOf = ({ findings }: Judged, cluster: Hosts): Cause[] => {
   const known = commonCausesIn(findings, cluster);
   const first = findings.find(({ severity }) => severity !== 'info');
-  return known.length > 0 || !first ? known : [{ what: first.message, advice: first.remedy ?? '' }];
+  if (known.length > 0 || !first) return known;
+  const cause = say('', first.code).replace(
+    /^(.)(.*)/,
+    (_, head: string, rest: string) => `${head.toUpperCase()}${rest}.`,
+  );
+  return [{ what: cause || first.message, advice: say(first.remedy ?? '') }];
 };

@@ -127,7 +127,7 @@ export const ALERT_RULES = [
     resolveAfterSeconds: 0,
     quietInMaintenance: false,
     why: 'The job could neither continue nor undo its changes. It blocks other jobs on its cluster or arbiter until someone decides what to do.',
-    remedy: 'Follow the instructions in the finding, then call POST …/retry or POST …/undo.',
+    remedy: 'Follow the instructions in the finding, then retry or undo the job.',
   },
   {
     name: 'sbd_resets_nodes',
@@ -188,7 +188,7 @@ export const ALERT_RULES = [
     resolveAfterSeconds: 120,
     quietInMaintenance: true,
     why: 'qnetd is running, but has a problem that affects all of its clusters.',
-    remedy: 'Fix the findings. Before you restart qnetd, check the effects with restart-impact.',
+    remedy: 'Fix the findings. Before you restart qnetd, check which clusters would stop.',
   },
   {
     name: 'standby_not_ready',
@@ -212,7 +212,7 @@ export const ALERT_RULES = [
     resolveAfterSeconds: 0,
     quietInMaintenance: false,
     why: 'At most thirty days, or a quarter of a shorter renewal window, are left. Automatic renewal should have replaced it long ago.',
-    remedy: 'Find out with GET /v1/renewals what blocks the renewal, fix that, and request a rotate job.',
+    remedy: 'Look up in the list of renewals what blocks it, fix that, and request a rotate job.',
   },
   {
     name: 'not_conformant',
@@ -225,7 +225,7 @@ export const ALERT_RULES = [
     quietInMaintenance: false,
     why: 'A setting that keeps customers apart or strangers out has changed or can no longer be checked. The vote may be fine, so nothing else would show it.',
     remedy:
-      'GET …/conformance says how to fix each failed check and why a check is unknown. POST …/conformance checks again at once.',
+      'The conformance result says how to fix each failed check, and why a check is unknown. Fix them, then check again.',
   },
 ] as const satisfies readonly AlertRule[];
 

@@ -8,6 +8,7 @@ export type ClusterKind = 'pve' | 'corosync';
 
 /** A customer's Corosync cluster, and the qnetd instance that votes in it. */
 @Entity('clusters')
+@Index('clusters_not_onboarded', ['id'], { where: `state <> 'onboarded'` })
 @Unique(['instanceId', 'foldedName'])
 export class Cluster {
   @PrimaryColumn(id())

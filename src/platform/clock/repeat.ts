@@ -21,7 +21,7 @@ export class Repeat {
   constructor(private readonly work: RepeatedWork) {}
 
   start(): void {
-    this.timer ??= setInterval(() => void this.now(), this.work.everyMs);
+    if (!this.stopping.signal.aborted) this.timer ??= setInterval(() => void this.now(), this.work.everyMs);
   }
 
   /** Runs it now, or waits for the run that is under way. Never rejects. */

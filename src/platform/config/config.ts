@@ -6,7 +6,7 @@ import { readPkcs11, type Pkcs11Config } from './pkcs11-config.ts';
 import type { SettingsResult } from './settings.ts';
 import { readSmtp, type SmtpConfig } from './smtp-config.ts';
 import type { Cadence } from '../../kernel/cadence.ts';
-import { cidrs, color, isCronOrOff, listen, ports, seconds, url, whole } from './values.ts';
+import { cidrs, color, isCronOrOff, listen, ports, referenceLinks, seconds, url, whole } from './values.ts';
 import { slipsIn, strangersIn } from './slips.ts';
 import { heartbeatOf, type HeartbeatConfig } from './heartbeat-config.ts';
 import { readLogo } from './logo-file.ts';
@@ -18,6 +18,8 @@ export interface Config {
   readonly listen: { readonly host: string; readonly port: number };
   /** The origin at which people reach the dashboard, for links in notices; null if it is not known. */
   readonly publicUrl: string | null;
+  /** The page of a customer in another system, by the name of that system. `{id}` stands for the reference. */
+  readonly referenceLinks: Readonly<Record<string, string>>;
   /** The first admin token; if null, one is created and printed at first boot. */
   readonly adminToken: string | null;
   readonly kekFile: string;
@@ -73,6 +75,7 @@ export const EXIT_BAD_CONFIGURATION = 78;
 const environment = z.object({
   UMPIRE_DATA: z.string().min(1).default('./data'),
   UMPIRE_LISTEN: z.string().default('127.0.0.1:8750').pipe(listen),
+  UMPIRE_REF_LINKS: referenceLinks.optional(),
   UMPIRE_PUBLIC_URL: z
     .string()
     .refine(
@@ -178,6 +181,7 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
       dataDirectory: values.UMPIRE_DATA,
       listen: values.UMPIRE_LISTEN,
       publicUrl: URL.parse(values.UMPIRE_PUBLIC_URL ?? '')?.origin ?? null,
+      referenceLinks: values.UMPIRE_REF_LINKS ?? {},
       adminToken: values.UMPIRE_ADMIN_TOKEN ?? null,
       kekFile: values.UMPIRE_KEK_FILE ?? join(values.UMPIRE_DATA, 'kek'),
       pkcs11: token.pkcs11,

@@ -67,3 +67,15 @@ export const color = z
   .regex(/^#?([0-9a-f]{3}){1,2}$/i, 'must be a colour such as 1d5c7c')
   .transform((text) => text.replace('#', '').toLowerCase())
   .transform((digits) => `#${digits.length === 3 ? digits.replace(/./g, '$&$&') : digits}`);
+
+/** `psa=https://psa.example/{id}`, several separated by spaces or commas. @returns the addresses by the name of their system */
+export const referenceLinks = z
+  .string()
+  .transform((text) => text.trim().split(/\s*,\s*(?=[\w-]+=)|\s+/))
+  .refine(
+    (links) => links.every((link) => /^[\w-]+=https?:\/\/[^/{]+\/\S*\{id\}\S*$/.test(link)),
+    'must be SYSTEM=URL with {id} in the path or query, such as psa=https://psa.example/customers/{id}',
+  )
+  .transform((links): Readonly<Record<string, string>> =>
+    Object.fromEntries(links.map((link) => [link.replace(/=.*/, '').toLowerCase(), link.replace(/^.*?=/, '')])),
+  );

@@ -1,12 +1,15 @@
 import type { EntityManager } from 'typeorm';
 import type { Bound } from './prepared.ts';
 
+/** Scrapes and pictures of the whole fleet take the slow lane, so that no list waits behind them. */
+export type Lane = 'fast' | 'slow';
+
 /** Runs long reads without blocking the thread that answers requests. */
 export interface LongReads {
   /** Whether this statement was slow before. */
   isLong(sql: string): boolean;
   took(sql: string, ms: number): void;
-  read(sql: string, values: readonly Bound[]): Promise<unknown[]>;
+  read(sql: string, values: readonly Bound[], lane: Lane): Promise<unknown[]>;
 }
 
 /** A consistent place to read from. */

@@ -5,6 +5,8 @@ import { packageFile } from '../files/package-file.ts';
 const PAGE = packageFile('docs/troubleshooting.md');
 
 const ROW = /^\|(?: \d\w\w \|)? (?<codes>`.*?) \| (?<remedy>.*) \|$/gm;
+/** Meant for developers. */
+const NOTE_ON_TESTS = / \*Not testable:.*\*$/;
 const LINK = /\[([^\]]+)\]\(([^)]+)\)/g;
 
 const plainLink = (_: string, text: string, target: string): string => {
@@ -15,7 +17,11 @@ const plainLink = (_: string, text: string, target: string): string => {
 const read = (): Map<string, string> => {
   const table = new Map<string, string>();
   for (const { groups = {} } of readFileSync(PAGE, 'utf8').matchAll(ROW)) {
-    const remedy = (groups['remedy'] ?? '').replace(LINK, plainLink).replaceAll('\\|', '|').replaceAll('**', '');
+    const remedy = (groups['remedy'] ?? '')
+      .replace(NOTE_ON_TESTS, '')
+      .replace(LINK, plainLink)
+      .replaceAll('\\|', '|')
+      .replaceAll('**', '');
     // A few codes occur in two situations, and have a row for each.
     for (const [, code = ''] of (groups['codes'] ?? '').matchAll(/`(\w+)`/g))
       table.set(code, table.has(code) ? `${table.get(code) ?? ''} ${remedy}` : remedy);

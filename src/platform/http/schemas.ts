@@ -3,6 +3,12 @@ import { remedyFor } from './remedies.ts';
 
 /** Small schemas that the resources' schemas share. */
 export const uuid = z.uuid().toLowerCase();
+/** In a query. Parses to an array. */
+export const idList = z
+  .string()
+  .transform((text) => text.split(','))
+  .pipe(z.array(uuid).max(100, 'can have at most 100 ids'))
+  .describe('Up to 100 ids, separated by commas.');
 export const idParam = z.strictObject({ id: uuid });
 export const time = z.iso.datetime({
   offset: true,

@@ -119,7 +119,7 @@ export class SeriesStore {
   async clusters(session: Session, scope: Scope, after: string, limit: number): Promise<ClusterFigures[]> {
     const customerId = customerOf(scope);
     const values = [customerId, customerId, customerId, after, limit];
-    return (await rowsAside<FiguresRow>(session, FIGURES, values)).map(figuresOf);
+    return (await rowsAside<FiguresRow>(session, FIGURES, values, 'slow')).map(figuresOf);
   }
 
   /** The certificates of the qnetd instances and their CAs. */

@@ -237,6 +237,7 @@ const REST: Readonly<Record<string, Row>> = {
   }),
 
   'get /v1/renewals': read('/v1/renewals'),
+  'get /v1/renewals/weeks': read('/v1/renewals/weeks'),
   'get /v1/renewals/{id}': read(({ clusterId }) => `/v1/renewals/${clusterId}`),
   'get /v1/renewal-policies': read('/v1/renewal-policies'),
   'get /v1/renewal-policies/{certificates}': read(whosePolicy),
@@ -308,6 +309,7 @@ const REST: Readonly<Record<string, Row>> = {
 
   ...RECORD_ROUTES,
   'get /v1/fleet/field': read('/v1/fleet/field'),
+  'get /v1/fleet/days': read(({ clusterId }) => `/v1/fleet/days?clusterIds=${clusterId}`),
   'get /v1/fleet/exposure': read('/v1/fleet/exposure'),
   'get /v1/customers/{id}/status-page': read(statusPage),
   'post /v1/customers/{id}/status-page': admin(statusPage, { own: 201 }),

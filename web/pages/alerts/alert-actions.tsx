@@ -5,9 +5,14 @@ import { may, me } from '../../service/session.ts';
 import { serviceNow } from '../../service/time.ts';
 import { umpire, type Alert, type AlertChange } from '../../service/umpire.ts';
 import { DAY_MS, dayAndTime, duration, HOUR_MS, iso, nameOf } from '../../words/format.ts';
-import { t } from '../../words/translate.ts';
+import { ALERT_TITLES } from '../../words/terms.ts';
+import { language, t } from '../../words/translate.ts';
 
 const MUTES = { 1: duration(HOUR_MS), 4: duration(4 * HOUR_MS), 12: duration(12 * HOUR_MS), 72: duration(3 * DAY_MS) };
+
+/** The service's own sentence says more, but only in English. */
+export const titleOf = ({ summary, rule, clusterName, arbiterName }: Alert): string =>
+  language === 'en' ? summary : [ALERT_TITLES[rule], clusterName ?? arbiterName].filter(Boolean).join(' – ');
 
 export const isMuted = ({ mutedUntil }: Alert): boolean => mutedUntil !== null && Date.parse(mutedUntil) > serviceNow();
 

@@ -1,6 +1,7 @@
 import { commonCausesIn } from '../../words/vote-words.ts';
+import { AboutCustomer } from '../../parts/about-customer.tsx';
 import { Terminal } from '../../parts/command.tsx';
-import { Findings, Prose, Waiting } from '../../parts/findings.tsx';
+import { Findings, Prose, Said, Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { CustomerLink, SubjectLink } from '../../parts/links.tsx';
 import { Age, Facts, Section, When } from '../../parts/section.tsx';
@@ -9,8 +10,8 @@ import { List } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire, type Alert, type AlertRule } from '../../service/umpire.ts';
 import { ALERT_TITLES, stateOfSeverity, STATES } from '../../words/terms.ts';
-import { language, t } from '../../words/translate.ts';
-import { AlertActions, whoHas } from './alert-actions.tsx';
+import { t } from '../../words/translate.ts';
+import { AlertActions, titleOf, whoHas } from './alert-actions.tsx';
 
 const MOST = 500;
 const URGENCIES = {
@@ -23,10 +24,6 @@ const URGENCIES = {
 /** One cause, one line: the same rule in the same minute at one customer. */
 const causeOfAlert = ({ rule, customerId, arbiterId, since }: Alert): string =>
   [rule, customerId ?? arbiterId, since.slice(0, 16)].join();
-
-/** The service's own sentence says more, but only in English. */
-const titleOf = ({ summary, rule, clusterName, arbiterName }: Alert): string =>
-  language === 'en' ? summary : [ALERT_TITLES[rule], clusterName ?? arbiterName].filter(Boolean).join(' – ');
 
 const useRules = () => useLive(() => umpire.alertRules.list({ limit: 100 }), []).value?.items ?? [];
 
@@ -43,8 +40,8 @@ const AlertLine = ({ alerts, rule }: { alerts: readonly Alert[]; rule: AlertRule
           {first.customerName ?? first.arbiterName} · <Age of={first.since} /> · {whoHas(first) || t('unassigned')}{' '}
           {first.note && `· ${first.note}`}
         </p>
-        <p lang="en">
-          <Prose text={rule?.remedy ?? ''} />
+        <p>
+          <Said text={rule?.remedy} />
         </p>
         {alerts.length > 1 && (
           <p class="acts">
@@ -137,7 +134,7 @@ export const AlertPage = ({ id }: { id: string }) => {
         above={<CustomerLink of={alert} />}
         state={isOpen ? stateOfSeverity(alert.severity) : 'resolved'}
         title={titleOf(alert)}
-        lead={<span lang="en">{rule?.why}</span>}
+        lead={<Said text={rule?.why} />}
       />
       <div class="grid">
         <div>
@@ -149,8 +146,8 @@ export const AlertPage = ({ id }: { id: string }) => {
                 </p>
               ))}
               {causes.length === 0 && (
-                <p lang="en">
-                  <Prose text={rule?.remedy ?? ''} />
+                <p>
+                  <Said text={rule?.remedy} />
                 </p>
               )}
               <AlertActions alerts={[alert]} />
@@ -161,26 +158,29 @@ export const AlertPage = ({ id }: { id: string }) => {
             <Findings of={alert.findings} />
           </details>
         </div>
-        <Section title={t('Facts')}>
-          <Facts
-            rows={[
-              [t('Where'), <SubjectLink of={alert} />],
-              [t('Change'), alert.jobId && <a href={`/jobs/${alert.jobId}`}>{t('Details')}</a>],
-              [t('Since'), <When at={alert.since} />],
-              [t('Resolved'), alert.resolvedAt && <When at={alert.resolvedAt} />],
-              [t('Who'), whoHas(alert) || t('unassigned')],
-              [
-                t('Ticket'),
-                alert.ticket?.url && (
-                  <a href={alert.ticket.url} rel="noreferrer">
-                    {alert.ticket.id}
-                  </a>
-                ),
-              ],
-              [t('Note'), alert.note],
-            ]}
-          />
-        </Section>
+        <div>
+          <Section title={t('Facts')}>
+            <Facts
+              rows={[
+                [t('Where'), <SubjectLink of={alert} />],
+                [t('Change'), alert.jobId && <a href={`/jobs/${alert.jobId}`}>{t('Details')}</a>],
+                [t('Since'), <When at={alert.since} />],
+                [t('Resolved'), alert.resolvedAt && <When at={alert.resolvedAt} />],
+                [t('Who'), whoHas(alert) || t('unassigned')],
+                [
+                  t('Ticket'),
+                  alert.ticket?.url && (
+                    <a href={alert.ticket.url} rel="noreferrer">
+                      {alert.ticket.id}
+                    </a>
+                  ),
+                ],
+                [t('Note'), alert.note],
+              ]}
+            />
+          </Section>
+          <AboutCustomer id={alert.customerId} />
+        </div>
       </div>
     </>
   );

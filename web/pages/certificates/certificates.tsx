@@ -11,7 +11,6 @@ import { List, Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { isMsp, may } from '../../service/session.ts';
 import {
-  firstOf,
   umpire,
   type Certificate,
   type Job,
@@ -26,8 +25,16 @@ import { REVOCATION } from '../jobs/job-options.ts';
 import { Steps } from '../jobs/steps.tsx';
 import { Authorities, Year } from './timeline.tsx';
 
-const isStuck = ({ state, failures, finding }: Renewal): boolean =>
-  state !== 'resting' && (failures > 0 || finding !== null);
+const MOST_STUCK = 100;
+
+const USES: Readonly<Record<string, string>> = {
+  reserved: t('reserved'),
+  issued: t('issued'),
+  installed: t('in use'),
+  superseded: t('replaced'),
+  discarded: t('discarded'),
+  revoked: t('revoked'),
+};
 
 const Stuck = ({ renewals }: { renewals: readonly Renewal[] }) => (
   <Section title={t('Need attention')} tone="risk">
@@ -92,7 +99,7 @@ const Inventory = ({ clusterId }: { clusterId: string | undefined }) => {
           [t('Where'), (certificate) => <SubjectLink of={certificate} />],
           [t('Subject'), ({ subject }) => subject, 'wide'],
           [t('Serial number'), ({ serial }) => <code title={serial}>…{serial.slice(-8)}</code>, 'wide'],
-          [t('State'), (certificate) => <span lang="en">{certificate.state}</span>, 'wide'],
+          [t('State'), (certificate) => USES[certificate.state], 'wide'],
           [t('Expires'), ({ notAfter }) => <When at={notAfter} as={day} />],
           may('operate') && [
             t('Actions'),
@@ -110,22 +117,24 @@ const Inventory = ({ clusterId }: { clusterId: string | undefined }) => {
 
 export const CertificatesPage = () => {
   const { clusterId } = query();
-  const { value, error } = useLive(
-    () => firstOf(Infinity, (page) => umpire.renewals.list({ clusterId, ...page })),
+  const { value: stuck, error } = useLive(
+    () => umpire.renewals.list({ clusterId, failing: 'true', limit: MOST_STUCK }),
     [clusterId],
   );
-  if (!value) return <Waiting error={error} />;
-  const stuck = value.items.filter(isStuck);
-  const title =
-    stuck.length > 0
-      ? t('{n} renewal needs you|{n} renewals need you', { n: stuck.length })
+  const name = useLive(async () => clusterId && (await umpire.clusters.get(clusterId)).name, [clusterId]).value;
+  if (!stuck) return <Waiting error={error} />;
+  const n = stuck.items.length;
+  const title = stuck.nextCursor
+    ? t('More than {n} renewals need you', { n })
+    : n > 0
+      ? t('{n} renewal needs you|{n} renewals need you', { n })
       : t('All certificates renew by themselves');
   return (
     <>
-      <Heading name={(clusterId && value.items[0]?.clusterName) || undefined} title={title} />
-      {stuck.length > 0 && <Stuck renewals={stuck} />}
+      <Heading name={name} title={title} />
+      {n > 0 && <Stuck renewals={stuck.items} />}
       {isMsp() && !clusterId && <Authorities />}
-      <Year renewals={value.items} />
+      <Year clusterId={clusterId} />
       <Inventory clusterId={clusterId} />
       <Terminal args={['certificates']} />
     </>

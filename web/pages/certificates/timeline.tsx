@@ -1,12 +1,13 @@
 import { linkHere, query } from '../../frame/address.ts';
+import { Waiting } from '../../parts/findings.tsx';
 import { Lanes, type Span } from '../../parts/lanes.tsx';
 import { SubjectLink } from '../../parts/links.tsx';
 import { Section, When } from '../../parts/section.tsx';
-import { List, Table } from '../../parts/table.tsx';
+import { List } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { serviceNow } from '../../service/time.ts';
-import { firstOf, umpire, type Renewal } from '../../service/umpire.ts';
-import { day, DAY_MS, iso, month, number, shortDay } from '../../words/format.ts';
+import { firstOf, umpire } from '../../service/umpire.ts';
+import { day, DAY_MS, iso, month, number, utcDay } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
 const WEEK_MS = 7 * DAY_MS;
@@ -47,47 +48,67 @@ export const Authorities = () => {
   );
 };
 
+/** Time began on a Thursday. */
+const mondayOf = (time: number): number => time - ((time + 3 * DAY_MS) % WEEK_MS);
+
 /** How many renewals fall into each of the next weeks. A week is a link to its list. */
-export const Year = ({ renewals }: { renewals: readonly Renewal[] }) => {
-  const now = serviceNow();
-  const dated = renewals
-    .flatMap((renewal) => (renewal.dueAt ? [{ ...renewal, due: Date.parse(renewal.dueAt) }] : []))
-    .toSorted((a, b) => a.due - b.due);
-  const weeks = Map.groupBy(dated, ({ due }) => Math.max(0, Math.floor((due - now) / WEEK_MS)));
-  const most = Math.max(4, ...[...weeks.values()].map(({ length }) => length));
-  const { week: chosen } = query();
-  const shown = chosen ? (weeks.get(Number(chosen)) ?? []) : dated.slice(0, MOST_ROWS);
+export const Year = ({ clusterId }: { clusterId: string | undefined }) => {
+  const { value, error } = useLive(() => umpire.renewals.weeks({ clusterId }), [clusterId]);
+  if (!value) return <Waiting error={error} />;
+  const counts = new Map(value.items.map(({ week, renewals }) => [week, renewals]));
+  const most = Math.max(4, ...counts.values());
+  const thisWeek = mondayOf(serviceNow());
+  const overdue = value.items.filter(({ week }) => Date.parse(week) < thisWeek);
+  const chosen = query()['week'] ?? value.items[0]?.week;
+  const labelOf = (week: string): string => t('Week of {day}', { day: utcDay(week) });
   return (
     <Section title={t('Renewals in the next twelve months')}>
       <div class="year">
-        {Array.from({ length: WEEKS }, (_, week) => {
-          const [start, n] = [now + week * WEEK_MS, weeks.get(week)?.length ?? 0];
-          const label = `${t('Week of {day}', { day: shortDay(start) })}: ${number(n)}`;
+        {Array.from({ length: WEEKS }, (_, at) => {
+          const start = thisWeek + at * WEEK_MS;
+          const week = iso(start).slice(0, 10);
+          const n = counts.get(week) ?? 0;
+          const label = `${labelOf(week)}: ${number(n)}`;
           return (
             <div>
               {n > 0 && (
                 <a
-                  href={linkHere({ week: String(week) })}
+                  href={linkHere({ week })}
                   title={label}
                   aria-label={label}
-                  aria-current={chosen === String(week) ? 'true' : undefined}
+                  aria-current={chosen === week ? 'true' : undefined}
                   style={{ '--share': n / most }}
                 />
               )}
-              {week > 0 && week < WEEKS - 1 && month(start) !== month(start - WEEK_MS) && <span>{month(start)}</span>}
+              {at > 0 && at < WEEKS - 1 && month(start) !== month(start - WEEK_MS) && <span>{month(start)}</span>}
             </div>
           );
         })}
       </div>
-      <Table
-        items={shown}
-        columns={[
-          [t('Certificates renew'), ({ dueAt }) => <When at={dueAt} as={day} />],
-          [t('Where'), (renewal) => <SubjectLink of={renewal} />],
-          [t('Customer'), ({ customerName }) => customerName, 'wide'],
-          [t('Expires'), ({ endsAt }) => <When at={endsAt} as={day} />, 'wide'],
-        ]}
-      />
+      {overdue.length > 0 && (
+        <p class="acts">
+          {t('Due since an earlier week:')}
+          {overdue.map(({ week, renewals }) => (
+            <a href={linkHere({ week })}>{`${utcDay(week)} (${number(renewals)})`}</a>
+          ))}
+        </p>
+      )}
+      {chosen && counts.has(chosen) && (
+        <>
+          <h3>{labelOf(chosen)}</h3>
+          <List
+            read={(page) => umpire.renewals.list({ clusterId, week: chosen, ...page })}
+            keys={[clusterId, chosen]}
+            step={MOST_ROWS}
+            columns={[
+              [t('Certificates renew'), ({ dueAt }) => <When at={dueAt} as={day} />],
+              [t('Where'), (renewal) => <SubjectLink of={renewal} />],
+              [t('Customer'), ({ customerName }) => customerName, 'wide'],
+              [t('Expires'), ({ endsAt }) => <When at={endsAt} as={day} />, 'wide'],
+            ]}
+          />
+        </>
+      )}
     </Section>
   );
 };

@@ -1,4 +1,5 @@
 import { link } from '../../frame/address.ts';
+import { AboutCustomer } from '../../parts/about-customer.tsx';
 import { Action } from '../../parts/action.tsx';
 import { pathOf, Terminal } from '../../parts/command.tsx';
 import { ConformanceSection } from '../../parts/conformance.tsx';
@@ -13,7 +14,7 @@ import { umpire, type Cluster, type Vote } from '../../service/umpire.ts';
 import { age, day, dayAndTime } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { causesOf, meaningOf } from '../../words/vote-words.ts';
-import { AlertActions } from '../alerts/alert-actions.tsx';
+import { AlertActions, titleOf } from '../alerts/alert-actions.tsx';
 import { JobList } from '../jobs/jobs.tsx';
 import { chooseClusterChange } from './cluster-changes.tsx';
 import { History } from './history.tsx';
@@ -38,9 +39,9 @@ const DoNow = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
           ))}
         </ol>
       )}
-      {alerts.map(({ id, summary }) => (
-        <a href={`/alerts/${id}`} lang="en" class="soft">
-          {summary}
+      {alerts.map((alert) => (
+        <a href={`/alerts/${alert.id}`} class="soft">
+          {titleOf(alert)}
         </a>
       ))}
       {alerts.length > 0 && <AlertActions alerts={alerts} />}
@@ -129,6 +130,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
         <div>
           {isOnboarded && <DoNow cluster={cluster} vote={vote} />}
           <ClusterFacts cluster={cluster} vote={vote} />
+          <AboutCustomer id={cluster.customerId} />
           {isOnboarded && (
             <ConformanceSection
               read={() => umpire.conformance.ofCluster(id)}

@@ -5,14 +5,20 @@ import { Chips, Section } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
 import { isMsp } from '../../service/session.ts';
 import { serviceNow } from '../../service/time.ts';
-import { umpire, type Cluster, type VoteChange, type VoteState } from '../../service/umpire.ts';
+import { umpire, type Cluster, type Node, type VoteChange, type VoteState } from '../../service/umpire.ts';
 import { clock, DAY_MS, dayAndTime, duration, iso, percent, shortDay } from '../../words/format.ts';
 import { STATES, type StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
+import { commonCausesIn } from '../../words/vote-words.ts';
 
 const PERIODS = { '': t('24 hours'), '30d': t('30 days') };
 
 const PRESENCE = { present: 'ok', degraded: 'degraded', absent: 'lost', unknown: 'unknown' } as const;
+
+/** These say that Umpire could not see the node, not that it failed. */
+const UNSEEN = ['node_unreachable', 'node_unreadable', 'node_not_read', 'node_view_stale'];
+/** In a larger cluster, only nodes with something to show get a lane. */
+const MOST_LANES = 5;
 
 const spanOf = (from: string, to: string | null, kind: Span['kind'], what: string): Span => {
   const [start, end] = [Date.parse(from), to === null ? serviceNow() : Date.parse(to)];
@@ -51,6 +57,18 @@ export const History = ({ cluster, state }: { cluster: Cluster; state: VoteState
       const [tone, word] = STATES[stateOf(change)];
       return spanOf(change.at, changes[at - 1]?.at ?? null, tone === 'ok' ? 'plain' : tone, word);
     });
+  const laneOf = ({ name, address }: Node) => {
+    const spans = changes.flatMap(({ at: since, findings }, at) => {
+      const own = findings.filter(({ subject, severity }) => subject === address && severity !== 'info');
+      const tone = own.every(({ code }) => UNSEEN.includes(code)) ? 'unknown' : 'risk';
+      const what = commonCausesIn(own, cluster)[0]?.what ?? own[0]?.message;
+      return what ? [spanOf(since, changes[at - 1]?.at ?? null, tone, what.replace(/\.$/, ''))] : [];
+    });
+    return [name ?? address, spans] as const;
+  };
+  const ofNodes = cluster.nodes
+    .map(laneOf)
+    .filter(([, spans]) => cluster.nodes.length <= MOST_LANES || spans.length > 0);
   const seconds = Object.values(availability?.seconds ?? {}).reduce((sum, part) => sum + part, 0);
   return (
     <Section title={t('History')} actions={<Chips name="period" options={PERIODS} />}>
@@ -61,6 +79,7 @@ export const History = ({ cluster, state }: { cluster: Cluster; state: VoteState
         lanes={[
           [t('Cluster'), lane((change) => change.to)],
           [t('Arbiter’s vote'), lane((change) => PRESENCE[change.presence])],
+          ...ofNodes,
           [t('Maintenance'), windows.map((window) => spanOf(window.from, window.to, 'hatched', window.reason))],
         ]}
       />

@@ -1,5 +1,6 @@
 import { query, setQuery } from '../../frame/address.ts';
 import { Waiting } from '../../parts/findings.tsx';
+import { useGliding } from '../../parts/gliding.ts';
 import { Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { useLive } from '../../service/live.ts';
@@ -114,6 +115,7 @@ export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
       <strong>{seat.name}</strong> <small>{seat.detail}</small> <em>{noteOn(seat)}</em>
     </button>
   ));
+  const row = useGliding(seats.map(({ key }) => String(key)).join());
   const line = (
     <div key="quorum" class="quorum">
       <span>{t('{n} needed', { n: quorum })}</span>
@@ -128,7 +130,9 @@ export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
         </span>
       }
     >
-      <div class="seats">{quorum === null ? seats : seats.toSpliced(quorum, 0, line)}</div>
+      <div class="seats" ref={row}>
+        {quorum === null ? seats : seats.toSpliced(quorum, 0, line)}
+      </div>
       <div class="answer" role="status">
         {asked ? (
           <>

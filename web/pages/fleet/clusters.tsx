@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
-import { linkHere, query, setQuery } from '../../frame/address.ts';
+import { query, setQuery } from '../../frame/address.ts';
+import { FILTER_EXAMPLE } from '../../frame/keyboard.tsx';
 import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -13,10 +14,17 @@ import { firstOf, umpire, type ClustersListData, type ClusterWithVote, type Page
 import { CHANGE_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { planCampaign } from '../jobs/campaign.tsx';
+import { Days } from './days.tsx';
+import { NoMatch } from './no-match.tsx';
 
 type Filter = NonNullable<ClustersListData['query']>;
 
-const FILTERS = { '': t('All'), 'not-ok': t('Need attention'), registered: t('Not onboarded') };
+const FILTERS = {
+  '': t('All'),
+  'not-ok': t('Need attention'),
+  'in-maintenance': t('In maintenance'),
+  registered: t('Not onboarded'),
+};
 const ORDERS = {
   name: t('by name'),
   trouble: t('by urgency'),
@@ -24,19 +32,9 @@ const ORDERS = {
   since: t('by latest change'),
 };
 
-/** A state among the words is a filter: `hansen at-risk`. */
-const STATE_WORD = /(?<=^|\s)(ok|at-risk|lost|unknown)(?=\s|$)/i;
-
 const filterInAddress = (): Filter => {
-  const { q = '', state, sort = 'name', customerId, arbiterId } = query();
-  const said = STATE_WORD.exec(q)?.[0].toLowerCase();
-  return {
-    q: q.replace(STATE_WORD, '').trim() || undefined,
-    state: said ?? state,
-    sort,
-    customerId,
-    arbiterId,
-  } as Filter;
+  const { q, state, sort = 'name', customerId, arbiterId } = query();
+  return { filter: q, state, sort, customerId, arbiterId } as Filter;
 };
 
 const columns = (): (Column<ClusterWithVote> | false)[] => [
@@ -47,6 +45,7 @@ const columns = (): (Column<ClusterWithVote> | false)[] => [
   [t('Nodes it can lose'), ({ vote }) => vote?.lossesSurvived.withArbiter, 'wide'],
   [t('without the arbiter'), ({ vote }) => vote?.lossesSurvived.withoutArbiter, 'wide'],
   [t('For'), ({ vote }) => <Age of={vote?.since} />, 'wide'],
+  [t('30 days'), ({ id, vote }) => vote && <Days id={id} state={vote.state} />, 'wide'],
   isMsp() && [t('Arbiter'), ({ arbiterName }) => arbiterName, 'wide'],
 ];
 
@@ -95,11 +94,6 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
       )}
     </>
   );
-  const none = q ? (
-    <>
-      {t('Nothing matches “{q}”.', { q })} <a href={linkHere({ q: null })}>{t('Clear')}</a>
-    </>
-  ) : undefined;
   return (
     <section class="sheet section" aria-label={t('Clusters')}>
       <div class="row filters">
@@ -108,7 +102,9 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
           class="end"
           type="search"
           value={q}
+          maxLength={200}
           aria-label={t('Filter')}
+          title={FILTER_EXAMPLE}
           placeholder={t('Name, customer or address')}
           onInput={(event) => setQuery({ q: event.currentTarget.value })}
         />
@@ -130,7 +126,7 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
         on={['vote', 'cluster']}
         whenStale={staleCluster}
         columns={[may('operate') && tick, ...columns()]}
-        empty={none}
+        empty={q ? <NoMatch q={q} /> : undefined}
         below={withSelection}
       />
     </section>

@@ -58,27 +58,30 @@ const Line = ({ clusters, alerts }: { clusters: readonly ClusterWithVote[]; aler
   );
 };
 
+const readTrouble = async (options: { signal: AbortSignal }) => {
+  const { items, total } = await umpire.clusters.list(
+    { state: 'not-ok', sort: 'trouble', limit: MOST_CLUSTERS },
+    options,
+  );
+  const lines = [...Map.groupBy(items, causeOf).values()].slice(0, MOST_LINES);
+  const clusterIds = lines.map(([first]) => first?.id).join();
+  const alerts = clusterIds ? (await umpire.alerts.list({ state: 'open', clusterIds }, options)).items : [];
+  return { lines, total, alerts };
+};
+
 /** What is broken, how urgent it is, and what to do. */
 export const Trouble = () => {
-  const { value: page, isStale } = useLive(
-    (options) => umpire.clusters.list({ state: 'not-ok', sort: 'trouble', limit: MOST_CLUSTERS }, options),
-    [],
-    {
-      on: ['vote', 'cluster'],
-    },
-  );
-  const alerts =
-    useLive((options) => umpire.alerts.list({ state: 'open' }, options), [], { on: ['alert'] }).value?.items ?? [];
-  if (isStale || !page?.items.length) return null;
-  const lines = [...Map.groupBy(page.items, causeOf).values()].slice(0, MOST_LINES);
+  const { value, isStale } = useLive(readTrouble, [], { on: ['vote', 'cluster', 'alert'] });
+  if (isStale || !value?.lines.length) return null;
+  const { lines, total, alerts } = value;
   return (
     <ul class="needs sheet" aria-label={t('Need attention')}>
       {lines.map((clusters) => (
         <Line key={clusters[0]?.id} clusters={clusters} alerts={alerts} />
       ))}
-      {lines.flat().length < page.total && (
+      {lines.flat().length < total && (
         <li class="all">
-          <a href="/clusters?state=not-ok&sort=trouble">{t('Show all {n}', { n: page.total })}</a>
+          <a href="/clusters?state=not-ok&sort=trouble">{t('Show all {n}', { n: total })}</a>
         </li>
       )}
     </ul>

@@ -9,6 +9,7 @@ import { Section } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire, type Job } from '../../service/umpire.ts';
 import { dayAndTime, nameOf } from '../../words/format.ts';
+import { say } from '../../words/service/say.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { survives } from '../../words/vote-words.ts';
@@ -22,7 +23,7 @@ const titleOfJob = ({ state, steps, kind, quorum, clusterName: name }: Job): str
   const at = rows.findIndex((row) => row.some(isUnderWay));
   if (state === 'running' && steps.some((step) => step.state.startsWith('undo'))) return t('restoring everything');
   if (state === 'running' && at >= 0)
-    return t('step {at} of {n}, {title}', { at: at + 1, n: rows.length, title: rows[at]?.[0]?.title });
+    return t('step {at} of {n}, {title}', { at: at + 1, n: rows.length, title: say(rows[at]?.[0]?.title ?? '') });
   if (state === 'undone' || state === 'cancelled') return t('everything was restored');
   if (state === 'frozen') return t('fix the cause, then continue or undo');
   return state === 'done' && kind === 'onboard' && quorum

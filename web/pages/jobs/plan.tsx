@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Failure, Findings } from '../../parts/findings.tsx';
+import { Failure, Findings, Said } from '../../parts/findings.tsx';
 import { Form, typedConfirmation } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Section } from '../../parts/section.tsx';
@@ -95,8 +95,8 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
               title={t('An odd number of nodes rarely needs an arbiter. Accept each risk to continue.')}
               tone="risk"
             >
-              {risks.map(({ code, message }) => (
-                <label class="check" lang="en">
+              {risks.map(({ code, message, remedy }) => (
+                <label class="check">
                   <input
                     type="checkbox"
                     checked={accepted.includes(code)}
@@ -104,7 +104,10 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
                       accept(accepted.includes(code) ? accepted.filter((one) => one !== code) : [...accepted, code])
                     }
                   />
-                  {message}
+                  <span>
+                    <Said text={remedy} />
+                    <small lang="en">{message}</small>
+                  </span>
                 </label>
               ))}
             </Section>

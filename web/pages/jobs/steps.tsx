@@ -1,3 +1,4 @@
+import { Said } from '../../parts/findings.tsx';
 import { Section } from '../../parts/section.tsx';
 import { PlannedTally } from '../../parts/tally.tsx';
 import type { Cluster, Node, Plan, PlannedStep, Step } from '../../service/umpire.ts';
@@ -66,17 +67,11 @@ export const Steps = ({ steps, nodes = [] }: { steps: readonly AnyStep[]; nodes?
         <tbody>
           {rowsOf(steps).map((row) => {
             const [{ title, undo, lasting }] = row as [AnyStep];
-            const wayBack = lasting ? (
-              t('cannot be undone')
-            ) : undo ? (
-              <span lang="en">{undo}</span>
-            ) : (
-              t('nothing to undo')
-            );
+            const wayBack = lasting ? t('cannot be undone') : undo ? <Said text={undo} /> : t('nothing to undo');
             return (
               <tr aria-current={row.some(isUnderWay) ? 'step' : undefined}>
                 <td>
-                  <span lang="en">{title}</span> <small class="narrow">↩ {wayBack}</small>
+                  <Said text={title} /> <small class="narrow">↩ {wayBack}</small>
                 </td>
                 {cellsOf(row)}
                 <td class="wide soft">{wayBack}</td>

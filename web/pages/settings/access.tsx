@@ -9,15 +9,15 @@ import { day, listed } from '../../words/format.ts';
 import { SCOPES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
-const addToken = (): void =>
+const addToken = (customerId: string | undefined): void =>
   ask<NewToken>(t('Token'), {
     fields: [
       { name: 'name', label: t('Name') },
       { name: 'scopes', label: t('May'), type: 'several', options: SCOPES, value: ['read'] },
-      customerField(),
+      !customerId && customerField(),
       { name: 'expiresAt', label: t('Expires'), type: 'datetime-local', isOptional: true },
     ],
-    submit: async (token) => <ShownOnce secret={(await umpire.tokens.create(token)).token} />,
+    submit: async (token) => <ShownOnce secret={(await umpire.tokens.create({ customerId, ...token })).token} />,
   });
 
 const rotateToken = (token: Token): void =>
@@ -28,14 +28,14 @@ const rotateToken = (token: Token): void =>
     submit: async (body) => <ShownOnce secret={(await umpire.tokens.rotate(token, body)).token} />,
   });
 
-export const Tokens = () => (
-  <Section title={t('Tokens')} actions={<Action opens={addToken}>{t('Add')}</Action>}>
+export const Tokens = ({ customerId }: { customerId?: string }) => (
+  <Section title={t('Tokens')} actions={<Action opens={() => addToken(customerId)}>{t('Add')}</Action>}>
     <List
-      read={umpire.tokens.list}
+      read={(page) => umpire.tokens.list({ customerId, ...page })}
       columns={[
         [t('Name'), ({ name }) => name],
         [t('May'), ({ scopes }) => listed(scopes.map((scope) => SCOPES[scope]))],
-        [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
+        !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
         [t('Last used'), ({ lastUsedAt }) => <When at={lastUsedAt} />, 'wide'],
         [t('Expires'), ({ expiresAt }) => <When at={expiresAt} as={day} />, 'wide'],
         [

@@ -8,6 +8,7 @@ import { umpire, type AlertRule, type AlertRuleSettings, type RenewalPolicy } fr
 import { duration } from '../../words/format.ts';
 import { ALERT_TITLES, stateOfSeverity, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
+import { Said } from '../../parts/findings.tsx';
 
 const SEVERITIES = Object.fromEntries(
   (['critical', 'error', 'warning', 'info'] as const).map((severity) => [severity, STATES[severity][1]]),
@@ -26,7 +27,11 @@ const isOwn = ({ source }: { source: string }, customerId: string | undefined): 
 export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: boolean }) => {
   const edit = (rule: AlertRule): void =>
     ask<AlertRuleSettings>(ALERT_TITLES[rule.rule], {
-      intro: <p lang="en">{rule.why}</p>,
+      intro: (
+        <p>
+          <Said text={rule.why} />
+        </p>
+      ),
       fields: [
         { name: 'enabled', label: t('Raise this alert'), type: 'check', value: rule.enabled },
         { name: 'severity', label: t('Severity'), options: SEVERITIES, value: rule.severity },

@@ -1,0 +1,60 @@
+import { customerOf, type Scope } from '../kernel/scope.ts';
+import type { Instant } from '../kernel/time.ts';
+import type { Bound } from '../platform/database/prepared.ts';
+import { countsSince } from '../votes/rules/state-now.ts';
+import { MAY_BE_UNWELL } from '../votes/unwell-clusters.ts';
+import type { ClusterFilter } from './cluster-list.schema.ts';
+import { literally } from './like.ts';
+import { termsIn, wordsIn, type Term } from './rules/filter-terms.ts';
+
+export type Condition = readonly [sql: string, ...values: Bound[]];
+
+const LIKE = `LIKE ? ESCAPE '!'`;
+
+const CONTAINS = {
+  anywhere: `folded_name ${LIKE} OR owner ${LIKE}
+    OR id IN (SELECT cluster_id FROM nodes WHERE address ${LIKE} OR LOWER(name) ${LIKE})
+    OR customer_id IN (SELECT customer_id FROM customer_refs WHERE system || ':' || LOWER(ref) ${LIKE})`,
+  customer: `owner ${LIKE}`,
+  arbiter: `arbiter_id IN (SELECT id FROM arbiters WHERE LOWER(name) ${LIKE})`,
+};
+
+const OPEN_WINDOWS = 'FROM maintenance_windows WHERE from_at <= ? AND to_at > ?';
+const IN_MAINTENANCE = `(id IN (SELECT cluster_id ${OPEN_WINDOWS}) OR arbiter_id IN (SELECT arbiter_id ${OPEN_WINDOWS})
+  OR customer_id IN (SELECT customer_id ${OPEN_WINDOWS} AND cluster_id IS NULL))`;
+
+/** Gives each `?` the same value. */
+const allAre = (sql: string, value: Bound): Condition => [sql, ...(sql.match(/\?/g) ?? []).map(() => value)];
+
+const equal = (column: string, value: string | null | undefined): Condition[] =>
+  value ? [[`${column} = ?`, value]] : [];
+
+const inState = (state: ClusterFilter['state'], now: Instant): Condition[] => {
+  if (state === 'not-ok') return [[`vote NOT IN ('ok', 'none') AND id IN (${MAY_BE_UNWELL})`, countsSince(now)]];
+  if (state === 'in-maintenance') return [allAre(IN_MAINTENANCE, now)];
+  return equal(state === 'registered' || state === 'onboarded' ? 'state' : 'vote', state);
+};
+
+const meets = (scope: Scope, { where, text, isNegated }: Term): Condition => {
+  const not = isNegated ? 'NOT ' : '';
+  if (where === 'state') return [`${not}(vote = ?)`, text];
+  // A customer must not be able to guess the names of arbiters.
+  if (where === 'arbiter' && scope.kind === 'customer') return [`${not}(1 = 0)`];
+  return allAre(`${not}(${CONTAINS[where]})`, `%${literally(text)}%`);
+};
+
+/** What the clusters of a list have in common, in the columns of `CLUSTERS`. */
+export const conditionsOf = (
+  scope: Scope,
+  { q = '', filter = '', ...wish }: ClusterFilter,
+  now: Instant,
+): Condition[] => [
+  ['1 = 1'],
+  ...equal('customer_id', customerOf(scope)),
+  ...equal('customer_id', wish.customerId),
+  ...equal('arbiter_id', wish.arbiterId),
+  ...equal('kind', wish.kind),
+  ...equal('presence', wish.presence),
+  ...inState(wish.state, now),
+  ...[...wordsIn(q), ...termsIn(filter)].map((term) => meets(scope, term)),
+];

@@ -1,0 +1,44 @@
+import { Injectable } from '@nestjs/common';
+import { customerOf, type Scope } from '../../kernel/scope.ts';
+import { DAY_MS, type Instant } from '../../kernel/time.ts';
+import type { Session } from '../../platform/database/database.ts';
+import { marks } from '../../platform/database/entity-rows.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
+import { rowsAside } from '../../platform/database/reads-aside.ts';
+import type { State } from '../../votes/rules/vote-state.ts';
+import { BY_SEVERITY, worstDays } from './rules/worst-days.ts';
+
+const SEVERITY = `CASE to_state ${BY_SEVERITY.map((state, rank) => `WHEN '${state}' THEN ${rank}`).join(' ')} END`;
+
+const statesBefore = (ids: readonly string[]): string => `SELECT c.id,
+    (SELECT to_state FROM vote_transitions t WHERE t.cluster_id = c.id AND t.at < ? ORDER BY t.at DESC, t.id DESC LIMIT 1) AS state
+  FROM clusters c WHERE c.id IN (${marks(ids)}) AND c.customer_id = COALESCE(?, c.customer_id) ORDER BY c.id`;
+
+/** A flapping vote changes thousands of times a day, so the database condenses them. The greatest id is the last change. */
+const changesByDay = (
+  ids: readonly string[],
+): string => `SELECT cluster_id, (at - CAST(? AS bigint)) / ${DAY_MS} AS day,
+    MAX(${SEVERITY}) AS worst, SUBSTR(MAX(id || to_state), 37) AS last
+  FROM vote_transitions WHERE cluster_id IN (${marks(ids)}) AND at >= ? GROUP BY 1, 2`;
+
+/** PostgreSQL returns 64-bit numbers as text. */
+type DayRow = { cluster_id: string; day: number | string; worst: number; last: State };
+
+@Injectable()
+export class DaysStore {
+  /** Leaves out clusters that do not exist within the scope. */
+  async worst(session: Session, scope: Scope, ids: readonly string[], from: Instant) {
+    const values = [from, ...ids, customerOf(scope)];
+    const clusters = await plainRows<{ id: string; state: State | null }>(session, statesBefore(ids), values);
+    const changed = await rowsAside<DayRow>(session, changesByDay(ids), [from, ...ids, from], 'slow');
+    const rows = Map.groupBy(changed, (row) => row.cluster_id);
+    return clusters.map(({ id, state }) => {
+      const changes = (rows.get(id) ?? []).map(({ day, worst, last }) => ({
+        day: Number(day),
+        worst: BY_SEVERITY[worst] ?? 'unknown',
+        last,
+      }));
+      return { id, days: worstDays(state, changes) };
+    });
+  }
+}

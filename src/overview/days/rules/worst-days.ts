@@ -1,0 +1,29 @@
+import type { State } from '../../../votes/rules/vote-state.ts';
+
+export const DAYS = 30;
+
+/** From the best to the worst. */
+export const BY_SEVERITY = ['ok', 'unknown', 'at-risk', 'lost'] as const satisfies readonly State[];
+
+/** The states that a cluster entered on one day. */
+export interface DayOfChanges {
+  readonly day: number;
+  readonly worst: State;
+  readonly last: State;
+}
+
+const worse = (one: State | null, other: State): State =>
+  one !== null && BY_SEVERITY.indexOf(one) > BY_SEVERITY.indexOf(other) ? one : other;
+
+/**
+ * The worst state of each day. A day begins in the state in which the previous one ended.
+ * @param before the state before the first day; null if there is no record
+ */
+export const worstDays = (before: State | null, changes: readonly DayOfChanges[]): (State | null)[] => {
+  let carried = before;
+  return Array.from({ length: DAYS }, (_, day) => {
+    const [atFirst, changed] = [carried, changes.find((one) => one.day === day)];
+    carried = changed?.last ?? carried;
+    return changed ? worse(atFirst, changed.worst) : atFirst;
+  });
+};

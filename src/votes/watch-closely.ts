@@ -1,0 +1,49 @@
+import { Inject, Injectable, Logger, type BeforeApplicationShutdown } from '@nestjs/common';
+import { Repeat } from '../platform/clock/repeat.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Database } from '../platform/database/database.ts';
+import { VotesStore } from './votes.store.ts';
+import { WatchVotes } from './watch-votes.ts';
+
+/** Of the regular interval: 2 s instead of 5. */
+const SHARE = 0.4;
+/** Beyond this, the extra checks would cost too much. Such a fleet has agents, which report a change by themselves. */
+const MOST_CLUSTERS = 500;
+
+/**
+ * Checks the arbiters more often while somebody follows the votes live. Corosync needs 6.5 s to notice that a node is gone, so with
+ * regular checks alone it could take 12 s to show.
+ */
+@Injectable()
+export class WatchClosely implements BeforeApplicationShutdown {
+  private readonly repeat: Repeat;
+  private isFollowed = false;
+
+  constructor(
+    private readonly database: Database,
+    private readonly votes: VotesStore,
+    private readonly watch: WatchVotes,
+    @Inject(CONFIG) { cadence }: Config,
+  ) {
+    const everyMs = SHARE * cadence.arbiterEveryMs;
+    this.repeat = new Repeat({ everyMs, what: 'checking arbiters', log: new Logger('votes'), run: () => this.run() });
+  }
+
+  /** Asks for one more round. */
+  goOn(): void {
+    this.isFollowed = true;
+    this.repeat.start();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.repeat.stop();
+  }
+
+  /** Leaves out arbiters that do not answer, for which each attempt takes its whole timeout. */
+  private async run(): Promise<void> {
+    if (!this.isFollowed) return;
+    this.isFollowed = false;
+    if ((await this.votes.countStates(this.database.read)) > MOST_CLUSTERS) return;
+    for (const id of await this.votes.answeringArbiters(this.database.read)) await this.watch.arbiterNow(id);
+  }
+}

@@ -1,0 +1,24 @@
+import { describe, expect, it } from 'vitest';
+import { ALERT_RULES } from '../../../src/alerts/rules/rule.ts';
+import { STEP_WORDS } from '../../../src/changes/rules/jobs/step-words.ts';
+import { remedyFor } from '../../../src/platform/http/remedies.ts';
+import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
+import { MINOR_EVENTS } from '../../../web/words/service/events.ts';
+import { read } from '../../architecture/house.ts';
+
+const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
+
+const texts = new Set([
+  ...Object.values(STEP_WORDS).flat(),
+  ...Object.values(MINOR_EVENTS),
+  ...ALERT_RULES.flatMap(({ why, remedy }) => [why, remedy]),
+  // The dashboard does not show a remedy that points to a field of the API.
+  ...[...VOTE_FINDING_CODES, ...ODD_RISKS].map(remedyFor).filter((remedy) => !remedy?.includes('`params.')),
+]);
+
+describe('the fixed texts of the service', () => {
+  it.each(['de', 'fr'])('are all translated into %s', (language) => {
+    const dictionary = JSON.parse(read(`web/words/service/${language}.json`)) as Record<string, string>;
+    expect(new Set(Object.keys(dictionary))).toEqual(texts);
+  });
+});
