@@ -485,7 +485,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.all<T.RenewalPage['items'][number]>('/v1/renewals', { ...options, query }),
     /** Count renewals by week. To list those of one week, pass its `week` to `renewals.list`. Needs the scope `read`. */
     weeks: (query?: T.RenewalsWeeksData['query'], options?: CallOptions) =>
-      connection.send('GET', '/v1/renewals/weeks', { ...options, query }),
+      connection.json<T.RenewalWeeks>('GET', '/v1/renewals/weeks', { ...options, query }),
   },
   reportSchedules: {
     /** Schedule a report. Each run covers the previous day, week or month. Needs the scope `report`. */

@@ -2614,12 +2614,14 @@ export type Renewal = {
     updatedAt: string;
 };
 
-export type RenewalWeek = {
-    /**
-     * Its Monday.
-     */
-    week: string;
-    renewals: number;
+export type RenewalWeeks = {
+    items: Array<{
+        /**
+         * Its Monday.
+         */
+        week: string;
+        renewals: number;
+    }>;
 };
 
 export type NewRotationSchedule = {

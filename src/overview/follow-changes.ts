@@ -6,6 +6,7 @@ import type { Caller } from '../kernel/caller.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
+import { rightOfWay } from '../platform/clock/right-of-way.ts';
 import { Database } from '../platform/database/database.ts';
 import { WatchClosely } from '../votes/watch-closely.ts';
 import { ChangesStore } from './changes.store.ts';
@@ -14,6 +15,8 @@ import { ReadThings } from './read-things.ts';
 import { concernedBy, isDeletion, type Thing } from './rules/concerned.ts';
 
 const EVERY_MS = 500;
+/** While this many votes changed within the overlap, streams ask less often, so that they do not add to the load. */
+const [BUSY, BUSY_EVERY_MS] = [40, 2 * SECOND_MS];
 /** Beyond this many changes at once, reading the lists again is cheaper for both sides. */
 const MOST = 1_000;
 /** A judgement is committed some time after it was made, so the stream looks back this far. */
@@ -80,7 +83,8 @@ export class FollowChanges {
         yield { id: idOf(to) };
       }
       [from, sent] = [to, judged];
-      await wait(EVERY_MS, null, { signal });
+      await wait(judged.size < BUSY ? EVERY_MS : BUSY_EVERY_MS, null, { signal });
+      await rightOfWay.giveWay();
     } while (await caller.isStillValid());
   }
 

@@ -26,8 +26,8 @@ export const renewalQuery = pageQuery.extend({
 
 export const weeksQuery = z.strictObject({ clusterId: uuid.optional() });
 
-export const weeksSchema = z.object({
-  items: z.array(resource('RenewalWeek', { week: z.iso.date().describe('Its Monday.'), renewals: z.int() })),
+export const weeksSchema = resource('RenewalWeeks', {
+  items: z.array(z.object({ week: z.iso.date().describe('Its Monday.'), renewals: z.int() })),
 });
 
 export const renewalSchema = resource('Renewal', {

@@ -170,9 +170,9 @@ export class KeepReadings {
     await this.yielder.yieldIfDue();
     const id = randomUUIDv7();
     rows.set(id, { id, ...columnsOf(source), at, lastAt: at, looks: 1, digest, raw: textOf(raw) });
-    this.views.put(source, { readingId: id, digest, lastAt: at }, sight);
+    const view = this.views.put(source, { readingId: id, digest, lastAt: at }, sight);
     await this.yielder.yieldIfDue();
-    changes.addChanged(source, before?.sight ?? null, sight);
+    changes.addChanged(source, before?.sight ?? null, view.sight);
   }
 }
 

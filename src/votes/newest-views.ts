@@ -60,11 +60,13 @@ export class NewestViews {
   }
 
   /** Caches a view whose content has changed. */
-  put(source: Source, stored: StoredReading, sight: AnySight): void {
+  put(source: Source, stored: StoredReading, sight: AnySight): AnyView {
     const key = keyOf(source);
     const before = this.views.get(key)?.sight;
-    this.views.set(key, viewOf(source, stored, withLastAddresses(before, sight), before));
+    const view = viewOf(source, stored, withLastAddresses(before, sight), before);
+    this.views.set(key, view);
     this.unstored.add(key);
+    return view;
   }
 
   /** Caches a later reading with unchanged content. */

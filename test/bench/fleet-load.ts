@@ -74,7 +74,7 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
   const agentsFile = join(dataDirectory, 'agents.json');
   writeFileSync(agentsFile, JSON.stringify(agents));
   const { service, ask, startMs } = await watched(dataDirectory);
-  await using browsers = new Browsers();
+  using browsers = new Browsers();
   try {
     console.log(`${CLUSTERS} clusters, ${agents.length} agents; the service was ready after ${startMs.toFixed(0)} ms`);
     await wait(FIRST_LOOKS_MS);

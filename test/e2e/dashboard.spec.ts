@@ -6,6 +6,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { instant } from '../../src/kernel/time.ts';
 import { launchBrowser, LOOKS, SCREENSHOTS, Visitor } from '../browser/browser.ts';
 import { changeSettings } from '../browser/change-settings.ts';
+import { everyPage } from '../browser/every-page.ts';
+import { filterClusters, pointAtList, writeNotes } from '../browser/find-clusters.ts';
 import { rehearseChanges } from '../browser/rehearse-changes.ts';
 import { shareStatus } from '../browser/share-status.ts';
 import { AUDIENCE, TestIssuer } from '../features/access/issuer.ts';
@@ -42,6 +44,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     writeFileSync(join(directory, 'groups.json'), JSON.stringify([{ group: 'noc', scopes: ['operate'] }]));
     const env = {
       UMPIRE_PUBLIC_URL: URL,
+      UMPIRE_REF_LINKS: 'psa=https://psa.example/{id}',
       UMPIRE_OIDC_ISSUER: issuer.url,
       UMPIRE_OIDC_AUDIENCE: AUDIENCE,
       UMPIRE_OIDC_MAPPING_FILE: join(directory, 'groups.json'),
@@ -178,6 +181,11 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.page.locator('dialog [name=customerId]:not([value=""])').waitFor({ state: 'attached' });
     await admin.click('Create a report');
     await admin.page.locator('dialog[open]').waitFor({ state: 'detached' });
+    const [preview] = await Promise.all([admin.page.waitForEvent('popup'), admin.click('Preview')]);
+    await preview.waitForTimeout(3000);
+    await preview.screenshot({ path: join(SCREENSHOTS, 'preview.png') });
+    expect(await preview.evaluate('document.contentType')).toBe('application/pdf');
+    await preview.close();
     const [download] = await Promise.all([admin.page.waitForEvent('download'), admin.click('Download')]);
     expect(download.suggestedFilename()).toMatch(/\.pdf$/);
   });
@@ -259,26 +267,14 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await stranger.page.context().close();
   });
 
+  it('filters clusters, keeps rows still under the pointer, and shows notes about a customer', async () => {
+    await filterClusters(admin);
+    await pointAtList(admin, service.client);
+    await writeNotes(admin, paths.cluster, `Call Ms Hansen first: ${MARKUP}`);
+  });
+
   it('has every page', async () => {
-    const { items } = await service.client.get<{ items: { arbiterId: string; customerId: string }[] }>('/v1/clusters');
-    const pages = {
-      now: '/',
-      'cluster-at-risk': paths.cluster,
-      arbiter: `/arbiters/${items[0]?.arbiterId}`,
-      customer: `/customers/${items[0]?.customerId}`,
-      ...Object.fromEntries(
-        ['clusters', 'arbiters', 'customers', 'alerts', 'jobs', 'certificates', 'reports', 'audit'].map((name) => [
-          name,
-          `/${name}`,
-        ]),
-      ),
-      ...Object.fromEntries(
-        ['alerts', 'notifications', 'maintenance', 'renewal', 'ssh', 'access', 'service'].map((name) => [
-          `settings-${name}`,
-          `/settings/${name}`,
-        ]),
-      ),
-    };
+    const pages = everyPage(await service.client.get(`/v1${paths.cluster}`));
     for (const [name, path] of Object.entries(pages)) {
       await admin.open(path);
       expect(await admin.page.locator('.failure, img').allInnerTexts(), path).toEqual([]);
@@ -298,9 +294,9 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.page.keyboard.type('jj\n');
     await admin.heading('This cluster has no vote yet');
     const storageState = await admin.page.context().storageState();
-    for (const [locale, sentence, date] of [
-      ['de-DE', 'gefährdet: ein weiterer Ausfall', /Seit \d\d\.\d\d\.\d{4}/],
-      ['fr-FR', 'à risque', /Depuis le \d+ \S+ \d{4}/],
+    for (const [locale, sentence, date, step] of [
+      ['de-DE', 'gefährdet: ein weiterer Ausfall', /Seit \d\d\.\d\d\.\d{4}/, 'Zertifikat signieren'],
+      ['fr-FR', 'à risque', /Depuis le \d+ \S+ \d{4}/, 'Signer un certificat'],
     ] as const) {
       const visitor = await Visitor.of(browser, URL, { locale, storageState });
       await visitor.page.goto('/go/hansen-pve');
@@ -308,6 +304,8 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
       await visitor.sees(date);
       await visitor.settled();
       await inspect(`cluster-${locale}`, visitor);
+      await visitor.page.locator('a[href^="/jobs/"]').first().click();
+      await visitor.sees(step);
       await visitor.page.context().close();
     }
   });
@@ -340,7 +338,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
       await customer.open(path);
       expect(await customer.page.locator('.failure').allInnerTexts(), path).toEqual([]);
       expect(await customer.page.locator('body').innerText(), path).not.toMatch(
-        /lager|Arbiters|Plan a change|Onboard a|Take it|\bEdit\b/,
+        /lager|Ms Hansen|Arbiters|Plan a change|Onboard a|Take it|\bEdit\b/,
       );
     }
     await customer.page.context().close();

@@ -1,10 +1,11 @@
-import { createHash, timingSafeEqual } from 'node:crypto';
+import { timingSafeEqual } from 'node:crypto';
+import { sha256 } from './digest.ts';
 
 /**
  * How the secret part of a token is stored: SHA-256, lower-case hexadecimal. A slow hash would add nothing, because
  * the secret is 256 random bits and not a person's password.
  */
-export const hashToken = (secret: string): string => createHash('sha256').update(secret, 'utf8').digest('hex');
+export const hashToken = (secret: string): string => sha256(secret);
 
 /**
  * Whether a presented secret is the stored one. Takes the same time wherever the two differ.

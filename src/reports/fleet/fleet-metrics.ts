@@ -49,11 +49,11 @@ export class FleetMetrics implements OnModuleInit {
     for (const jobs of await this.fleet.openJobs(session, scope)) result.jobs(jobs);
     for (let after = ''; ;) {
       const page = await this.series.clusters(session, scope, after, PAGE);
+      await rightOfWay.giveWay();
       for (const cluster of page) result.cluster(cluster);
       const last = page.at(-1);
       if (!last || page.length < PAGE) break;
       after = last.clusterId;
-      await rightOfWay.giveWay();
     }
     result.service({ frozen: await this.series.isFrozen(session), read: true });
     return result.parts();

@@ -15,10 +15,12 @@ const qnetdStateOf = (sight: Sight): string => {
   return JSON.stringify(seen.kind === 'seen' ? [tls] : seen);
 };
 
-const textsByName = ({ reading }: Sight): ReadonlyMap<string, string> => {
-  const clusters: readonly QnetdCluster[] = reading.kind === 'known' ? reading.value : [];
-  return new Map(clusters.map((cluster) => [cluster.name, JSON.stringify(cluster)]));
-};
+const byName = ({ reading }: Sight): ReadonlyMap<string, QnetdCluster> =>
+  new Map(reading.kind === 'known' ? reading.value.map((cluster) => [cluster.name, cluster]) : []);
+
+/** Views share the objects of unchanged clusters, so few have to be compared. */
+const differs = (one?: QnetdCluster, other?: QnetdCluster): boolean =>
+  one !== other && JSON.stringify(one) !== JSON.stringify(other);
 
 /**
  * The folded names of the clusters whose data differs between two views of an arbiter.
@@ -26,7 +28,7 @@ const textsByName = ({ reading }: Sight): ReadonlyMap<string, string> => {
  */
 export const changedClusters = (before: Sight | null, now: Sight): ReadonlySet<string> | 'all' => {
   if (before === null || qnetdStateOf(before) !== qnetdStateOf(now)) return 'all';
-  const [was, is] = [textsByName(before), textsByName(now)];
+  const [was, is] = [byName(before), byName(now)];
   const names = new Set([...was.keys(), ...is.keys()]);
-  return new Set([...names].filter((name) => was.get(name) !== is.get(name)).map(foldedName));
+  return new Set([...names].filter((name) => differs(was.get(name), is.get(name))).map(foldedName));
 };

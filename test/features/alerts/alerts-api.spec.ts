@@ -50,6 +50,8 @@ onEachDatabase('alerts over the API', (start) => {
     expect(await shown('?severity=critical')).toHaveLength(3);
     expect(await shown('?severity=info')).toEqual([]);
     expect(await shown(`?clusterId=${other}`)).toEqual(['vote_lost']);
+    expect(await shown(`?clusterIds=${other},${ABSENT_ID}`)).toEqual(['vote_lost']);
+    expect(await shown(`?clusterIds=${other}&clusterId=${ABSENT_ID}`)).toEqual([]);
     expect(await shown(`?arbiterId=${app.arbiterId}`)).toHaveLength(3);
     expect(await shown(`?customerId=${app.customerId}`)).toEqual(['vote_absent', 'vote_lost']);
     expect(await shown(`?arbiterId=${ABSENT_ID}`)).toEqual([]);

@@ -21,6 +21,7 @@ onEachDatabase('customers', (start) => {
       findings: [],
       externalRefs: refs,
       requiresApproval: false,
+      notes: null,
       version: 1,
       createdAt: '2026-11-22T10:00:00.000Z',
       updatedAt: '2026-11-22T10:00:00.000Z',
@@ -29,6 +30,28 @@ onEachDatabase('customers', (start) => {
     const read = await app.admin.get(answer.headers['location'] ?? '').expect(200);
     expect(read.body).toEqual(answer.body);
     expect(read.headers['etag']).toBe('"1"');
+  });
+
+  it('notes are for the MSP only', async () => {
+    const notes = 'Call Ms Hansen first.\nNever after ten.';
+    const { id } = await created({ name: 'Noted', notes });
+    const change = (body: object, agent = app.admin) =>
+      agent.patch(`/v1/customers/${id}`).set('If-Match', '*').send(body);
+    const { agent: own } = await app.tokenFor({ scopes: ['admin'], customerId: id });
+    for (const path of ['/v1/customers', `/v1/customers/${id}`, '/v1/audit/events'])
+      expect((await own.get(path).expect(200)).text).not.toContain('Hansen');
+    await change({ notes: 'mine' }, own).expect(403);
+    expect((await change({ name: 'Renamed' }, own).expect(200)).body.notes).toBeNull();
+    expect((await app.admin.get(`/v1/customers/${id}`)).body.notes).toBe(notes);
+    expect((await change({ notes: null }).expect(200)).body.notes).toBeNull();
+  });
+
+  it('the tokens of one customer can be listed', async () => {
+    const [one, other] = [await app.customer('With a token'), await app.customer('With another')];
+    const { id, agent } = await app.tokenFor({ scopes: ['admin'], customerId: one });
+    await app.tokenFor({ scopes: ['read'], customerId: other });
+    expect((await app.admin.get(`/v1/tokens?customerId=${one}`)).body.items).toMatchObject([{ id }]);
+    expect((await agent.get(`/v1/tokens?customerId=${other}`)).body.items).toEqual([]);
   });
 
   it('a customer can be found by its external reference', async () => {

@@ -1,8 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ClusterWithVote, Hit } from '../../../client/umpire.ts';
+import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { VERSION } from '../../../src/platform/version.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
+import { putTransition } from '../vote-rows.ts';
 import { startFleetApp, type FleetApp } from './fleet-app.ts';
 
 onEachDatabasePreferringPostgres('lists and search', (start) => {
@@ -36,6 +38,32 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
       .expect(200, { arbiters: [{ arbiterId, arbiterName: null, total: 1, notOk: notOk.slice(0, 1) }] });
   });
 
+  it('GET /v1/fleet/days has the worst state of each day', async () => {
+    const whose = { clusterId: app.id('Spedition Krüger/pve'), customerId: app.id('Spedition Krüger') };
+    const young = { ...whose, clusterId: app.id('Spedition Krüger/lager-nord') };
+    const changes = [
+      [40, 'unknown'],
+      [28.5, 'ok'],
+      [3.8, 'lost'],
+      [3.7, 'ok'],
+      [3.2, 'at-risk'],
+      [1.5, 'ok'],
+    ] as const;
+    for (const [daysAgo, state] of changes)
+      await putTransition(app, whose, plus(app.clock.now(), -Math.round(daysAgo * DAY_MS)), state);
+    await putTransition(app, young, app.clock.now(), 'ok');
+    const path = `/v1/fleet/days?clusterIds=${whose.clusterId},${young.clusterId}`;
+    expect((await app.admin.get(path).expect(200)).body.clusters).toEqual([
+      { id: young.clusterId, days: [...Array(29).fill(null), 'ok'] },
+      {
+        id: whose.clusterId,
+        days: ['unknown', 'unknown', ...Array(24).fill('ok'), 'lost', 'at-risk', 'at-risk', 'ok'],
+      },
+    ]);
+    expect((await hansen.get(path).expect(200)).body.clusters).toEqual([]);
+    await app.admin.get(`/v1/fleet/days?clusterIds=${Array(101).fill(whose.clusterId).join()}`).expect(400);
+  });
+
   describe('GET /v1/clusters', () => {
     it('has the vote and the names beside the ids', async () => {
       const { body } = await app.admin.get('/v1/clusters?state=at-risk').expect(200);
@@ -64,6 +92,13 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
       ['q=_', []],
       ['q=10.0.1.', ['hansen-lab']],
       ['q=psa:k-2', ['S/pve', 'lager-nord']],
+      ['q=-pve', ['hansen-pve']],
+      ['filter=-pve', ['lager-nord', 'hansen-lab']],
+      ['filter=Hansen+AT-RISK', ['hansen-pve']],
+      ['filter=-ok+-customer:"Spedition+Kr%C3%BCger"', ['hansen-lab', 'hansen-pve']],
+      ['filter=arbiter:FRA+psa:k-2+-nord', ['S/pve']],
+      ['filter=-arbiter:fra', []],
+      ['filter=customer:lager', []],
     ])('?%s gives the same clusters on one page and on many', async (query, names) => {
       expect(await listed(query)).toEqual(names);
       const paged: string[] = [];
@@ -77,6 +112,20 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
       expect(paged).toEqual(names);
     });
 
+    it('finds the clusters that are in a maintenance window of their own, or of their customer', async () => {
+      const plan = (subject: object, fromMs: number) => {
+        const [from, to] = [fromMs, fromMs + 60_000].map((ms) => iso(plus(app.clock.now(), ms)));
+        return app.admin
+          .post('/v1/maintenance-windows')
+          .send({ from, to, reason: 'disks', ...subject })
+          .expect(201);
+      };
+      await plan({ clusterId: app.id('Bäckerei Hansen/hansen-pve') }, 0);
+      await plan({ customerId: app.id('Spedition Krüger') }, 0);
+      await plan({ arbiterId: app.arbiterId }, 3_600_000);
+      expect(await listed('state=in-maintenance')).toEqual(['S/pve', 'lager-nord', 'hansen-pve']);
+    });
+
     it('refuses the cursor of another order', async () => {
       const { nextCursor } = (await app.admin.get('/v1/clusters?limit=1&sort=name')).body;
       for (const sort of ['since', 'newest'])
@@ -87,6 +136,8 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
 
     it('shows a customer its own clusters, without the names of what belongs to the MSP', async () => {
       expect(await listed('q=pve', hansen)).toEqual(['hansen-pve']);
+      expect(await listed('filter=arbiter:fra', hansen)).toEqual([]);
+      expect(await listed('filter=-nothing', hansen)).toEqual(['hansen-lab', 'hansen-pve']);
       expect((await hansen.get('/v1/clusters')).body).toMatchObject({
         total: 2,
         items: [{ arbiterName: null, nodes: [{ credentialName: null }, {}] }, {}],

@@ -163,6 +163,17 @@ onEachDatabase('a report', (start) => {
       await fileOf(app.admin, path);
     });
 
+    it('is a download, unless the browser is to show it', async () => {
+      await owner
+        .get(`${path}/file?other=ignored`)
+        .expect(200)
+        .expect('Content-Disposition', /^attachment; filename=/);
+      await owner
+        .get(`${path}/file?disposition=inline`)
+        .expect(200)
+        .expect('Content-Disposition', /^inline; filename=/);
+    });
+
     it('is limited to the customer’s own reports', async () => {
       for (const route of [path, `${path}/file`, `${path}/signature`]) await another.get(route).expect(404);
       await another.delete(path).set('If-Match', '*').expect(404);

@@ -13,6 +13,16 @@ const problems = (env: Record<string, string>): readonly string[] => {
 };
 
 describe('the configuration', () => {
+  it('takes links to other systems, but only to web pages', () => {
+    for (const separator of [',', ', ', ' '])
+      expect(
+        config({ UMPIRE_REF_LINKS: `PSA=https://psa.example/?a=1,2&id={id}${separator}crm=http://crm.example/{id}` })
+          .referenceLinks,
+      ).toEqual({ psa: 'https://psa.example/?a=1,2&id={id}', crm: 'http://crm.example/{id}' });
+    for (const UMPIRE_REF_LINKS of ['psa=javascript:alert({id})', 'psa=https://{id}/', 'psa=https://psa.example/'])
+      expect(problems({ UMPIRE_REF_LINKS })).toEqual([expect.stringContaining('must be SYSTEM=URL')]);
+  });
+
   it('takes the public address as an origin, and refuses one with a path', () => {
     expect(config({ UMPIRE_PUBLIC_URL: 'HTTPS://Umpire.example:443/' }).publicUrl).toBe('https://umpire.example');
     for (const UMPIRE_PUBLIC_URL of ['umpire.example', 'https://msp.example/umpire'])
@@ -26,6 +36,7 @@ describe('the configuration', () => {
       dataDirectory: './data',
       listen: { host: '127.0.0.1', port: 8750 },
       publicUrl: null,
+      referenceLinks: {},
       arbiterTestsCron: '17 3 * * *',
       startFrozen: 'auto',
       backups: null,

@@ -35,6 +35,17 @@ describe('long reads of SQLite', () => {
     ]);
   });
 
+  it('do not wait for the slow lane', async () => {
+    const ended: string[] = [];
+    await Promise.all([aside.read(COUNT, ['']), aside.read(COUNT, [''], 'slow')]);
+    const slow = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 3e6) SELECT MAX(i) FROM n';
+    await Promise.all([
+      aside.read(slow, [], 'slow').then(() => ended.push('slow')),
+      aside.read(COUNT, ['']).then(() => ended.push('fast')),
+    ]);
+    expect(ended).toEqual(['fast', 'slow']);
+  });
+
   it('report SQLite’s errors and keep working', async () => {
     await expect(aside.read('SELECT * FROM nowhere', [])).rejects.toThrow('no such table: nowhere');
     await expect(aside.read('DELETE FROM votes', [])).rejects.toThrow(/readonly|does not return data/);

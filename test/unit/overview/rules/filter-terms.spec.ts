@@ -1,0 +1,42 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { termsIn, type Term } from '../../../../src/overview/rules/filter-terms.ts';
+
+const SEEDED = { seed: 18, numRuns: 2_000 };
+
+const written = ({ where, text, isNegated }: Term): string =>
+  `${isNegated ? '-' : ''}${where === 'state' ? text : `${where === 'anywhere' ? '' : `${where}:`}"${text}"`}`;
+
+describe('a filter', () => {
+  it.each([
+    ['hansen-pve  At-Risk', '"hansen-pve" at-risk'],
+    ['-Customer: Krüger', '-customer:"kruger"'],
+    ['customer:„Spedition Krüger“ lost', 'customer:"spedition kruger" lost'],
+    ['"lost" arbiter:lost psa:4711', '"lost" arbiter:"lost" "psa:4711"'],
+    ['a - "b c', '"a" "b c"'],
+    ['-customer:', ''],
+  ])('%s means %s', (filter, meaning) => {
+    expect(termsIn(filter).map(written).join(' ')).toBe(meaning);
+  });
+
+  it('is read back as it was written', () => {
+    const text = fc.stringMatching(/^[a-z:-]([a-z: -]{0,8}[a-z])?$/);
+    const term = fc.record({
+      where: fc.constantFrom('anywhere', 'customer', 'arbiter'),
+      text,
+      isNegated: fc.boolean(),
+    });
+    const property = fc.property(fc.array(term), (terms) => {
+      expect(termsIn(terms.map(written).join(' '))).toEqual(terms);
+    });
+    fc.assert(property, SEEDED);
+  });
+
+  it('can be any text, and has no empty term', () => {
+    const piece = fc.oneof(fc.constantFrom('-', '"', '„', ' ', ':', 'customer:', 'ok'), fc.string({ unit: 'binary' }));
+    fc.assert(
+      fc.property(fc.array(piece), (pieces) => termsIn(pieces.join('')).every(({ text }) => text.trim() !== '')),
+      SEEDED,
+    );
+  });
+});
