@@ -33,7 +33,7 @@ import { FailoverAndRestores1764000038000 } from './1764000038000-failover-and-r
 import { Overview1764000039000 } from './1764000039000-overview.ts';
 import { Sessions1764000040000 } from './1764000040000-sessions.ts';
 import { Receivers1764000041000 } from './1764000041000-receivers.ts';
-import { CustomerNotes1764000042000 } from './1764000042000-customer-notes.ts';
+import { NotesAndOutages1764000042000 } from './1764000042000-notes-and-outages.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -72,5 +72,5 @@ export const MIGRATIONS = [
   Overview1764000039000,
   Sessions1764000040000,
   Receivers1764000041000,
-  CustomerNotes1764000042000,
+  NotesAndOutages1764000042000,
 ];

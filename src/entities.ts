@@ -30,6 +30,7 @@ import { RenewalPolicyRow } from './renewal/renewal-policy.entity.ts';
 import { RotationSchedule } from './renewal/rotation-schedule.entity.ts';
 import { Report, ReportPart, ReportSchedule } from './reports/report.entity.ts';
 import { SealingProcess } from './access/sealing/sealing-process.entity.ts';
+import { NodeOutage } from './votes/outages/node-outage.entity.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './votes/vote.entity.ts';
 import { Delivery, DeliveryAttempt, NoticeRow } from './alerts/delivery/delivery.entity.ts';
 import { MailRecipient } from './alerts/delivery/mail-recipient.entity.ts';
@@ -55,7 +56,7 @@ export const ENTITIES = [
   ...[AuditEventRow, AuditTreeRow, AuditNodeRow, AuditLogKeyRow, AuditCheckpointRow],
   ...[InstallationRow, SshCredential, HostKey, Arbiter, QnetdInstance, Cluster, Node],
   ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, Lease, Freeze],
-  ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, MaintenanceWindowRow],
+  ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, NodeOutage, MaintenanceWindowRow],
   ...[Webhook, MailRecipient, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
   ...[Alert, PendingAlert, AlertRuleRow],
   ...[Campaign, CampaignMember, Rollover],

@@ -612,6 +612,12 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `history`. */
     allHistory: (id: Ref, query?: T.VotesHistoryData['query'], options?: CallOptions) =>
       connection.all<T.VoteChangePage['items'][number]>('/v1/clusters/{id}/vote-history', { ...options, refs: [id], query }),
+    /** List when nodes were down. A node that Umpire merely cannot reach is not down. Needs the scope `read`. */
+    outages: (id: Ref, query?: T.VotesOutagesData['query'], options?: CallOptions) =>
+      connection.json<T.NodeOutagePage>('GET', '/v1/clusters/{id}/outages', { ...options, refs: [id], query }),
+    /** The items of all pages of `outages`. */
+    allOutages: (id: Ref, query?: T.VotesOutagesData['query'], options?: CallOptions) =>
+      connection.all<T.NodeOutagePage['items'][number]>('/v1/clusters/{id}/outages', { ...options, refs: [id], query }),
     /** Send the report of an agent. Only for the agents that an `install-agent` job puts on nodes. Needs the token of an agent. */
     report: (id: Ref, body: T.AgentReport, options?: CallOptions) =>
       connection.json<void>('POST', '/v1/clusters/{id}/readings', { ...options, refs: [id], body }),

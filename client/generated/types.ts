@@ -1145,6 +1145,24 @@ export type VoteChange = {
     findings: Array<Finding>;
 };
 
+export type NodeOutagePage = {
+    items: Array<NodeOutage>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type NodeOutage = {
+    id: string;
+    address: string;
+    from: string;
+    /**
+     * null while it lasts.
+     */
+    to: string | null;
+};
+
 export type AgentReport = {
     /**
      * Must increase with each report of this node. A report whose number does not is ignored as a repetition.
@@ -4252,6 +4270,26 @@ export type VotesHistoryData = {
         to?: string;
     };
     url: '/v1/clusters/{id}/vote-history';
+};
+
+export type VotesOutagesData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        /**
+         * Leaves out those that ended earlier.
+         */
+        from?: string;
+    };
+    url: '/v1/clusters/{id}/outages';
 };
 
 export type MaintenanceWindowsListData = {

@@ -8,6 +8,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { FreshnessStore } from './freshness.store.ts';
 import { sourcesOf, type Judgement } from './judge-votes.ts';
+import { OutagesStore } from './outages/outages.store.ts';
 import { countedThroughout, limitsOf } from './rules/cadence.ts';
 import { isInFuture } from './rules/clock-change.ts';
 import { closing, gapBetween, stateChange, type NewTransition, type StateChange } from './state-change.ts';
@@ -26,6 +27,7 @@ export class KeepStates {
   constructor(
     private readonly votes: VotesStore,
     private readonly freshness: FreshnessStore,
+    private readonly outages: OutagesStore,
     private readonly audit: AuditStore,
     private readonly judged: JudgedClusters,
     @Inject(CONFIG) private readonly config: Config,
@@ -48,6 +50,11 @@ export class KeepStates {
     await this.freshness.putFreshUntil(tx, extended);
     await this.votes.clampFutureTransitions(tx, inFuture);
     await this.votes.insertTransitions(tx, transitions.map(withId));
+    await this.outages.note(
+      tx,
+      changes.filter(({ row }) => row !== null),
+      this.clock.now(),
+    );
     await this.audit.recordAll(tx, THE_SERVICE, events);
     tx.afterCommit(() => {
       for (const { judgement, row, known } of changes) this.judged.note(judgement, (row ?? known)?.since);
@@ -61,6 +68,11 @@ export class KeepStates {
     const now = this.clock.now();
     const transitions = [...known.values()].flatMap((state) => closing(state, now) ?? []);
     await this.votes.insertTransitions(tx, transitions.map(withId));
+    await this.outages.note(
+      tx,
+      [...known.values()].map((state) => ({ known: state, row: null })),
+      now,
+    );
     for (const clusterId of clusterIds) {
       await this.votes.forgetCluster(tx, clusterId);
       this.judged.forget(clusterId);

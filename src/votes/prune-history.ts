@@ -4,6 +4,7 @@ import { DAY_MS, plus, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
+import { OutagesStore } from './outages/outages.store.ts';
 import { VotesStore } from './votes.store.ts';
 
 /** Rows deleted per transaction, and the pause after it, so that other writers wait a few milliseconds at most. */
@@ -16,7 +17,7 @@ const MAX_BATCHES = 200;
 /** Deletes at most `limit` rows that are older than `before`. @returns the number of deleted rows */
 type DeleteOld = (tx: Transaction, before: Instant, limit: number) => Promise<number>;
 
-/** Deletes old readings, transitions and the old rows of other rooms, in the background and in small batches. */
+/** Deletes old readings, transitions, outages and the old rows of other rooms, in the background and in small batches. */
 @Injectable()
 export class PruneHistory implements BeforeApplicationShutdown {
   private readonly stopping = new AbortController();
@@ -25,6 +26,7 @@ export class PruneHistory implements BeforeApplicationShutdown {
   constructor(
     private readonly database: Database,
     private readonly votes: VotesStore,
+    private readonly outages: OutagesStore,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -39,6 +41,7 @@ export class PruneHistory implements BeforeApplicationShutdown {
     const { readingsDays, transitionsDays } = this.config;
     await this.prune(readingsDays, (tx, before, limit) => this.votes.pruneReadings(tx, before, limit));
     await this.prune(transitionsDays, (tx, before, limit) => this.votes.pruneTransitions(tx, before, limit));
+    await this.prune(transitionsDays, (tx, before, limit) => this.outages.prune(tx, before, limit));
     for (const { days, deleteOld } of this.others) await this.prune(days, deleteOld);
   }
 

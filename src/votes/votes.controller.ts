@@ -1,6 +1,7 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
 import { parseInstant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
@@ -12,7 +13,16 @@ import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { JudgeVotes } from './judge-votes.ts';
-import { historyQuery, historySchema, presentTransition, presentVote, voteSchema } from './votes.schema.ts';
+import { OutagesStore } from './outages/outages.store.ts';
+import {
+  historyQuery,
+  historySchema,
+  outageQuery,
+  outagesSchema,
+  presentTransition,
+  presentVote,
+  voteSchema,
+} from './votes.schema.ts';
 import { VotesStore } from './votes.store.ts';
 import { WatchVotes } from './watch-votes.ts';
 
@@ -22,6 +32,7 @@ export class VotesController {
     private readonly database: Database,
     private readonly clusters: ClustersStore,
     private readonly votes: VotesStore,
+    private readonly outages: OutagesStore,
     private readonly judge: JudgeVotes,
     private readonly watch: WatchVotes,
   ) {}
@@ -64,6 +75,26 @@ export class VotesController {
     const period = { from: instantOf(query.from), to: instantOf(query.to) };
     const page = await this.votes.transitions(this.database.read, caller.scope, id, period, pageRequest(query));
     return presentPage(mapPage(page, presentTransition));
+  }
+
+  @Get('outages')
+  @Operation('votes.outages', 'List when nodes were down', 'A node that Umpire merely cannot reach is not down.')
+  @Requires('read')
+  @Answers(200, 'The times in which a node was out of the cluster, newest first.', outagesSchema)
+  async outagesOf(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Query({ schema: outageQuery }) query: z.output<typeof outageQuery>,
+  ) {
+    await this.demand(caller, id);
+    const page = await this.outages.page(
+      this.database.read,
+      caller.scope,
+      id,
+      instantOf(query.from),
+      pageRequest(query),
+    );
+    return presentPage(mapPage(page, (outage) => withIsoTimes(outage, 'from', 'to')));
   }
 
   private async demand({ scope }: Caller, id: string): Promise<ClusterWithNodes> {

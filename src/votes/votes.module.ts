@@ -10,6 +10,7 @@ import { JudgedClusters } from './judged-clusters.ts';
 import { KeepReadings } from './keep-readings.ts';
 import { KeepStates } from './keep-states.ts';
 import { NewestViews } from './newest-views.ts';
+import { OutagesStore } from './outages/outages.store.ts';
 import { PruneHistory } from './prune-history.ts';
 import { ReadVotes } from './read-votes.ts';
 import { RecordClientAddresses } from './record-client-addresses.ts';
@@ -27,7 +28,7 @@ import { WatchVotes } from './watch-votes.ts';
   imports: [AccessModule, HostsModule, ArbitersModule, ClustersModule],
   controllers: [VotesController, ReportsController],
   providers: [
-    ...[VotesStore, FreshnessStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
+    ...[VotesStore, FreshnessStore, OutagesStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
     ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadVotes],
     ...[WatchVotes, WatchClosely, WatchFreshness, PruneHistory, ReportSequences, TakeReport],
   ],

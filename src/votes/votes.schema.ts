@@ -54,3 +54,14 @@ export const historySchema = pageOf(
 );
 
 export const presentTransition = (transition: VoteTransition) => ({ ...transition, at: iso(transition.at) });
+
+export const outageQuery = pageQuery.extend({ from: time.optional().describe('Leaves out those that ended earlier.') });
+
+export const outagesSchema = pageOf(
+  resource('NodeOutage', {
+    id: uuid,
+    address: z.string(),
+    from: time,
+    to: time.nullable().describe('null while it lasts.'),
+  }),
+);

@@ -182,8 +182,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.click('Create a report');
     await admin.page.locator('dialog[open]').waitFor({ state: 'detached' });
     const [preview] = await Promise.all([admin.page.waitForEvent('popup'), admin.click('Preview')]);
-    await preview.waitForTimeout(3000);
-    await preview.screenshot({ path: join(SCREENSHOTS, 'preview.png') });
+    await preview.waitForURL(/disposition=inline/);
     expect(await preview.evaluate('document.contentType')).toBe('application/pdf');
     await preview.close();
     const [download] = await Promise.all([admin.page.waitForEvent('download'), admin.click('Download')]);
@@ -235,6 +234,8 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.heading('at risk: one more failure stops it');
     await admin.sees('2 of 3 votes, 2 needed');
     await admin.sees('Bring hansen-pve-2 back');
+    await admin.page.locator('span:text-is("hansen-pve-2") + .lane .risk').waitFor();
+    expect(await admin.page.locator('span:text-is("hansen-pve-1") + .lane b').count()).toBe(0);
   });
 
   it('leads from a link in a mail through the identity provider to the alert', async () => {

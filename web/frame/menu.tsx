@@ -58,7 +58,7 @@ export const Menu = () => (
       </>
     )}
     <button class="me" onClick={showPreferences}>
-      <b>{me.value?.name}</b> <small>{t('Language, theme, sign out')}</small>
+      <b>{me.value?.name}</b> <small>{t('Preferences, sign out')}</small>
     </button>
   </nav>
 );

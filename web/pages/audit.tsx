@@ -1,3 +1,4 @@
+import { STEP_WORDS } from '../../src/changes/rules/jobs/step-words.ts';
 import { go, link, query, type Query } from '../frame/address.ts';
 import { Action } from '../parts/action.tsx';
 import { Terminal } from '../parts/command.tsx';
@@ -12,6 +13,7 @@ import { useLive } from '../service/live.ts';
 import { umpire, type AuditEvent, type AuditListData } from '../service/umpire.ts';
 import { nameOf } from '../words/format.ts';
 import { say } from '../words/service/say.ts';
+import { ALERT_TITLES, CHANGE_KINDS, STATES, type Tone } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
 import { EVENT_WORDS } from '../words/service/events.ts';
 
@@ -35,15 +37,29 @@ const filterEvents = (): void =>
     submit: (values) => go(link('/audit', values)),
   });
 
+const namesOf = <Entry,>(table: Readonly<Record<string, Entry>>, nameIn: (entry: Entry) => string) =>
+  new Map(Object.entries(table).map(([code, entry]) => [code, nameIn(entry)]));
+
+const STATE_NAMES = namesOf<readonly [Tone, string]>(STATES, ([, word]) => word);
+
+/** The fields that say what an event is about, and the words for their codes. */
+const DETAILS: Readonly<Record<string, ReadonlyMap<string, string>>> = {
+  rule: namesOf(ALERT_TITLES, String),
+  kind: namesOf(CHANGE_KINDS, String),
+  state: STATE_NAMES,
+  to: STATE_NAMES,
+  step: namesOf(STEP_WORDS, ([title]) => title),
+};
+
+const detailsOf = (data: AuditEvent['data']): string => {
+  const words = Object.entries(DETAILS).map(([field, names]) => say(names.get(String(data[field])) ?? ''));
+  return [data['name'], ...words].filter((text) => typeof text === 'string' && text !== '').join(', ');
+};
+
 const EventDetails = ({ event: { id, kind, data } }: { event: AuditEvent }) => (
   <details>
     <summary>
-      <Said text={EVENT_WORDS[kind]} code={kind} />{' '}
-      <span class="soft" lang="en">
-        {[data['name'], data['rule'], data['kind'], data['state'], data['to'], data['step']]
-          .filter((text) => typeof text === 'string' && !/^\d{4}-/.test(text))
-          .join(', ')}
-      </span>
+      <Said text={EVENT_WORDS[kind]} code={kind} /> <span class="soft">{detailsOf(data)}</span>
     </summary>
     <pre>{JSON.stringify(data, null, 2)}</pre>
     <Action run={async () => save(`proof-${id}.json`, await umpire.audit.proveInclusion({ eventId: id }))}>

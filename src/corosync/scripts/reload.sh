@@ -12,4 +12,5 @@ said=$(corosync-cfgtool -R 2>&1) && exit 0
 printf '%s\n' "$said" >&2
 # Some reasons are only in the journal.
 said="$said $(journalctl -q -u corosync.service -p err --since -5s -n 1 -o cat 2>/dev/null)"
+[ "$said" != ' ' ] || said='it gave no reason'
 refuse reload_failed "corosync-cfgtool -R failed: $(printf '%s' "$said" | tr '\n' ' ' | tail -c 240)"

@@ -79,6 +79,8 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const { JudgedClusters } = await votes<typeof import('../../../src/votes/judged-clusters.ts')>('judged-clusters');
   const { FreshnessStore } = await votes<typeof import('../../../src/votes/freshness.store.ts')>('freshness.store');
   const { ReportPace } = await votes<typeof import('../../../src/votes/report-pace.ts')>('report-pace');
+  const { OutagesStore } =
+    await votes<typeof import('../../../src/votes/outages/outages.store.ts')>('outages/outages.store');
   const { KeepStates } = await votes<typeof import('../../../src/votes/keep-states.ts')>('keep-states');
   const { KeepReadings } = await votes<typeof import('../../../src/votes/keep-readings.ts')>('keep-readings');
   const { RecordClientAddresses } =
@@ -110,7 +112,7 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const pace = new ReportPace(clock);
   const judge = new JudgeVotes(database, clusters, views, config, clock);
   const [fresh, audit] = [new FreshnessStore(), new AuditStore(clock, new AuditTreeStore())];
-  const states = new KeepStates(store, fresh, audit, judged, config, clock);
+  const states = new KeepStates(store, fresh, new OutagesStore(), audit, judged, config, clock);
   const instances = new JudgeInstances(database, clusters, views, store, clock);
   const ways = new RecordClientAddresses(database, clusters, new ArbitersStore());
   const keep = new KeepReadings(database, store, views, judge, instances, states, pace, ways);

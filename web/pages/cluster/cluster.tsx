@@ -121,7 +121,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
               <Findings of={findings} />
             </details>
           )}
-          {isOnboarded && <History cluster={cluster} state={vote.state} />}
+          {isOnboarded && <History cluster={cluster} vote={vote} />}
           <Section title={t('Changes')}>
             <JobList only={{ clusterId: id }} step={4} />
           </Section>

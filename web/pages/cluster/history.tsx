@@ -5,18 +5,15 @@ import { Chips, Section } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
 import { isMsp } from '../../service/session.ts';
 import { serviceNow } from '../../service/time.ts';
-import { umpire, type Cluster, type Node, type VoteChange, type VoteState } from '../../service/umpire.ts';
+import { umpire, type Cluster, type Node, type Vote, type VoteChange } from '../../service/umpire.ts';
 import { clock, DAY_MS, dayAndTime, duration, iso, percent, shortDay } from '../../words/format.ts';
 import { STATES, type StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
-import { commonCausesIn } from '../../words/vote-words.ts';
 
 const PERIODS = { '': t('24 hours'), '30d': t('30 days') };
 
 const PRESENCE = { present: 'ok', degraded: 'degraded', absent: 'lost', unknown: 'unknown' } as const;
 
-/** These say that Umpire could not see the node, not that it failed. */
-const UNSEEN = ['node_unreachable', 'node_unreadable', 'node_not_read', 'node_view_stale'];
 /** In a larger cluster, only nodes with something to show get a lane. */
 const MOST_LANES = 5;
 
@@ -28,9 +25,10 @@ const spanOf = (from: string, to: string | null, kind: Span['kind'], what: strin
 const readPast = async ({ id, customerId, arbiterId }: Cluster, days: number) => {
   const to = serviceNow();
   const from = to - days * DAY_MS;
-  const [recent, before, windows] = await Promise.all([
+  const [recent, before, { items: outages }, windows] = await Promise.all([
     umpire.votes.history(id, { from: iso(from), limit: 500 }),
     umpire.votes.history(id, { to: iso(from), limit: 1 }),
+    umpire.votes.outages(id, { from: iso(from), limit: 500 }),
     Promise.all(
       [{ clusterId: id }, { customerId }, ...(isMsp() ? [{ arbiterId }] : [])].map((about) =>
         umpire.maintenanceWindows.list(about),
@@ -44,27 +42,26 @@ const readPast = async ({ id, customerId, arbiterId }: Cluster, days: number) =>
   const own = windows.flatMap(({ items }) => items).filter(({ clusterId }) => clusterId === null || clusterId === id);
   const availability =
     knownFrom < to - 2_000 ? await umpire.votes.availability(id, { from: iso(knownFrom), to: iso(to) }) : null;
-  return { from, to, knownFrom, changes, windows: own, availability };
+  return { from, to, knownFrom, changes, outages, windows: own, availability };
 };
 
-export const History = ({ cluster, state }: { cluster: Cluster; state: VoteState }) => {
+export const History = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
   const days = query()['period'] === '30d' ? 30 : 1;
-  const { value: past, error } = useLive(() => readPast(cluster, days), [days, state], { everyMs: 60_000 });
+  const { value: past, error } = useLive(
+    () => readPast(cluster, days),
+    [days, vote.state, vote.findings.map(({ code }) => code)],
+    { everyMs: 60_000 },
+  );
   if (!past) return <Waiting error={error} />;
-  const { from, to, knownFrom, changes, windows, availability } = past;
+  const { from, to, knownFrom, changes, outages, windows, availability } = past;
   const lane = (stateOf: (change: VoteChange) => StateName): Span[] =>
     changes.map((change, at) => {
       const [tone, word] = STATES[stateOf(change)];
       return spanOf(change.at, changes[at - 1]?.at ?? null, tone === 'ok' ? 'plain' : tone, word);
     });
   const laneOf = ({ name, address }: Node) => {
-    const spans = changes.flatMap(({ at: since, findings }, at) => {
-      const own = findings.filter(({ subject, severity }) => subject === address && severity !== 'info');
-      const tone = own.every(({ code }) => UNSEEN.includes(code)) ? 'unknown' : 'risk';
-      const what = commonCausesIn(own, cluster)[0]?.what ?? own[0]?.message;
-      return what ? [spanOf(since, changes[at - 1]?.at ?? null, tone, what.replace(/\.$/, ''))] : [];
-    });
-    return [name ?? address, spans] as const;
+    const own = outages.filter((outage) => outage.address === address);
+    return [name ?? address, own.map((outage) => spanOf(outage.from, outage.to, 'risk', t('down')))] as const;
   };
   const ofNodes = cluster.nodes
     .map(laneOf)

@@ -37,10 +37,10 @@ const filterInAddress = (): Filter => {
   return { filter: q, state, sort, customerId, arbiterId } as Filter;
 };
 
-const columns = (): (Column<ClusterWithVote> | false)[] => [
+const columns = (only: Filter = {}): (Column<ClusterWithVote> | false)[] => [
   [t('State'), ({ vote }) => <State is={vote?.state ?? 'registered'} />],
   [t('Cluster'), ({ id, name }) => <a href={`/clusters/${id}`}>{name}</a>],
-  isMsp() && [t('Customer'), ({ customerName }) => customerName, 'wide'],
+  isMsp() && !only.customerId && [t('Customer'), ({ customerName }) => customerName, 'wide'],
   [t('Votes'), ({ vote, device }) => vote && <Tally votes={vote.votes} deviceVotes={device?.votes ?? 0} />],
   [t('Nodes it can lose'), ({ vote }) => vote?.lossesSurvived.withArbiter, 'wide'],
   [t('without the arbiter'), ({ vote }) => vote?.lossesSurvived.withoutArbiter, 'wide'],
@@ -125,7 +125,7 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
         step={step}
         on={['vote', 'cluster']}
         whenStale={staleCluster}
-        columns={[may('operate') && tick, ...columns()]}
+        columns={[may('operate') && tick, ...columns(only)]}
         empty={q ? <NoMatch q={q} /> : undefined}
         below={withSelection}
       />

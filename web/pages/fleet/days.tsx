@@ -29,9 +29,9 @@ const pastOf = async (id: string) => {
 
 /** A mark for each of the last 30 days on which the cluster was not ok, on a line that covers the days on record. */
 export const Days = ({ id, state }: { id: string; state: VoteState }) => {
-  const [past, setPast] = useState<Awaited<ReturnType<typeof pastOf>> | null>(null);
+  const [past, setPast] = useState<Awaited<ReturnType<typeof pastOf>> | null>();
   useEffect(() => void pastOf(id).then(setPast, () => setPast(null)), [id, state, Math.floor(serviceNow() / HOUR_MS)]);
-  if (!past) return <span class="days" />;
+  if (!past) return <span class="days" aria-busy={past === undefined} />;
   const { from, days } = past;
   const marks = days.flatMap((worst, at) => (worst === null || worst === 'ok' ? [] : [{ worst, at }]));
   return (

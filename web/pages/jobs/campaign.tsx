@@ -129,6 +129,7 @@ export const CampaignPage = ({ id }: { id: string }) => {
       <Section title={t('Clusters')}>
         <List
           read={(page) => umpire.campaigns.members(id, page)}
+          keys={[state, progress.members]}
           on={['job']}
           columns={[
             [

@@ -31,11 +31,13 @@ export const isUnderWay = ({ state }: AnyStep): boolean => state === 'running' |
 const Mark = ({ step: { state = 'pending', startedAt, endedAt }, on }: { step: AnyStep; on?: string }) => (
   <span class={`step ${state}`} title={WORDS[state]}>
     {on}{' '}
-    {state === 'done' && startedAt && endedAt
-      ? duration(Date.parse(endedAt) - Date.parse(startedAt), 1)
-      : state === 'pending'
-        ? ''
-        : WORDS[state]}
+    <span>
+      {state === 'done' && startedAt && endedAt
+        ? duration(Date.parse(endedAt) - Date.parse(startedAt), 1)
+        : state === 'pending'
+          ? ''
+          : WORDS[state]}
+    </span>
   </span>
 );
 
@@ -49,7 +51,7 @@ export const Steps = ({ steps, nodes = [] }: { steps: readonly AnyStep[]; nodes?
     ) : (
       <td colSpan={Math.max(1, hosts.length)}>
         {row.map((step) => (
-          <Mark step={step} on={hosts.length > 0 && row.length === 1 ? '' : hostName({ nodes }, step.subject)} />
+          <Mark step={step} on={hostName({ nodes }, step.subject)} />
         ))}
       </td>
     );

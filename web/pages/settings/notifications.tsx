@@ -14,14 +14,14 @@ const eventsField = (value?: readonly string[] | null): Field => ({
   name: 'events',
   label: t('Events'),
   type: 'several',
-  options: optionsOf(
-    'alert.opened',
-    'alert.updated',
-    'alert.resolved',
-    'report.ready',
-    'audit.damaged',
-    'audit.checkpoint',
-  ),
+  options: {
+    'alert.opened': t('An alert opens'),
+    'alert.updated': t('An alert changes'),
+    'alert.resolved': t('An alert is resolved'),
+    'report.ready': t('A report is ready'),
+    'audit.damaged': t('The audit log is damaged'),
+    'audit.checkpoint': t('A checkpoint of the audit log is signed'),
+  },
   hint: t('If you choose none, it gets all except checkpoints.'),
   value,
 });

@@ -73,6 +73,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
       'reports from a shared qnetd list the clusters of all of its customers; they are deleted after UMPIRE_READINGS_DAYS',
   },
   { table: 'vote_states', action: 'delete', where: OWN },
+  { table: 'node_outages', action: 'delete', where: 'cluster_id = ?', each: OWN_CLUSTERS },
   { table: 'vote_transitions', action: 'delete', where: 'cluster_id = ?', each: OWN_CLUSTERS },
   { table: 'maintenance_windows', action: 'delete', where: OWN },
   { table: 'renewals', action: 'delete', where: OWN },
