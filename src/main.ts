@@ -71,5 +71,5 @@ const exitCodeOf = (thrown: unknown): number => {
 setFlagsFromString('--no-allocation-site-pretenuring');
 // Left alone, it collects everything after each 64 MB of buffers, which is every 20 s in a large fleet. Each such pause delays all answers.
 setFlagsFromString('--external-memory-accounted-in-global-limit');
-setFlagsFromString('--heap-growing-percent=100');
+setFlagsFromString('--heap-growing-percent=60');
 await main();

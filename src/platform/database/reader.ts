@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
 import { endThread } from './end-thread.ts';
 import type { Bound } from './prepared.ts';
-import type { Answer, Question, Setup } from './reading-thread.ts';
+import type { Answer, Question, Result, Setup } from './reading-thread.ts';
 
 const WORKER = new URL(`./reading-thread.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
 
@@ -9,7 +9,7 @@ const WORKER = new URL(`./reading-thread.${import.meta.url.endsWith('.ts') ? 'ts
 export class Reader {
   private readonly setup: Setup;
   private readonly onFailure: () => void;
-  private readonly waiting = new Map<number, PromiseWithResolvers<unknown[]>>();
+  private readonly waiting = new Map<number, PromiseWithResolvers<Result>>();
   private worker: Worker | null = null;
   private asked = 0;
 
@@ -19,8 +19,8 @@ export class Reader {
   }
 
   /** @throws SQLite's error, or if the thread failed */
-  read(sql: string, values: readonly Bound[]): Promise<unknown[]> {
-    const answer = Promise.withResolvers<unknown[]>();
+  read(sql: string, values: readonly Bound[]): Promise<Result> {
+    const answer = Promise.withResolvers<Result>();
     const number = ++this.asked;
     this.waiting.set(number, answer);
     const thread = this.thread();
@@ -49,7 +49,7 @@ export class Reader {
     const waiting = this.waiting.get(answer.number);
     this.waiting.delete(answer.number);
     if (this.waiting.size === 0) this.worker?.unref();
-    if ('rows' in answer) waiting?.resolve(answer.rows);
+    if ('rows' in answer) waiting?.resolve(answer);
     else waiting?.reject(new Error(answer.failure));
   }
 

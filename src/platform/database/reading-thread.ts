@@ -16,7 +16,12 @@ export interface Question {
   readonly sql: string;
   readonly values: readonly Bound[];
 }
-export type Answer = { readonly number: number } & ({ readonly rows: unknown[] } | { readonly failure: string });
+export interface Result {
+  readonly rows: unknown[];
+  /** How long the statement took. */
+  readonly ms: number;
+}
+export type Answer = { readonly number: number } & (Result | { readonly failure: string });
 
 /** Only Linux gives each thread its own priority (setpriority(2)). Elsewhere this would slow the whole service. */
 const stepBack = (): void => {
@@ -34,11 +39,13 @@ const database = new Sqlite(file, { fileMustExist: true, readonly: true });
 const statements = new Map<string, Sqlite.Statement<Bound[]>>();
 
 const answer = ({ number, sql, values }: Question): Answer => {
+  const begun = performance.now();
   try {
     const statement = statements.get(sql) ?? database.prepare<Bound[]>(sql);
     statements.set(sql, statement);
     if (!statement.reader) statement.run(...values);
-    return { number, rows: statement.reader ? statement.all(...values) : [] };
+    const rows = statement.reader ? statement.all(...values) : [];
+    return { number, rows, ms: performance.now() - begun };
   } catch (thrown) {
     return { number, failure: thrown instanceof Error ? thrown.message : String(thrown) };
   }

@@ -3,12 +3,15 @@ import { plainRows, type PlainRow } from './plain-rows.ts';
 import type { Bound } from './prepared.ts';
 import { Reader } from './reader.ts';
 
-/** A read that takes this long blocks other requests noticeably. */
-const LONG_MS = 3;
+/**
+ * From this duration on, a read blocks other requests too much. Somebody is waiting for a read in the fast lane, and on a busy machine
+ * the way through another thread costs more than a short read itself.
+ */
+const LONG_MS: Readonly<Record<Lane, number>> = { fast: 25, slow: 3 };
 
 /**
  * Runs long reads on SQLite in separate threads. The driver is synchronous: reading the rows of 10,000 clusters would block the thread that
- * answers requests for 10 ms and more. Statements that have always been quick run in place, so small installations rarely start a thread.
+ * answers requests for 40 ms and more. Statements that were quick the last time run in place, so small installations rarely start a thread.
  */
 export class ReadsAside implements LongReads {
   private readonly long = new Set<string>();
@@ -26,13 +29,17 @@ export class ReadsAside implements LongReads {
     return !this.isStopped && this.long.has(sql);
   }
 
-  took(sql: string, ms: number): void {
-    if (ms >= LONG_MS) this.long.add(sql);
+  /** A statement that was slow only because the machine stalled must not stay aside for ever. */
+  took(sql: string, ms: number, lane: Lane = 'fast'): void {
+    if (ms >= LONG_MS[lane]) this.long.add(sql);
+    else if (lane === 'fast') this.long.delete(sql);
   }
 
   /** @throws SQLite's error, or if the thread failed; the next read then runs without it */
-  read(sql: string, values: readonly Bound[], lane: Lane = 'fast'): Promise<unknown[]> {
-    return this.readers[lane].read(sql, values);
+  async read(sql: string, values: readonly Bound[], lane: Lane = 'fast'): Promise<unknown[]> {
+    const { rows, ms } = await this.readers[lane].read(sql, values);
+    this.took(sql, ms, lane);
+    return rows;
   }
 
   /** Finishes pending reads, and resolves once the threads have closed the file. */
@@ -42,7 +49,7 @@ export class ReadsAside implements LongReads {
   }
 }
 
-/** Like `plainRows`, for statements that read rows of the whole fleet: once one was slow, it runs in a separate thread. */
+/** Like `plainRows`, for statements that read rows of the whole fleet: while one is slow, it runs in a separate thread. */
 export const rowsAside = async <Row extends PlainRow>(
   session: Session,
   sql: string,
@@ -53,6 +60,6 @@ export const rowsAside = async <Row extends PlainRow>(
   if (aside?.isLong(sql)) return (await aside.read(sql, values, lane)) as Row[];
   const begun = performance.now();
   const rows = await plainRows<Row>(session, sql, values);
-  aside?.took(sql, performance.now() - begun);
+  aside?.took(sql, performance.now() - begun, lane);
   return rows;
 };

@@ -8,7 +8,7 @@ export type Lane = 'fast' | 'slow';
 export interface LongReads {
   /** Whether this statement was slow before. */
   isLong(sql: string): boolean;
-  took(sql: string, ms: number): void;
+  took(sql: string, ms: number, lane: Lane): void;
   read(sql: string, values: readonly Bound[], lane: Lane): Promise<unknown[]>;
 }
 

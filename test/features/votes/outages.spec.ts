@@ -8,6 +8,11 @@ import { onEachDatabase } from '../each-database.ts';
 import { sourcesOf, startWellApp } from './sources.ts';
 
 const NO_COROSYNC = { exitCode: 1, stdout: '', stderr: 'Cannot initialize CMAP service\n' };
+const NO_DEVICE = {
+  exitCode: 3,
+  stdout: '',
+  stderr: "corosync-qdevice-tool: Can't connect to QDevice socket (is QDevice running?): No such file or directory\n",
+};
 
 onEachDatabase('the outage of a node', (start) => {
   let app: JobsApp;
@@ -25,7 +30,7 @@ onEachDatabase('the outage of a node', (start) => {
   };
   const withoutCorosync = ({ raw, ...reading }: NewReading): NewReading => ({
     ...reading,
-    raw: { tools: { ...('tools' in raw && raw.tools), quorum: NO_COROSYNC } },
+    raw: { tools: { ...('tools' in raw && raw.tools), quorum: NO_COROSYNC, device: NO_DEVICE } },
   });
 
   it('lasts until it is back, and is deleted when it is old', async () => {

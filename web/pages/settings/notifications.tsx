@@ -1,7 +1,7 @@
 import { Action } from '../../parts/action.tsx';
 import { show } from '../../parts/dialog.tsx';
 import type { Field } from '../../parts/field.tsx';
-import { ask, askToDelete, customerField, optionsOf } from '../../parts/form.tsx';
+import { ask, askToDelete, customerField } from '../../parts/form.tsx';
 import { ShownOnce } from '../../parts/secret.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';

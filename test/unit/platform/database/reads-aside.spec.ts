@@ -59,17 +59,19 @@ describe('long reads of SQLite', () => {
     const manager = { connection: { options: { type: 'better-sqlite3' }, driver } } as unknown as EntityManager;
     expect(await rowsAside({ manager, aside }, COUNT, ['node-1'])).toEqual([{ n: 1 }]);
     expect(aside.isLong(COUNT)).toBe(false);
-    aside.took(COUNT, 20);
+    aside.took(COUNT, 100);
     expect(aside.isLong(COUNT)).toBe(true);
     // If it had run in place, it would see uncommitted rows.
     file.exec("BEGIN; INSERT INTO votes VALUES ('node-3')");
     expect(await rowsAside({ manager, aside }, COUNT, ['node-1'])).toEqual([{ n: 1 }]);
     file.exec('COMMIT');
+    aside.took(COUNT, 1);
+    expect(aside.isLong(COUNT)).toBe(false);
   });
 
   it('fail if the thread fails, and the next one runs in place', async () => {
     const nowhere = new ReadsAside(join(directory, 'nowhere.sqlite'));
-    nowhere.took(COUNT, 20);
+    nowhere.took(COUNT, 100);
     await expect(nowhere.read(COUNT, [''])).rejects.toThrow('unable to open database file');
     expect(nowhere.isLong(COUNT)).toBe(false);
     // That thread's exit must not affect the next thread.
@@ -77,11 +79,11 @@ describe('long reads of SQLite', () => {
   });
 
   it('finish on close, and start no thread afterwards', async () => {
-    aside.took(COUNT, 20);
+    aside.took(COUNT, 100);
     const left = aside.read(COUNT, ['']);
     await aside.stop();
     expect(await left).toEqual([{ n: 2 }]);
-    aside.took(COUNT, 20);
+    aside.took(COUNT, 100);
     expect(aside.isLong(COUNT)).toBe(false);
   });
 });
