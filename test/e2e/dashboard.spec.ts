@@ -268,12 +268,6 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await stranger.page.context().close();
   });
 
-  it('filters clusters, keeps rows still under the pointer, and shows notes about a customer', async () => {
-    await filterClusters(admin);
-    await pointAtList(admin, service.client);
-    await writeNotes(admin, paths.cluster, `Call Ms Hansen first: ${MARKUP}`);
-  });
-
   it('has every page', async () => {
     const pages = everyPage(await service.client.get(`/v1${paths.cluster}`));
     for (const [name, path] of Object.entries(pages)) {
@@ -281,6 +275,12 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
       expect(await admin.page.locator('.failure, img').allInnerTexts(), path).toEqual([]);
       await inspect(name);
     }
+  });
+
+  it('filters clusters, keeps rows still under the pointer, and shows notes about a customer', async () => {
+    await filterClusters(admin);
+    await pointAtList(admin, service.client);
+    await writeNotes(admin, paths.cluster, `Call Ms Hansen first: ${MARKUP}`);
   });
 
   it('prints a cluster on one page, speaks German and French, and works by keyboard', async () => {
