@@ -33,7 +33,10 @@ describe('the files of the dashboard', () => {
   );
 
   it('lets browsers keep the files, of which the first page needs less than 100 kB in any language', async () => {
-    const files = readdirSync(ASSETS).filter((name) => /^index-|-latin-wght-normal|^(de|fr)-/.test(name));
+    const { text: page } = await browse('/').expect(200);
+    const files = readdirSync(ASSETS).filter(
+      (name) => page.includes(name) || /-latin-wght-normal|^(de|fr)-/.test(name),
+    );
     await app.nobody
       .get(`/assets/${files[0]}`)
       .set('Accept-Encoding', 'gzip, deflate, br, zstd')
@@ -44,7 +47,7 @@ describe('the files of the dashboard', () => {
       files
         .filter((name) => !name.startsWith(language))
         .reduce((sum, name) => sum + gzipSync(readFileSync(join(ASSETS, name))).length, 0);
-    expect(files).toHaveLength(5);
+    expect(files).toHaveLength(6);
     expect(Math.max(bytesWithout('de-'), bytesWithout('fr-'))).toBeLessThan(99_000);
   });
 });
