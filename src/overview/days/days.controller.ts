@@ -1,6 +1,7 @@
 import { Controller, Get, Inject, Query } from '@nestjs/common';
 import { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
+import { notFound } from '../../kernel/refusal.ts';
 import { DAY_MS, iso, plus, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -48,6 +49,8 @@ export class DaysController {
     @Query({ schema: daysQuery }) { clusterIds }: z.output<typeof daysQuery>,
   ) {
     const from = plus(this.clock.now(), 1 - DAYS * DAY_MS);
-    return { from: iso(from), clusters: await this.days.worst(this.database.read, scope, clusterIds, from) };
+    const clusters = await this.days.worst(this.database.read, scope, clusterIds, from);
+    if (clusters.length < new Set(clusterIds).size) throw notFound('cluster');
+    return { from: iso(from), clusters };
   }
 }

@@ -75,7 +75,7 @@ export const EXIT_BAD_CONFIGURATION = 78;
 const environment = z.object({
   UMPIRE_DATA: z.string().min(1).default('./data'),
   UMPIRE_LISTEN: z.string().default('127.0.0.1:8750').pipe(listen),
-  UMPIRE_REF_LINKS: referenceLinks.optional(),
+  UMPIRE_REF_LINKS: z.string().pipe(referenceLinks).optional(),
   UMPIRE_PUBLIC_URL: z
     .string()
     .refine(

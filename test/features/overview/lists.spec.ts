@@ -60,7 +60,7 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
         days: ['unknown', 'unknown', ...Array(24).fill('ok'), 'lost', 'at-risk', 'at-risk', 'ok'],
       },
     ]);
-    expect((await hansen.get(path).expect(200)).body.clusters).toEqual([]);
+    await hansen.get(path).expect(404);
     await app.admin.get(`/v1/fleet/days?clusterIds=${Array(101).fill(whose.clusterId).join()}`).expect(400);
   });
 

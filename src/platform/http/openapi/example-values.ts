@@ -82,6 +82,7 @@ const same = (value: unknown, ...fields: string[]) => Object.fromEntries(fields.
 export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   uuid: id,
   'date-time': '2026-11-22T10:00:00.000Z',
+  date: '2026-11-23',
   id,
   customerId,
   clusterId,
