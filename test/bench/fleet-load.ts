@@ -96,6 +96,7 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
     }
     const listMs = lists.end();
     const fixedWorkMs = await speed.end();
+    const stolenShare = speed.stolenShare();
     const last = await ask({ kind: 'end', profileFile: values.profile ? PROFILE : null });
     const pages = await browsers.end();
     const generated = await generator.end();
@@ -104,6 +105,7 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
     return {
       startMs,
       fixedWorkMs,
+      stolenShare,
       minutes,
       last,
       listMs,
@@ -131,7 +133,7 @@ const saidOf = ({ sent, acknowledged, failures, pushMs, measured, looks }: Gener
 });
 
 const figuresOf = (
-  { startMs, fixedWorkMs, minutes, last, listMs, pages, listFailures, generated, errors }: Measured,
+  { startMs, fixedWorkMs, stolenShare, minutes, last, listMs, pages, listFailures, generated, errors }: Measured,
   directory: string,
 ) => {
   const record = onRecord(directory, generated);
@@ -144,6 +146,7 @@ const figuresOf = (
     goals: GOALS,
     startMs: Math.round(startMs),
     fixedWorkMs,
+    stolenShare,
     lagMs: last.lag,
     collections: last.collections,
     listMs,
