@@ -1,20 +1,20 @@
 import { Worker } from 'node:worker_threads';
 import { endThread } from './end-thread.ts';
 import type { Bound } from './prepared.ts';
-import type { Answer, Question, Result, Setup } from './reading-thread.ts';
+import type { Answer, Question, Result } from './reading-thread.ts';
 
 const WORKER = new URL(`./reading-thread.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
 
 /** Hands statements to one reading thread, which starts with the first of them. */
 export class Reader {
-  private readonly setup: Setup;
+  private readonly file: string;
   private readonly onFailure: () => void;
   private readonly waiting = new Map<number, PromiseWithResolvers<Result>>();
   private worker: Worker | null = null;
   private asked = 0;
 
-  constructor(setup: Setup, onFailure: () => void) {
-    this.setup = setup;
+  constructor(file: string, onFailure: () => void) {
+    this.file = file;
     this.onFailure = onFailure;
   }
 
@@ -37,7 +37,7 @@ export class Reader {
 
   private thread(): Worker {
     if (this.worker) return this.worker;
-    const worker = new Worker(WORKER, { workerData: this.setup });
+    const worker = new Worker(WORKER, { workerData: { file: this.file } });
     worker.on('message', (answer: Answer) => this.hear(answer));
     worker.on('error', (failure: Error) => this.giveUp(worker, failure));
     worker.on('exit', () => this.giveUp(worker, new Error('the reading thread ended')));

@@ -1,14 +1,7 @@
-import { constants, setPriority } from 'node:os';
 import { parentPort, workerData } from 'node:worker_threads';
 import Sqlite from 'better-sqlite3';
 import { END } from './end-thread.ts';
 import type { Bound } from './prepared.ts';
-import type { Lane } from './session.ts';
-
-export interface Setup {
-  readonly file: string;
-  readonly lane: Lane;
-}
 
 /** A statement with its values, and a number to match the answer. */
 export interface Question {
@@ -23,18 +16,8 @@ export interface Result {
 }
 export type Answer = { readonly number: number } & (Result | { readonly failure: string });
 
-/** Only Linux gives each thread its own priority (setpriority(2)). Elsewhere this would slow the whole service. */
-const stepBack = (): void => {
-  try {
-    if (process.platform === 'linux') setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
-  } catch {
-    // The service already has a lower priority, or may not change it.
-  }
-};
-
 /* Runs in its own thread, with its own connection. */
-const { file, lane } = workerData as Setup;
-if (lane === 'slow') stepBack();
+const { file } = workerData as { readonly file: string };
 const database = new Sqlite(file, { fileMustExist: true, readonly: true });
 const statements = new Map<string, Sqlite.Statement<Bound[]>>();
 

@@ -20,8 +20,8 @@ export class ReadsAside implements LongReads {
 
   /** @param file the database, open in WAL mode, so that readers and writers do not block each other */
   constructor(file: string) {
-    const readerFor = (lane: Lane): Reader => new Reader({ file, lane }, () => this.long.clear());
-    this.readers = { fast: readerFor('fast'), slow: readerFor('slow') };
+    const reader = (): Reader => new Reader(file, () => this.long.clear());
+    this.readers = { fast: reader(), slow: reader() };
   }
 
   /** Whether to read it here. Never after `stop`, because a new thread would open a file that is being closed. */
