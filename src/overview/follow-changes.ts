@@ -67,7 +67,7 @@ export class FollowChanges {
     let from = positionIn(lastId);
     let sent = new Map<string, number>();
     do {
-      if (query.types.includes('vote')) this.watch.goOn();
+      if (query.types.includes('vote')) this.watch.extend();
       const to = { at: this.clock.now(), seq: await this.changes.head(session) };
       const logged = from && from.seq < to.seq ? await this.changes.logged(session, scope, from.seq, to.seq, MOST) : [];
       const since = Math.min((from ?? to).at, to.at) - OVERLAP_MS;

@@ -22,7 +22,7 @@ type RenewalFilter = Filter<Renewal, 'customerId' | 'arbiterId' | 'reason' | 'st
 };
 
 const WEEK_MS = 7 * DAY_MS;
-/** Time began on a Thursday. */
+/** 1 January 1970 was a Thursday. */
 const FIRST_MONDAY = 4 * DAY_MS;
 
 const WEEKS = `SELECT (due_at - ${FIRST_MONDAY}) / ${WEEK_MS} AS week, COUNT(*) AS renewals FROM renewals

@@ -30,7 +30,7 @@ export class WatchClosely implements BeforeApplicationShutdown {
   }
 
   /** Asks for one more round. */
-  goOn(): void {
+  extend(): void {
     this.isFollowed = true;
     this.repeat.start();
   }

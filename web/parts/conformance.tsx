@@ -36,13 +36,13 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
         <details>
           <summary>{t('Details')}</summary>
           <ul class="findings">
-            {open.map(({ code, result, title, subject, mend }) => (
+            {open.map(({ code, result, title, subject, mend: fix }) => (
               <li>
                 <State is={result} />
                 <p>
-                  {subject}: <Said text={title} code={code} />
+                  {subject}: <Said text={title} code={`check:${code}`} />
                   <small>
-                    <Said text={mend} />
+                    <Said text={fix} />
                   </small>
                 </p>
               </li>

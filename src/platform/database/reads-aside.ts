@@ -4,8 +4,8 @@ import type { Bound } from './prepared.ts';
 import { Reader } from './reader.ts';
 
 /**
- * From this duration on, a read blocks other requests too much. Somebody is waiting for a read in the fast lane, and on a busy machine
- * the way through another thread costs more than a short read itself.
+ * A read that takes this long blocks other requests noticeably. Somebody is waiting for a read in the fast lane, and on a busy machine
+ * handing it to another thread costs more than a short read itself.
  */
 const LONG_MS: Readonly<Record<Lane, number>> = { fast: 25, slow: 3 };
 
@@ -29,7 +29,7 @@ export class ReadsAside implements LongReads {
     return !this.isStopped && this.long.has(sql);
   }
 
-  /** A statement that was slow only because the machine stalled must not stay aside for ever. */
+  /** A statement that was slow only because the machine stalled must not stay aside forever. */
   took(sql: string, ms: number, lane: Lane = 'fast'): void {
     if (ms >= LONG_MS[lane]) this.long.add(sql);
     else if (lane === 'fast') this.long.delete(sql);

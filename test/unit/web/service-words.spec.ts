@@ -4,6 +4,8 @@ import { STEP_WORDS } from '../../../src/changes/rules/jobs/step-words.ts';
 import { remedyFor } from '../../../src/platform/http/remedies.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { MINOR_EVENTS } from '../../../web/words/service/events.ts';
+import { words as french } from '../../../web/words/service/french.ts';
+import { words as german } from '../../../web/words/service/german.ts';
 import { read } from '../../architecture/house.ts';
 
 const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
@@ -17,6 +19,13 @@ const texts = new Set([
 ]);
 
 describe('the fixed texts of the service', () => {
+  it('do not name a finding after the check that it has failed', () => {
+    for (const words of [german, french]) {
+      expect(words).toHaveProperty(['check:clock_right']);
+      expect(words).not.toHaveProperty('clock_right');
+    }
+  });
+
   it.each(['de', 'fr'])('are all translated into %s', (language) => {
     const dictionary = JSON.parse(read(`web/words/service/${language}.json`)) as Record<string, string>;
     expect(new Set(Object.keys(dictionary))).toEqual(texts);

@@ -48,7 +48,7 @@ export const Authorities = () => {
   );
 };
 
-/** Time began on a Thursday. */
+/** 1 January 1970 was a Thursday. */
 const mondayOf = (time: number): number => time - ((time + 3 * DAY_MS) % WEEK_MS);
 
 /** How many renewals fall into each of the next weeks. A week is a link to its list. */

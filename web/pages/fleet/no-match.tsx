@@ -5,7 +5,7 @@ import { t } from '../../words/translate.ts';
 
 const SHORTEST = 3;
 
-/** A slip is rarely in the first letters, so this looks for a name that begins the same way. */
+/** A typo is rarely in the first letters, so this looks for a name that begins the same way. */
 const similarTo = async (q: string): Promise<string | undefined> => {
   if (!/^[\p{L}\d][^\s:]*$/u.test(q)) return undefined;
   for (const length of new Set([q.length, q.length - 2, Math.ceil(q.length / 2)])) {

@@ -2,4 +2,7 @@ import { DE_CHECKS } from '../../../src/reports/rules/words/de-checks.ts';
 import { DE_VOCABULARY } from '../../../src/reports/rules/words/de-vocabulary.ts';
 import texts from './de.json' with { type: 'json' };
 
-export const words = { ...texts, ...DE_CHECKS, ...DE_VOCABULARY.causes, ...DE_VOCABULARY.changeKinds };
+/** The name of a check says what is true if it passes, so it must never stand for a finding with the same code. */
+const checks = Object.fromEntries(Object.entries(DE_CHECKS).map(([code, name]) => [`check:${code}`, name]));
+
+export const words = { ...texts, ...checks, ...DE_VOCABULARY.causes, ...DE_VOCABULARY.changeKinds };
