@@ -34,6 +34,7 @@ import { Overview1764000039000 } from './1764000039000-overview.ts';
 import { Sessions1764000040000 } from './1764000040000-sessions.ts';
 import { Receivers1764000041000 } from './1764000041000-receivers.ts';
 import { NotesAndOutages1764000042000 } from './1764000042000-notes-and-outages.ts';
+import { NodeSearch1764000043000 } from './1764000043000-node-search.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -73,4 +74,5 @@ export const MIGRATIONS = [
   Sessions1764000040000,
   Receivers1764000041000,
   NotesAndOutages1764000042000,
+  NodeSearch1764000043000,
 ];

@@ -1,5 +1,4 @@
 import { Module, type DynamicModule } from '@nestjs/common';
-import type { DestinationStream } from 'pino';
 import { AccessModule } from './access/access.module.ts';
 import { AlertsModule } from './alerts/alerts.module.ts';
 import { ApprovalsModule } from './access/approvals/approvals.module.ts';
@@ -20,7 +19,6 @@ import { HostsModule } from './inventory/hosts/hosts.module.ts';
 import { JobsModule } from './changes/jobs.module.ts';
 import { NotificationsModule } from './alerts/delivery/notifications.module.ts';
 import { MaintenanceModule } from './inventory/maintenance/maintenance.module.ts';
-import { logModule } from './platform/log/log.module.ts';
 import { PlatformModule, type PlatformDependencies } from './platform/platform.module.ts';
 import { QueueModule } from './platform/queue/queue.module.ts';
 import { ReportsModule } from './reports/reports.module.ts';
@@ -61,12 +59,11 @@ const SHUTDOWN_MS = 22_000;
 /** The whole service. */
 @Module({})
 export class AppModule {
-  static for(surroundings: PlatformDependencies, log: DestinationStream): DynamicModule {
+  static for(surroundings: PlatformDependencies): DynamicModule {
     const { config, clock } = surroundings;
     return {
       module: AppModule,
       imports: [
-        logModule(log),
         PlatformModule.for(surroundings),
         QueueModule.forRoot({
           redisUrl: config.redisUrl,

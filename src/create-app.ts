@@ -1,7 +1,6 @@
 import type { AddressInfo } from 'node:net';
 import { NestFactory } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
-import { Logger } from 'nestjs-pino';
 import type { DestinationStream } from 'pino';
 import { MIGRATIONS } from '../migrations/migrations.ts';
 import { BootToken } from './access/boot-token.ts';
@@ -16,7 +15,7 @@ import type { Secret } from './platform/crypto/secret.ts';
 import { lockDirectory } from './platform/database/directory-lock.ts';
 import { openDatabase } from './platform/database/open-database.ts';
 import { serveHttp } from './platform/http/serve.ts';
-import { openLog } from './platform/log/log.module.ts';
+import { Log, openLog } from './platform/log/log.ts';
 import { Ssh2Connector } from './platform/ssh/ssh2-connector.ts';
 import type { Ssh } from './platform/ssh/ssh.ts';
 import { sealingKey } from './sealing-key.ts';
@@ -59,13 +58,14 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   opened.adopt(database, () => database.close());
   const { keyring, warning } = await sealingKey(config.kekFile, database);
   const surroundings = { config, clock, database, keyring, ssh };
-  const options = { bufferLogs: true, bodyParser: false, abortOnError: false };
-  const app = await NestFactory.create<NestExpressApplication>(AppModule.for(surroundings, log), options);
-  app.useLogger(app.get(Logger));
-  if (warning !== null) app.get(Logger).warn(warning);
+  const logger = new Log(log);
+  const options = { logger, bodyParser: false, abortOnError: false };
+  const app = await NestFactory.create<NestExpressApplication>(AppModule.for(surroundings), options);
+  if (warning !== null) logger.warn(warning);
   opened.adopt(app, () => closeApp(app));
   serveHttp(app, {
     role: config.role,
+    logRequests: logger.requests,
     trustProxy: config.access.trustProxy,
     interceptors: [app.get(IdempotencyInterceptor), app.get(NamesInterceptor)],
     filter: new ReplayFilter(),

@@ -4,7 +4,7 @@ import { createApp, type Umpire } from './create-app.ts';
 import { EXIT_BAD_CONFIGURATION, readConfig, type Config } from './platform/config/config.ts';
 import { KekFileUnusable } from './platform/config/kek-file.ts';
 import { DirectoryInUse } from './platform/database/directory-lock.ts';
-import { openLog } from './platform/log/log.module.ts';
+import { openLog } from './platform/log/log.ts';
 
 /** sysexits(3): EX_TEMPFAIL, "the user is invited to retry the operation at a later time". */
 const EXIT_TRY_LATER = 75;
@@ -71,5 +71,5 @@ const exitCodeOf = (thrown: unknown): number => {
 setFlagsFromString('--no-allocation-site-pretenuring');
 // Left alone, it collects everything after each 64 MB of buffers, which is every 20 s in a large fleet. Each such pause delays all answers.
 setFlagsFromString('--external-memory-accounted-in-global-limit');
-setFlagsFromString('--heap-growing-percent=60');
+setFlagsFromString('--heap-growing-percent=100');
 await main();

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull } from 'typeorm';
 import type { AlertRuleName } from './rules/rule.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { lockIfShared } from '../platform/database/rows.ts';
 import { AlertRuleRow } from './alert.entity.ts';
+import { rowsWhere } from '../platform/database/entity-rows.ts';
 
 export const ownerKey = (customerId: string | null): string => customerId ?? 'everybody';
 
@@ -11,8 +11,7 @@ export const ownerKey = (customerId: string | null): string => customerId ?? 'ev
 export class AlertRulesStore {
   /** The settings for everybody and for this customer. */
   setFor(session: Session, customerId: string | null): Promise<AlertRuleRow[]> {
-    const own = customerId === null ? [] : [{ customerId }];
-    return session.manager.findBy(AlertRuleRow, [{ customerId: IsNull() }, ...own]);
+    return rowsWhere(session, AlertRuleRow, { whose: [ownerKey(null), ownerKey(customerId)] });
   }
 
   /** Locks the row, so that a concurrent change waits and then sees the new version. */

@@ -8,6 +8,7 @@ import { findPage, type Page, type PageRequest } from '../platform/database/page
 import { insertRows } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Alert, PendingAlert } from './alert.entity.ts';
+import { rowsWhere } from '../platform/database/entity-rows.ts';
 
 type AlertFilter = Partial<
   Pick<Alert, 'state' | 'rule' | 'severity'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>
@@ -39,8 +40,8 @@ export class AlertsStore {
   }
 
   async known(session: Session, dedupKeys: readonly string[]): Promise<Known> {
-    const open = await session.manager.findBy(Alert, { openKey: In([...dedupKeys]) });
-    const pending = await session.manager.findBy(PendingAlert, { dedupKey: In([...dedupKeys]) });
+    const open = await rowsWhere(session, Alert, { openKey: dedupKeys });
+    const pending = await rowsWhere(session, PendingAlert, { dedupKey: dedupKeys });
     return { open, pending };
   }
 

@@ -9,6 +9,9 @@ import type { Session, Transaction } from '../platform/database/database.ts';
 import { Renewal } from '../renewal/renewal.entity.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/vote.entity.ts';
 import type { AlertSource } from './alert-source.ts';
+import { changeRows } from '../platform/database/each-row.ts';
+import { entityRows, rowWhere } from '../platform/database/entity-rows.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
 
 /** Rows whose `evaluateAt` says when to evaluate the alert rules for them. */
 type Evaluated = VoteStateRow | InstanceStateRow | ConformanceRow;
@@ -18,38 +21,29 @@ type Evaluated = VoteStateRow | InstanceStateRow | ConformanceRow;
 export class WatchedStore {
   /** The longest waiting first. */
   due<T extends Evaluated>(session: Session, entity: EntityTarget<T>, now: Instant, limit: number): Promise<T[]> {
-    return session.manager.find<T>(entity, {
-      where: { evaluateAt: LessThanOrEqual(now) } as FindOptionsWhere<T>,
-      order: { evaluateAt: 'ASC' } as never,
-      take: limit,
-    });
+    return entityRows(session, entity, 'WHERE evaluate_at <= ? ORDER BY evaluate_at LIMIT ?', [now, limit]);
   }
 
-  /** @param rowOf the key of a subject's row */
-  scheduleOf<T extends Evaluated>(
-    entity: EntityTarget<T>,
-    rowOf: (id: string) => FindOptionsWhere<T>,
-  ): NonNullable<AlertSource['schedule']> {
+  /** @param key the column with the id of the subject */
+  scheduleOf(table: string, key: string): NonNullable<AlertSource['schedule']> {
+    const claim = `UPDATE ${table} SET evaluate_at = evaluate_at WHERE ${key} = ? AND evaluate_at <= ?`;
+    const exists = async (tx: Transaction, id: string): Promise<boolean> =>
+      (await plainRows(tx, `SELECT 1 FROM ${table} WHERE ${key} = ?`, [id])).length > 0;
     return {
-      // A second worker waits here and then finds that the row is no longer due.
-      claim: async (tx, { id }, now) => {
-        const due = { ...rowOf(id), evaluateAt: LessThanOrEqual(now) };
-        const taken = await tx.manager.update(entity, due, rowOf(id) as never);
-        // The open alerts of a deleted row have to be resolved.
-        return taken.affected === 1 || !(await tx.manager.existsBy(entity, rowOf(id)));
-      },
+      // A second worker waits here and then finds that the row is no longer due. The open alerts of a deleted row have to be resolved.
+      claim: async (tx, { id }, now) => (await changeRows(tx, claim, [id, now])) === 1 || !(await exists(tx, id)),
       settle: async (tx, { id }, evaluateAt) => {
-        await tx.manager.update(entity, rowOf(id), { evaluateAt } as never);
+        await changeRows(tx, `UPDATE ${table} SET evaluate_at = ? WHERE ${key} = ?`, [evaluateAt, id]);
       },
     };
   }
 
   vote(session: Session, clusterId: string): Promise<VoteStateRow | null> {
-    return session.manager.findOneBy(VoteStateRow, { clusterId });
+    return rowWhere(session, VoteStateRow, { clusterId });
   }
 
   instance(session: Session, instanceId: string): Promise<InstanceStateRow | null> {
-    return session.manager.findOneBy(InstanceStateRow, { instanceId });
+    return rowWhere(session, InstanceStateRow, { instanceId });
   }
 
   /** Makes all rows of one customer, or of all, due now: a rule has changed. */

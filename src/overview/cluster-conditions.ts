@@ -12,9 +12,11 @@ export type Condition = readonly [sql: string, ...values: Bound[]];
 const LIKE = `LIKE ? ESCAPE '!'`;
 
 const CONTAINS = {
-  anywhere: `folded_name ${LIKE} OR owner ${LIKE}
-    OR id IN (SELECT cluster_id FROM nodes WHERE address ${LIKE} OR LOWER(name) ${LIKE})
-    OR customer_id IN (SELECT customer_id FROM customer_refs WHERE system || ':' || LOWER(ref) ${LIKE})`,
+  // As one list of ids, so that only the clusters that match are joined with their customers.
+  anywhere: `id IN (SELECT id FROM clusters WHERE folded_name ${LIKE}
+    UNION ALL SELECT cluster_id FROM nodes WHERE address ${LIKE} OR LOWER(name) ${LIKE}
+    UNION ALL SELECT id FROM clusters WHERE customer_id IN (SELECT id FROM customers WHERE folded_name ${LIKE}
+      UNION ALL SELECT customer_id FROM customer_refs WHERE system || ':' || LOWER(ref) ${LIKE}))`,
   customer: `owner ${LIKE}`,
   arbiter: `arbiter_id IN (SELECT id FROM arbiters WHERE LOWER(name) ${LIKE})`,
 };

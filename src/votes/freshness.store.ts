@@ -1,12 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { LessThanOrEqual } from 'typeorm';
 import type { Heard } from './rules/cadence.ts';
 import { instant, SECOND_MS, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { eachRow, updatedRows, type Bound } from '../platform/database/each-row.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import type { Source } from './source.ts';
-import { VoteStateRow } from './vote.entity.ts';
+import type { VoteStateRow } from './vote.entity.ts';
 
 /** A process that has claimed a cluster judges it within this time, or it has died. */
 const CLAIM_MS = 10 * SECOND_MS;
@@ -27,13 +26,8 @@ const HEARD_OF_NODE = HEARD_OF_INSTANCE.replaceAll('instance_id', 'node_id');
 export class FreshnessStore {
   /** The clusters with an expired view, longest expired first. */
   async staleClusters(session: Session, now: Instant, limit: number): Promise<string[]> {
-    const rows = await session.manager.find(VoteStateRow, {
-      select: { clusterId: true },
-      where: { freshUntil: LessThanOrEqual(now) },
-      order: { freshUntil: 'ASC' },
-      take: limit,
-    });
-    return rows.map((row) => row.clusterId);
+    const sql = 'SELECT cluster_id FROM vote_states WHERE fresh_until <= ? ORDER BY fresh_until LIMIT ?';
+    return (await plainRows<{ cluster_id: string }>(session, sql, [now, limit])).map((row) => row.cluster_id);
   }
 
   /** The same for several processes: each cluster is claimed by one of them, and by another if it is not judged soon. */

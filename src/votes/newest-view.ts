@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { QnetdCluster } from '../corosync/tools/qnetd-tool.ts';
 import type { InstanceSight } from './rules/instance-state.ts';
 import type { Instant } from '../kernel/time.ts';
@@ -29,7 +28,7 @@ const copyChanged = (sight: InstanceSight, before: InstanceSight | undefined): I
   const known = new Map(clustersOf(before).map((cluster) => [cluster.name, cluster]));
   const value = reading.value.map((cluster) => {
     const same = known.get(cluster.name);
-    return same && isDeepStrictEqual(same, cluster) ? same : copyOf(cluster);
+    return same && JSON.stringify(same) === JSON.stringify(cluster) ? same : copyOf(cluster);
   });
   return { ...copyOf(rest), reading: { kind: 'known', value } };
 };

@@ -9,6 +9,7 @@ import { lockIfShared } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { NodeSource, Source } from './source.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
+import { rowWhere } from '../platform/database/entity-rows.ts';
 
 /** Properties with their columns, for tables that get hundreds of rows a second and are therefore written without TypeORM. */
 const READING_COLUMNS = [
@@ -202,7 +203,7 @@ export class VotesStore {
   }
 
   findInstanceState(session: Session, instanceId: string): Promise<InstanceStateRow | null> {
-    return session.manager.findOneBy(InstanceStateRow, { instanceId });
+    return rowWhere(session, InstanceStateRow, { instanceId });
   }
 
   /** Deletes the reports of removed agents, so that their silence raises no alert. */

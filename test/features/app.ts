@@ -79,7 +79,7 @@ export interface TestOptions {
   readonly login?: FakeSsh['answer'];
 }
 
-/** nestjs-pino has one log per process, so later apps write to that of the first. */
+/** Nest has one logger per process, so earlier apps write to the log of the last. */
 const lines: string[] = [];
 
 export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {

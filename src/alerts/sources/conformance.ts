@@ -33,7 +33,7 @@ export class ConformanceSource implements AlertSource {
     private readonly clusters: ClustersStore,
     private readonly arbiters: ArbitersStore,
   ) {
-    this.schedule = watched.scheduleOf(ConformanceRow, (subjectId) => ({ subjectId }));
+    this.schedule = watched.scheduleOf('conformance_results', 'subject_id');
   }
 
   /** Includes subjects whose results were deleted, so that their alerts are resolved. */

@@ -22,7 +22,7 @@ export class InstancesSource implements AlertSource {
     private readonly watched: WatchedStore,
     private readonly arbiters: ArbitersStore,
   ) {
-    this.schedule = watched.scheduleOf(InstanceStateRow, (instanceId) => ({ instanceId }));
+    this.schedule = watched.scheduleOf('instance_states', 'instance_id');
   }
 
   async due(session: Session, now: Instant, limit: number): Promise<readonly AlertSubject[]> {

@@ -25,7 +25,7 @@ export class VotesSource implements AlertSource {
     private readonly watched: WatchedStore,
     private readonly clusters: ClustersStore,
   ) {
-    this.schedule = watched.scheduleOf(VoteStateRow, (clusterId) => ({ clusterId }));
+    this.schedule = watched.scheduleOf('vote_states', 'cluster_id');
   }
 
   async due(session: Session, now: Instant, limit: number): Promise<readonly AlertSubject[]> {

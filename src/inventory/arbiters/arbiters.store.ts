@@ -7,12 +7,13 @@ import { findPage, type Page, type PageRequest } from '../../platform/database/p
 import type { Scope } from '../../kernel/scope.ts';
 import { Cluster } from '../clusters/cluster.entity.ts';
 import { Arbiter, QnetdInstance } from './arbiter.entity.ts';
+import { rowsWhere, rowWhere } from '../../platform/database/entity-rows.ts';
 
 /** Arbiters belong to the MSP: a customer's scope contains none. */
 @Injectable()
 export class ArbitersStore {
   async find(session: Session, scope: Scope, id: string): Promise<Arbiter | null> {
-    return scope.kind === 'all' ? session.manager.findOneBy(Arbiter, { id }) : null;
+    return scope.kind === 'all' ? rowWhere(session, Arbiter, { id }) : null;
   }
 
   async page(session: Session, scope: Scope, request: PageRequest): Promise<Page<Arbiter>> {
@@ -89,7 +90,7 @@ export class ArbitersStore {
 
   instancesOf(session: Session, scope: Scope, arbiterId: string): Promise<QnetdInstance[]> {
     if (scope.kind !== 'all') return Promise.resolve([]);
-    return session.manager.find(QnetdInstance, { where: { arbiterId }, order: { id: 'ASC' } });
+    return rowsWhere(session, QnetdInstance, { arbiterId }, 'ORDER BY id');
   }
 
   /** A customer's own instance, or with null the shared one. */

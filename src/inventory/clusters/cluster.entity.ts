@@ -65,6 +65,7 @@ export class Cluster {
 
 /** One node of a cluster, and how the service reaches it. */
 @Entity('nodes')
+@Index('nodes_searched', ['clusterId', 'address', 'name'])
 export class Node {
   @PrimaryColumn(id())
   id!: string;

@@ -6,6 +6,7 @@ import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow } from '../../platform/database/each-row.ts';
 import { entityRows, marks } from '../../platform/database/entity-rows.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
+import { rowsAside } from '../../platform/database/reads-aside.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { covers, customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
@@ -105,12 +106,8 @@ export class ClustersStore {
 
   /** The clusters with a quorum device, whose votes are watched. */
   async onboardedIds(session: Session, scope: Scope): Promise<string[]> {
-    const rows = await session.manager.find(Cluster, {
-      select: { id: true },
-      where: { state: 'onboarded', ...ownedBy(scope) },
-      order: { id: 'ASC' },
-    });
-    return rows.map((row) => row.id);
+    const sql = `SELECT id FROM clusters WHERE state = 'onboarded' AND customer_id = COALESCE(?, customer_id) ORDER BY id`;
+    return (await rowsAside<{ id: string }>(session, sql, [customerOf(scope)], 'slow')).map((row) => row.id);
   }
 
   /** Whether any cluster of this arbiter is not onboarded. */

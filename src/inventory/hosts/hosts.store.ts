@@ -11,6 +11,7 @@ import { pageInScope } from '../../platform/database/filters.ts';
 import { HostKey } from './host-key.entity.ts';
 import { InstallationRow } from './installation.entity.ts';
 import { SshCredential } from './ssh-credential.entity.ts';
+import { rowWhere } from '../../platform/database/entity-rows.ts';
 
 type HostPlace = Pick<HostKey, 'customerId' | 'address' | 'port'>;
 
@@ -18,7 +19,7 @@ type HostPlace = Pick<HostKey, 'customerId' | 'address' | 'port'>;
 @Injectable()
 export class HostsStore {
   async findCredential(session: Session, scope: Scope, id: string): Promise<SshCredential | null> {
-    const credential = await session.manager.findOneBy(SshCredential, { id });
+    const credential = await rowWhere(session, SshCredential, { id });
     return credential && covers(scope, credential.customerId) ? credential : null;
   }
 
@@ -72,7 +73,7 @@ export class HostsStore {
   }
 
   async findHostKey(session: Session, scope: Scope, id: string): Promise<HostKey | null> {
-    const hostKey = await session.manager.findOneBy(HostKey, { id });
+    const hostKey = await rowWhere(session, HostKey, { id });
     return hostKey && covers(scope, hostKey.customerId) ? hostKey : null;
   }
 

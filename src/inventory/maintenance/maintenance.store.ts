@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, LessThan, MoreThan, type FindOptionsWhere } from 'typeorm';
 import { plus, type Instant, type Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
@@ -7,6 +6,7 @@ import { insertRows } from '../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import { type Filter, pageInScope } from '../../platform/database/filters.ts';
 import { MaintenanceWindowRow } from './maintenance-window.entity.ts';
+import { entityRows } from '../../platform/database/entity-rows.ts';
 
 type WindowFilter = Filter<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'arbiterId'>;
 
@@ -14,6 +14,10 @@ type WindowFilter = Filter<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'a
 export type WindowSubject =
   | { readonly clusterId: string; readonly customerId: string; readonly arbiterId: string }
   | { readonly arbiterId: string };
+
+/** A cluster's windows are its own, those of its customer as a whole, and those of its arbiter. */
+const OVER = `WHERE (cluster_id = ? OR (customer_id = ? AND cluster_id IS NULL) OR arbiter_id = ?)
+  AND from_at < ? AND to_at > ? ORDER BY id`;
 
 @Injectable()
 export class MaintenanceStore {
@@ -32,9 +36,8 @@ export class MaintenanceStore {
 
   /** The windows for this cluster or arbiter that overlap the period, oldest first. */
   over(session: Session, subject: WindowSubject, { from, to }: Period): Promise<MaintenanceWindowRow[]> {
-    const within = { from: LessThan(to), to: MoreThan(from) };
-    const where = subjectsOf(subject).map((over) => ({ ...over, ...within }));
-    return session.manager.find(MaintenanceWindowRow, { where, order: { id: 'ASC' } });
+    const own = 'clusterId' in subject ? [subject.clusterId, subject.customerId] : [null, null];
+    return entityRows(session, MaintenanceWindowRow, OVER, [...own, subject.arbiterId, to, from]);
   }
 
   /** The windows for this cluster or arbiter that are open at a moment. */
@@ -58,11 +61,3 @@ export class MaintenanceStore {
     return result.affected === 1;
   }
 }
-
-/** A cluster's windows are its own, those of its customer as a whole, and those of its arbiter. */
-const subjectsOf = (subject: WindowSubject): FindOptionsWhere<MaintenanceWindowRow>[] => {
-  const { arbiterId } = subject;
-  if (!('clusterId' in subject)) return [{ arbiterId }];
-  const { clusterId, customerId } = subject;
-  return [{ clusterId }, { customerId, clusterId: IsNull() }, { arbiterId }];
-};

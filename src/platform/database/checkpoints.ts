@@ -1,14 +1,13 @@
 import { stat } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
 import { SECOND_MS } from '../../kernel/time.ts';
-import type { Order } from './checkpoint-worker.ts';
 import { endThread } from './end-thread.ts';
 
 const CHECK_EVERY_MS = SECOND_MS;
 /** SQLite's own measure: a thousand pages of 4 KiB (sqlite.org/wal.html, "Automatic Checkpoint"). */
 const WORTH_BYTES = 4_096_000;
-/** Under constant writes the log never restarts by itself. From this size on, the writer is blocked for some milliseconds to restart it. */
-const LARGE_BYTES = 8 * WORTH_BYTES;
+/** A restarted log keeps its file up to this size, because overwriting a file takes half as long as extending it. */
+export const KEPT_BYTES = 12 * WORTH_BYTES;
 
 /** If the thread fails, the writer itself runs a checkpoint at this many pages. */
 export const BACKSTOP_PAGES = 16_000;
@@ -48,7 +47,7 @@ export class Checkpoints {
     // A thread that starts now would open a file that is being closed.
     if (this.isStopped || log === null || log.size < WORTH_BYTES) return;
     this.isRunning = true;
-    this.thread().postMessage((log.size >= LARGE_BYTES ? 'all' : 'without-blocking') satisfies Order);
+    this.thread().postMessage('checkpoint');
   }
 
   /** Small installations never fill the log and never start this thread. */

@@ -37,5 +37,36 @@ export const entityRows = async <T extends ObjectLiteral>(
   });
 };
 
+/** What some columns must equal, or be one of. */
+type Where<T> = { readonly [Column in keyof T]?: (NonNullable<T[Column]> & Bound) | readonly string[] };
+
+/** `findBy`, by way of `entityRows`. */
+export const rowsWhere = <T extends ObjectLiteral>(
+  session: Session,
+  entity: EntityTarget<T>,
+  where: NoInfer<Where<T>>,
+  tail = '',
+): Promise<T[]> => {
+  const metadata = session.manager.connection.getMetadata(entity);
+  const wishes = Object.entries(where).map(([property, value]) => ({
+    column: metadata.findColumnWithPropertyPath(property)?.databaseName,
+    values: [value].flat() as Bound[],
+  }));
+  const conditions = wishes.map(({ column, values }) => `${column} IN (${marks(values) || 'NULL'})`);
+  return entityRows(
+    session,
+    entity,
+    `WHERE ${conditions.join(' AND ')} ${tail}`,
+    wishes.flatMap(({ values }) => values),
+  );
+};
+
+/** The same for a unique key. */
+export const rowWhere = async <T extends ObjectLiteral>(
+  session: Session,
+  entity: EntityTarget<T>,
+  where: NoInfer<Where<T>>,
+): Promise<T | null> => (await rowsWhere(session, entity, where))[0] ?? null;
+
 /** One `?` for each value, for `IN (…)`. */
 export const marks = (values: readonly unknown[]): string => values.map(() => '?').join(', ');

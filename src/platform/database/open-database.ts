@@ -8,7 +8,7 @@ import {
   type MixedList,
   type ObjectLiteral,
 } from 'typeorm';
-import { BACKSTOP_PAGES, Checkpoints } from './checkpoints.ts';
+import { BACKSTOP_PAGES, Checkpoints, KEPT_BYTES } from './checkpoints.ts';
 import { Database, type DataSources } from './database.ts';
 import { sessionWith } from './postgres-pool.ts';
 import { ReadsAside } from './reads-aside.ts';
@@ -53,11 +53,14 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
       connection.pragma('foreign_keys = ON');
       // Deleted data is overwritten, so a copy of the file reveals nothing that the tables do not.
       connection.pragma('secure_delete = ON');
+      connection.pragma(`journal_size_limit = ${KEPT_BYTES}`);
       connection.pragma(`wal_autocheckpoint = ${BACKSTOP_PAGES}`);
     },
   });
   await writer.initialize();
   await writer.runMigrations();
+  // Each savepoint's journal would be a temporary file. Not earlier, because a migration may sort a whole table.
+  await writer.query('PRAGMA temp_store = MEMORY');
   const reader = new DataSource({ ...schema(options), type: 'better-sqlite3', database, readonly: true });
   await reader.initialize();
   return { writer, reader, oneWriter: true, checkpoints: new Checkpoints(database), aside: new ReadsAside(database) };

@@ -1,5 +1,6 @@
 import { Reflector } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
+import type { RequestHandler } from 'express';
 import helmet from 'helmet';
 import type { ExceptionFilter, NestInterceptor } from '@nestjs/common';
 import type { Role } from '../config/config.ts';
@@ -27,6 +28,7 @@ const KEEP_ALIVE_MS = 75_000;
 
 export interface Around {
   readonly role: Role;
+  readonly logRequests: RequestHandler;
   /** The proxies in front, as ranges in CIDR. */
   readonly trustProxy: readonly string[];
   /** They run outside of the answer check, the first one outermost. */
@@ -38,7 +40,7 @@ export interface Around {
 
 /** Sets up everything that a request passes through, in order. */
 export const serveHttp = (app: NestExpressApplication, around: Around): void => {
-  const { role, trustProxy, interceptors, filter, detailedSchemas } = around;
+  const { role, logRequests, trustProxy, interceptors, filter, detailedSchemas } = around;
   app.disable('x-powered-by');
   // Our ETags are versions of single resources, not hashes of the answer.
   app.set('etag', false);
@@ -47,6 +49,8 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.use(measureRequests(app.get(Metrics)));
   if (role === 'worker') app.use(onlyHealth);
   app.use(readsFirst, reportsInTurn());
+  // After the queue, because a report that has waited runs in the context of another request.
+  app.use(logRequests);
   // There may be no TLS in front of us, so our pages must not demand it.
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));
   app.use(compress());

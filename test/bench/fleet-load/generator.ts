@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { SimulatedAgents } from './agents.ts';
 import { SimulatedHosts } from './hosts.ts';
+import { stayOnLastCore } from './last-core.ts';
 import type { AgentSeed, GeneratorOrder, GeneratorReport } from './messages.ts';
 import { beginOutage } from './world.ts';
 
 /* The fleet, in a process of its own: its hosts behind SSH, and the agents that report. `node generator.ts CLUSTERS`, controlled over IPC. */
+stayOnLastCore();
 const hosts = new SimulatedHosts(Number(process.argv[2]));
 let agents: SimulatedAgents | null = null;
 let usedBefore = process.cpuUsage();

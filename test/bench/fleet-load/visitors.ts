@@ -7,6 +7,7 @@ import type { Browser } from 'playwright-core';
 import { launchBrowser, SCREENSHOTS, Visitor } from '../../browser/browser.ts';
 import { TOKEN } from '../../e2e/service.ts';
 import type { Pages } from './browsers.ts';
+import { stayOnLastCore } from './last-core.ts';
 import { percentiles } from './percentiles.ts';
 
 /* People who keep the first page of the dashboard open, each with their own session and stream. A process of its own. */
@@ -45,6 +46,7 @@ const openFirstPage = async ({ page }: Visitor): Promise<number> => {
 };
 
 const [url = '', count] = process.argv.slice(2);
+stayOnLastCore();
 const browser = await launchBrowser();
 process.once('disconnect', () => void browser.close());
 const [visitors, firstPageMs]: [Visitor[], number[]] = [[], []];

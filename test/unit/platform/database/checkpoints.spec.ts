@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import Sqlite from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Checkpoints } from '../../../../src/platform/database/checkpoints.ts';
+import { Checkpoints, KEPT_BYTES } from '../../../../src/platform/database/checkpoints.ts';
 
 const MB = 1e6;
 let directory: string;
@@ -19,6 +19,7 @@ beforeEach(() => {
   database.pragma('journal_mode = WAL');
   // Commits must not run checkpoints themselves.
   database.pragma('wal_autocheckpoint = 0');
+  database.pragma(`journal_size_limit = ${KEPT_BYTES}`);
   database.exec('CREATE TABLE rows (id INTEGER PRIMARY KEY, text TEXT)');
 });
 afterEach(async () => {

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { changeRows, eachRow } from '../../../../src/platform/database/each-row.ts';
+import { rowsWhere, rowWhere } from '../../../../src/platform/database/entity-rows.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { onPostgres, PostgresServer } from '../postgres-server.ts';
 import { Note, openTestDatabase, type TestDatabase } from './open-test-database.ts';
@@ -35,6 +36,18 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
       return [one, others, await changeRows(tx, 'UPDATE notes SET words = ? WHERE words = ?', ['z', 'x'])];
     });
     expect(changed).toEqual([1, 29, 0]);
+  });
+
+  it('finds rows by a value or by a list of values, and none by an empty list or a missing value', async () => {
+    const rows = ['a', 'b', 'c'].map((words) => ({ id: randomUUIDv7(), words }));
+    await opened.database.write((tx) => insertRows(tx, Note, ...rows));
+    const { read } = opened.database;
+    const id = rows[0]?.id;
+    expect(await rowWhere(read, Note, { id })).toEqual(rows[0]);
+    expect(await rowWhere(read, Note, { id, words: 'b' })).toBeNull();
+    expect(await rowsWhere(read, Note, { words: ['b', 'c', 'd'] }, 'ORDER BY words')).toEqual(rows.slice(1));
+    expect(await rowsWhere(read, Note, { words: [] })).toEqual([]);
+    expect(await rowsWhere(read, Note, { id: undefined })).toEqual([]);
   });
 };
 
