@@ -5,7 +5,7 @@ import type { AlertSubject } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { insertRows } from '../platform/database/rows.ts';
+import { insertRows, replaceRow } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Alert, PendingAlert } from './alert.entity.ts';
 import { rowsWhere } from '../platform/database/entity-rows.ts';
@@ -95,9 +95,8 @@ export class AlertsStore {
   }
 
   /** @returns false when the row no longer has the expected version */
-  async update(tx: Transaction, { id, ...change }: Alert, expectedVersion: number): Promise<boolean> {
-    const result = await tx.manager.update(Alert, { id, version: expectedVersion }, change as object);
-    return result.affected === 1;
+  update(tx: Transaction, alert: Alert, expectedVersion: number): Promise<boolean> {
+    return replaceRow(tx, Alert, alert, expectedVersion);
   }
 
   /** Deletes alerts of all customers. @returns how many */

@@ -18,6 +18,11 @@ export class Reader {
     this.onFailure = onFailure;
   }
 
+  /** Starts the thread ahead of its first statement, because that takes longer than most of them. */
+  prepare(): void {
+    if (!this.worker) this.thread().unref();
+  }
+
   /** @throws SQLite's error, or if the thread failed */
   read(sql: string, values: readonly Bound[]): Promise<Result> {
     const answer = Promise.withResolvers<Result>();

@@ -33,6 +33,7 @@ export class ReadsAside implements LongReads {
   took(sql: string, ms: number, lane: Lane = 'fast'): void {
     if (ms >= LONG_MS[lane]) this.long.add(sql);
     else if (lane === 'fast') this.long.delete(sql);
+    if (this.isLong(sql)) this.readers[lane].prepare();
   }
 
   /** @throws SQLite's error, or if the thread failed; the next read then runs without it */

@@ -1,23 +1,58 @@
-import type { EntityTarget, FindOptionsWhere, ObjectLiteral, QueryDeepPartialEntity } from 'typeorm';
+import type { EntityTarget, FindOptionsWhere, ObjectLiteral } from 'typeorm';
 import type { Transaction } from './database.ts';
+import { marks } from './entity-rows.ts';
+import { numbered } from './prepared.ts';
 
-/** TypeORM compares each value's name with all others in the statement, so one statement for hundreds of rows takes far longer than many small ones. */
-const ROWS_AT_ONCE = 10;
+/** Even wide rows stay far below the most values that a statement may have. */
+const ROWS_AT_ONCE = 50;
 
 /**
- * Inserts whole rows. TypeORM's type for inserts is a deep partial that JSON columns do not fit; here every column is required and
- * type-checked.
+ * The columns that these rows give, and their values as TypeORM stores them. Its query builder would write numbers into the text of the
+ * statement, so that SQLite would have to compile each one anew.
  */
+const tableOf = <T extends ObjectLiteral>({ manager }: Transaction, entity: EntityTarget<T>, rows: readonly T[]) => {
+  const { driver } = manager.connection;
+  const { tableName, columns } = manager.connection.getMetadata(entity);
+  const given = columns.filter(({ propertyName }) => rows.some((row) => row[propertyName] !== undefined));
+  return {
+    name: driver.escape(tableName),
+    columns: given.map(({ databaseName }) => driver.escape(databaseName)),
+    values: rows.flatMap((row) =>
+      given.map((column): unknown => driver.preparePersistentValue(row[column.propertyName], column)),
+    ),
+  };
+};
+
+const isPostgres = (tx: Transaction): boolean => tx.manager.connection.options.type === 'postgres';
+
+/** Through TypeORM, whose errors name the constraint that was violated. @returns how many rows it changed */
+const run = async (tx: Transaction, sql: string, values: unknown[]): Promise<number> =>
+  (await tx.manager.queryRunner?.query(isPostgres(tx) ? numbered(sql) : sql, values, true))?.affected ?? 0;
+
+/** Inserts whole rows. Unlike in TypeORM's type for inserts, every column is required and type-checked. */
 export const insertRows = async <T extends ObjectLiteral>(
   tx: Transaction,
   entity: EntityTarget<T>,
   ...rows: readonly T[]
 ): Promise<void> => {
   for (let first = 0; first < rows.length; first += ROWS_AT_ONCE) {
-    const some = rows.slice(first, first + ROWS_AT_ONCE) as unknown as QueryDeepPartialEntity<T>[];
-    // Every column is given, so there is nothing to read back.
-    await tx.manager.createQueryBuilder().insert().into(entity).values(some).updateEntity(false).execute();
+    const some = rows.slice(first, first + ROWS_AT_ONCE);
+    const { name, columns, values } = tableOf(tx, entity, some);
+    const lists = some.map(() => `(${marks(columns)})`);
+    await run(tx, `INSERT INTO ${name} (${columns.join(', ')}) VALUES ${lists.join(', ')}`, values);
   }
+};
+
+/** @returns false if the row no longer has the expected version */
+export const replaceRow = async <T extends { id: string; version: number }>(
+  tx: Transaction,
+  entity: EntityTarget<T>,
+  { id, ...change }: T,
+  expectedVersion: number,
+): Promise<boolean> => {
+  const { name, columns, values } = tableOf<ObjectLiteral>(tx, entity, [change]);
+  const sql = `UPDATE ${name} SET ${columns.map((column) => `${column} = ?`).join(', ')} WHERE id = ? AND version = ?`;
+  return (await run(tx, sql, [...values, id, expectedVersion])) === 1;
 };
 
 /** Changes some columns of the matching rows, type-checked as well. */
@@ -32,4 +67,4 @@ export const updateRow = async <T extends ObjectLiteral>(
 
 /** Locks a row that is read in order to change it. SQLite needs no lock, because it has one writer at a time. */
 export const lockIfShared = (tx: Transaction) =>
-  tx.manager.connection.options.type === 'postgres' ? ({ lock: { mode: 'pessimistic_write' } } as const) : {};
+  isPostgres(tx) ? ({ lock: { mode: 'pessimistic_write' } } as const) : {};
