@@ -36,7 +36,7 @@ export const readJsonBodies = (app: INestApplication): void => {
   app.use(demandJson);
   app.use(json({ limit: MAX_BODY_BYTES, verify: inspectBytes }));
   app.use(explainUnreadable);
-  app.use(demandReadablePath, demandStorableText);
+  app.use(demandStorableText);
 };
 
 const demandJson = (request: Request, _: Response, next: NextFunction): void => {
@@ -63,15 +63,6 @@ const hasUnstorable = (body: unknown): boolean => {
     if (typeof value === 'object' && value !== null) for (const inner of Object.values(value)) values.push(inner);
   }
   return false;
-};
-
-const demandReadablePath = ({ path }: Request, _: Response, next: NextFunction): void => {
-  try {
-    decodeURIComponent(path);
-  } catch {
-    return next(new Problem(400, 'bad_request', 'The path is not percent-encoded UTF-8.'));
-  }
-  next();
 };
 
 const UNSTORABLE = new Problem(

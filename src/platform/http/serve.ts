@@ -15,6 +15,7 @@ import { explainOversizedHeads } from './oversized-heads.ts';
 import { onlyHealth } from './only-health.ts';
 import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
+import { demandReadablePath } from './readable-path.ts';
 import { readsFirst } from './reads-first.ts';
 import { reportsInTurn } from './reports-in-turn.ts';
 import { giveRequestId } from './request-id.ts';
@@ -57,7 +58,7 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   readJsonBodies(app);
   explainOversizedHeads(app.getHttpServer());
   app.getHttpServer().keepAliveTimeout = KEEP_ALIVE_MS;
-  app.use(dashboard());
+  app.use(dashboard(), demandReadablePath);
   app.useGlobalPipes(validationPipe());
   app.useGlobalInterceptors(...interceptors, new AnswerCheck(app.get(Reflector)));
   app.useGlobalFilters(new ProblemFilter(), filter);
