@@ -72,6 +72,6 @@ setFlagsFromString('--no-allocation-site-pretenuring');
 // Left alone, it collects everything after each 64 MB of buffers, which is every 20 s in a large fleet. Each such pause delays all answers.
 setFlagsFromString('--external-memory-accounted-in-global-limit');
 setFlagsFromString('--heap-growing-percent=100');
-// Compacting adds 50 ms to each pause. The gaps that it would close are filled again within minutes anyway.
+// Compacting can add 50 ms to a pause. The gaps that it would close are filled again within minutes anyway.
 setFlagsFromString('--no-compact');
 await main();

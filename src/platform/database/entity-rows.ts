@@ -40,7 +40,7 @@ export const entityRows = async <T extends ObjectLiteral>(
 /** What some columns must equal, or be one of. */
 type Where<T> = { readonly [Column in keyof T]?: (NonNullable<T[Column]> & Bound) | readonly string[] };
 
-/** `findBy`, by way of `entityRows`. */
+/** Like TypeORM's `findBy`, but as fast as `entityRows`. */
 export const rowsWhere = <T extends ObjectLiteral>(
   session: Session,
   entity: EntityTarget<T>,
@@ -48,16 +48,16 @@ export const rowsWhere = <T extends ObjectLiteral>(
   tail = '',
 ): Promise<T[]> => {
   const metadata = session.manager.connection.getMetadata(entity);
-  const wishes = Object.entries(where).map(([property, value]) => ({
+  const terms = Object.entries(where).map(([property, value]) => ({
     column: metadata.findColumnWithPropertyPath(property)?.databaseName,
     values: [value].flat() as Bound[],
   }));
-  const conditions = wishes.map(({ column, values }) => `${column} IN (${marks(values) || 'NULL'})`);
+  const conditions = terms.map(({ column, values }) => `${column} IN (${marks(values) || 'NULL'})`);
   return entityRows(
     session,
     entity,
     `WHERE ${conditions.join(' AND ')} ${tail}`,
-    wishes.flatMap(({ values }) => values),
+    terms.flatMap(({ values }) => values),
   );
 };
 

@@ -8,7 +8,7 @@ const ROWS_AT_ONCE = 50;
 
 /**
  * The columns that these rows give, and their values as TypeORM stores them. Its query builder would write numbers into the text of the
- * statement, so that SQLite would have to compile each one anew.
+ * statement, so that SQLite would have to compile it again for every row.
  */
 const tableOf = <T extends ObjectLiteral>({ manager }: Transaction, entity: EntityTarget<T>, rows: readonly T[]) => {
   const { driver } = manager.connection;
@@ -26,8 +26,11 @@ const tableOf = <T extends ObjectLiteral>({ manager }: Transaction, entity: Enti
 const isPostgres = (tx: Transaction): boolean => tx.manager.connection.options.type === 'postgres';
 
 /** Through TypeORM, whose errors name the constraint that was violated. @returns how many rows it changed */
-const run = async (tx: Transaction, sql: string, values: unknown[]): Promise<number> =>
-  (await tx.manager.queryRunner?.query(isPostgres(tx) ? numbered(sql) : sql, values, true))?.affected ?? 0;
+const run = async (tx: Transaction, sql: string, values: unknown[]): Promise<number> => {
+  const { queryRunner } = tx.manager;
+  if (!queryRunner) throw new Error('rows can only be written within a unit of work');
+  return (await queryRunner.query(isPostgres(tx) ? numbered(sql) : sql, values, true)).affected ?? 0;
+};
 
 /** Inserts whole rows. Unlike in TypeORM's type for inserts, every column is required and type-checked. */
 export const insertRows = async <T extends ObjectLiteral>(
