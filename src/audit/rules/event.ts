@@ -77,6 +77,7 @@ const EVENTS = [
     address: string;
     port: number;
     fingerprint: string;
+    byCustomer?: true;
   }>(),
   ...ARBITER_EVENTS,
   events('sealing.rekey-begun').with<{ keyId: string; left: number }>(),

@@ -132,14 +132,14 @@ export class FindNodes {
     keys: KeysByNode,
   ): Promise<Visit> {
     const { customerId } = clusterOf(request.target);
-    const { fingerprint: key, status } = await this.hostKeys.prepare(customerId, { address, sshPort });
+    const seen = await this.hostKeys.prepare(request.scope, customerId, { address, sshPort, credentialId });
+    const { fingerprint: key, status } = seen;
     if (key === null) return noAnswer(address, sshPort);
     const owner = [...keys].find(([, known]) => known === key)?.[0];
     if (!owner && status !== 'confirmed' && !request.options.hostKeys.includes(key))
       return keyUnconfirmed(address, key);
-    // Otherwise a customer could have the provider's credential used on any host that accepts it.
-    if (!owner && !(await this.hosts.findCredential(this.database.read, request.scope, credentialId)))
-      return credentialNotOwn(address);
+    const [refusal] = owner ? [] : (await this.hostKeys.trust(request.scope, seen, credentialId)).findings;
+    if (refusal) return refusal;
     const ids = { id: randomUUIDv7(), hostKeyId: randomUUIDv7(), credentialId: owner?.credentialId ?? credentialId };
     const host = { ...ids, address, sshPort, confirmedKey: key };
     return this.visit(host, request.openOther(host));
@@ -209,9 +209,4 @@ const noAnswer = (address: string, port: number): Finding =>
 const keyUnconfirmed = (address: string, fingerprint: string): Finding => {
   const message = `${address} presents an SSH host key that nobody has confirmed. Compare it on the host itself (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub), then repeat the request with "hostKeys": ["${fingerprint}"].`;
   return error('host_key_unconfirmed', address, message, { fingerprint });
-};
-
-const credentialNotOwn = (address: string): Finding => {
-  const message = `The nodes are reached with an SSH credential of the provider, so only the provider can confirm the host key of ${address}.`;
-  return error('credential_not_own', address, message);
 };

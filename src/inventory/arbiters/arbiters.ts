@@ -38,7 +38,7 @@ export class Arbiters {
         'Arbiters belong to the provider. Use a token that is not restricted to one customer.',
       );
     await this.demandCredential(caller, asked.credentialId);
-    const hostKey = await this.hostKeys.prepare(null, { ...asked, address: asked.address.toLowerCase() });
+    const hostKey = await this.hostKeys.prepare(caller.scope, null, { ...asked, address: asked.address.toLowerCase() });
     const { name, address, sshPort, credentialId, standbyFor = null } = asked;
     // A standby gets no shared instance of its own.
     const isolation = standbyFor === null ? asked.isolation : 'per-customer';
@@ -99,7 +99,10 @@ export class Arbiters {
     const arbiter = { ...before, ...change, version: before.version + 1 };
     const { id: arbiterId, name, address, credentialId } = arbiter;
     await this.demandCredential(caller, credentialId);
-    const hostKey = await this.hostKeys.prepareChange(before.hostKeyId, { ...arbiter, hostKeyFingerprint });
+    const hostKey = await this.hostKeys.prepareChange(caller.scope, before.hostKeyId, {
+      ...arbiter,
+      hostKeyFingerprint,
+    });
     const save = async (tx: Transaction): Promise<void> => {
       demandWritten(await this.arbiters.update(tx, arbiter, before.version));
       if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);

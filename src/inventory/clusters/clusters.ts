@@ -139,7 +139,7 @@ export class Clusters {
       const credentialId = await this.references.credential(caller, customerId, node.credentialId, field);
       checked.push({ ...node, credentialId });
     }
-    const drafts = checked.map((node) => this.nodes.draft(customerId, node));
+    const drafts = checked.map((node) => this.nodes.draft(caller, customerId, node));
     return { name, kind, nodes: await Promise.all(drafts), findings: [] };
   }
 }

@@ -33,8 +33,10 @@ export class DiscoverCluster {
     await this.references.demandCustomer(caller, customerId);
     const credentialId = await this.references.credential(caller, customerId, asked.credentialId);
     const keyAt = async (at: string): Promise<HostKey> => {
-      const key = await this.hostKeys.prepare(customerId, { address: at, sshPort });
-      return compared.includes(key.fingerprint ?? '') ? { ...key, status: 'confirmed', confirmedAt: key.seenAt } : key;
+      const key = await this.hostKeys.prepare(caller.scope, customerId, { address: at, sshPort, credentialId });
+      return compared.includes(key.fingerprint ?? '')
+        ? this.hostKeys.requireTrust(caller.scope, key, credentialId)
+        : key;
     };
     const first = await keyAt(address);
     if (first.fingerprint === null || first.status !== 'confirmed') throw refused([notLoggedIn(first)]);

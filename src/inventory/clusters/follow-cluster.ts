@@ -3,7 +3,7 @@ import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
-import { EVERYTHING } from '../../kernel/scope.ts';
+import { EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import type { Transaction } from '../../platform/database/session.ts';
@@ -52,7 +52,9 @@ export class FollowCluster {
 
   private async keepHostKey(tx: Transaction, actor: Actor, customerId: string, node: FoundNode): Promise<void> {
     if (node.confirmedKey === undefined) return;
-    const hostKey = await this.hostKeys.prepare(customerId, { ...node, hostKeyFingerprint: node.confirmedKey });
+    // The plan has checked the key. It does not say who confirmed it, so assume the customer wherever that was possible.
+    const scope = (await this.hostKeys.needsProvider(node.credentialId)) ? EVERYTHING : onlyCustomer(customerId);
+    const hostKey = await this.hostKeys.prepare(scope, customerId, { ...node, hostKeyFingerprint: node.confirmedKey });
     await this.hostKeys.insert(tx, actor, { ...hostKey, id: node.hostKeyId });
   }
 }

@@ -53,7 +53,7 @@ export class Nodes {
     const [common, another] = new Set(nodes.map((node) => node.credentialId));
     const named = asked.credentialId ?? (another ? undefined : common);
     const credentialId = await this.references.credential(caller, customerId, named);
-    const draft = await this.draft(customerId, { ...asked, credentialId });
+    const draft = await this.draft(caller, customerId, { ...asked, credentialId });
     const node = nodeRow(cluster, draft, (nodes.at(-1)?.position ?? 0) + 1);
     return this.database.write(async (tx) => {
       await this.record(tx, caller.actor, 'added', cluster, node);
@@ -75,9 +75,8 @@ export class Nodes {
       cluster.nodes.filter((other) => other !== before),
       node,
     );
-    // Also if it stays the same: a customer's token must not point the provider's credential at another host.
     await this.references.credential(caller, cluster.customerId, node.credentialId);
-    const hostKey = await this.hostKeys.prepareChange(node.hostKeyId, { ...node, hostKeyFingerprint });
+    const hostKey = await this.hostKeys.prepareChange(caller.scope, node.hostKeyId, { ...node, hostKeyFingerprint });
     return this.database.write(async (tx) => {
       await this.record(tx, caller.actor, 'changed', cluster, node);
       if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
@@ -98,9 +97,9 @@ export class Nodes {
     await this.hosts.deleteHostKey(tx, node.hostKeyId);
   }
 
-  async draft(customerId: string, asked: NewNode & Pick<Node, 'credentialId'>): Promise<NodeDraft> {
+  async draft({ scope }: Caller, customerId: string, asked: NewNode & Pick<Node, 'credentialId'>): Promise<NodeDraft> {
     const { address, sshPort, credentialId } = asked;
-    const hostKey = await this.hostKeys.prepare(customerId, asked);
+    const hostKey = await this.hostKeys.prepare(scope, customerId, asked);
     return { address, sshPort, credentialId, nodeId: null, name: null, hostKey };
   }
 

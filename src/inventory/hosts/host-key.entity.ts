@@ -1,6 +1,6 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import type { Instant } from '../../kernel/time.ts';
-import { count, id, instant, word } from '../../platform/database/columns.ts';
+import { count, flag, id, instant, word } from '../../platform/database/columns.ts';
 
 /**
  * An SSH host key that a user has confirmed, or still has to. There is one row per registered host, so an address that two customers
@@ -35,6 +35,10 @@ export class HostKey {
 
   @Column(instant({ name: 'confirmed_at', nullable: true }))
   confirmedAt!: Instant | null;
+
+  /** Only a customer has confirmed it, which does not count for a credential of the provider. */
+  @Column(flag({ name: 'by_customer', default: false }))
+  byCustomer!: boolean;
 
   @Column(count())
   version!: number;

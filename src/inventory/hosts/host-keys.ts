@@ -3,10 +3,10 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { demandWritten } from '../../kernel/expected-version.ts';
-import { error } from '../../kernel/finding.ts';
+import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { HostAddress, HostKeyFingerprint } from '../../kernel/names.ts';
-import { conflict, notFound } from '../../kernel/refusal.ts';
-import { EVERYTHING } from '../../kernel/scope.ts';
+import { conflict, forbidden, notFound } from '../../kernel/refusal.ts';
+import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
@@ -19,12 +19,14 @@ import type { OfferedHostKey } from '../../platform/ssh/host-key.ts';
 interface HostToRegister {
   readonly address: string;
   readonly sshPort: number;
+  readonly credentialId: string;
   /** Given by the user who registers the host, and so trusted. Without it, a user must confirm the key that the host presents. */
   readonly hostKeyFingerprint?: string;
 }
 
 const READ_MS = 5_000;
 
+/** Decides which host keys are trusted. A key becomes confirmed only through `trust`, or by inheriting from an earlier confirmation. */
 @Injectable()
 export class HostKeys {
   constructor(
@@ -39,45 +41,77 @@ export class HostKeys {
    * Makes the row for a host's key. Without a given fingerprint, it reads the key that the host presents now, without authenticating.
    * `ReadHostKeys` tries again later if the host is unreachable.
    */
-  async prepare(customerId: string | null, host: HostToRegister): Promise<HostKey> {
-    const { address, sshPort: port, hostKeyFingerprint: fingerprint = null } = host;
-    const now = this.clock.now();
+  async prepare(scope: Scope, customerId: string | null, host: HostToRegister): Promise<HostKey> {
+    const { address, sshPort: port, credentialId, hostKeyFingerprint: fingerprint = null } = host;
     const hostKey: HostKey = {
       id: randomUUIDv7(),
       customerId,
       address,
       port,
-      status: fingerprint === null ? 'unconfirmed' : 'confirmed',
       fingerprint,
+      status: 'unconfirmed',
+      confirmedAt: null,
+      byCustomer: false,
       seenAt: null,
-      confirmedAt: fingerprint === null ? null : now,
       version: 1,
-      createdAt: now,
+      createdAt: this.clock.now(),
     };
-    return fingerprint === null ? this.withPresentedKey(hostKey) : hostKey;
-  }
-
-  /** Fills in the key that the host presents. It counts as confirmed if it is the one last confirmed for this customer and address. */
-  async withPresentedKey(hostKey: HostKey): Promise<HostKey> {
-    const fingerprint = await this.read(hostKey);
-    if (fingerprint === null) return hostKey;
-    const seen = { ...hostKey, fingerprint, seenAt: this.clock.now() };
-    const isKnown = fingerprint === (await this.hosts.lastConfirmed(this.database.read, hostKey));
-    return isKnown ? { ...seen, status: 'confirmed', confirmedAt: seen.seenAt } : seen;
+    if (fingerprint === null) return this.withPresentedKey(hostKey, credentialId);
+    return this.requireTrust(scope, hostKey, credentialId);
   }
 
   /**
-   * Prepares the key of a host whose address changes. A confirmed key moves with its host, so another machine at the new address gets no
-   * login.
+   * Confirms a key on the word of a caller. The provider's credentials also open the hosts of other customers, so a customer must not
+   * choose the hosts on which they are used.
+   * @param credentialId what would log in to the host; null if it is not a node
+   */
+  async trust(scope: Scope, hostKey: HostKey, credentialId: string | null): Promise<Result<HostKey>> {
+    const byCustomer = scope.kind === 'customer';
+    if (byCustomer && (await this.needsProvider(credentialId))) return fail(credentialNotOwn(hostKey.address));
+    return succeed({ ...hostKey, status: 'confirmed', confirmedAt: this.clock.now(), byCustomer });
+  }
+
+  /** @throws a refusal if `trust` fails */
+  async requireTrust(scope: Scope, hostKey: HostKey, credentialId: string | null): Promise<HostKey> {
+    const trusted = await this.trust(scope, hostKey, credentialId);
+    if (trusted.ok) return trusted.value;
+    const finding = credentialNotOwn(hostKey.address);
+    throw forbidden(finding.code, finding.message, [finding]);
+  }
+
+  /** Whether only the provider's confirmation counts for the hosts of this credential. */
+  async needsProvider(credentialId: string | null): Promise<boolean> {
+    if (credentialId === null) return true;
+    const credential = await this.hosts.findCredential(this.database.read, EVERYTHING, credentialId);
+    return credential === null || credential.customerId === null;
+  }
+
+  /** Fills in the key that the host presents. It counts as confirmed if it is the one last confirmed for this customer and address. */
+  async withPresentedKey(hostKey: HostKey, credentialId: string | null): Promise<HostKey> {
+    const fingerprint = await this.read(hostKey);
+    if (fingerprint === null) return hostKey;
+    const seen = { ...hostKey, fingerprint, seenAt: this.clock.now() };
+    const needsProvider = await this.needsProvider(credentialId);
+    const confirmations = await this.hosts.confirmations(this.database.read, hostKey);
+    const last = confirmations.find(({ byCustomer }) => !(byCustomer && needsProvider));
+    return last?.fingerprint === fingerprint
+      ? { ...seen, ...last, status: 'confirmed', confirmedAt: seen.seenAt }
+      : seen;
+  }
+
+  /**
+   * Prepares the key of a host whose address or credential changes. A confirmed key moves with its host, so another machine at the new
+   * address gets no login. A customer's confirmation ends when the host gets a credential of the provider.
    * @returns the row for `update`; null if nothing changes
    */
-  async prepareChange(id: string, host: HostToRegister): Promise<HostKey | null> {
+  async prepareChange(scope: Scope, id: string, host: HostToRegister): Promise<HostKey | null> {
     const known = await this.hosts.findHostKey(this.database.read, EVERYTHING, id);
     if (!known) throw notFound('host key');
-    const { address, sshPort: port, hostKeyFingerprint: given } = host;
-    if (given === undefined && address === known.address && port === known.port) return null;
-    const isKept = given === undefined && known.status === 'confirmed';
-    const hostKey = isKept ? known : await this.prepare(known.customerId, host);
+    const { address, sshPort: port, credentialId, hostKeyFingerprint: given } = host;
+    const staysValid = given === undefined && !(known.byCustomer && (await this.needsProvider(credentialId)));
+    if (staysValid && address === known.address && port === known.port) return null;
+    const isKept = staysValid && known.status === 'confirmed';
+    const hostKey = isKept ? known : await this.prepare(scope, known.customerId, host);
     return { ...hostKey, id, address, port, version: known.version + 1 };
   }
 
@@ -109,41 +143,39 @@ export class HostKeys {
    * reinstalled.
    * @param expected the fingerprint that the user compared on the host
    */
-  async confirm(caller: Caller, id: string, expected: string | undefined): Promise<HostKey> {
-    const renewed = expected === undefined ? null : await this.newKey(caller, id, expected);
+  async confirm({ scope, actor }: Caller, id: string, expected: string | undefined): Promise<HostKey> {
+    const known = await this.hosts.findHostKey(this.database.read, scope, id);
+    if (!known) throw notFound('host key');
+    const renewed = expected === undefined ? null : await this.newKey(known, expected);
+    const seen = renewed === null ? known : { ...known, fingerprint: renewed, seenAt: this.clock.now() };
+    if (seen.fingerprint === null)
+      throw conflict('host_key_not_seen', `${seen.address} has not been reachable yet, so there is no key to confirm.`);
+    if (expected !== undefined && expected !== seen.fingerprint) throw differs(seen, expected);
+    const isUpgraded = known.byCustomer && scope.kind === 'all';
+    if (seen.status === 'confirmed' && renewed === null && !isUpgraded) return seen;
+    const credentialId = await this.hosts.credentialIdOfNode(this.database.read, id);
+    const confirmed = { ...(await this.requireTrust(scope, seen, credentialId)), version: known.version + 1 };
     return this.database.write(async (tx) => {
-      const known = await this.hosts.findHostKey(tx, caller.scope, id);
-      if (!known) throw notFound('host key');
-      const now = this.clock.now();
-      const seen = renewed === null ? known : { ...known, fingerprint: renewed, seenAt: now };
-      if (seen.fingerprint === null)
-        throw conflict(
-          'host_key_not_seen',
-          `${seen.address} has not been reachable yet, so there is no key to confirm.`,
-        );
-      if (expected !== undefined && expected !== seen.fingerprint) throw differs(seen, expected);
-      if (seen.status === 'confirmed' && renewed === null) return seen;
-      const confirmed: HostKey = { ...seen, status: 'confirmed', confirmedAt: now, version: known.version + 1 };
-      if (!(await this.hosts.updateHostKey(tx, confirmed, known.version)))
+      const isSameLogin = credentialId === (await this.hosts.credentialIdOfNode(tx, id));
+      if (!isSameLogin || !(await this.hosts.updateHostKey(tx, confirmed, known.version)))
         throw conflict('changed_meanwhile', 'The host key has just changed. Read it again.');
-      await this.record(tx, caller.actor, confirmed);
+      await this.record(tx, actor, confirmed);
       return confirmed;
     });
   }
 
   /** The expected key, if it is not the recorded one but the one that the host presents now; otherwise null. */
-  private async newKey({ scope }: Caller, id: string, expected: string): Promise<string | null> {
-    const known = await this.hosts.findHostKey(this.database.read, scope, id);
-    if (!known || known.fingerprint === expected) return null;
+  private async newKey(known: HostKey, expected: string): Promise<string | null> {
+    if (known.fingerprint === expected) return null;
     const shown = await this.read(known);
     return shown === expected ? shown : null;
   }
 
   async record(tx: Transaction, actor: Actor, hostKey: HostKey): Promise<void> {
-    const { id: hostKeyId, customerId, address, port, status } = hostKey;
+    const { id: hostKeyId, customerId, address, port, status, byCustomer } = hostKey;
     await this.audit.record(tx, actor, customerId, {
       kind: status === 'confirmed' ? 'host-key.confirmed' : 'host-key.seen',
-      data: { hostKeyId, address, port, fingerprint: hostKey.fingerprint ?? '' },
+      data: { hostKeyId, address, port, fingerprint: hostKey.fingerprint ?? '', ...(byCustomer && { byCustomer }) },
     });
   }
 }
@@ -151,4 +183,9 @@ export class HostKeys {
 const differs = ({ address, fingerprint }: HostKey, expected: string) => {
   const message = `${address} presents the key ${fingerprint ?? 'none'}, not ${expected}. Compare them on the host itself: somebody may be intercepting the connection.`;
   return conflict('host_key_differs', message, [error('host_key_differs', address, message)]);
+};
+
+const credentialNotOwn = (address: string) => {
+  const message = `The nodes are reached with an SSH credential of the provider, so only the provider can confirm the host key of ${address}.`;
+  return error('credential_not_own', address, message);
 };

@@ -6,6 +6,7 @@ import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows } from '../../platform/database/entity-rows.ts';
 import { insertRows, lockIfShared, updateRow } from '../../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
 import { covers, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { pageInScope } from '../../platform/database/filters.ts';
 import { HostKey } from './host-key.entity.ts';
@@ -14,6 +15,7 @@ import { SshCredential } from './ssh-credential.entity.ts';
 import { rowWhere } from '../../platform/database/entity-rows.ts';
 
 type HostPlace = Pick<HostKey, 'customerId' | 'address' | 'port'>;
+type Confirmation = Pick<HostKey, 'fingerprint' | 'byCustomer'>;
 
 /** SSH credentials and host keys, each within a scope, and the id by which hosts know this installation. */
 @Injectable()
@@ -58,18 +60,24 @@ export class HostsStore {
     await tx.manager.delete(SshCredential, { id });
   }
 
-  /** The key that was last confirmed for a customer's address. It comes from the audit log, which also remembers deleted hosts. */
-  async lastConfirmed(session: Session, { customerId, address, port }: HostPlace): Promise<string | null> {
+  /** The keys that were confirmed for a customer's address, newest first. They come from the audit log, which also remembers deleted hosts. */
+  async confirmations(session: Session, { customerId, address, port }: HostPlace): Promise<Confirmation[]> {
     const events = await entityRows(
       session,
       AuditEventRow,
       `WHERE kind = 'host-key.confirmed' AND data LIKE ? AND customer_id ${customerId === null ? 'IS NULL' : '= ?'} ORDER BY seq DESC`,
       [`%"${address}"%`, ...(customerId === null ? [] : [customerId])],
     );
-    const fingerprint = events.find(({ data }) => data['address'] === address && data['port'] === port)?.data[
-      'fingerprint'
-    ];
-    return typeof fingerprint === 'string' ? fingerprint : null;
+    return events
+      .filter(({ data }) => data['address'] === address && data['port'] === port)
+      .map(({ data }) => ({ fingerprint: String(data['fingerprint']), byCustomer: data['byCustomer'] === true }));
+  }
+
+  /** The credential of the node that has this key. null for any other host. */
+  async credentialIdOfNode(session: Session, hostKeyId: string): Promise<string | null> {
+    const sql = 'SELECT credential_id AS id FROM nodes WHERE host_key_id = ?';
+    const [credential] = await plainRows<{ id: string }>(session, sql, [hostKeyId]);
+    return credential?.id ?? null;
   }
 
   async findHostKey(session: Session, scope: Scope, id: string): Promise<HostKey | null> {
@@ -101,11 +109,11 @@ export class HostsStore {
 
   /** @returns false when the row no longer has the version that the change was made on */
   async updateHostKey(tx: Transaction, hostKey: HostKey, expectedVersion: number): Promise<boolean> {
-    const { id, address, port, status, fingerprint, seenAt, confirmedAt, version } = hostKey;
+    const { id, address, port, status, fingerprint, seenAt, confirmedAt, byCustomer, version } = hostKey;
     const result = await tx.manager.update(
       HostKey,
       { id, version: expectedVersion },
-      { address, port, status, fingerprint, seenAt, confirmedAt, version },
+      { address, port, status, fingerprint, seenAt, confirmedAt, byCustomer, version },
     );
     return result.affected === 1;
   }

@@ -27,7 +27,8 @@ export class ReadHostKeys {
 
   private async readOne(hostKey: HostKey): Promise<void> {
     const { version } = hostKey;
-    const seen = await this.hostKeys.withPresentedKey({ ...hostKey, version: version + 1 });
+    const credentialId = await this.hosts.credentialIdOfNode(this.database.read, hostKey.id);
+    const seen = await this.hostKeys.withPresentedKey({ ...hostKey, version: version + 1 }, credentialId);
     if (seen.fingerprint === null) return;
     await this.database.write(async (tx) => {
       if (await this.hosts.updateHostKey(tx, seen, version)) await this.hostKeys.record(tx, THE_SERVICE, seen);

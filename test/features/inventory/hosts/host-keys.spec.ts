@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { THE_SERVICE } from '../../../../src/kernel/actor.ts';
+import { EVERYTHING } from '../../../../src/kernel/scope.ts';
 import { ReadHostKeys } from '../../../../src/inventory/hosts/read-host-keys.ts';
 import { HostKeys } from '../../../../src/inventory/hosts/host-keys.ts';
 import { startApp, type TestApp } from '../../app.ts';
@@ -19,7 +20,12 @@ describe('SSH host keys', () => {
   /** Registers a host in the same way as the registration of a cluster or an arbiter. */
   const register = async (address: string, hostKeyFingerprint?: string): Promise<string> => {
     const registering = app.umpire.app.get(HostKeys, { strict: false });
-    const hostKey = await registering.prepare(customerId, { address, sshPort: 22, hostKeyFingerprint });
+    const hostKey = await registering.prepare(EVERYTHING, customerId, {
+      address,
+      sshPort: 22,
+      credentialId: '',
+      hostKeyFingerprint,
+    });
     await app.database.write((tx) => registering.insert(tx, THE_SERVICE, hostKey));
     return hostKey.id;
   };
@@ -123,8 +129,10 @@ describe('SSH host keys', () => {
     await stranger.agent.get(`/v1/host-keys/${id}`).expect(404);
     await stranger.agent.post(`/v1/host-keys/${id}/confirm`).expect(404);
     expect((await stranger.agent.get('/v1/host-keys').expect(200)).body).toEqual({ items: [], nextCursor: null });
-    const owner = await app.tokenFor({ scopes: ['operate'], customerId });
-    await owner.agent.post(`/v1/host-keys/${id}/confirm`).expect(200);
+    const owner = await app.tokenFor({ scopes: ['read', 'operate'], customerId });
+    await owner.agent.get(`/v1/host-keys/${id}`).expect(200);
+    // No credential of the customer logs in there.
+    await owner.agent.post(`/v1/host-keys/${id}/confirm`).expect(403);
   });
 
   it('reject unknown ids and invalid statuses', async () => {
