@@ -3,7 +3,8 @@ import { startApp, type TestApp } from '../features/app.ts';
 import { apiBreaks } from './api-breaks.ts';
 import type { ApiDocument } from './api-document.ts';
 import { withoutCorrections } from './corrections.ts';
-import { apiOf, RELEASES } from './release.ts';
+import { interfaceBreaks, interfacesToday } from './interfaces.ts';
+import { apiOf, interfacesOf, RELEASES, RELEASES_WITH_COMMAND } from './release.ts';
 
 describe('a program written against the API of', () => {
   let app: TestApp;
@@ -16,5 +17,11 @@ describe('a program written against the API of', () => {
 
   it.each(RELEASES)('%s still works', (release) => {
     expect(withoutCorrections(apiBreaks(apiOf(release), today)), 'programs that do this fail').toEqual([]);
+  });
+});
+
+describe('a script that uses the command, the settings or the client of', () => {
+  it.each(RELEASES_WITH_COMMAND)('%s still works', async (release) => {
+    expect(interfaceBreaks(interfacesOf(release), await interfacesToday())).toEqual([]);
   });
 });

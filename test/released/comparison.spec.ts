@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { answerDifferences } from './answer-differences.ts';
 import { apiBreaks } from './api-breaks.ts';
 import type { ApiDocument, Operation, Schema } from './api-document.ts';
+import { interfaceBreaks } from './interfaces.ts';
 
 const api = (operation: Operation, path = '/v1/jobs/{id}'): ApiDocument => ({ paths: { [path]: { post: operation } } });
 const taking = (schema: Schema): ApiDocument =>
@@ -74,5 +75,21 @@ describe('a program keeps working when', () => {
     const was = answer({ id: 'a', code: 'x', message: 'Mend it.' });
     const is = answer({ id: 'b' }, { id: 'a', code: 'x', message: 'Fix it.', at: 1 });
     expect(answerDifferences(was, is)).toEqual([]);
+  });
+});
+
+describe('a script breaks when', () => {
+  const was = { offers: ['umpire vote', 'umpire vote takes --watch'], requires: [] };
+
+  it('a flag goes', () => {
+    expect(interfaceBreaks(was, { ...was, offers: ['umpire vote'] })).toEqual([
+      'no longer true: umpire vote takes --watch',
+    ]);
+  });
+
+  it('a command that it uses requires more, but not when a new command does', () => {
+    expect(interfaceBreaks(was, { ...was, requires: ['umpire vote: --node', 'umpire new: --node'] })).toEqual([
+      'now required by umpire vote: --node',
+    ]);
   });
 });

@@ -6,7 +6,7 @@ import { buffer } from 'node:stream/consumers';
 import { answerOf, type Answer } from './answer.ts';
 
 /** Recorded data knows this token, so that the service keeps it when it starts. */
-const ADMIN_TOKEN = 'the-admin-token-of-all-recorded-data-directories';
+export const ADMIN_TOKEN = 'the-admin-token-of-all-recorded-data-directories';
 const ANSWER_MS = 60_000;
 
 export interface OfflineOptions {
@@ -25,6 +25,7 @@ const UNSHARE = process.getuid?.() === 0 ? ['--net'] : ['--map-root-user', '--ne
 export const canRunOffline = (): boolean => spawnSync('unshare', [...UNSHARE, 'true']).status === 0;
 
 export interface OfflineService extends AsyncDisposable {
+  readonly socketPath: string;
   ask(path: string): Promise<Answer>;
 }
 
@@ -58,6 +59,7 @@ export const startOffline = async (options: OfflineOptions): Promise<OfflineServ
   if (!isListening) throw new Error(`The service does not start on this data:\n${log}`);
   const agent = new Agent({ keepAlive: true, maxSockets: 8 });
   return {
+    socketPath,
     ask: (path) => ask({ socketPath, path, agent }),
     [Symbol.asyncDispose]: async () => {
       agent.destroy();

@@ -8,6 +8,9 @@ type Answers = Record<string, Answer>;
 const DAY_MS = 86_400_000;
 const ENDED = new Set<unknown>(['done', 'undone', 'frozen', 'cancelled']);
 
+/** Routes that need parameters, the stream that never ends, and the download of the command. */
+const NOT_ASKED_BY_ITSELF = /proofs|export|^\/v1\/(search|fleet\/days|events)$|^\/cli$/;
+
 const rowsOf = (answer: Answer | undefined): readonly Row[] =>
   (answer?.body as { readonly items?: readonly Row[] } | undefined)?.items ?? [];
 
@@ -30,8 +33,10 @@ const furtherQuestions = (answers: Answers, time: number): string[] => {
     ...rows('/v1/customers').flatMap(({ id }) =>
       ['alert-rules', 'clusters', 'renewal-policies', 'reports'].map((list) => `/v1/${list}?customerId=${String(id)}`),
     ),
-    ...rows('/v1/clusters').flatMap(({ id }) => [
+    ...rows('/v1/clusters').flatMap(({ id, name }) => [
       `/v1/clusters/${String(id)}/what-if?down=1`,
+      `/v1/fleet/days?clusterIds=${String(id)}`,
+      `/v1/search?q=${encodeURIComponent(String(name))}`,
       ...['availability', 'vote-history'].map((of) => `/v1/clusters/${String(id)}/${of}?from=${from}&to=${until}`),
     ]),
   ];
@@ -61,7 +66,7 @@ export const askEverything = async (service: OfflineService, document: ApiDocume
   };
   // Lists come before their subresources.
   const routes = Object.keys(document.paths)
-    .filter((route) => document.paths[route]?.get !== undefined && !/proofs|export/.test(route))
+    .filter((route) => document.paths[route]?.get !== undefined && !NOT_ASKED_BY_ITSELF.test(route))
     .sort((one, other) => one.split('/').length - other.split('/').length);
   for (const route of routes)
     for (const path of pathsOf(route).filter((each) => !isEndless(each))) {

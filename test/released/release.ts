@@ -1,9 +1,10 @@
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import type { Answers } from './answer-differences.ts';
 import type { ApiDocument } from './api-document.ts';
+import type { Interfaces } from './interfaces.ts';
 
 /** What a released version answered on a data directory that it had written. */
 export interface Recording {
@@ -16,6 +17,9 @@ const folderOf = (release: string): string => join(import.meta.dirname, release)
 
 /** Every recorded release: `v0.1.0`. */
 export const RELEASES = readdirSync(import.meta.dirname).filter((name) => /^v\d/.test(name));
+
+/** Those that had the `umpire` command, and with it backups, fleet files and a client. */
+export const RELEASES_WITH_COMMAND = RELEASES.filter((name) => existsSync(join(folderOf(name), 'interfaces.json.br')));
 
 const read = (release: string, name: string): Buffer =>
   brotliDecompressSync(readFileSync(join(folderOf(release), `${name}.br`)));
@@ -31,6 +35,14 @@ export const apiOf = (release: string): ApiDocument =>
 
 export const recordingOf = (release: string): Recording =>
   JSON.parse(read(release, 'answers.json').toString()) as Recording;
+
+export const interfacesOf = (release: string): Interfaces =>
+  JSON.parse(read(release, 'interfaces.json').toString()) as Interfaces;
+
+export const backupOf = (release: string): Buffer => read(release, 'backup.sqlite');
+
+/** What `umpire export` printed for the release's data. */
+export const fleetFileOf = (release: string): string => read(release, 'fleet.yaml').toString();
 
 /** A copy of the release's data directory, for the caller to remove. */
 export const unpackData = (release: string): string => {
@@ -49,4 +61,10 @@ export const saveData = (release: string, dataDirectory: string): void => {
 export const saveAnswers = (release: string, api: ApiDocument, recording: Recording): void => {
   write(release, 'openapi.json', JSON.stringify(api));
   write(release, 'answers.json', JSON.stringify(recording));
+};
+
+export const saveCommandFiles = (release: string, interfaces: Interfaces, backup: string, fleetFile: string): void => {
+  write(release, 'interfaces.json', JSON.stringify(interfaces));
+  write(release, 'backup.sqlite', readFileSync(backup));
+  write(release, 'fleet.yaml', readFileSync(fleetFile));
 };

@@ -147,6 +147,8 @@ const environment = z.object({
   UMPIRE_REPORTS_COLOR: z.string().default('#1d5c7c').pipe(color),
 });
 
+export const SETTING_NAMES: readonly string[] = Object.keys(environment.shape);
+
 export type ConfigResult = SettingsResult<{ config: Config; warnings: readonly string[] }>;
 
 /**
@@ -156,8 +158,7 @@ export type ConfigResult = SettingsResult<{ config: Config; warnings: readonly s
  */
 export const readConfig = (env: Readonly<Record<string, string | undefined>>): ConfigResult => {
   const given = Object.fromEntries(Object.entries(env).filter((entry): entry is [string, string] => Boolean(entry[1])));
-  const known = Object.keys(environment.shape);
-  const slips = slipsIn(given, known);
+  const slips = slipsIn(given, SETTING_NAMES);
   if (slips.length > 0) return { ok: false, problems: slips };
   const parsed = environment.safeParse(given);
   if (!parsed.success) {
@@ -176,7 +177,7 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
   if (problems.length > 0 || !mail.ok || !token.ok || !oidc.ok || !logo.ok) return { ok: false, problems };
   return {
     ok: true,
-    warnings: strangersIn(given, known),
+    warnings: strangersIn(given, SETTING_NAMES),
     config: {
       dataDirectory: values.UMPIRE_DATA,
       listen: values.UMPIRE_LISTEN,
