@@ -4,6 +4,7 @@ import { createApp, type Umpire } from './create-app.ts';
 import { EXIT_BAD_CONFIGURATION, readConfig, type Config } from './platform/config/config.ts';
 import { KekFileUnusable } from './platform/config/kek-file.ts';
 import { DirectoryInUse } from './platform/database/directory-lock.ts';
+import { SchemaUnclear } from './platform/database/postgres-schema.ts';
 import { openLog } from './platform/log/log.ts';
 
 /** sysexits(3): EX_TEMPFAIL, "the user is invited to retry the operation at a later time". */
@@ -63,7 +64,7 @@ const endOnSignal = (umpire: Umpire, flush: () => void): void => {
 const exitCodeOf = (thrown: unknown): number => {
   complain(thrown instanceof Error ? thrown.message : 'the service could not start');
   if (thrown instanceof DirectoryInUse) return EXIT_TRY_LATER;
-  return thrown instanceof KekFileUnusable ? EXIT_BAD_CONFIGURATION : EXIT_FAULT;
+  return thrown instanceof KekFileUnusable || thrown instanceof SchemaUnclear ? EXIT_BAD_CONFIGURATION : EXIT_FAULT;
 };
 
 // After a busy moment V8 would allocate some of each request's objects in the old generation. They keep the whole request alive until the

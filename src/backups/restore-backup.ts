@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs';
 import { lchown, mkdtempDisposable, readdir, rename, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { SILENT_MS } from '../access/sealing/shared-keys.ts';
 import { MIGRATIONS } from '../../migrations/migrations.ts';
-import type { Instant } from '../kernel/time.ts';
+import { plus, type Instant } from '../kernel/time.ts';
 import { lockDirectory } from '../platform/database/directory-lock.ts';
 import { openDatabase } from '../platform/database/open-database.ts';
 import { copyToPostgres, isInUse } from '../platform/database/postgres-copies.ts';
@@ -29,8 +30,10 @@ export const restoreBackup = async (restoring: Restoring, now: Instant): Promise
   await using after = new AsyncDisposableStack();
   after.defer(() => giveToOwner(restoring));
   if (databaseUrl === null) after.adopt(lockDirectory(dataDirectory), (lock) => lock.release());
-  else if (await isInUse(databaseUrl))
-    throw new Error('a process of this service is connected to the database. Stop all of them first');
+  else if (await isInUse(databaseUrl, { from: plus(now, -SILENT_MS), to: plus(now, SILENT_MS) }))
+    throw new Error(
+      'a process of this service is connected to the database. Stop all of them first. One that was killed counts for three more minutes',
+    );
   const scratch = after.use(await mkdtempDisposable(join(dataDirectory, '.restore-')));
   const lines = await checkBackup(restoring, scratch.path);
   const previous = join(dataDirectory, `before-restore-${backupName(now)}`);

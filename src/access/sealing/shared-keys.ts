@@ -15,7 +15,7 @@ import { Database } from '../../platform/database/database.ts';
 import { SealingProcessesStore } from './sealing-processes.store.ts';
 
 /** A process that has not reported for this long has ended. */
-const SILENT_MS = 3 * MINUTE_MS;
+export const SILENT_MS = 3 * MINUTE_MS;
 
 /** Once a minute, each process that shares the database with others records which key-encryption keys it has. */
 @Injectable()

@@ -10,7 +10,8 @@ import {
 } from 'typeorm';
 import { BACKSTOP_PAGES, Checkpoints, KEPT_BYTES } from './checkpoints.ts';
 import { Database, type DataSources } from './database.ts';
-import { sessionWith } from './postgres-pool.ts';
+import { clientWith, STATEMENT_MS } from './postgres-client.ts';
+import { findSchema } from './postgres-schema.ts';
 import { ReadsAside } from './reads-aside.ts';
 import { sqliteFileIn } from './sqlite-file.ts';
 
@@ -25,7 +26,7 @@ export interface DatabaseOptions {
   readonly migrations: Migrations;
 }
 
-/** Opens the database and migrates its schema. */
+/** Opens the database and migrates its schema. @throws SchemaUnclear, or the database's error */
 export const openDatabase = async (options: DatabaseOptions): Promise<Database> => {
   const sources = options.url === null ? await openSqlite(options) : await openPostgres(options, options.url);
   return new Database(sources);
@@ -67,11 +68,12 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
 };
 
 const openPostgres = async (options: DatabaseOptions, url: string): Promise<DataSources> => {
+  const Client = clientWith({ schema: await findSchema(url), statementMs: STATEMENT_MS, isDurable: true });
   const writer = new DataSource({
     ...schema(options),
     type: 'postgres',
     url,
-    extra: { max: 10, application_name: 'umpire', ...sessionWith() },
+    extra: { max: 10, application_name: 'umpire', Client },
   });
   await writer.initialize();
   await migrateAlone(writer);

@@ -1,5 +1,6 @@
-import { Client } from 'pg';
+import type { Period } from '../../kernel/time.ts';
 import type { PlainRow } from './plain-rows.ts';
+import { connectToTables } from './postgres-schema.ts';
 import { snapshotOfPostgres } from './snapshot.ts';
 import { openFile, tablesIn } from './sqlite-file.ts';
 
@@ -38,44 +39,39 @@ export const copyFromPostgres = async (url: string, path: string): Promise<void>
 };
 
 /** Replaces the rows of a PostgreSQL database with those of an SQLite file of the same version, all or none. */
-export const copyToPostgres = (path: string, url: string): Promise<void> =>
-  connected(url, async (client) => {
-    using file = openFile(path);
-    const tables = tablesIn(file);
-    await client.query(
-      `BEGIN; SET LOCAL statement_timeout TO 0; TRUNCATE ${tables.map((table) => `"${table}"`).join(', ')}`,
-    );
-    for (const table of tables) {
-      const rows = file.prepare<[], PlainRow>(`SELECT * FROM "${table}"`).iterate();
-      const insert = `INSERT INTO "${table}" SELECT * FROM json_populate_recordset(NULL::"${table}", $1)`;
-      let batch: PlainRow[] = [];
-      for (const row of rows) {
-        if (batch.push(row) < ROWS_AT_ONCE) continue;
-        await client.query(insert, [asJson(batch)]);
-        batch = [];
-      }
+export const copyToPostgres = async (path: string, url: string): Promise<void> => {
+  await using client = await connectToTables(url);
+  using file = openFile(path);
+  const tables = tablesIn(file);
+  await client.query('BEGIN');
+  await client.query(`TRUNCATE ${tables.map((table) => `"${table}"`).join(', ')}`);
+  for (const table of tables) {
+    const rows = file.prepare<[], PlainRow>(`SELECT * FROM "${table}"`).iterate();
+    const insert = `INSERT INTO "${table}" SELECT * FROM json_populate_recordset(NULL::"${table}", $1)`;
+    let batch: PlainRow[] = [];
+    for (const row of rows) {
+      if (batch.push(row) < ROWS_AT_ONCE) continue;
       await client.query(insert, [asJson(batch)]);
+      batch = [];
     }
-    await client.query('COMMIT');
-  });
+    await client.query(insert, [asJson(batch)]);
+  }
+  await client.query('COMMIT');
+};
 
-/** Whether a process of the service is connected. */
-export const isInUse = (url: string): Promise<boolean> =>
-  connected(url, async (client) => {
-    const others = `SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'umpire' AND pid <> pg_backend_pid()`;
-    return (await client.query(others)).rows.length > 0;
-  });
+const RUNNING = `SELECT 1 FROM sealing_processes WHERE seen_at BETWEEN $1 AND $2 OR EXISTS (
+  SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'umpire')`;
+
+/**
+ * Whether a process of the service runs: it has not signed off, and has reported in this period or may still be connected. Connections
+ * alone cannot tell, because behind a pooler they outlive their client, and take the name of the next.
+ */
+export const isInUse = async (url: string, { from, to }: Period): Promise<boolean> => {
+  await using client = await connectToTables(url);
+  const { rows: tables } = await client.query("SELECT 1 WHERE to_regclass('sealing_processes') IS NOT NULL");
+  return tables.length > 0 && (await client.query(RUNNING, [from, to])).rows.length > 0;
+};
 
 /** PostgreSQL cannot store a NUL, which the output of a host may contain. */
 const asJson = (rows: readonly PlainRow[]): string =>
   JSON.stringify(rows, (_, value: unknown) => (typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value));
-
-const connected = async <T>(url: string, work: (client: Client) => Promise<T>): Promise<T> => {
-  const client = new Client(url).on('error', () => undefined);
-  await client.connect();
-  try {
-    return await work(client);
-  } finally {
-    await client.end();
-  }
-};

@@ -1,6 +1,7 @@
 import Sqlite from 'better-sqlite3';
-import { Client, types, type CustomTypesConfig } from 'pg';
+import { types, type CustomTypesConfig } from 'pg';
 import type { PlainRow } from './plain-rows.ts';
+import { connectToTables } from './postgres-schema.ts';
 
 /** A consistent, read-only view of all tables, even while a service is writing. */
 export interface Snapshot {
@@ -27,12 +28,9 @@ const asNumbers: CustomTypesConfig = {
     oid === types.builtins.INT8 ? Number : (types.getTypeParser(oid, format) as (text: string) => unknown),
 };
 
-/** @param url as in `DATABASE_URL` @throws if the database cannot be reached */
+/** @param url as in `DATABASE_URL` @throws SchemaUnclear, or if the database cannot be reached */
 export const snapshotOfPostgres = async (url: string): Promise<Snapshot> => {
-  const client = new Client({ connectionString: url, types: asNumbers });
-  // A lost connection fails the statement on it as well.
-  client.on('error', () => undefined);
-  await client.connect();
+  const client = await connectToTables(url, { types: asNumbers });
   await client.query('BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY');
   return {
     rows: async function* <Row extends PlainRow>(sql: string) {

@@ -1,32 +1,25 @@
 import {
   assertSchemaCompatibility,
-  DEFAULT_SCHEMA,
   LATEST_SCHEMA_VERSION,
   PostgresConnection,
-  PostgresQueueBackend,
   runMigrations,
   SchemaMigrationRequiredError,
   type BackendFactory,
 } from 'bullmq';
-import {
-  openPool,
-  sessionWith,
-  sharesSessions,
-  sqlStateOf,
-  STATEMENT_MS,
-  type PoolClient,
-} from '../database/postgres-pool.ts';
+import { STATEMENT_MS, type TransactionSettings } from '../database/postgres-client.ts';
+import { openPool, sqlStateOf, type PoolClient } from '../database/postgres-pool.ts';
+import { QUEUE_SCHEMA } from '../database/postgres-schema.ts';
 import { bullOn, type Bull } from './bull.ts';
 import { BullmqPool } from './bullmq-pool.ts';
+import { PollingBackend, WorkPoll } from './postgres-poll.ts';
 
-/** Connections for commands. Each worker takes one more, on which it listens. */
 const CONNECTIONS = 5;
 
 /** How long a command may wait for a connection. Its caller does not wait as long (`ask`). */
 const CONNECT_MS = 10_000;
 
 /** Commits do not wait for the disk. A server crash may lose the last wakes, but the journal repeats them. */
-const SESSION = [`search_path TO ${DEFAULT_SCHEMA}`, 'synchronous_commit TO off'];
+const SETTINGS: TransactionSettings = { schema: QUEUE_SCHEMA, statementMs: STATEMENT_MS, isDurable: false };
 
 /** SQLSTATE insufficient_privilege. */
 const FORBIDDEN = '42501';
@@ -34,35 +27,26 @@ const FORBIDDEN = '42501';
 /** This database cannot hold the queue. The message says what to change. */
 export class DatabaseUnfitForQueue extends Error {}
 
-const POOLED =
-  'The queue needs its own sessions, but DATABASE_URL leads to a pooler in transaction mode. Set pool_mode = session, or set REDIS_URL.';
-
 /**
  * The queue in PostgreSQL, in a schema of BullMQ's own, which is brought up to date first.
  * @throws DatabaseUnfitForQueue, or what the database throws when it cannot be reached
  */
 export const bullOnPostgres = async (url: string): Promise<Bull> => {
-  if (await sharesSessions(url)) throw new DatabaseUnfitForQueue(POOLED);
   await migrate(url);
-  const pool = openPool(url, {
+  const pool = openPool(url, SETTINGS, {
     max: CONNECTIONS,
     connectionTimeoutMillis: CONNECT_MS,
     // A server that hangs does not end a statement itself.
     query_timeout: STATEMENT_MS + CONNECT_MS,
-    ...sessionWith(...SESSION),
   });
   // Every queue and worker listens for its errors.
   pool.setMaxListeners(0);
   const connection = new BullmqPool(pool);
+  const poll = new WorkPoll(connection);
   const factory: BackendFactory = (name, options) =>
-    new PostgresQueueBackend(new MigratedConnection(connection), name, { ...options, connection });
-  const { queue, worker } = bullOn(factory, { producer: {}, worker: {} });
+    new PollingBackend(new MigratedConnection(connection), name, options, poll);
   return {
-    queue,
-    worker: (name, processor, options) => {
-      pool.options.max += 1;
-      return worker(name, processor, options);
-    },
+    ...bullOn(factory, { producer: {}, worker: {} }),
     giveUp: () => undefined,
     close: () => pool.end(),
   };
@@ -80,14 +64,11 @@ class MigratedConnection extends PostgresConnection {
 
 /** Several processes may start at once: BullMQ lets one of them migrate while the others wait. */
 const migrate = async (url: string): Promise<void> => {
-  const pool = openPool(url, {
-    connectionTimeoutMillis: CONNECT_MS,
-    ...sessionWith(...SESSION, 'statement_timeout TO 0'),
-  });
+  const pool = openPool(url, { ...SETTINGS, statementMs: 0 }, { connectionTimeoutMillis: CONNECT_MS });
   const client = await pool.connect();
   try {
     // BullMQ's migrations begin with CREATE SCHEMA, which needs a privilege even where the schema exists.
-    if ((await versionOf(client)) < LATEST_SCHEMA_VERSION) await runMigrations(client);
+    if ((await versionOf(client)) < LATEST_SCHEMA_VERSION) await runMigrations(client, QUEUE_SCHEMA);
   } catch (failure) {
     throw sqlStateOf(failure) === FORBIDDEN ? new DatabaseUnfitForQueue(await privilegeNeeded(client)) : failure;
   } finally {
@@ -98,7 +79,7 @@ const migrate = async (url: string): Promise<void> => {
 
 const versionOf = async (client: PoolClient): Promise<number> => {
   try {
-    return await assertSchemaCompatibility(client);
+    return await assertSchemaCompatibility(client, QUEUE_SCHEMA);
   } catch (failure) {
     if (failure instanceof SchemaMigrationRequiredError) return 0;
     throw failure;
@@ -110,7 +91,7 @@ const privilegeNeeded = async (client: PoolClient): Promise<string> => {
     `SELECT format('GRANT CREATE ON DATABASE %I TO %I', current_database(), current_user) AS grant`,
   );
   return (
-    `The queue needs the schema "${DEFAULT_SCHEMA}" in the database, and the database user may not create it. ` +
+    `The queue needs the schema "${QUEUE_SCHEMA}" in the database, and the database user may not create it. ` +
     `Run "${rows[0]?.grant ?? ''}" as the database's owner, or set REDIS_URL.`
   );
 };

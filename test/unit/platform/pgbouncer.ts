@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { vi } from 'vitest';
 import { unprivileged, type PostgresServer } from './postgres-server.ts';
@@ -12,21 +12,30 @@ export interface PgBouncer extends AsyncDisposable {
   urlOf(direct: string): string;
 }
 
-/** A real PgBouncer with its default settings, on a unix socket beside the server's. */
-export const startPgBouncer = async ({ folder }: PostgresServer, mode: keyof typeof PORTS): Promise<PgBouncer> => {
+/** A real PgBouncer on a unix socket beside the server's. @param more lines of its configuration */
+export const startPgBouncer = async (
+  { folder }: PostgresServer,
+  mode: keyof typeof PORTS,
+  more: readonly string[] = [],
+): Promise<PgBouncer> => {
   const port = PORTS[mode];
   const file = join(folder, `pgbouncer-${mode}.ini`);
   const settings = [`unix_socket_dir = ${folder}`, `listen_port = ${port}`, 'auth_type = any', `pool_mode = ${mode}`];
-  writeFileSync(file, ['[databases]', `* = host=${folder} user=umpire`, '[pgbouncer]', ...settings, ''].join('\n'));
+  writeFileSync(
+    file,
+    ['[databases]', `* = host=${folder} user=umpire`, '[pgbouncer]', ...settings, ...more, ''].join('\n'),
+  );
   const env = { PATH: `${process.env['PATH'] ?? ''}:/usr/sbin` };
   const pooler = spawn('pgbouncer', [file], { ...unprivileged(), cwd: folder, env, stdio: 'ignore' });
   await once(pooler, 'spawn');
-  await vi.waitUntil(() => existsSync(join(folder, `.s.PGSQL.${port}`)), { timeout: 20_000 });
+  const socket = join(folder, `.s.PGSQL.${port}`);
+  await vi.waitUntil(() => existsSync(socket), { timeout: 20_000 });
   return {
     urlOf: (direct) => `${direct}&port=${port}`,
     [Symbol.asyncDispose]: async () => {
       pooler.kill('SIGKILL');
       await once(pooler, 'exit');
+      rmSync(socket);
     },
   };
 };

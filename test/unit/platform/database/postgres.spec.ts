@@ -56,20 +56,13 @@ describe('PostgreSQL', () => {
       await database.close();
     });
 
-    it('holds data and queue behind PgBouncer', async () => {
-      await using pooler = await startPgBouncer(server, 'session');
+    it.each(['session', 'transaction'] as const)('holds data and queue behind PgBouncer in %s mode', async (mode) => {
+      await using pooler = await startPgBouncer(server, mode);
       const url = pooler.urlOf(server.createDatabase());
       await expectMigratedOnce(url);
       const queue = await queueAt(url);
       expect(await queue.wake('poll', 'a')).toMatchObject({ ok: true });
       await queue.close();
-    });
-
-    it('holds the data behind PgBouncer in transaction mode, and says why it cannot hold the queue', async () => {
-      await using pooler = await startPgBouncer(server, 'transaction');
-      const url = pooler.urlOf(server.createDatabase());
-      await expectMigratedOnce(url);
-      await expect(queueAt(url)).rejects.toThrow('Set pool_mode = session, or set REDIS_URL');
     });
   });
 });
