@@ -59,6 +59,8 @@ export const copyToPostgres = async (path: string, url: string): Promise<void> =
   await client.query('COMMIT');
 };
 
+const HAS_PROCESSES = `SELECT 1 FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'sealing_processes'`;
+
 const RUNNING = `SELECT 1 FROM sealing_processes WHERE seen_at BETWEEN $1 AND $2 OR EXISTS (
   SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'umpire')`;
 
@@ -68,7 +70,7 @@ const RUNNING = `SELECT 1 FROM sealing_processes WHERE seen_at BETWEEN $1 AND $2
  */
 export const isInUse = async (url: string, { from, to }: Period): Promise<boolean> => {
   await using client = await connectToTables(url);
-  const { rows: tables } = await client.query("SELECT 1 WHERE to_regclass('sealing_processes') IS NOT NULL");
+  const { rows: tables } = await client.query(HAS_PROCESSES);
   return tables.length > 0 && (await client.query(RUNNING, [from, to])).rows.length > 0;
 };
 
