@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { NewWebhook } from '../../../client/umpire.ts';
+import type { Customer, NewWebhook } from '../../../client/umpire.ts';
 import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
 import { nameKey, referencesOf } from '../onboarding/records.ts';
@@ -8,12 +8,14 @@ import { compareCluster } from './compare-clusters.ts';
 import { differences, type Comparison } from './comparison.ts';
 import type { Fleet } from './fleet-file.ts';
 import { clustersByCustomer, type FleetState } from './fleet-state.ts';
+import { matchCustomers, requireDistinctArbiters } from './match-records.ts';
 
 /** Notes the changes for a whole file, each after those that it depends on. */
 export const compareFleet = (fleet: Comparison, file: Fleet): Comparison => {
   const clusters = clustersByCustomer(fleet.state);
   const standbysLast = file.arbiters.toSorted((a, b) => Number(Boolean(a.standbyFor)) - Number(Boolean(b.standbyFor)));
-  for (const customer of file.customers) compareCustomer(fleet, customer);
+  requireDistinctArbiters(file, fleet.state);
+  for (const [customer, present] of matchCustomers(file, fleet.state)) compareCustomer(fleet, customer, present);
   for (const credential of file.credentials) compareCredential(fleet, credential);
   for (const arbiter of standbysLast) compareArbiter(fleet, arbiter);
   for (const { name, clusters: wanted } of file.customers)
@@ -27,11 +29,10 @@ export const compareFleet = (fleet: Comparison, file: Fleet): Comparison => {
 const compareCustomer = (
   fleet: Comparison,
   { name, refs: externalRefs, requiresApproval }: Fleet['customers'][number],
+  present: Customer | undefined,
 ): void => {
   const { customers } = fleet.session.umpire;
   const refs = externalRefs?.map(({ system, id }) => `${system}:${id}`);
-  // A reference stays when a customer is renamed.
-  const present = [name, ...(refs ?? [])].map((text) => fleet.state.records.customer(text)).find(Boolean);
   const body = { name, externalRefs, requiresApproval };
   if (!present) return void fleet.add(`customer ${name}`, () => customers.create(body));
   fleet.known.set(nameKey(`customer ${name}`), present);
@@ -76,8 +77,6 @@ const compareArbiter = (
       standbyFor ? fleet.named('arbiter', standbyFor) : undefined,
     ];
     const { address, sshPort, hostKey: hostKeyFingerprint } = host;
-    const twin = fleet.state.records.arbiters.find((one) => one.address === address && one.sshPort === (sshPort ?? 22));
-    if (twin) throw wrongUsage(`The arbiter at ${address} is called "${twin.name}", not "${name}".`);
     return void fleet.add(`arbiter ${name}`, () =>
       arbiters.create({
         name,
@@ -106,10 +105,10 @@ const compareWindow = (
     (one.clusterId ?? one.arbiterId ?? one.customerId) === about.id &&
     Date.parse(one.from) === Date.parse(from) &&
     Date.parse(one.to) === Date.parse(to);
-  if (Date.parse(to) <= Date.now() || fleet.state.windows.some(isSame)) return;
-  fleet.add(`maintenance window of ${subject[kind] ?? ''} from ${from}`, () =>
-    fleet.session.umpire.maintenanceWindows.create({ [`${kind}Id`]: about.id, from, to, reason }),
-  );
+  const what = `maintenance window of ${subject[kind] ?? ''} from ${from}`;
+  if (Date.parse(to) <= Date.now()) return fleet.session.terminal.say(`The ${what} is over, and is left out.`);
+  if (fleet.state.windows.some(isSame)) return;
+  fleet.add(what, () => fleet.session.umpire.maintenanceWindows.create({ [`${kind}Id`]: about.id, from, to, reason }));
 };
 
 const compareWebhook = (

@@ -1,4 +1,4 @@
-import { isNode, LineCounter, parseDocument, type Document } from 'yaml';
+import { isNode, isScalar, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { z } from 'zod';
 import { closestTo } from '../../kernel/closest.ts';
 import { usualAddress } from '../../kernel/names.ts';
@@ -109,7 +109,10 @@ const fleet = entry({
   ),
 });
 
-export type Fleet = z.output<typeof fleet>;
+export type Fleet = z.output<typeof fleet> & {
+  /** For messages: `lineOf('customers', 2)`. */
+  readonly lineOf: (...path: readonly PropertyKey[]) => number;
+};
 export type FleetHost = z.output<typeof node>;
 export type FleetCluster = z.output<typeof cluster>;
 
@@ -118,6 +121,22 @@ const MAX_CHARACTERS = 20 * 1024 * 1024;
 const offsetOf = (document: Document, path: readonly PropertyKey[]): number => {
   const found: unknown = document.getIn(path, true);
   return isNode(found) ? (found.range?.[0] ?? 0) : path.length > 0 ? offsetOf(document, path.slice(0, -1)) : 0;
+};
+
+/** In `reason: Ticket #4711`, YAML takes the number for a comment. */
+const numbersInComments = (document: Document): [offset: number, problem: string][] => {
+  const found: [number, string][] = [];
+  visit(document, {
+    Pair: (_, { key, value }) => {
+      const isText = isScalar(key) && (key.value === 'name' || key.value === 'reason');
+      if (isText && isScalar(value) && value.type === 'PLAIN' && /^\S*\d/.test(value.comment ?? ''))
+        found.push([
+          value.range?.[0] ?? 0,
+          'YAML ignores the # and what follows. Put the text in quotes, or a space after the #.',
+        ]);
+    },
+  });
+  return found;
 };
 
 /** Undoes what copying from a web page or a chat adds: a code fence, and no-break spaces where YAML needs plain ones. */
@@ -151,6 +170,8 @@ export const readFleet = (source: string): Fleet => {
   if (tab >= 0) throw refuse([[tab, 'is indented with a tab. YAML allows only spaces there.']]);
   if (document.errors.length > 0) throw refuse(document.errors.map(({ pos, message }) => [pos[0], message]));
   if (document.contents === null) throw wrongUsage('The file is empty. "umpire export" shows the format.');
+  const cutOff = numbersInComments(document);
+  if (cutOff.length > 0) throw refuse(cutOff);
   let value: unknown;
   try {
     value = document.toJS({ maxAliasCount: 100_000 });
@@ -158,7 +179,7 @@ export const readFleet = (source: string): Fleet => {
     throw wrongUsage((thrown as Error).message);
   }
   const read = fleet.safeParse(value, { error: ({ input }) => (input === undefined ? 'is missing' : undefined) });
-  if (read.success) return read.data;
+  if (read.success) return { ...read.data, lineOf: (...path) => lines.linePos(offsetOf(document, path)).line };
   throw refuse(
     read.error.issues.map(({ path, message }) => [
       offsetOf(document, path),

@@ -122,4 +122,75 @@ describe('the fleet as a file', () => {
     expect(out).toContain('{"n":1,"text":"{{title}}"}');
     for (const again of [file, out]) expect((await apply(again, '--yes')).out).toBe('Nothing to change.\n');
   });
+
+  describe('with a block that was copied and not fully changed', () => {
+    const BAKER = `credentials: [{ name: all hosts, user: root }]
+arbiters:
+  - { name: north, address: 192.0.2.2 }
+customers:
+  - name: Baker Ltd
+    refs: [psa:4711]
+    clusters: [{ name: bakery, arbiter: north, kind: pve, nodes: [10.0.0.1, 10.0.0.2] }]
+  - { name: Smith, refs: [psa:1] }
+`;
+    let operator: User;
+    let before: string;
+    beforeAll(async () => {
+      operator = await anotherService();
+      expect((await operator.feed(BAKER, 'apply', '-', '--yes')).exitCode).toBe(0);
+      before = (await operator.run('export')).out;
+    });
+
+    it.each([
+      [
+        'two customers with one reference',
+        `${BAKER}  - { name: Miller, refs: [PSA:4711] }`,
+        'lines 5 and 9: "Baker Ltd" and "Miller" both have the reference psa:4711',
+      ],
+      [
+        'two new customers with one reference',
+        'customers:\n  - { name: One, refs: [psa:9] }\n  - { name: Two, refs: [psa:9] }',
+        'lines 2 and 3: "One" and "Two" both have the reference psa:9',
+      ],
+      [
+        'a reference that the service knows for another customer of the file',
+        'customers:\n  - { name: Miller, refs: [psa:4711] }\n  - { name: Baker Ltd }',
+        'lines 2 and 3: "Miller" and "Baker Ltd" would both be the existing customer "Baker Ltd"',
+      ],
+      [
+        'the name of one customer with the reference of another',
+        'customers:\n  - { name: Smith, refs: [psa:4711] }',
+        'line 2: "Smith" has the reference psa:4711, which belongs to "Baker Ltd"',
+      ],
+      [
+        'a known reference with another name and other clusters',
+        'customers:\n  - { name: Miller, refs: [psa:4711], clusters: [{ name: mill, arbiter: north, kind: pve, nodes: [a, b] }] }',
+        'line 2: "Miller" has the reference of "Baker Ltd", but none of its clusters',
+      ],
+      [
+        'two new arbiters at one address',
+        'arbiters:\n  - { name: east, address: 192.0.2.9 }\n  - { name: west, address: 192.0.2.9, sshPort: 22 }',
+        'lines 2 and 3: the arbiters "east" and "west" both have the address 192.0.2.9',
+      ],
+      [
+        'a number that YAML takes for a comment',
+        `maintenanceWindows:\n  - customer: Smith\n    from: ${inDays(2)}\n    to: ${inDays(3)}\n    reason: Ticket #4711 new disks`,
+        'line 5: YAML ignores the #',
+      ],
+    ])('refuses %s, and changes nothing', async (_, file, message) => {
+      expect(await operator.feed(file, 'apply', '-', '--yes')).toMatchObject({
+        exitCode: 2,
+        err: expect.stringContaining(message),
+      });
+      expect((await operator.run('export')).out).toBe(before);
+    });
+
+    it('says that it leaves out a maintenance window in the past', async () => {
+      const file = `maintenanceWindows: [{ customer: Smith, from: "${inDays(-365)}", to: "${inDays(-364)}", reason: Disks }]`;
+      expect(await operator.feed(file, 'apply', '-', '--yes')).toMatchObject({
+        exitCode: 0,
+        err: expect.stringContaining('is over, and is left out'),
+      });
+    });
+  });
 });
