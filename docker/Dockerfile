@@ -20,6 +20,7 @@ COPY --from=build /build/package.json ./
 COPY --from=build /build/node_modules node_modules
 COPY --from=build /build/dist dist
 COPY --from=build /build/docs docs
+COPY --from=build /build/src/node.sh src/node.sh
 RUN ln -s /umpire/dist/umpire.cjs /usr/local/bin/umpire
 RUN install -d -o node -g node -m 0700 /data
 USER node

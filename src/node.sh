@@ -1,20 +1,36 @@
 #!/bin/sh
-# Runs Node 24 with these arguments. The machine's own node serves where it is new enough; where it is older, the project gets one
-# beside its packages: conda-forge's where micromamba, mamba or conda is installed, else the one that Node's makers publish.
-# Usage: node.sh <argument>...   Where nodejs.org cannot be reached, NODEJS_ORG_MIRROR names a copy of https://nodejs.org/dist.
+# Runs a Node that the service works on. That is the machine's own if its version is supported. Otherwise Node 24 is installed beside
+# the packages: from conda-forge if micromamba, mamba or conda is there, else from nodejs.org.
+# Usage: node.sh [--prefer NODE] <argument>...   If nodejs.org cannot be reached, NODEJS_ORG_MIRROR names a copy of https://nodejs.org/dist.
 set -eu
 
 MAJOR=24
-# Published by its makers, with these digests: https://nodejs.org/dist/v24.21.0/SHASUMS256.txt
+MINOR=16
+# With the digests from https://nodejs.org/dist/v24.21.0/SHASUMS256.txt
 RELEASE=24.21.0
 SHA256_X64=6e1db87ef58b8819e5d5402eff1536491b18edd8eb7bee5ef7897876e88dc5ff
 SHA256_ARM64=724282c3b43aec998aa9527380465b45d229e021b58035f5f4f63095eabfe5d5
 
-is_new_enough() { "$1" --eval "process.exit(parseInt(process.versions.node) < $MAJOR ? 1 : 0)" 2>/dev/null; }
+# A higher number is not enough: crypto.randomUUIDv7 came with 24.16 and 26.1, and 25 never got it. So only tested lines are listed.
+is_supported() {
+  version=$("$1" --version 2>/dev/null) || return
+  minor=${version#*.}
+  case $version in
+    "v$MAJOR".*) [ "${minor%%.*}" -ge "$MINOR" ] ;;
+    v26.*) [ "${minor%%.*}" -ge 1 ] ;;
+    *) false ;;
+  esac
+}
+
+if [ "${1:-}" = --prefer ]; then
+  preferred=$2
+  shift 2
+  if is_supported "$preferred"; then exec "$preferred" "$@"; fi
+fi
 
 modules=$(cd "$(dirname "$0")/.." && pwd)/node_modules
 # Somebody who may not write to an installed package gets a Node of their own.
-if [ -d "$modules" ] && [ ! -w "$modules" ] && ! is_new_enough "$modules/.bin/node"; then
+if [ -d "$modules" ] && [ ! -w "$modules" ] && ! is_supported "$modules/.bin/node"; then
   modules=${XDG_CACHE_HOME:-$HOME/.cache}/umpire
   mkdir -p "$modules/.bin"
 fi
@@ -23,15 +39,17 @@ node=$modules/.bin/node
 own=$modules/.node
 
 give_up() {
-  printf 'Umpire runs on Node %s. %s\nInstall Node %s or newer, or micromamba, and try again.\n' "$MAJOR" "$1" "$MAJOR" >&2
+  printf 'Umpire needs Node %s (%s or later), or Node 26 (26.1 or later). %s\nInstall one of them, or micromamba, and try again.\n' \
+    "$MAJOR" "$MAJOR.$MINOR" "$1" >&2
   exit 1
 }
 
 from_conda_forge() {
-  "$1" create --yes --quiet --prefix "$own" --override-channels --channel conda-forge "nodejs=$MAJOR" >&2
+  "$1" create --yes --quiet --prefix "$own" --override-channels --channel conda-forge "nodejs>=$MAJOR.$MINOR,<$((MAJOR + 1))" >&2 &&
+    is_supported "$own/bin/node"
 }
 
-# The older node does the download: a fresh Debian has no other tool for it.
+# The machine's node does the download: a fresh Debian has no other tool for it.
 download() {
   node --input-type=module --eval '
     import { writeFileSync } from "node:fs";
@@ -41,11 +59,11 @@ download() {
     writeFileSync(to, Buffer.from(await answer.arrayBuffer()));' "$1" "$2"
 }
 
-from_its_makers() {
+from_nodejs_org() {
   case $(uname -s)-$(uname -m) in
     Linux-x86_64) name=node-v$RELEASE-linux-x64 digest=$SHA256_X64 ;;
     Linux-aarch64) name=node-v$RELEASE-linux-arm64 digest=$SHA256_ARM64 ;;
-    *) give_up "None can be brought along for $(uname -s) on $(uname -m)." ;;
+    *) give_up "It cannot be downloaded for $(uname -s) on $(uname -m)." ;;
   esac
   mkdir -p "$own/bin"
   download "${NODEJS_ORG_MIRROR:-https://nodejs.org/dist}/v$RELEASE/$name.tar.gz" "$own/$name.tar.gz" || return
@@ -57,20 +75,20 @@ from_its_makers() {
 provide() {
   rm -f "$node"
   found=$(command -v node) || found=
-  if [ -z "$found" ] || ! is_new_enough "$found"; then
-    echo "bringing Node $MAJOR along" >&2
+  if [ -z "$found" ] || ! is_supported "$found"; then
+    echo "Installing Node $MAJOR for Umpire" >&2
     rm -rf "$own"
     manager=$(command -v micromamba || command -v mamba || command -v conda) || manager=
     if [ -z "$manager" ] || ! from_conda_forge "$manager"; then
       rm -rf "$own"
-      from_its_makers || { rm -rf "$own"; give_up 'None could be had from conda-forge or nodejs.org.'; }
+      from_nodejs_org || { rm -rf "$own"; give_up 'The download from conda-forge and nodejs.org failed.'; }
     fi
     found=../.node/bin/node
   fi
   ln -s "$found" "$node"
 }
 
-is_provided() { [ -x "$node" ] && is_new_enough "$node"; }
+is_provided() { [ -x "$node" ] && is_supported "$node"; }
 
 [ -d "$modules/.bin" ] || give_up 'Its packages are not installed yet: npm ci does that.'
 if ! is_provided; then

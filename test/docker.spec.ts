@@ -69,6 +69,7 @@ describe('the image', () => {
       '/build/node_modules',
       '/build/dist',
       '/build/docs',
+      '/build/src/node.sh',
     ]);
   });
 

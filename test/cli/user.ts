@@ -62,7 +62,7 @@ export class User implements Disposable {
   readonly env: Record<string, string | undefined>;
   readonly #command: readonly string[];
 
-  constructor(env: Record<string, string> = {}, command: readonly string[] = [process.execPath, COMMAND]) {
+  constructor(env: Record<string, string | undefined> = {}, command: readonly string[] = [process.execPath, COMMAND]) {
     this.env = { PATH: process.env['PATH'], HOME: this.home, LANG: 'C.UTF-8', ...env };
     this.#command = command;
   }

@@ -1,6 +1,5 @@
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
-import { styleText } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import type { Finding } from '../../../client/umpire.ts';
 import { indented, oneLine, printable } from './text.ts';
@@ -23,7 +22,10 @@ export interface Result<Row> {
   readonly none?: string;
 }
 
-const COLOURS: readonly (readonly [RegExp, 'green' | 'yellow' | 'red'])[] = [
+/** The codes of ANSI. `util.styleText` knows them too, but only from Node 20.12 on. */
+const COLOUR_CODES = { red: 31, green: 32, yellow: 33 };
+
+const COLOURS: readonly (readonly [RegExp, keyof typeof COLOUR_CODES])[] = [
   [/^[●*] ok\b/gm, 'green'],
   [/^[▲!] at risk\b/gm, 'yellow'],
   [/^[✖x] lost\b/gm, 'red'],
@@ -31,7 +33,7 @@ const COLOURS: readonly (readonly [RegExp, 'green' | 'yellow' | 'red'])[] = [
 
 const coloured = (text: string, { isTTY }: NodeJS.WriteStream): string =>
   isTTY && !process.env['NO_COLOR']
-    ? COLOURS.reduce((all, [words, colour]) => all.replace(words, (found) => styleText(colour, found)), text)
+    ? COLOURS.reduce((all, [words, colour]) => all.replace(words, `\u001b[${COLOUR_CODES[colour]}m$&\u001b[39m`), text)
     : text;
 
 /** Results go to standard output; messages and questions go to standard error. */

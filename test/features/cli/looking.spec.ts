@@ -39,6 +39,16 @@ describe('the umpire command on a small fleet', () => {
     await app.vote('Spedition Krüger/lager-nord', 'ok');
   });
 
+  it('runs in a terminal on Node 20.0, which lacks some functions of later releases', async () => {
+    const older = user.file(
+      'node-20.0.cjs',
+      "delete AbortSignal.any; delete require('node:util').styleText; delete require('node:util').parseEnv;",
+    );
+    using onOlder = new User({ ...user.env, NODE_OPTIONS: `--require ${older}` });
+    expect((await onOlder.type('status').ended()).out).toMatch(/2 of 4 clusters need attention[^]*lost/);
+    expect((await onOlder.run('check')).out).toBe((await user.run('check')).out);
+  });
+
   it('clusters filters, and prints names, CSV or JSON', async () => {
     expect((await user.run('clusters', '--customer', 'sped', '--state', 'ok', '-q')).out).toBe(
       'Spedition Krüger/lager-nord\n',
