@@ -28,10 +28,14 @@ fail() {
   exit 1
 }
 
-# Runs a command with the user and the settings of the service.
-as_service() {
-  systemd-run --quiet --wait --pipe --collect --uid=umpire -E "UMPIRE_DATA=$DATA" -p "EnvironmentFile=$SETTINGS" "$@" </dev/null
+# Without the caller's environment, which the service does not have either.
+with_settings() {
+  mode=$1
+  shift
+  env -i --chdir=/ "PATH=$PATH" "HOME=$DATA" "$node" "$package/dist/src/with-settings.js" "$mode" "$SETTINGS" "$@" </dev/null
 }
+
+as_service() { with_settings service /usr/bin/setpriv --reuid=umpire --regid=umpire --init-groups "$@"; }
 
 # A rename replaces the link in one step.
 point() { ln -sfn "$2" "$BASE/$1.new" && mv -T "$BASE/$1.new" "$BASE/$1"; }
@@ -40,7 +44,6 @@ version_of() { "$1/node" "$1/dist/umpire.cjs" --version; }
 migrations_of() { (cd "$1/dist/migrations" && echo [0-9]*.js); }
 
 copy_package() {
-  node=$(sh "$package/src/node.sh" --print process.execPath)
   mkdir -p "$BASE/releases"
   release=$(mktemp -d "$BASE/releases/$(date -u +%Y%m%dT%H%M%S)-XXXX")
   chmod 755 "$release"
@@ -58,7 +61,7 @@ copy_package() {
   "$release/node" --version >/dev/null 2>&1 || { rm "$release/node" && ln -s "$node" "$release/node"; }
 }
 
-prepare_host() {
+create_user_and_settings() {
   id umpire >/dev/null 2>&1 || useradd --system --user-group --home-dir "$DATA" --shell /usr/sbin/nologin umpire
   install -d -o umpire -g umpire -m 0700 "$DATA" "$BACKUPS"
   if [ ! -e "$SETTINGS" ]; then
@@ -71,6 +74,25 @@ prepare_host() {
       echo "UMPIRE_KEK_FILE=$KEY" >>"$SETTINGS"
     fi
   fi
+  # The service reads the file itself, so one that was written by hand must be readable by it.
+  chgrp umpire "$SETTINGS"
+  chmod g+r "$SETTINGS"
+}
+
+# Fails if the settings cannot be used, which is why it comes before anything is stopped or replaced.
+find_url() {
+  listen=$(with_settings service /bin/sh -c 'printenv UMPIRE_LISTEN || :') || fail 'Nothing was changed.'
+  url=http://$(echo "${listen:-127.0.0.1:8750}" | sed -E 's/^(0\.0\.0\.0|\[::\]):/127.0.0.1:/')
+}
+
+# Earlier units let systemd read the file, and it skips some lines. A DATABASE_URL among them would now lead to an empty database.
+require_same_settings() {
+  grep -qsE "^EnvironmentFile=-?$SETTINGS" "$UNIT" || return 0
+  with_settings compare || fail 'Nothing was changed.'
+}
+
+# It names the reader of the settings by this release, because the one that a rollback returns to may have none.
+write_unit() {
   [ ! -e "$UNIT" ] || grep -q "$BASE/current" "$UNIT" || cp -p "$UNIT" "$UNIT.before-install"
   cat >"$UNIT" <<TEXT
 # Written by "umpire install". Put settings into $SETTINGS, and other changes into "systemctl edit umpire".
@@ -81,9 +103,8 @@ Wants=network-online.target
 
 [Service]
 User=umpire
-Environment=UMPIRE_DATA=$DATA NODE_ENV=production
-EnvironmentFile=$SETTINGS
-ExecStart=$BASE/current/node $BASE/current/dist/src/main.js
+Environment=NODE_ENV=production
+ExecStart=$BASE/current/node $release/dist/src/with-settings.js service $SETTINGS $BASE/current/node $BASE/current/dist/src/main.js
 Restart=on-failure
 RestartSec=5
 RestartPreventExitStatus=78
@@ -101,16 +122,9 @@ TEXT
   systemctl enable --quiet umpire
 }
 
-setting() { sed -n "s/^$1=//p" "$SETTINGS" | tail -n 1 | tr -d "\"'"; }
-
-url() {
-  listen=$(setting UMPIRE_LISTEN | sed -E 's/^(0\.0\.0\.0|\[::\]):/127.0.0.1:/')
-  echo "http://${listen:-127.0.0.1:8750}"
-}
-
 # Fails as soon as the process ends. Migrations can take minutes.
 start() {
-  ! is_ready || { echo "Something else already answers at $(url)." >&2 && return 1; }
+  ! is_ready || { echo "Something else already answers at $url." >&2 && return 1; }
   systemctl reset-failed umpire 2>/dev/null || :
   systemctl start umpire || return
   pid=$(systemctl show -p MainPID --value umpire)
@@ -124,11 +138,10 @@ start() {
 }
 
 is_ready() {
-  "$BASE/current/node" --eval 'fetch(process.argv[1], { signal: AbortSignal.timeout(5000) }).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))' "$(url)/readyz"
+  "$BASE/current/node" --eval 'fetch(process.argv[1], { signal: AbortSignal.timeout(5000) }).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))' "$url/readyz"
 }
 
 roll_back() {
-  [ -e "$BASE/previous" ] || fail 'There is no previous version to return to.'
   newer=$(readlink "$BASE/current") older=$(readlink "$BASE/previous")
   systemctl stop umpire
   if [ "$(migrations_of "$newer")" != "$(migrations_of "$older")" ]; then
@@ -159,14 +172,14 @@ first_start() {
   systemctl stop umpire 2>/dev/null || :
   point current "$release"
   start || { systemctl stop umpire; rm "$BASE/current"; fail "The service does not start. Check $SETTINGS, and run this again."; }
-  echo "Umpire $(version_of "$release") is running at $(url). Its settings are in $SETTINGS."
+  echo "Umpire $(version_of "$release") is running at $url. Its settings are in $SETTINGS."
   [ ! -e "$KEY" ] || echo "Keep a copy of $KEY somewhere safe. No backup can be restored without it."
   [ -z "${token:-}" ] || sign_in
 }
 
 # Signs in the user who ran sudo, or root if there is none.
 sign_in() {
-  set -- "$release/node" "$release/dist/umpire.cjs" login --context local "$(url)"
+  set -- "$release/node" "$release/dist/umpire.cjs" login --context local "$url"
   [ "${SUDO_USER:-root}" = root ] || set -- runuser -u "$SUDO_USER" -- env -u XDG_CONFIG_HOME "$@"
   printf '%s\n' "$token" | "$@"
 }
@@ -195,12 +208,18 @@ mkdir -p "$BASE"
 exec 9>"$BASE/.lock"
 flock -n 9 || fail 'Another "umpire install" is running.'
 
+node=$(sh "$package/src/node.sh" --print process.execPath)
 if [ "${1:-}" = --rollback ]; then
+  [ -e "$BASE/previous" ] || fail 'There is no previous version to return to.'
+  find_url
   roll_back
   exit
 fi
+create_user_and_settings
+find_url
+require_same_settings
 copy_package
-prepare_host
+write_unit
 if [ -e "$BASE/current" ]; then upgrade; else first_start; fi
 link_command
 remove_other_releases

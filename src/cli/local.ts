@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { accessSync, constants, existsSync, readFileSync, realpathSync } from 'node:fs';
+import { accessSync, constants, existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { parseEnv } from 'node:util';
 import type { Command } from 'commander';
 import { wrongUsage } from './exit.ts';
 import { changeContexts } from './sign-in/contexts.ts';
@@ -21,8 +20,8 @@ const SERVE_USAGE = `umpire serve
 
 Runs the service until you press Ctrl-C. At its first start it signs you in.
 Its settings are environment variables, such as UMPIRE_DATA and UMPIRE_LISTEN: see docs/configuration.md.`;
+const SHELL = '/bin/sh';
 const INSTALLED_SETTINGS = '/etc/umpire.env';
-const NODE_MAJOR = 24;
 
 /** For the help and for completion. `runLocal` gets their arguments unparsed. */
 export const addLocal = (program: Command): void => {
@@ -53,12 +52,27 @@ const isReadable = (path: string): boolean => {
   }
 };
 
+interface Launch {
+  /** For the shell. */
+  readonly args: readonly string[];
+  readonly env: NodeJS.ProcessEnv;
+}
+
 /** Without settings, a command means the data in `./data`, or that of the installed service, or that of `umpire serve`. */
-const defaultsFor = (name: string): NodeJS.ProcessEnv => {
-  if (process.env['UMPIRE_DATA'] || process.env['DATABASE_URL'] || existsSync('data/umpire.sqlite')) return {};
-  if (name !== 'serve' && isReadable(INSTALLED_SETTINGS))
-    return { UMPIRE_DATA: '/var/lib/umpire', ...parseEnv(readFileSync(INSTALLED_SETTINGS, 'utf8')) };
-  return { UMPIRE_DATA: join(process.env['XDG_DATA_HOME'] || join(homedir(), '.local/share'), 'umpire') };
+const launchOf = (root: string, args: readonly string[]): Launch => {
+  const { env, execPath } = process;
+  const [name, ...rest] = args;
+  if (name === 'install') return { args: [join(root, 'src/install.sh'), ...rest], env };
+  const node = [join(root, 'src/node.sh'), '--prefer', execPath];
+  const program = name === 'serve' ? [join(root, 'dist/src/main.js')] : [join(root, 'dist/src/cli.js'), ...args];
+  if (env['UMPIRE_DATA'] || env['DATABASE_URL'] || existsSync('data/umpire.sqlite'))
+    return { args: [...node, ...program], env };
+  if (name !== 'serve' && isReadable(INSTALLED_SETTINGS)) {
+    const withSettings = [join(root, 'dist/src/with-settings.js'), 'command', INSTALLED_SETTINGS];
+    return { args: [...node, ...withSettings, SHELL, ...node, ...program], env };
+  }
+  const ownData = join(env['XDG_DATA_HOME'] || join(homedir(), '.local/share'), 'umpire');
+  return { args: [...node, ...program], env: { ...env, UMPIRE_DATA: ownData } };
 };
 
 /** Passes on what the service prints, and saves the token that its first start shows. */
@@ -93,16 +107,12 @@ export const runLocal = async (args: readonly string[]): Promise<number> => {
   const [name = ''] = args;
   if (name === 'serve' && args.length > 1) {
     if (!/^(-h|--help)$/.test(args[1] ?? '')) throw wrongUsage(SERVE_USAGE);
-    return (process.stdout.write(`${SERVE_USAGE}\n`), 0);
+    process.stdout.write(`${SERVE_USAGE}\n`);
+    return 0;
   }
-  const root = packageRoot();
-  const node = parseInt(process.versions.node) >= NODE_MAJOR ? [process.execPath] : ['sh', join(root, 'src/node.sh')];
-  const [program = '', ...rest] =
-    name === 'install'
-      ? ['sh', join(root, 'src/install.sh'), ...args.slice(1)]
-      : [...node, ...(name === 'serve' ? [join(root, 'dist/src/main.js')] : [join(root, 'dist/src/cli.js'), ...args])];
-  const env = { ...(name === 'install' ? {} : defaultsFor(name)), ...process.env };
-  const child = spawn(program, rest, { env, stdio: ['inherit', name === 'serve' ? 'pipe' : 'inherit', 'inherit'] });
+  const launch = launchOf(packageRoot(), args);
+  const output = name === 'serve' ? 'pipe' : 'inherit';
+  const child = spawn(SHELL, launch.args, { env: launch.env, stdio: ['inherit', output, 'inherit'] });
   if (child.stdout) signInFrom(child.stdout);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => child.kill(signal));
   const [exitCode] = (await once(child, 'close')) as [number | null];

@@ -13,6 +13,7 @@ const distance = (one: string, other: string): number => {
 /** The word that was probably meant, if one differs in no more than this many letters. */
 export const closestTo = (text: string, words: readonly string[], most: number): string | undefined =>
   words
+    .filter((word) => Math.abs(word.length - text.length) <= most)
     .map((word) => ({ word, letters: distance(text, word) }))
     .filter(({ letters }) => letters <= most)
     .toSorted((a, b) => a.letters - b.letters)[0]?.word;

@@ -57,6 +57,36 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () =
     await expect.poll(running, { timeout: 90_000, interval: 1_000 }).toBe(VERSION);
   });
 
+  it('reads its settings as the commands do, and does not start with a line that it cannot use', async () => {
+    await host.run(`cp -p /etc/umpire.env /root/umpire.env
+      printf '\\357\\273\\277export UMPIRE_REQUIRE_APPROVAL=offboard\\r\\nUMPIRE_BACKUP_DIR=/var/backups/umpire/nas#1 # nightly\\n' >>/etc/umpire.env
+      systemctl restart umpire`);
+    await expect.poll(running, { timeout: 90_000, interval: 1_000 }).toBe(VERSION);
+    expect(await run('/usr/local/bin/umpire offboard duo --yes')).toMatchObject({ exitCode: 4 });
+    expect(await umpire('backup')).toMatch(/^\/var\/backups\/umpire\/nas#1\//);
+
+    await host.run("echo 'UMPIRE_REQUIRE_APPROVAL campaigns' >>/etc/umpire.env; systemctl restart umpire");
+    const status = async () => (await host.run('systemctl show -p ExecMainStatus --value umpire')).stdout;
+    await expect.poll(status, { timeout: 90_000 }).toBe('78\n');
+    const refused = { stderr: expect.stringContaining('/etc/umpire.env, line 7: ') };
+    expect(await run('/usr/local/bin/umpire backup')).toMatchObject({ exitCode: 2, ...refused });
+    expect(await install()).toMatchObject({ exitCode: 1, ...refused });
+
+    await host.run('cp -p /root/umpire.env /etc/umpire.env; systemctl restart umpire');
+    await expect.poll(running, { timeout: 90_000, interval: 1_000 }).toBe(VERSION);
+  });
+
+  it('does not upgrade while a line that systemd has skipped would take effect', async () => {
+    await host.run(`sed -i '/^User=/a EnvironmentFile=/etc/umpire.env' /etc/systemd/system/umpire.service
+      echo 'export DATABASE_URL=postgres://umpire@127.0.0.1/umpire' >>/etc/umpire.env`);
+    expect(await install()).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringMatching(/line 5: the installed version does not read DATABASE_URL[^]*Nothing was changed/),
+    });
+    expect(await umpire('customers -q')).toBe('Before\n');
+    await host.run('cp -p /root/umpire.env /etc/umpire.env');
+  });
+
   it('goes back by itself if the new version does not start', async () => {
     await host.run(`cd ${PACKAGE}/dist/src; cp main.js main.good; echo 'process.exit(70)' >main.js`);
     expect(await install()).toMatchObject({ exitCode: 1, stdout: expect.stringContaining('is running again') });

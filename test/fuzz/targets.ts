@@ -4,6 +4,7 @@ import { confTargets } from './targets/conf.ts';
 import { factTargets } from './targets/facts.ts';
 import { inventoryTargets } from './targets/inventory.ts';
 import { probeTargets } from './targets/probe.ts';
+import { settingsTargets } from './targets/settings.ts';
 import { toolTargets } from './targets/tools.ts';
 import { voteStateTargets } from './targets/vote-state.ts';
 
@@ -16,6 +17,7 @@ export const TARGETS: readonly Target[] = [
   ...certificateTargets,
   ...voteStateTargets,
   ...inventoryTargets,
+  ...settingsTargets,
 ];
 
 /** @throws Error if no target has that name */

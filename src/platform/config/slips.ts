@@ -1,7 +1,7 @@
 import { closestTo } from '../../kernel/closest.ts';
 
 /** Read by the `umpire` command, not by the service. */
-const OF_THE_COMMAND = ['UMPIRE_URL', 'UMPIRE_TOKEN', 'UMPIRE_CONTEXT'];
+export const OF_THE_COMMAND = ['UMPIRE_URL', 'UMPIRE_TOKEN', 'UMPIRE_CONTEXT'];
 
 /** `docker run --env-file` keeps quotes, and a file saved on Windows has carriage returns. A value is never repeated, because it may be secret. */
 const slipInValue = (name: string, value: string): string[] => {
@@ -17,6 +17,7 @@ const slipInName = (name: string, known: readonly string[]): string[] => {
   if (!/^U.{0,2}PIRE/.test(plain) || OF_THE_COMMAND.includes(name)) return [];
   const meant =
     closestTo(plain, known, 2) ??
+    known.find((one) => plain === `UMPIRE_${one}`) ??
     known.find((one) => plain.startsWith(one) || (plain.length > 12 && one.startsWith(plain)));
   return meant === undefined ? [] : [`${name} is not a setting. Did you mean ${meant}?`];
 };

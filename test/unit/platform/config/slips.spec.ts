@@ -16,6 +16,7 @@ describe('settings as people write them', () => {
     ['DATABASE_URL', 'postgres://db/umpire ', 'ends with a space'],
     ['UMPIRE_REQUIRE_APPROVALS', 'offboard', 'Did you mean UMPIRE_REQUIRE_APPROVAL?'],
     ['UMPIRE_DATA_DIR', '/srv', 'Did you mean UMPIRE_DATA?'],
+    ['UMPIRE_DATABASE_URL', 'postgres://db/umpire', 'Did you mean DATABASE_URL?'],
     ['umpire_listen', '0.0.0.0:1', 'Did you mean UMPIRE_LISTEN?'],
     ['\ufeffUMPIRE_DATA', '/srv', 'Did you mean UMPIRE_DATA?'],
   ])('%s=%j stops the start', (name, value, message) => {
