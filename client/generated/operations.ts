@@ -621,7 +621,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Send the report of an agent. Only for the agents that an `install-agent` job puts on nodes. Needs the token of an agent. */
     report: (id: Ref, body: T.AgentReport, options?: CallOptions) =>
       connection.json<void>('POST', '/v1/clusters/{id}/readings', { ...options, refs: [id], body }),
-    /** Ask what a failure would do. Name the nodes that are down, whether the arbiter is, and how the network is split. Needs the scope `read`. */
+    /** Ask what a failure would do. Name the nodes that fail, whether the arbiter does, and how the network is split. The answer starts from the cluster as it is now. Needs the scope `read`. */
     whatIf: (id: Ref, query?: T.VotesWhatIfData['query'], options?: CallOptions) =>
       connection.json<T.WhatIf>('GET', '/v1/clusters/{id}/what-if', { ...options, refs: [id], query }),
   },

@@ -1101,8 +1101,17 @@ export type Vote = {
     arbiter: {
         vote: 'ack' | 'nack' | 'ask-later' | 'wait-for-reply' | 'none' | 'unknown';
     };
+    /**
+     * How many more nodes the cluster can lose, whichever they are. null if unknown, or without quorum.
+     */
     lossesSurvived: {
+        /**
+         * With the arbiter’s vote as it is now: a vote that is missing does not count.
+         */
         withArbiter: number | null;
+        /**
+         * If the arbiter fails as well.
+         */
         withoutArbiter: number | null;
     };
     sources: Array<{
@@ -1246,10 +1255,19 @@ export type MaintenanceWindowPage = {
 };
 
 export type WhatIf = {
+    /**
+     * `partly`: some nodes of the quorate partition lose quorum, because the arbiter’s vote does not reach them. `unknown`: the present state is not known; `reasons` says why.
+     */
+    verdict: 'keeps-quorum' | 'partly' | 'loses-quorum' | 'unknown';
+    from: 'now' | 'healthy';
+    /**
+     * When the oldest view behind the answer was taken; null if it is based on none.
+     */
+    asOf: string | null;
     expectedVotes: number;
     quorum: number;
     /**
-     * The nodes that stay quorate.
+     * The nodes that are known to stay quorate. Empty if the verdict is `unknown`.
      */
     quorate: Array<number>;
     outcomes: Array<{
@@ -1271,6 +1289,19 @@ export type WhatIf = {
         text: string;
         source: string;
     }>;
+    /**
+     * How many more nodes the cluster could lose after this failure.
+     */
+    lossesSurvived: {
+        /**
+         * With the arbiter’s vote as it is now: a vote that is missing does not count.
+         */
+        withArbiter: number | null;
+        /**
+         * If the arbiter fails as well.
+         */
+        withoutArbiter: number | null;
+    };
     /**
      * What the answer assumes.
      */
@@ -3421,7 +3452,13 @@ export type ClusterInTrouble = {
      */
     findings: Array<Finding>;
     lossesSurvived: {
+        /**
+         * With the arbiter’s vote as it is now: a vote that is missing does not count.
+         */
         withArbiter: number | null;
+        /**
+         * If the arbiter fails as well.
+         */
         withoutArbiter: number | null;
     };
 };
@@ -3766,8 +3803,17 @@ export type VoteSummary = {
      * Each is null if no node has a fresh view.
      */
     votes: VoteCount;
+    /**
+     * How many more nodes the cluster can lose, whichever they are. null if unknown, or without quorum.
+     */
     lossesSurvived: {
+        /**
+         * With the arbiter’s vote as it is now: a vote that is missing does not count.
+         */
         withArbiter: number | null;
+        /**
+         * If the arbiter fails as well.
+         */
         withoutArbiter: number | null;
     };
     /**
@@ -4316,15 +4362,19 @@ export type VotesWhatIfData = {
     path?: never;
     query?: {
         /**
-         * Node ids: `1,2`.
+         * `now`: the failure comes on top of whatever is broken. `healthy`: assume that nothing is broken.
+         */
+        from?: 'now' | 'healthy';
+        /**
+         * The ids of the nodes that fail: `1,2`.
          */
         down?: string;
         /**
-         * `down`: no node reaches qnetd.
+         * `down`: no node reaches qnetd. `up`: it stays as it is.
          */
         arbiter?: 'up' | 'down';
         /**
-         * How the running nodes are split: `1,2|3`. By default they all see each other.
+         * How the running nodes are split: `1,2|3`. By default nothing changes.
          */
         partitions?: string;
     };

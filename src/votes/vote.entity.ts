@@ -86,7 +86,7 @@ export class VoteStateRow {
   @Column(word({ name: 'arbiter_vote', nullable: true }))
   arbiterVote!: ArbiterVote | null;
 
-  /** How many more nodes the cluster can lose, with and without the arbiter; null if unknown. */
+  /** How many more nodes the cluster can lose, with the arbiter's vote as it is and without it; null if unknown. */
   @Column(count({ name: 'losses_with_arbiter', nullable: true }))
   lossesWithArbiter!: number | null;
 

@@ -10,6 +10,11 @@ export const state = z.enum(['ok', 'at-risk', 'lost', 'unknown']).meta({ id: 'Vo
 export const presence = z.enum(['present', 'degraded', 'absent', 'unknown']);
 const count = z.int().nullable();
 
+export const lossesSchema = z.object({
+  withArbiter: count.describe('With the arbiter’s vote as it is now: a vote that is missing does not count.'),
+  withoutArbiter: count.describe('If the arbiter fails as well.'),
+});
+
 export const voteSchema = resource('Vote', {
   state,
   since: time.nullable().describe('null until the cluster is onboarded and has been read.'),
@@ -26,7 +31,9 @@ export const voteSchema = resource('Vote', {
     }),
   ),
   arbiter: z.object({ vote: z.enum(['ack', 'nack', 'ask-later', 'wait-for-reply', 'none', 'unknown']) }),
-  lossesSurvived: z.object({ withArbiter: z.int().nullable(), withoutArbiter: z.int().nullable() }),
+  lossesSurvived: lossesSchema.describe(
+    'How many more nodes the cluster can lose, whichever they are. null if unknown, or without quorum.',
+  ),
   sources: z.array(
     z.object({ source: z.enum(['arbiter', 'node', 'push']), at: time, ageMs: z.int(), fresh: z.boolean() }),
   ),

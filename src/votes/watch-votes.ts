@@ -14,9 +14,7 @@ import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { ConnectionPool } from './connection-pool.ts';
 import { JudgeVotes } from './judge-votes.ts';
 import { ReadVotes } from './read-votes.ts';
-import { voteState } from './rules/judge-vote.ts';
-import { isFresh } from './rules/views.ts';
-import type { VoteState } from './rules/vote-state.ts';
+import { isFresh, type VoteEvidence } from './rules/views.ts';
 import { UnreachableHosts } from './unreachable-hosts.ts';
 
 const LOOK_AT_ARBITER = 'look-at-arbiter';
@@ -117,12 +115,12 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     await this.queue.wake(LOOK_AT_NODES, clusterId);
   }
 
-  /** The vote of a cluster that is not onboarded, as last read. If that was long ago, it is read in the background. */
-  async onRequest(cluster: ClusterWithNodes): Promise<VoteState> {
+  /** The views of a cluster that is not onboarded, as last read. If that was long ago, it is read in the background. */
+  async onRequest(cluster: ClusterWithNodes): Promise<VoteEvidence> {
     const evidence = await this.judge.asFound(cluster);
     const isRecent = evidence.nodes.some((view) => isFresh(view, evidence.at, this.config.cadence.nodesEveryMs));
     if (!isRecent) void this.nodesNow(cluster.id);
-    return voteState(evidence);
+    return evidence;
   }
 
   async onApplicationShutdown(): Promise<void> {

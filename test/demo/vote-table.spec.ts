@@ -19,6 +19,7 @@ const OK: VoteView = {
   nodes: [node(1, true), node(2, true)],
   arbiter: { vote: 'ack' },
   lossesSurvived: { withArbiter: 1, withoutArbiter: 0 },
+  sources: [],
 };
 
 const AT_RISK: VoteView = {

@@ -59,6 +59,7 @@ export interface VoteView {
   }[];
   readonly arbiter: { readonly vote: string };
   readonly lossesSurvived: { readonly withArbiter: number | null; readonly withoutArbiter: number | null };
+  readonly sources: readonly { readonly source: string; readonly at: string }[];
 }
 
 const ENDED = ['done', 'undone', 'frozen', 'cancelled'];

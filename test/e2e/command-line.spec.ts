@@ -199,10 +199,14 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
       .poll(async () => (await user.run('status')).out, { timeout: 90_000 })
       .toMatch(/▲ at risk +duo +ACME GmbH +■◆│□/);
     expect([(await user.run('vote', 'duo')).exitCode, (await user.run('check', 'duo')).exitCode]).toEqual([1, 1]);
-    expect(await user.run('restart-safe', 'south')).toMatchObject({
+    await expect
+      .poll(() => user.run('restart-safe', 'south'), { timeout: 60_000 })
+      .toMatchObject({ exitCode: 1, out: expect.stringMatching(/^duo +ACME GmbH/m) });
+    expect(await user.run('what-if', 'duo', '--down', 'duo-1')).toMatchObject({
       exitCode: 1,
-      out: expect.stringMatching(/^duo +ACME GmbH/m),
+      out: expect.stringContaining('loses quorum.\n  Already down: duo-2.'),
     });
+    expect((await user.run('check', 'duo')).out).toMatch(/survives 0 losses.* losses_survived=0;/);
     const [backup = ''] = (await succeeds('backup', 'backups')).split('\n');
     expect(await succeeds('restore', '--drill', backup)).toContain('can be restored');
     const { vkey } = await user.json<{ vkey: string }>('api', 'GET', 'audit/key');

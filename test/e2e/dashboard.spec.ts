@@ -215,6 +215,20 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await page.context().close();
   });
 
+  it('answers what-if from the cluster as it is now, and follows it (invariant 35)', async () => {
+    const node = lab.host('hansen-pve-1');
+    await admin.open(paths.cluster);
+    await admin.click(/^hansen-pve-2/);
+    await admin.sees('The cluster would keep running.');
+    await node.run('systemctl stop corosync-qdevice');
+    await admin.sees('The cluster would stop. 1 of 3 votes, 2 needed');
+    await admin.sees('lacks the arbiter’s vote');
+    await admin.click('Back to now');
+    await admin.sees('3 of 3 votes, 2 needed. None to spare.');
+    await node.run('systemctl start corosync-qdevice');
+    await admin.heading('survives 1 loss');
+  });
+
   it('shows a power cut in seven tabs, as what-if predicted', async () => {
     await admin.open(paths.cluster);
     await inspect('cluster');
@@ -236,6 +250,9 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.sees('Bring hansen-pve-2 back');
     await admin.page.locator('span:text-is("hansen-pve-2") + .lane .risk').waitFor();
     expect(await admin.page.locator('span:text-is("hansen-pve-1") + .lane b').count()).toBe(0);
+    await admin.click(/^hansen-pve-2/);
+    await admin.sees('If everything else were healthy: The cluster would keep running. 3 of 3 votes');
+    await admin.click('Back to now');
   });
 
   it('leads from a link in a mail through the identity provider to the alert', async () => {

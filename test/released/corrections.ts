@@ -8,6 +8,11 @@ interface Correction {
 /** Differences from a release that correct a wrong result. Anything else that a program can notice is a break. */
 const CORRECTIONS: readonly Correction[] = [
   { difference: /^GET \/healthz: body\.version was /, reason: 'Each release has its own version.' },
+  {
+    difference:
+      /^GET \/v1\/clusters\/01a2b31b-2399-7fac-88bb-690e97a4e8c6\/what-if\S*: body\.(quorate|outcomes|reasons)\b/,
+    reason: 'Node 2 of this cluster is down, and the answer said that it would stay quorate.',
+  },
 ];
 
 export const withoutCorrections = (differences: readonly string[]): string[] =>

@@ -1,4 +1,4 @@
-import type { ClusterWithVote, Field, FleetSummary, Vote } from './umpire.ts';
+import type { ClusterWithVote, Field, FleetSummary, Vote, WhatIf } from './umpire.ts';
 
 /* What is left of an answer that has grown old: the names, but no claim about the present. */
 
@@ -20,6 +20,15 @@ export const staleVote = ({ nodes }: Vote): Vote => ({
   nodes: nodes.map((node) => ({ ...node, online: null, qdevice: 'unknown' })),
   arbiter: { vote: 'unknown' },
   sources: [],
+});
+
+export const staleWhatIf = (answer: WhatIf): WhatIf => ({
+  ...answer,
+  verdict: 'unknown',
+  quorate: [],
+  outcomes: [],
+  reasons: [],
+  lossesSurvived: UNKNOWN.lossesSurvived,
 });
 
 export const staleSummary = (summary: FleetSummary): FleetSummary => ({

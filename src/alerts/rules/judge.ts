@@ -69,7 +69,7 @@ export const essenceOf = ({ summary, findings }: Symptom, severity: AlertSeverit
 
 /**
  * Opens an alert when the problem has lasted long enough without a break, and resolves it when everything has been healthy long
- * enough. An unclear verdict changes neither. Idempotent: applied to its own result, it changes nothing.
+ * enough. An unclear verdict does neither. Idempotent: applied to its own result, it changes nothing.
  * @param symptom null when the subject is no longer monitored
  */
 export const judgeAlert = (
@@ -111,10 +111,17 @@ const judgeOpen = (symptom: Symptom, open: Open, circumstances: Circumstances): 
     case 'fine':
       return whileFine(open, circumstances);
     case 'unclear':
-      return open.clearedAt === null ? NOTHING : just(keep(open, { clearedAt: null }));
+      return whileUnclear(symptom, open, circumstances);
     case 'bad':
       return whileBad(symptom, open, circumstances);
   }
+};
+
+/** Recipients get no notice: whatever made the verdict unclear has an alert of its own. */
+const whileUnclear = (symptom: Symptom, open: Open, { rule }: Circumstances): Judgement => {
+  const essence = symptom.hasFigures ? essenceOf(symptom, rule.severity, open.recurrences) : open.essence;
+  const rewrite = essence !== open.essence;
+  return rewrite || open.clearedAt !== null ? just(keep(open, { clearedAt: null, essence, rewrite })) : NOTHING;
 };
 
 const whileFine = (open: Open, { rule, now }: Circumstances): Judgement => {

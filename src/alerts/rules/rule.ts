@@ -90,7 +90,8 @@ export const ALERT_RULES = [
     resolveAfterSeconds: 120,
     quietInMaintenance: true,
     why: 'One more failure would cost the cluster its quorum. A healthy cluster of this size would survive it.',
-    remedy: 'Bring the missing node back. Until then, do no maintenance on the cluster or its arbiter.',
+    remedy:
+      'Bring back the node or the quorum device that the findings name. Until then, do no maintenance on the cluster or its arbiter.',
   },
   {
     name: 'vote_unknown',

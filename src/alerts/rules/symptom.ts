@@ -16,6 +16,8 @@ export interface Symptom {
   readonly since: Instant;
   /** Names the subject and says what is wrong. */
   readonly summary: string;
+  /** The summary has figures about the present, so an open alert is rewritten even while the verdict is unclear. */
+  readonly hasFigures?: boolean;
   /** The evidence for a bad verdict, most important first. */
   readonly findings: readonly Finding[];
   /** Data for the reader, such as the vote's state or the end of a certificate. */

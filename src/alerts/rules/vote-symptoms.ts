@@ -1,5 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
+import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { AlertRuleName } from './rule.ts';
@@ -28,20 +29,23 @@ const isVoteAbsent = ({ state, presence, findings }: JudgedVote): boolean =>
 
 /** A missing vote has its own alert, which already says that the next failure may stop the cluster. */
 const nextFailureVerdict = (vote: JudgedVote): Verdict =>
-  isVoteAbsent(vote) ? 'unclear' : bad(withCodes(vote.findings, ['one_failure_from_loss']).length > 0);
+  isVoteAbsent(vote)
+    ? 'unclear'
+    : verdictFrom(withCodes(vote.findings, ['one_failure_from_loss']), vote.lossesWithArbiter === null);
 
 /** A cluster whose state got worse or unknown is still at risk. */
 const riskVerdict = ({ state }: JudgedVote): Verdict =>
   state === 'ok' ? 'fine' : state === 'at-risk' ? 'bad' : 'unclear';
 
-const survives = ({ lossesWithArbiter, lossesWithoutArbiter }: JudgedVote): string =>
-  lossesWithArbiter === null
-    ? 'It is unknown how many more node failures it can survive.'
-    : `It can survive ${lossesWithArbiter} more node ${lossesWithArbiter === 1 ? 'failure' : 'failures'} with the arbiter’s vote and ${lossesWithoutArbiter ?? 'an unknown number'} without it.`;
+const survives = ({ lossesWithArbiter: now, lossesWithoutArbiter: alone }: JudgedVote): string => {
+  if (now === null) return 'It is unknown how many more node failures it can survive.';
+  if (now === 0) return 'The next node failure can stop it.';
+  const without = alone === null || alone === now ? '' : `, or ${alone} if the arbiter fails too`;
+  return `It can survive ${now} more node ${now === 1 ? 'failure' : 'failures'}${without}.`;
+};
 
-/** The number of survivable losses is known only for a cluster that is known to be quorate. */
-const unknownSummary = ({ clusterName: name, lossesWithArbiter }: JudgedVote): string =>
-  lossesWithArbiter === null
+const unknownSummary = ({ clusterName: name, findings }: JudgedVote): string =>
+  isUnproven(findings.map(({ code }) => code))
     ? `Umpire cannot tell whether cluster ${name} has its vote.`
     : `Cluster ${name} is quorate, but a report is missing, so Umpire cannot tell whether it has its vote.`;
 
@@ -68,16 +72,16 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   const arbiterUnseen = state === 'unknown' || withCodes(findings, ARBITER_UNSEEN_CODES).length > 0;
   const lost = state === 'unknown' ? 'unclear' : bad(state === 'lost');
   const fatal = isKnown ? nextFailureVerdict(vote) : 'unclear';
+  // These alerts stay open when the cluster stops or goes silent, and must then no longer say what it survives.
+  const absent = isKnown
+    ? `Cluster ${name} is running without the arbiter’s vote. ${survives(vote)}`
+    : `Cluster ${name} has lost the arbiter’s vote.`;
+  const atRisk = isKnown ? `Cluster ${name} is at risk. ${survives(vote)}` : `Cluster ${name} is at risk.`;
   return [
     symptom(lost, 'vote_lost', since, `Cluster ${name} has lost its quorum.`),
-    symptom(
-      isKnown ? bad(isVoteAbsent(vote)) : 'unclear',
-      'vote_absent',
-      judgedAt,
-      `Cluster ${name} is running without the arbiter’s vote. ${survives(vote)}`,
-    ),
+    { ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent), hasFigures: true },
     symptom(fatal, 'next_failure_fatal', judgedAt, `One more failure would stop cluster ${name}.`),
-    symptom(riskVerdict(vote), 'vote_at_risk', since, `Cluster ${name} is at risk. ${survives(vote)}`),
+    { ...symptom(riskVerdict(vote), 'vote_at_risk', since, atRisk), hasFigures: true },
     // From `judgedAt`, not `since`: after a downtime of this service, the next reports get time to arrive.
     symptom(bad(state === 'unknown'), 'vote_unknown', judgedAt, unknownSummary(vote)),
     symptom(

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { Cluster, RestartImpact, Vote, VoteState } from '../../../client/umpire.ts';
+import type { Cluster, RestartImpact, Vote, VoteState, WhatIf } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
-import { EXIT, Stop, yesIf, type ExitCode } from '../exit.ts';
+import { EXIT, Stop, type ExitCode } from '../exit.ts';
 import { find, findCluster, findNode, fullName, pathOf, quoted } from '../find.ts';
 import type { Session } from '../session.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
@@ -25,10 +25,12 @@ const NODE_COLUMNS = {
 export const countOf = ({
   votes: { total, expected, quorum },
   lossesSurvived: { withArbiter },
-}: Pick<Vote, 'votes' | 'lossesSurvived'>): string =>
-  total === null || quorum === null
-    ? 'the votes are not known'
-    : `${total} of ${counted(expected ?? 0, 'vote')}, ${quorum} needed${withArbiter === null || total < quorum ? '' : `, survives ${counted(withArbiter, 'loss', 'losses')}`}`;
+}: Pick<Vote, 'votes' | 'lossesSurvived'>): string => {
+  if (total === null || quorum === null) return 'the votes are not known';
+  const count = `${total} of ${counted(expected ?? 0, 'vote')}, ${quorum} needed`;
+  if (total < quorum) return count;
+  return `${count}, ${withArbiter === null ? 'unknown what it survives' : `survives ${counted(withArbiter, 'loss', 'losses')}`}`;
+};
 
 const showVote = async ({ umpire, terminal }: Session, cluster: Cluster): Promise<ExitCode> => {
   const vote = await umpire.votes.get(cluster);
@@ -42,10 +44,31 @@ const showVote = async ({ umpire, terminal }: Session, cluster: Cluster): Promis
   return EXITS[vote.state];
 };
 
+const WHAT_IF_EXITS: Readonly<Record<WhatIf['verdict'], ExitCode>> = {
+  'keeps-quorum': EXIT.yes,
+  partly: EXIT.no,
+  'loses-quorum': EXIT.no,
+  unknown: EXIT.unknown,
+};
+
+const headlineOf = ({ verdict, from, outcomes }: WhatIf, name: string, nameOf: (id: number) => string): string => {
+  if (verdict === 'unknown') return `It is unknown whether ${name} would keep quorum.`;
+  const subject = from === 'healthy' ? `If it were healthy: ${name}` : name;
+  if (verdict === 'loses-quorum') return `${subject} loses quorum.`;
+  const nodes = (quorate: boolean): string =>
+    outcomes
+      .filter((outcome) => outcome.quorate === quorate)
+      .map(({ nodeId }) => nameOf(nodeId))
+      .join(', ');
+  return verdict === 'partly'
+    ? `${subject} loses quorum on ${nodes(false)}, and keeps it only on ${nodes(true)}.`
+    : `${subject} keeps quorum on ${nodes(true)}.`;
+};
+
 const whatIf = async (
   session: Session,
   name: string,
-  { down = [], split }: { down?: string[]; split?: string },
+  { down = [], split, healthy }: { down?: string[]; split?: string; healthy?: boolean },
 ): Promise<ExitCode> => {
   const cluster = await findCluster(session, name);
   const idsOf = (nodes: readonly string[]): string =>
@@ -64,6 +87,7 @@ const whatIf = async (
   const isArbiter = (text: string): boolean =>
     ['arbiter', cluster.arbiterName?.toLowerCase()].includes(text.toLowerCase());
   const answer = await session.umpire.votes.whatIf(cluster, {
+    from: healthy ? 'healthy' : 'now',
     down: idsOf(down.filter((text) => !isArbiter(text))),
     arbiter: down.some(isArbiter) ? 'down' : 'up',
     partitions: split
@@ -72,8 +96,12 @@ const whatIf = async (
       .join('|'),
   });
   const nameOf = (id: number): string => cluster.nodes.find(({ nodeId }) => nodeId === id)?.name ?? `node ${id}`;
-  const verdict =
-    answer.quorate.length > 0 ? `keeps quorum on ${answer.quorate.map(nameOf).join(', ')}` : 'loses quorum';
+  const lines = [
+    headlineOf(answer, fullName(cluster), nameOf),
+    ...answer.reasons.map(({ text }) => `  ${text}`),
+    answer.asOf && `  The oldest reading behind this answer is ${age(answer.asOf)} old.`,
+    answer.verdict === 'unknown' && `To see what is missing: umpire vote ${quoted(pathOf(cluster))}`,
+  ];
   session.terminal.show({
     json: answer,
     rows: answer.outcomes,
@@ -82,9 +110,9 @@ const whatIf = async (
       votes: ({ votes }) => votes,
       quorate: ({ quorate }) => (quorate ? 'yes' : 'no'),
     },
-    text: [`${fullName(cluster)} ${verdict}.`, ...answer.reasons.map(({ text }) => `  ${text}`)].join('\n'),
+    text: lines.filter(Boolean).join('\n'),
   });
-  return yesIf(answer.quorate.length > 0);
+  return WHAT_IF_EXITS[answer.verdict];
 };
 
 /** The clusters and the unknowns that stand in the way of a restart. */
@@ -108,11 +136,13 @@ const restartSafe = async (session: Session, name: string): Promise<ExitCode> =>
     impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0),
     'cluster',
   );
+  const isKnown = impact.instances.some(({ wouldLose }) => wouldLose.length > 0);
   const text = impact.safe
     ? `Yes: ${staying} would keep quorum without ${arbiter.name}.`
-    : `No: do not stop ${arbiter.name} now.\n${table(rows, columns)}`;
+    : `${isKnown ? 'No' : 'Unknown'}: do not stop ${arbiter.name} now.\n${table(rows, columns)}`;
   session.terminal.show({ json: impact, rows, columns, text });
-  return yesIf(impact.safe);
+  if (impact.safe) return EXIT.yes;
+  return isKnown ? EXIT.no : EXIT.unknown;
 };
 
 export const addVote = (program: Command): void => {
@@ -130,13 +160,18 @@ export const addVote = (program: Command): void => {
   program
     .command('what-if <cluster>')
     .summary('what a failure would do')
-    .description('Says which nodes would keep quorum, and why. Exits with 1 if none would.')
+    .description(
+      'Says which nodes would keep quorum, and why, starting from the cluster as it is now. Exits with 1 if it would lose quorum, even in part, and with 3 if that is unknown.',
+    )
     .option('--down <hosts>', 'the nodes that fail, or "arbiter": pve-1,arbiter', several)
     .option('--split <sides>', 'the sides of a broken network: pve-1,pve-2/pve-3')
+    .option('--healthy', 'start from a healthy cluster instead')
     .action(action(whatIf));
   program
     .command('restart-safe <arbiter>')
     .summary('whether an arbiter may be restarted now')
-    .description('Says whether every cluster would keep quorum without this arbiter. Exits with 1 if not.')
+    .description(
+      'Says whether every cluster would keep quorum without this arbiter. Exits with 1 if not, and with 3 if that is unknown.',
+    )
     .action(action(restartSafe));
 };

@@ -13,7 +13,7 @@ export class FleetSeries {
   readonly #since = new GaugeFamily('umpire_vote_state_since_timestamp_seconds', 'When the cluster entered its state.');
   readonly #losses = new GaugeFamily(
     'umpire_vote_losses_survived',
-    'How many more nodes the cluster can lose, with and without its arbiter.',
+    'How many more nodes the cluster can lose, with the vote of its arbiter as it is now and without it.',
   );
   readonly #ages = new GaugeFamily('umpire_view_age_seconds', 'Time since the last report from each source.');
   readonly #certificates = new GaugeFamily(

@@ -5,7 +5,7 @@ import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { BadCluster, InstanceHealth } from './fleet.store.ts';
 import type { FleetSummary } from './summarise-fleet.ts';
 import { resource } from '../../platform/http/resource.ts';
-import { presence, state } from '../../votes/votes.schema.ts';
+import { lossesSchema, presence, state } from '../../votes/votes.schema.ts';
 
 const count = z.int().min(0);
 
@@ -19,7 +19,7 @@ const badClusterSchema = resource('ClusterInTrouble', {
   findings: z
     .array(findingSchema)
     .describe('The reasons, most important first; empty if there were just no recent reports.'),
-  lossesSurvived: z.object({ withArbiter: z.int().nullable(), withoutArbiter: z.int().nullable() }),
+  lossesSurvived: lossesSchema,
 });
 
 const instanceSchema = resource('InstanceHealth', {

@@ -11,7 +11,14 @@ import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { JudgeVotes } from '../judge-votes.ts';
-import { isSafe, restartImpact, restartImpactFrom, type Impact, type RestartImpact } from '../rules/restart-impact.ts';
+import {
+  isSafe,
+  notKnown,
+  restartImpactFrom,
+  whileOk,
+  type Impact,
+  type RestartImpact,
+} from '../rules/restart-impact.ts';
 import { stateNow } from '../rules/state-now.ts';
 import { InstanceViews, type InstanceView } from './instance-views.ts';
 import { RiskStore, type ServedCluster } from './risk.store.ts';
@@ -122,7 +129,7 @@ export class ArbiterRisk {
 
   /** For a healthy cluster the stored state is enough; any other is judged from its newest views. */
   private async impactOn({ id, name, vote }: ServedCluster): Promise<RestartImpact> {
-    if (stateNow(vote, this.clock.now()) === 'ok') return restartImpact({ name, state: 'ok', votes: null, codes: [] });
+    if (stateNow(vote, this.clock.now()) === 'ok') return whileOk(name);
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, id);
     return cluster ? restartImpactFrom((await this.judge.judge(cluster)).evidence) : unknownImpact(name);
   }
@@ -138,8 +145,7 @@ const rowsOf = ({ instance, view }: InstanceView, clusters: readonly ServedClust
   });
 };
 
-const unknownImpact = (name: string): RestartImpact =>
-  restartImpact({ name, state: 'unknown', votes: null, codes: [] });
+const unknownImpact = (name: string): RestartImpact => notKnown(name, 'none of its nodes was read recently.');
 
 const isWatched = ({ state }: ServedCluster): boolean => state === 'onboarded';
 

@@ -5,7 +5,7 @@ import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { AnswerWhatIf } from './answer-what-if.ts';
-import { whatIfQuery, whatIfSchema, type WhatIfQuery } from './what-if.schema.ts';
+import { presentWhatIf, whatIfQuery, whatIfSchema, type WhatIfQuery } from './what-if.schema.ts';
 
 @Controller('v1/clusters/:id/what-if')
 export class WhatIfController {
@@ -15,15 +15,15 @@ export class WhatIfController {
   @Operation(
     'votes.whatIf',
     'Ask what a failure would do',
-    'Name the nodes that are down, whether the arbiter is, and how the network is split.',
+    'Name the nodes that fail, whether the arbiter does, and how the network is split. The answer starts from the cluster as it is now.',
   )
   @Requires('read')
-  @Answers(200, 'Who would stay quorate, and why. This is calculated; no host is contacted.', whatIfSchema)
+  @Answers(200, 'Who would stay quorate, and why. This is calculated from the newest readings.', whatIfSchema)
   async answer(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: whatIfQuery }) query: WhatIfQuery,
   ) {
-    return this.whatIf.run(caller, id, query);
+    return presentWhatIf(await this.whatIf.run(caller, id, query));
   }
 }

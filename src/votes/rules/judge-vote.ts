@@ -1,10 +1,12 @@
 import type { Instant } from '../../kernel/time.ts';
 import { valueOf, weigh, type NodeEvidence, type World } from './evidence.ts';
 import { findingsIn } from './healthy-cluster.ts';
+import { lossesSurvived } from './losses.ts';
 import { effectiveVote, opinionOf } from './opinion.ts';
 import type { Presence } from './presence.ts';
+import { quorateSituation } from './present-situation.ts';
 import { loweredByPushes } from './pushes.ts';
-import { deviceVoteOf, lossesSurvived } from './risk-rules.ts';
+import { deviceVoteOf } from './risk-rules.ts';
 import { ownCluster } from './rule.ts';
 import { isMissingView } from './sight-rules.ts';
 import { verdictOf } from './verdict.ts';
@@ -93,7 +95,7 @@ const judge = (evidence: VoteEvidence): VoteState => {
       qdevice: deviceVoteOf(world, node),
     })),
     arbiter: { vote: arbiterVoteIn(world) },
-    lossesSurvived: lossesSurvived(world),
+    lossesSurvived: lossesSurvived(quorateSituation(world)),
     sources: sourcesOf(evidence),
   };
   return { ...facts, presence: presenceOf(facts) };

@@ -1,4 +1,5 @@
 import { SECOND_MS } from '../../kernel/time.ts';
+import { fewerLosses } from './losses.ts';
 import type { Presence } from './presence.ts';
 import { isUnproven } from './verdict.ts';
 import { ageMs, isFresh, type NodeView, type VoteEvidence } from './views.ts';
@@ -46,7 +47,8 @@ export const loweredByPushes = (judge: (evidence: VoteEvidence) => VoteState, ev
   const presence = isMoreAbsent(polled.presence, worse.presence) ? polled.presence : worse.presence;
   const others = reported.state === worse.state ? reported.findings.filter((finding) => !includes(worse, finding)) : [];
   const findings = [...worse.findings, ...others, ...agentFindings(pushes, evidence)];
-  return { ...worse, presence, findings, sources: reported.sources };
+  const lossesSurvived = fewerLosses(polled.lossesSurvived, reported.lossesSurvived);
+  return { ...worse, presence, findings, lossesSurvived, sources: reported.sources };
 };
 
 const includes = ({ findings }: VoteState, { code, subject }: VoteFinding): boolean =>

@@ -1,8 +1,11 @@
-import { figures, furtherLosses, unrivalledDeviceVotes, type Standing } from './arithmetic.ts';
-import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
+import type { QuorumMember } from '../../corosync/tools/quorumtool-members.ts';
+import { figures } from './arithmetic.ts';
 import { valueOf, type NodeEvidence, type World } from './evidence.ts';
 import { countsDeviceVotes, opinionOf, rowVote } from './opinion.ts';
-import { shapeOf, type ClusterRule } from './rule.ts';
+import { fatalFailures } from './losses.ts';
+import { quorateSituation } from './present-situation.ts';
+import { inventoryIds, shapeOf, type ClusterRule } from './rule.ts';
+import { isUnknown, type Situation, type Unknown } from './situation.ts';
 import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
 
 export type DeviceVoteOfNode = 'cast' | 'not-cast' | 'not-registered' | 'unknown';
@@ -22,48 +25,35 @@ export const deviceVoteOf = ({ inventory, reference }: World, node: NodeEvidence
     : flagged;
 };
 
-/** The quorate partition; null if none is known. Uses the printed quorum, because it may have dropped. */
-export const standingOf = ({ reference, inventory }: World, arbiter: Standing['arbiter']): Standing | null => {
-  if (reference === null || opinionOf(reference) !== 'quorate') return null;
-  const nodeCount = inventory.nodes.length;
-  const online = Math.min(reference.members.length, nodeCount);
-  return { online, quorum: reference.quorum, nodeCount, device: inventory.device, arbiter };
-};
-
-export interface LossesSurvived {
-  readonly withArbiter: number | null;
-  readonly withoutArbiter: number | null;
-}
-
 /**
- * How many MORE nodes the cluster can lose, if the arbiter votes and if it does not, whatever it does at the moment. Null if no partition is
- * known to be quorate. `withoutArbiter` is also 0 if the loss of the arbiter alone would stop the cluster.
+ * The present situation or, while the views do not agree on it, the account of a quorate node alone. That is too little for a promise, but
+ * enough for a warning, which must not wait until a dead or hanging node stops contradicting the others.
  */
-export const lossesSurvived = (world: World): LossesSurvived => {
-  const voting = standingOf(world, 'up');
-  const away = standingOf(world, 'down');
-  return { withArbiter: voting && furtherLosses(voting), withoutArbiter: away && furtherLosses(away) };
-};
-
-interface Member {
-  readonly called: string;
-  readonly casts: boolean;
-}
-
-const membersOf = (world: World, reference: QuorumStatus): Member[] =>
-  reference.members.map((row) => {
+const situationToWarnAbout = (world: World): Situation | Unknown => {
+  const present = quorateSituation(world);
+  const { reference, inventory } = world;
+  const isConfirmed = !isUnknown(present) && present.unconfirmed.length === 0;
+  if (isConfirmed || reference === null || opinionOf(reference) !== 'quorate') return present;
+  const members = reference.members.map(({ nodeId }) => nodeId);
+  const nodes = [...new Set([...inventoryIds(world), ...members])];
+  const lacksVote = (row: QuorumMember): boolean => {
     const node = world.nodes.find(({ nodeId }) => nodeId === row.nodeId);
-    return node
-      ? { called: node.address, casts: deviceVoteOf(world, node) === 'cast' }
-      : { called: `node ${row.nodeId}`, casts: rowVote(row) === 'cast' };
-  });
-
-/** Whether the others stay quorate without this member. They keep the device's vote only if one of them has it now. */
-const survivesLossOf = (lost: Member, members: readonly Member[], { device, nodeCount, quorum }: Standing): boolean => {
-  const left = members.filter((member) => member !== lost);
-  const casts = left.some((member) => member.casts);
-  const deviceVotes = casts ? unrivalledDeviceVotes(device, left.length, nodeCount) : 0;
-  return left.length + deviceVotes >= quorum;
+    return (node ? deviceVoteOf(world, node) : rowVote(row)) !== 'cast';
+  };
+  return {
+    nodes,
+    names: undefined,
+    device: inventory.device,
+    twoNode: false,
+    quorum: reference.quorum,
+    tieBreaker: 'lowest',
+    activePartition: null,
+    down: nodes.filter((id) => !members.includes(id)),
+    partitions: [members],
+    arbiter: 'up',
+    disconnected: reference.members.filter(lacksVote).map(({ nodeId }) => nodeId),
+    unconfirmed: [],
+  };
 };
 
 /**
@@ -71,20 +61,24 @@ const survivesLossOf = (lost: Member, members: readonly Member[], { device, node
  * with neither a device nor `two_node` survives none even when healthy, so there is nothing to report.
  */
 export const survivesOneMoreFailure: ClusterRule = (world) => {
-  const { reference, inventory } = world;
-  const standing = standingOf(world, 'down');
-  if (standing === null || reference === null) return null;
+  const fatal = fatalFailures(situationToWarnAbout(world));
+  if (fatal === null) return null;
   const healthy = figures({ ...shapeOf(world), arbiter: 'up' });
-  const members = membersOf(world, reference);
-  const fatal = healthy.nodeLossesSurvived > 0 ? members.filter((one) => !survivesLossOf(one, members, standing)) : [];
-  const arbiter = inventory.device !== null && standing.online < standing.quorum ? ['the arbiter'] : [];
-  const failures = [...fatal.map((member) => member.called).toSorted(), ...arbiter];
-  if (failures.length === 0) return null;
+  const nodes = world.nodes.filter(
+    ({ nodeId }) => healthy.nodeLossesSurvived > 0 && fatal.nodes.some((id) => id === nodeId),
+  );
+  const arbiter = fatal.arbiter ? ['the arbiter'] : [];
+  if (nodes.length + arbiter.length === 0) return null;
+  const names = [...nodes.map(({ name }) => name), ...arbiter];
   return voteError(
     'one_failure_from_loss',
-    inventory.clusterName,
-    `The cluster is quorate, but the failure of ${failures.join(' or ')} alone would stop it. Repair the cluster before any maintenance, including maintenance of the arbiter.`,
-    { failures, online: standing.online, quorum: standing.quorum },
+    world.inventory.clusterName,
+    `The cluster is quorate, but the failure of ${names.join(' or ')} alone would stop ${fatal.stopsAll ? 'it' : 'some or all of its other nodes'}. Repair the cluster before any maintenance, including maintenance of the arbiter.`,
+    {
+      failures: [...nodes.map(({ address }) => address).toSorted(), ...arbiter],
+      online: fatal.online,
+      quorum: fatal.quorum,
+    },
   );
 };
 

@@ -88,11 +88,10 @@ export const verdictOf = (world: World): Verdict => {
   return largestSilentPartition(hearing) + silentDeviceVotes(hearing, world) >= bar ? 'unproven' : 'lost';
 };
 
-const UNPROVEN_CODES: readonly VoteFindingCode[] = ['no_fresh_node_view', 'quorum_unproven'];
+const UNPROVEN_CODES: readonly string[] = ['no_fresh_node_view', 'quorum_unproven'] satisfies VoteFindingCode[];
 
 /** Whether it is unknown if any partition is quorate. The state `unknown` alone does not mean that. */
-export const isUnproven = (codes: readonly VoteFindingCode[]): boolean =>
-  codes.some((code) => UNPROVEN_CODES.includes(code));
+export const isUnproven = (codes: readonly string[]): boolean => codes.some((code) => UNPROVEN_CODES.includes(code));
 
 const READ_ON_REQUEST =
   'It is not onboarded, so it is read only on request: ask again in a few seconds. If this lasts, check';

@@ -1,7 +1,8 @@
 import type { NodeId } from '../../kernel/names.ts';
 import type { Instant } from '../../kernel/time.ts';
+import type { LossesSurvived } from './losses.ts';
 import type { Presence } from './presence.ts';
-import type { DeviceVoteOfNode, LossesSurvived } from './risk-rules.ts';
+import type { DeviceVoteOfNode } from './risk-rules.ts';
 import type { VoteFinding } from './vote-finding.ts';
 
 export type State = 'ok' | 'at-risk' | 'lost' | 'unknown';

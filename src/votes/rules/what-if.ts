@@ -1,8 +1,16 @@
-import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
+import { error, type Finding } from '../../kernel/finding.ts';
 import type { NodeId } from '../../kernel/names.ts';
 import type { TieBreaker } from '../../corosync/tools/qnetd-tool.ts';
 import { expectedVotesOf, quorumNeeded, type ArbiterPresence, type Device, type Shape } from './arithmetic.ts';
-import { deviceVote, grant, nodesInWords, type Grant, type Partition, type Reason } from './device-vote.ts';
+import {
+  deviceVote,
+  grant,
+  nodesInWords,
+  type Grant,
+  type NodeNames,
+  type Partition,
+  type Reason,
+} from './device-vote.ts';
 
 export interface WhatIfQuestion {
   /** Every configured node. */
@@ -17,6 +25,11 @@ export interface WhatIfQuestion {
   /** The nodes that last had the vote, for keepActivePartitionTieBreaker. Unknown by default. */
   readonly activePartition?: Partition | null;
   readonly twoNode?: boolean;
+  /** Running nodes whose device is stopped or cannot reach qnetd. None by default. */
+  readonly disconnected?: readonly NodeId[];
+  /** The votes that the nodes require. By default those that fit the cluster; somebody may have lowered them. */
+  readonly quorum?: number;
+  readonly names?: NodeNames;
 }
 
 export interface NodeOutcome {
@@ -67,28 +80,39 @@ const unknownTieBreaker = ({ tieBreaker, nodes }: WhatIfQuestion): Finding[] => 
   return [error('what_if_unknown_tie_breaker', 'tieBreaker', text, { tieBreaker })];
 };
 
+/** @returns `what_if_…` errors if the question does not fit the cluster */
+export const problemsIn = (question: WhatIfQuestion): Finding[] => [
+  ...unknownNodes(question),
+  ...badPartitions(question),
+  ...unknownTieBreaker(question),
+];
+
 const grantIn = (question: WhatIfQuestion, partitions: readonly Partition[]): Grant => {
-  const { device, arbiter, nodes, tieBreaker, activePartition = null } = question;
+  const { device, arbiter, nodes, tieBreaker, activePartition = null, disconnected, names } = question;
   if (device === null) return grant([], 'There is no device: only the nodes vote.', 'votequorum(5)');
   if (arbiter === 'down') {
     const source = `corosync-qdevice qdevice-net-algo-${device.algorithm}.c:qdevice_net_algo_${device.algorithm}_disconnected`;
     return grant([], 'The arbiter is unavailable, so no node counts the votes of the device.', source);
   }
-  return deviceVote({ device, configured: nodes, partitions, tieBreaker, activePartition });
+  return deviceVote({ device, configured: nodes, partitions, disconnected, tieBreaker, activePartition, names });
 };
 
-const countInWords = ({ nodeId, partition, votes, quorate }: NodeOutcome, quorum: number): Reason => ({
-  text: `Node ${nodeId} sees ${nodesInWords(partition)} and counts ${votes} of the ${quorum} votes it needs: ${quorate ? 'quorate' : 'not quorate'}.`,
+const countInWords = (
+  { nodeId, partition, votes, quorate }: NodeOutcome,
+  quorum: number,
+  names?: NodeNames,
+): Reason => ({
+  text: `${names?.get(nodeId) ?? `Node ${nodeId}`} sees ${nodesInWords(partition, names)} and counts ${votes} of the ${quorum} votes it needs: ${quorate ? 'quorate' : 'not quorate'}.`,
   source: VOTEQUORUM,
 });
 
-const barInWords = (shape: Shape, quorum: number): Reason => ({
-  text:
-    quorum === 1 && shape.nodeCount === 2
-      ? 'two_node is set: 1 vote is enough, so after a network split both halves continue and only fencing decides between them.'
-      : `${expectedVotesOf(shape)} votes are expected, so ${quorum} are needed for quorum.`,
-  source: VOTEQUORUM,
-});
+const barText = (shape: Shape, quorum: number): string => {
+  if (quorum !== quorumNeeded(shape))
+    return `The nodes require ${quorum} for quorum now, not the usual ${quorumNeeded(shape)} votes.`;
+  return quorum === 1 && shape.nodeCount === 2
+    ? 'two_node is set: 1 vote is enough, so after a network split both halves continue and only fencing decides between them.'
+    : `${expectedVotesOf(shape)} votes are expected, so ${quorum} are needed for quorum.`;
+};
 
 const splitBrain = (quorate: readonly NodeOutcome[]): Reason[] =>
   new Set(quorate.map((outcome) => outcome.partition.join(','))).size > 1
@@ -96,22 +120,16 @@ const splitBrain = (quorate: readonly NodeOutcome[]): Reason[] =>
     : [];
 
 /**
- * Which nodes stay quorate if some nodes are down, the arbiter is unavailable, or the network is split.
+ * Which nodes are quorate in a condition that is described in full. This is only arithmetic: for a real cluster, ask `predict`.
  *
- * Calculated for the stable state after a failure. It assumes that the cluster was complete and quorate before, that every running node
- * reaches qnetd unless `arbiter` is `down`, that heuristics are off, and that lms runs without
- * `wait_for_all`. A node counts the device's votes only when its OWN qdevice casts them
+ * Calculated for the stable state after a failure. It assumes that the cluster was complete once, that heuristics are off, and that lms
+ * runs without `wait_for_all`. A node counts the device's votes only when its OWN qdevice casts them
  * (`NODE_FLAGS_QDEVICE_CAST_VOTE` of `us`, corosync `exec/votequorum.c`).
- *
- * @returns `what_if_…` errors if the question contains nodes that the cluster does not have
  */
-export const whatIf = (question: WhatIfQuestion): Result<WhatIf> => {
-  const problems = [...unknownNodes(question), ...badPartitions(question), ...unknownTieBreaker(question)];
-  if (problems.length > 0) return fail(...problems);
-
+export const whatIf = (question: WhatIfQuestion): WhatIf => {
   const { nodes, down, device, twoNode = false } = question;
   const shape: Shape = { nodeCount: nodes.length, device, twoNode };
-  const quorum = quorumNeeded(shape);
+  const quorum = question.quorum ?? quorumNeeded(shape);
   const up = ascending(nodes.filter((id) => !down.includes(id)));
   const partitions = question.partitions ?? (up.length > 0 ? [up] : []);
   const { holders, reason } = grantIn(question, partitions.map(ascending));
@@ -121,12 +139,12 @@ export const whatIf = (question: WhatIfQuestion): Result<WhatIf> => {
     return { nodeId: id, partition: ascending(partition), votes, quorate: votes >= quorum };
   });
   const quorate = outcomes.filter((outcome) => outcome.quorate);
-  const counts = outcomes.map((outcome) => countInWords(outcome, quorum));
-  return succeed({
+  const counts = outcomes.map((outcome) => countInWords(outcome, quorum, question.names));
+  return {
     expectedVotes: expectedVotesOf(shape),
     quorum,
     quorate: quorate.map((outcome) => outcome.nodeId),
     outcomes,
-    reasons: [barInWords(shape, quorum), reason, ...counts, ...splitBrain(quorate)],
-  });
+    reasons: [{ text: barText(shape, quorum), source: VOTEQUORUM }, reason, ...counts, ...splitBrain(quorate)],
+  };
 };

@@ -98,6 +98,17 @@ onEachDatabase('alerts', (start) => {
     });
   });
 
+  it('no longer say what a cluster survives once it has lost quorum (invariant 35)', async () => {
+    const absent = async () => (await app.alerts('?state=open')).find(({ rule }) => rule === 'vote_absent');
+    await app.vote({ ...ABSENT, lossesWithArbiter: 1, lossesWithoutArbiter: 1 });
+    await app.pass();
+    expect((await absent())?.summary).toContain('It can survive 1 more node failure.');
+    await app.vote({ ...LOST, lossesWithArbiter: null, lossesWithoutArbiter: null });
+    await app.pass();
+    expect((await absent())?.summary).toBe('Cluster duo has lost the arbiter’s vote.');
+    expect(sent()).toEqual(['alert.opened vote_absent', 'alert.opened vote_lost']);
+  });
+
   it('report a vote at risk after five minutes, with the original start time', async () => {
     await app.vote(AT_RISK);
     const began = new Date(app.clock.now()).toISOString();

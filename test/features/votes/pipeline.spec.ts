@@ -127,7 +127,7 @@ describe('silence', () => {
     expect(row).toMatchObject({ state: 'unknown', presence: 'unknown', since: freshUntil });
     expect(codes(row)).toEqual(['arbiter_view_stale']);
     const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200);
-    expect(body).toMatchObject({ state: 'unknown', lossesSurvived: { withArbiter: 1, withoutArbiter: 0 } });
+    expect(body).toMatchObject({ state: 'unknown', lossesSurvived: { withArbiter: null, withoutArbiter: 0 } });
   });
 
   it('of the arbiter does not hide a fault that a node reports', async () => {

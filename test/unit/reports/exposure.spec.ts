@@ -22,6 +22,11 @@ const FATAL = 'one_failure_from_loss';
 describe('who would not survive the next failure', () => {
   it.each<[string, Candidate, string, string[]?]>([
     [
+      'a quorate cluster whose views contradict each other',
+      pair(['memberships_differ'], { presence: 'degraded', lossesWithArbiter: null, lossesWithoutArbiter: null }),
+      'unknown inspect',
+    ],
+    [
       'qnetd is down, before the nodes have noticed',
       pair(['qnetd_down'], { presence: 'degraded' }),
       'exposed start-qnetd',
@@ -61,7 +66,7 @@ describe('who would not survive the next failure', () => {
     ['its problem costs no vote', pair(['config_versions_differ'], { presence: 'degraded' })],
     [
       'four nodes only lack the arbiter',
-      pair(['qnetd_down'], { lossesWithArbiter: 2, lossesWithoutArbiter: 1 }, { nodeCount: 4 }),
+      pair(['qnetd_down'], { lossesWithArbiter: 1, lossesWithoutArbiter: 1 }, { nodeCount: 4 }),
     ],
     ['three nodes are not onboarded', pair([], {}, { isOnboarded: false, nodeCount: 3, vote: null })],
   ])('leaves a cluster out if %s', (_, candidate) => {

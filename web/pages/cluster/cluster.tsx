@@ -63,7 +63,7 @@ const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
     <Section title={t('Facts')}>
       <Facts
         rows={[
-          [t('Nodes it can lose'), withArbiter],
+          [t('Nodes it can lose'), withArbiter ?? (vote.state !== 'lost' && t('unknown'))],
           [t('without the arbiter'), withoutArbiter],
           [t('Arbiter'), isMsp() && <ArbiterLink of={cluster} />],
           [t('Platform'), cluster.kind === 'pve' ? 'Proxmox VE' : 'Corosync'],

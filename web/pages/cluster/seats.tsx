@@ -1,120 +1,120 @@
 import { query, setQuery } from '../../frame/address.ts';
-import { Waiting } from '../../parts/findings.tsx';
 import { useGliding } from '../../parts/gliding.ts';
 import { Section } from '../../parts/section.tsx';
-import { State } from '../../parts/state.tsx';
-import { useLive } from '../../service/live.ts';
-import { umpire, type Cluster, type Vote } from '../../service/umpire.ts';
+import type { Cluster, Vote } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { countOf } from '../../words/vote-words.ts';
+import { Answer, type Question } from './what-if.tsx';
 
-/** Which voters are missing: now, or in a question. */
-interface Absence {
-  readonly down: readonly number[];
-  readonly isArbiterDown: boolean;
-}
+const ARBITER = 'arbiter';
+
+/** A node by its id, or the arbiter. */
+type Voter = number | typeof ARBITER;
 
 interface Seat {
   readonly key: string;
+  readonly voter: Voter;
   readonly name: string;
   readonly detail: string;
-  readonly isArbiter: boolean;
-  readonly isAway: boolean;
   readonly isAwayNow: boolean;
   readonly isKnown: boolean;
-  /** The question after a click on it. */
-  readonly toggled: Absence;
+  /** How it is now. */
+  readonly note: string;
 }
 
-const absenceNow = ({ nodes, votes }: Vote): Absence => ({
-  down: nodes.flatMap(({ nodeId, online }) => (online === false && nodeId !== null ? [nodeId] : [])),
-  isArbiterDown: votes.qdevice === 0,
+/** What the user has clicked. */
+interface Choice {
+  readonly from: 'now' | 'healthy';
+  readonly failing: readonly Voter[];
+}
+
+const NOTHING: Choice = { from: 'now', failing: [] };
+
+const choiceInAddress = (): Choice => {
+  const { from, down, arbiter } = query();
+  const nodes = down?.match(/\d+/g)?.map(Number) ?? [];
+  return { from: from === 'healthy' ? from : 'now', failing: arbiter === 'down' ? [...nodes, ARBITER] : nodes };
+};
+
+const questionOf = ({ from, failing }: Choice): Question => ({
+  from,
+  down: failing
+    .filter((voter) => voter !== ARBITER)
+    .toSorted((a, b) => a - b)
+    .join(),
+  arbiter: failing.includes(ARBITER) ? 'down' : 'up',
 });
 
-const absenceInAddress = (): Absence | null => {
-  const { down, arbiter } = query();
-  return (down ?? arbiter) ? { down: down?.match(/\d+/g)?.map(Number) ?? [], isArbiterDown: arbiter === 'down' } : null;
+const isEmpty = ({ from, failing }: Choice): boolean => from === 'now' && failing.length === 0;
+
+const choose = (choice: Choice): void =>
+  setQuery(isEmpty(choice) ? { from: null, down: null, arbiter: null } : questionOf(choice));
+
+const noteOnNode = ({ online, qdevice }: Vote['nodes'][number]): string => {
+  if (online !== true) return online === null ? t('unknown') : t('down');
+  return qdevice === 'cast' || qdevice === 'unknown' ? t('votes') : t('lacks the arbiter’s vote');
 };
 
-const asQuery = ({ down, isArbiterDown }: Absence) =>
-  ({ down: down.toSorted((a, b) => a - b).join(), arbiter: isArbiterDown ? 'down' : 'up' }) as const;
-
-const isSame = (a: Absence, b: Absence): boolean => JSON.stringify(asQuery(a)) === JSON.stringify(asQuery(b));
-
-/** The votes that are there come first, and nodes before the arbiter. */
-const seatsOf = (cluster: Cluster, vote: Vote, shown: Absence): Seat[] => {
-  const nodes = vote.nodes.map(({ nodeId, name, online }): Seat => {
-    const [id, node] = [nodeId ?? 0, cluster.nodes.find((one) => one.nodeId === nodeId)];
-    const isAway = shown.down.includes(id);
-    const toggled = { ...shown, down: isAway ? shown.down.filter((one) => one !== id) : [...shown.down, id] };
+const seatsOf = (cluster: Cluster, vote: Vote): Seat[] => {
+  const nodes = vote.nodes.map((state): Seat => {
+    const node = cluster.nodes.find(({ nodeId }) => nodeId === state.nodeId);
     return {
-      key: `node-${id}`,
-      name: node?.name ?? name,
+      key: `node-${state.nodeId ?? 0}`,
+      voter: state.nodeId ?? 0,
+      name: node?.name ?? state.name,
       detail: node?.address ?? '',
-      isArbiter: false,
-      isAway,
-      isAwayNow: online === false,
-      isKnown: online !== null,
-      toggled,
+      isAwayNow: state.online === false,
+      isKnown: state.online !== null,
+      note: noteOnNode(state),
     };
   });
+  const { qdevice } = vote.votes;
   const arbiter = Array.from({ length: cluster.device?.votes ?? 0 }, (_, at): Seat => ({
     key: `arbiter-${at}`,
+    voter: ARBITER,
     name: cluster.arbiterName ?? t('Arbiter'),
     detail: t('the arbiter'),
-    isArbiter: true,
-    isAway: shown.isArbiterDown,
-    isAwayNow: vote.votes.qdevice === 0,
-    isKnown: vote.votes.qdevice !== null,
-    toggled: { ...shown, isArbiterDown: !shown.isArbiterDown },
+    isAwayNow: qdevice === 0,
+    isKnown: qdevice !== null,
+    note: qdevice === null ? t('unknown') : qdevice === 0 ? t('does not vote') : t('votes'),
   }));
-  return [...nodes, ...arbiter].toSorted((a, b) => Number(a.isAway) - Number(b.isAway));
+  return [...nodes, ...arbiter];
 };
 
-const noteOn = ({ isAway, isAwayNow, isKnown, isArbiter }: Seat): string => {
-  if (isAway !== isAwayNow) return isAway ? t('if it fails') : t('if it comes back');
-  if (!isKnown) return t('unknown');
-  return !isAway ? t('votes') : isArbiter ? t('does not vote') : t('down');
+const isAway = (seat: Seat, { from, failing }: Choice): boolean =>
+  failing.includes(seat.voter) || (from === 'now' && seat.isAwayNow);
+
+/** Nobody knows in what state a missing voter would return, so that question starts from a healthy cluster. */
+const afterClick = (seat: Seat, seats: readonly Seat[], choice: Choice): Choice => {
+  if (!isAway(seat, choice)) return { ...choice, failing: [...choice.failing, seat.voter] };
+  const isReturn = choice.from === 'now' && seat.isAwayNow;
+  const away = isReturn ? seats.filter((one) => isAway(one, choice)).map(({ voter }) => voter) : choice.failing;
+  return { from: isReturn ? 'healthy' : choice.from, failing: away.filter((voter) => voter !== seat.voter) };
 };
 
-const Answer = ({ cluster, asked }: { cluster: Cluster; asked: Absence }) => {
-  const { value: answer, error } = useLive(() => umpire.votes.whatIf(cluster, asQuery(asked)), []);
-  if (!answer) return <Waiting error={error} />;
-  const total = Math.max(0, ...answer.outcomes.map(({ votes }) => votes));
-  const count = countOf({ total, expected: answer.expectedVotes, quorum: answer.quorum, qdevice: null });
-  const stops = answer.quorate.length === 0;
-  return (
-    <div>
-      <p>
-        <State is={stops ? 'lost' : total === answer.quorum ? 'at-risk' : 'running'}>
-          {stops ? t('The cluster would stop.') : t('The cluster would keep running.')}
-        </State>{' '}
-        {count}. {stops && t('Running VMs continue, new ones cannot start, and nodes with HA reset themselves.')}
-      </p>
-      <details>
-        <summary>{t('Why?')}</summary>
-        <p lang="en">{answer.reasons.map(({ text }) => text).join(' ')}</p>
-      </details>
-    </div>
-  );
+const noteOn = (seat: Seat, choice: Choice): string => {
+  if (isAway(seat, choice) !== seat.isAwayNow) return seat.isAwayNow ? t('if it comes back') : t('if it fails');
+  return choice.from === 'healthy' && !seat.isAwayNow ? t('votes') : seat.note;
 };
 
 /** The tally, large. Clicking a voter asks the service what would happen without it. */
 export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
-  const [now, asked] = [absenceNow(vote), absenceInAddress()];
-  const ask = (absence: Absence): void =>
-    setQuery(isSame(absence, now) ? { down: null, arbiter: null } : asQuery(absence));
-  const { total, quorum } = vote.votes;
-  const seats = seatsOf(cluster, vote, asked ?? now).map((seat) => (
-    <button
-      key={seat.key}
-      class={`seat ${seat.isArbiter ? 'a' : ''} ${seat.isKnown ? '' : 'maybe'}`}
-      aria-pressed={seat.isAway}
-      onClick={() => ask(seat.toggled)}
-    >
-      <strong>{seat.name}</strong> <small>{seat.detail}</small> <em>{noteOn(seat)}</em>
-    </button>
-  ));
+  const choice = choiceInAddress();
+  const all = seatsOf(cluster, vote);
+  const { quorum } = vote.votes;
+  // The votes that are there come first, and nodes before the arbiter.
+  const seats = all
+    .toSorted((a, b) => Number(isAway(a, choice)) - Number(isAway(b, choice)))
+    .map((seat) => (
+      <button
+        key={seat.key}
+        class={`seat ${seat.voter === ARBITER ? 'a' : ''} ${seat.isKnown ? '' : 'maybe'}`}
+        aria-pressed={isAway(seat, choice)}
+        onClick={() => choose(afterClick(seat, all, choice))}
+      >
+        <strong>{seat.name}</strong> <small>{seat.detail}</small> <em>{noteOn(seat, choice)}</em>
+      </button>
+    ));
   const row = useGliding(seats.map(({ key }) => String(key)).join());
   const line = (
     <div key="quorum" class="quorum">
@@ -134,17 +134,17 @@ export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
         {quorum === null ? seats : seats.toSpliced(quorum, 0, line)}
       </div>
       <div class="answer" role="status">
-        {asked ? (
+        {isEmpty(choice) ? (
+          <p>
+            {countOf(vote.votes)}. {vote.lossesSurvived.withArbiter === 0 && <strong>{t('None to spare.')}</strong>}
+          </p>
+        ) : (
           <>
-            <Answer key={JSON.stringify(asked)} cluster={cluster} asked={asked} />
-            <button class="end" onClick={() => ask(now)}>
+            <Answer key={JSON.stringify(choice)} cluster={cluster} question={questionOf(choice)} />
+            <button class="end" onClick={() => choose(NOTHING)}>
               {t('Back to now')}
             </button>
           </>
-        ) : (
-          <p>
-            {countOf(vote.votes)}. {total !== null && total === quorum && <strong>{t('None to spare.')}</strong>}
-          </p>
         )}
       </div>
     </Section>

@@ -1,8 +1,7 @@
-import type { VoteFindingCode } from '../../../votes/rules/vote-finding.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import type { QuorumStatus } from '../../../corosync/tools/quorumtool.ts';
 import { ownVotes } from '../../../votes/rules/opinion.ts';
-import { restartImpact, type RestartImpact } from '../../../votes/rules/restart-impact.ts';
+import { alreadyLost, byVotes, notKnown, type RestartImpact } from '../../../votes/rules/restart-impact.ts';
 import { stepFindings, type GlancedNode } from '../../rules/gates/step-gates.ts';
 
 /** A cluster that is connected to qnetd, with the current state of its nodes. */
@@ -22,16 +21,13 @@ const stranger = (name: string): Finding => {
 
 const ofNode = (name: string, status: QuorumStatus): readonly Finding[] =>
   refusing(
-    restartImpact({
-      name,
-      state: status.quorate && !status.activityBlocked ? 'at-risk' : 'lost',
-      votes: { own: ownVotes(status), quorum: status.quorum },
-      codes: [],
-    }),
+    status.quorate && !status.activityBlocked
+      ? byVotes(name, { own: ownVotes(status), quorum: status.quorum })
+      : alreadyLost(name),
   );
 
-const unknown = (name: string, codes: readonly VoteFindingCode[] = []): readonly Finding[] =>
-  refusing(restartImpact({ name, state: codes.length > 0 ? 'at-risk' : 'unknown', votes: null, codes }));
+const unknown = (name: string, why = 'none of its nodes was read recently.'): readonly Finding[] =>
+  refusing(notKnown(name, why));
 
 /**
  * Why one cluster cannot afford a restart of its qnetd now. On every node that can be asked, the votes of the nodes alone must be enough
@@ -44,7 +40,8 @@ const clusterFindings = ({ name, nodes }: ConnectedCluster): readonly Finding[] 
   if (seen.length === 0 || seen.some(({ kind }) => kind === 'unknown')) return unknown(name);
   const known = seen.flatMap((quorum) => (quorum.kind === 'known' ? [quorum.value] : []));
   if (known.length === 0) return unknown(name);
-  if (new Set(known.map(({ ringId }) => JSON.stringify(ringId))).size > 1) return unknown(name, ['ring_ids_differ']);
+  if (new Set(known.map(({ ringId }) => JSON.stringify(ringId))).size > 1)
+    return unknown(name, 'its nodes contradict each other (ring_ids_differ).');
   return known.flatMap((status) => ofNode(name, status)).slice(0, 1);
 };
 

@@ -78,13 +78,14 @@ export const exposureOf = ({ isOnboarded, nodeCount, isArbiterInside, vote }: Ca
   if (state === 'lost') return { exposure: 'stopped', ...cureFor(findings, [...FOR_A_NODE, ...FOR_THE_VOTE]) };
   // The nodes' reports may be older than the arbiter's, and still count a vote that is gone.
   const lacksVote = presence === 'absent' || has(findings, 'qnetd_down');
-  if (has(findings, 'one_failure_from_loss') || (lacksVote && lossesWithoutArbiter === 0)) {
-    const isVoteEnough = lacksVote && (lossesWithArbiter ?? 0) > 0;
-    const cures = isVoteEnough ? [...FOR_THE_VOTE, ...FOR_A_NODE] : [...FOR_A_NODE, ...FOR_THE_VOTE];
+  if (has(findings, 'one_failure_from_loss') || lossesWithArbiter === 0 || (lacksVote && lossesWithoutArbiter === 0)) {
+    // A cluster that is quorate without the vote survives the loss of a node as soon as the vote is back.
+    const cures = lacksVote ? [...FOR_THE_VOTE, ...FOR_A_NODE] : [...FOR_A_NODE, ...FOR_THE_VOTE];
     return { exposure: 'exposed', ...cureFor(findings, cures) };
   }
   if (isArbiterInside && lossesWithoutArbiter === 0) return { exposure: 'exposed', fix: 'move-arbiter', nodes: [] };
-  return state === 'unknown' ? unknown : null;
+  if (state === 'unknown') return unknown;
+  return lossesWithArbiter === null ? { exposure: 'unknown', ...cureFor(findings, FOR_THE_VOTE) } : null;
 };
 
 /** Lower is more urgent; at the same urgency, cheaper. */

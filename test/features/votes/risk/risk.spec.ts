@@ -23,6 +23,8 @@ describe('what-if for an onboarded cluster', () => {
   it('explains that one node stays quorate with the arbiter’s vote if the other is down', async () => {
     const { body } = await whatIf('?down=1').expect(200);
     expect(body).toMatchObject({
+      verdict: 'keeps-quorum',
+      from: 'now',
       expectedVotes: 3,
       quorum: 2,
       quorate: [2],
@@ -59,6 +61,13 @@ describe('what-if for an onboarded cluster', () => {
   it('does not exist for another customer', async () => {
     const { agent } = await app.tokenFor({ scopes: ['read'], customerId: await app.customer('Another') });
     await agent.get(`/v1/clusters/${app.clusterId}/what-if`).expect(404);
+  });
+
+  it('is unknown once the views are stale, unless a healthy cluster is asked for (invariant 35)', async () => {
+    app.clock.advance(60 * MINUTE_MS);
+    expect((await whatIf('?down=1').expect(200)).body).toMatchObject({ verdict: 'unknown', quorate: [], asOf: null });
+    const { body } = await whatIf('?down=1&from=healthy').expect(200);
+    expect(body).toMatchObject({ verdict: 'keeps-quorum', from: 'healthy', quorate: [2] });
   });
 });
 

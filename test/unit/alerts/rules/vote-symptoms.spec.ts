@@ -124,10 +124,27 @@ describe('symptoms of a vote', () => {
       voteSymptoms(vote({ state: 'unknown', presence: 'unknown', ...change })).find(
         ({ rule }) => rule === 'vote_unknown',
       )?.summary;
-    expect(summaryWith({})).toContain('is quorate');
-    expect(summaryWith({ lossesWithArbiter: null, lossesWithoutArbiter: null })).toBe(
+    expect(summaryWith({ findings: found('arbiter_view_stale'), lossesWithArbiter: null })).toContain('is quorate');
+    expect(summaryWith({ findings: found('no_fresh_node_view'), lossesWithArbiter: null })).toBe(
       'Umpire cannot tell whether cluster duo has its vote.',
     );
+  });
+
+  it.each([
+    [0, 0, 'The next node failure can stop it.'],
+    [1, 1, 'It can survive 1 more node failure.'],
+    [2, 1, 'It can survive 2 more node failures, or 1 if the arbiter fails too.'],
+  ])(
+    'say what it survives now: %i losses, and %i without the arbiter',
+    (lossesWithArbiter, lossesWithoutArbiter, text) => {
+      const symptoms = voteSymptoms(vote({ state: 'at-risk', lossesWithArbiter, lossesWithoutArbiter }));
+      expect(symptoms.find(({ rule }) => rule === 'vote_at_risk')?.summary).toBe(`Cluster duo is at risk. ${text}`);
+    },
+  );
+
+  it('do not call the next failure harmless while it is unknown what the cluster survives', () => {
+    const unsure = vote({ state: 'at-risk', presence: 'degraded', lossesWithArbiter: null });
+    expect(notFine(unsure)).toMatchObject({ next_failure_fatal: 'unclear' });
   });
 
   it('include the data that a ticket needs', () => {

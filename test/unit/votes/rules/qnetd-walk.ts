@@ -11,10 +11,15 @@ interface Client {
   readonly membership: Partition;
 }
 
-const clientsOf = ({ partitions }: Ballot): Client[] =>
+const clientsOf = ({ partitions, disconnected = [] }: Ballot): Client[] =>
   partitions
     .flatMap((membership) => membership.map((nodeId) => ({ nodeId, membership })))
+    .filter(({ nodeId }) => !disconnected.includes(nodeId))
     .toSorted((a, b) => a.nodeId - b.nodeId);
+
+/** `qnetd_algo_ffsplit_get_active_clients_in_partition_stats`, and `num_nodes` of lms. */
+const activeIn = (membership: Partition, ballot: Ballot): number =>
+  clientsOf(ballot).filter(({ nodeId }) => membership.includes(nodeId)).length;
 
 const isPreferred = (client: Client, { configured, tieBreaker }: Ballot): boolean => {
   let preferred = configured[0];
@@ -34,8 +39,9 @@ const beats = (challenger: Client, best: Client | null, ballot: Ballot): boolean
   if (ballot.configured.length % 2 !== 0) return size > Math.floor(half);
   if (size > half) return true;
   if (size < half) return false;
-  const bestSize = best === null ? 0 : best.membership.length;
-  if (size !== bestSize) return size > bestSize;
+  const active = activeIn(challenger.membership, ballot);
+  const bestActive = best === null ? 0 : activeIn(best.membership, ballot);
+  if (active !== bestActive) return active > bestActive;
   if (best !== null && ballot.activePartition !== null) {
     const challengerWasIn = ballot.activePartition.includes(challenger.nodeId);
     const bestWasIn = ballot.activePartition.includes(best.nodeId);
@@ -68,10 +74,12 @@ const tieBreakerPartition = (tieBreaker: TieBreaker, self: Client, clients: read
 /** `do_lms_algorithm`, run for one client. */
 const lmsAcks = (self: Client, ballot: Ballot): boolean => {
   const clients = clientsOf(ballot);
-  if (ballot.partitions.length === 1) return true;
+  const partitions = [...new Set(clients.map(({ membership }) => membership))];
+  if (partitions.length === 1) return true;
+  const score = (partition: Partition): number => activeIn(partition, ballot);
   let best: Partition = [];
-  for (const partition of ballot.partitions) if (partition.length > best.length) best = partition;
-  const rivals = ballot.partitions.filter((partition) => partition !== best && partition.length === best.length);
+  for (const partition of partitions) if (score(partition) > score(best)) best = partition;
+  const rivals = partitions.filter((partition) => partition !== best && score(partition) === score(best));
   if (rivals.length === 0) return best === self.membership;
   return tieBreakerPartition(ballot.tieBreaker, self, clients) === self.membership;
 };

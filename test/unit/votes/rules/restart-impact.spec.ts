@@ -31,7 +31,7 @@ describe('a cluster whose qnetd stops', () => {
     ['three nodes with lms, all up', { nodeCount: 3 }, 'stays-quorate'],
     ['three nodes with lms, one down', { nodeCount: 3, down: [1] }, 'would-lose'],
     ['two nodes, both down', { nodeCount: 2, down: [1, 2] }, 'not-known'],
-    ['two nodes after a network split', { nodeCount: 2, partitions: [[1], [2]] }, 'not-known'],
+    ['two nodes after a network split', { nodeCount: 2, partitions: [[1], [2]] }, 'would-lose'],
   ] as const)('%s', (_world, condition, impact) => {
     expect(impactIn(condition).impact).toBe(impact);
   });
@@ -77,8 +77,7 @@ describe('a cluster whose qnetd stops', () => {
           arbiter: 'down',
           down: down as NodeId[],
         });
-        if (!answer.ok) expect.fail('a question that cannot be asked');
-        const survivors = answer.value.quorate.length;
+        const survivors = answer.quorate.length;
         if (impact === 'stays-quorate') expect(survivors).toBeGreaterThan(0);
         if (impact === 'would-lose') expect(survivors).toBe(0);
       }),

@@ -90,7 +90,7 @@ const quorateInTruth = ({ nodeCount, device, down = [], partitions, arbiter = 'u
     twoNode,
     ...(partitions ? { partitions: partitions as NodeId[][] } : {}),
   });
-  return answer.ok ? answer.value.quorate : expect.fail('no such world');
+  return answer.quorate;
 };
 
 describe('the state never claims more than is true (invariant 21)', () => {

@@ -88,7 +88,7 @@ describe('a healthy cluster', () => {
     const stale = voteState(aged(LIMITS.arbiterFreshMs + 1));
     expect(codes(stale)).toEqual(['arbiter_view_stale']);
     expect(stale.state).toBe('unknown');
-    expect(stale.lossesSurvived).toEqual({ withArbiter: 1, withoutArbiter: 0 });
+    expect(stale.lossesSurvived).toEqual({ withArbiter: null, withoutArbiter: 0 });
     expect(codes(voteState(aged(LIMITS.nodeFreshMs)))).toEqual(['arbiter_view_stale']);
     expect(codes(voteState(aged(LIMITS.nodeFreshMs + 1)))[0]).toBe('no_fresh_node_view');
   });
@@ -156,13 +156,13 @@ describe('worlds measured on Debian 12', () => {
     const state = voteState(world({ nodeCount: 4, arbiter: 'down' }));
     expect(state.state).toBe('at-risk');
     expect(codes(state)).not.toContain('one_failure_from_loss');
-    expect(state.lossesSurvived).toEqual({ withArbiter: 2, withoutArbiter: 1 });
+    expect(state.lossesSurvived).toEqual({ withArbiter: 1, withoutArbiter: 1 });
   });
 
   it('qnetd is stopped with three lms nodes: each node is one failure from loss', () => {
     const state = voteState(world({ nodeCount: 3, arbiter: 'down' }));
     expect(found(state, 'one_failure_from_loss').params['failures']).toEqual([1, 2, 3].map(addressOf));
-    expect(state.lossesSurvived).toEqual({ withArbiter: 2, withoutArbiter: 0 });
+    expect(state.lossesSurvived).toEqual({ withArbiter: 0, withoutArbiter: 0 });
   });
 
   it('qnetd is down and one of two nodes dead: lost', () => {
@@ -262,11 +262,11 @@ describe('values derived from the views', () => {
     expect(voteState(unread).nodes.map((node) => node.name)).toEqual([1, 2, 3].map(addressOf));
   });
 
-  it('one device without the vote is not critical while two others have it', () => {
+  it('a node without the vote would lose quorum at the next failure, although two others have it', () => {
     const one = withOwnRow(3, (row) => ({ ...row, device: { alive: true, cast: false, masterWins: false } }));
     const state = voteState(one(world({ nodeCount: 4, down: [4] })));
     expect(codes(state)).toContain('vote_not_cast');
-    expect(codes(state)).not.toContain('one_failure_from_loss');
+    expect(found(state, 'one_failure_from_loss').message).toContain('would stop some or all of its other nodes');
   });
 
   it('a differing nodelist is reported with its source', () => {

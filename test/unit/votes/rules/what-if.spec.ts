@@ -4,23 +4,21 @@ import type { TieBreaker } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { deviceFor, figures, quorumOf, type Device } from '../../../../src/votes/rules/arithmetic.ts';
 import { deviceVote, nodesInWords, type Partition } from '../../../../src/votes/rules/device-vote.ts';
-import { whatIf, type WhatIf, type WhatIfQuestion } from '../../../../src/votes/rules/what-if.ts';
+import { problemsIn, whatIf, type WhatIf, type WhatIfQuestion } from '../../../../src/votes/rules/what-if.ts';
 import { walkQnetd } from './qnetd-walk.ts';
 import { repeats } from '../../../runner/selection.ts';
 
 const ids = (...numbers: number[]): NodeId[] => numbers as NodeId[];
 const upTo = (count: number): NodeId[] => ids(...Array.from({ length: count }, (_, index) => index + 1));
 
-const asked = (question: Partial<WhatIfQuestion> & { readonly nodes: readonly NodeId[] }): WhatIf => {
-  const result = whatIf({
+const asked = (question: Partial<WhatIfQuestion> & { readonly nodes: readonly NodeId[] }): WhatIf =>
+  whatIf({
     device: deviceFor(question.nodes.length),
     tieBreaker: 'lowest',
     down: [],
     arbiter: 'up',
     ...question,
   });
-  return result.ok ? result.value : expect.fail(result.findings.map((finding) => finding.message).join('\n'));
-};
 
 const words = (answer: WhatIf): string => answer.reasons.map((reason) => reason.text).join('\n');
 
@@ -159,6 +157,19 @@ describe('the rules compared exhaustively with a model of qnetd', () => {
       }
     }
     expect(compared).toBeGreaterThan(count * 10);
+  });
+
+  it.each([2, 3, 4, 5])('%i nodes: every partition, with every subset cut off from qnetd', (count) => {
+    const nodes = upTo(count);
+    for (const disconnected of subsetsOf(nodes)) {
+      for (const partitions of partitionsOf(nodes)) {
+        for (const tieBreaker of tieBreakersFor(nodes)) {
+          const device = deviceFor(count);
+          const ballot = { device, configured: nodes, partitions, disconnected, tieBreaker, activePartition: null };
+          expect(deviceVote(ballot).holders.toSorted()).toEqual(walkQnetd(ballot).toSorted());
+        }
+      }
+    }
   });
 
   it.each([2, 4, 6])('%i nodes in two halves: every partition that may have had the vote before', (count) => {
@@ -324,14 +335,13 @@ describe('a question about another cluster is refused', () => {
     ['an empty partition', { partitions: [ids(1, 2), []] }, 'what_if_bad_partitions'],
     ['a tie-breaker the cluster does not have', { tieBreaker: 3 as NodeId }, 'what_if_unknown_tie_breaker'],
   ])('%s', (_what, change, code) => {
-    const result = whatIf({ ...question, ...change });
-    expect(result.ok).toBe(false);
-    expect(result.findings.map((finding) => finding.code)).toContain(code);
-    expect(result.findings.every((finding) => finding.severity === 'error')).toBe(true);
+    const problems = problemsIn({ ...question, ...change });
+    expect(problems.map((finding) => finding.code)).toContain(code);
+    expect(problems.every((finding) => finding.severity === 'error')).toBe(true);
   });
 
   it('a node listed as down twice counts once', () => {
-    const result = whatIf({ ...question, down: ids(2, 2) });
-    expect(result.ok && result.value.quorate).toEqual([1]);
+    expect(problemsIn({ ...question, down: ids(2, 2) })).toEqual([]);
+    expect(whatIf({ ...question, down: ids(2, 2) }).quorate).toEqual([1]);
   });
 });

@@ -109,7 +109,7 @@ describe('a registered cluster with a device from another tool', () => {
     ['serves another cluster of that name', withClients((all) => all.map((one) => ({ ...one, address: '10.9.9.9' })))],
   ])('is unknown if the stock qnetd %s (invariant 21)', (_, fault) => {
     const state = asFound(fault(world({ nodeCount: 2 })));
-    expect(state).toMatchObject({ state: 'unknown', votes: { qdevice: 1 }, lossesSurvived: { withArbiter: 1 } });
+    expect(state).toMatchObject({ state: 'unknown', votes: { qdevice: 1 }, lossesSurvived: { withArbiter: null } });
     expect(codes(state)).toEqual(['unexpected_device', 'arbiter_not_read']);
   });
 

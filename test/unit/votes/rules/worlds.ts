@@ -15,7 +15,7 @@ import {
 } from '../../../../src/votes/rules/arithmetic.ts';
 import type { Partition } from '../../../../src/votes/rules/device-vote.ts';
 import type { NodeView, VoteEvidence } from '../../../../src/votes/rules/views.ts';
-import { whatIf } from '../../../../src/votes/rules/what-if.ts';
+import { problemsIn, whatIf } from '../../../../src/votes/rules/what-if.ts';
 
 /**
  * Builds the views that the real tools would show for a cluster's physical condition. Faults that no physical condition
@@ -29,6 +29,8 @@ export interface Condition {
   readonly down?: readonly number[];
   readonly partitions?: readonly (readonly number[])[];
   readonly arbiter?: ArbiterPresence;
+  /** Nodes whose device runs, but cannot reach qnetd. */
+  readonly disconnected?: readonly number[];
 }
 
 export const NOW = instant(1_763_800_000_000);
@@ -52,6 +54,7 @@ interface Scene {
   readonly twoNode: boolean;
   readonly arbiter: ArbiterPresence;
   readonly partitionOf: (id: NodeId) => Partition;
+  readonly isConnected: (id: NodeId) => boolean;
   readonly hasVote: (id: NodeId) => boolean;
   readonly isQuorate: (id: NodeId) => boolean;
   readonly up: readonly NodeId[];
@@ -98,7 +101,7 @@ const quorumStatus = (scene: Scene, id: NodeId): QuorumStatus => {
 };
 
 const qdeviceStatus = (scene: Scene, id: NodeId): QdeviceStatus => {
-  const connected = scene.arbiter === 'up';
+  const connected = scene.isConnected(id);
   return {
     model: 'Net',
     nodeId: id,
@@ -157,7 +160,7 @@ const qnetdCluster = (scene: Scene): QnetdCluster => ({
   algorithm: scene.device?.algorithm ?? 'ffsplit',
   keepActivePartitionTieBreaker: true,
   tieBreaker: 'lowest',
-  clients: scene.up.map((id) => client(scene, id)),
+  clients: scene.up.filter(scene.isConnected).map((id) => client(scene, id)),
 });
 
 /** Another customer's cluster on the same arbiter. */
@@ -176,9 +179,10 @@ const sceneOf = (condition: Condition): Scene => {
   const up = nodes.filter((id) => !down.includes(id));
   const partitions = (condition.partitions ?? (up.length > 0 ? [up] : [])) as readonly Partition[];
   const { arbiter = 'up', twoNode = false } = condition;
-  const outcome = whatIf({ nodes, device, tieBreaker: 'lowest', down, arbiter, partitions, twoNode });
-  if (!outcome.ok) throw new Error(`no such world: ${JSON.stringify(condition)}`);
-  const { outcomes, quorate } = outcome.value;
+  const disconnected = (condition.disconnected ?? []) as readonly NodeId[];
+  const question = { nodes, device, tieBreaker: 'lowest', down, arbiter, partitions, twoNode, disconnected } as const;
+  if (problemsIn(question).length > 0) throw new Error(`no such world: ${JSON.stringify(condition)}`);
+  const { outcomes, quorate } = whatIf(question);
   return {
     nodes,
     device,
@@ -186,6 +190,7 @@ const sceneOf = (condition: Condition): Scene => {
     arbiter,
     up,
     partitionOf: (id) => partitions.find((partition) => partition.includes(id)) ?? [id],
+    isConnected: (id) => arbiter === 'up' && !disconnected.includes(id),
     hasVote: (id) => outcomes.some(({ nodeId, votes, partition }) => nodeId === id && votes > partition.length),
     isQuorate: (id) => quorate.includes(id),
   };
@@ -205,7 +210,8 @@ const viewOf = (scene: Scene, id: NodeId): NodeView =>
 /** Every view of a cluster in this condition, all fresh. */
 export const world = (condition: Condition): VoteEvidence => {
   const scene = sceneOf(condition);
-  const served = scene.device !== null && scene.up.length > 0 ? [qnetdCluster(scene), NEIGHBOUR] : [NEIGHBOUR];
+  const served =
+    scene.device !== null && scene.up.some(scene.isConnected) ? [qnetdCluster(scene), NEIGHBOUR] : [NEIGHBOUR];
   return {
     inventory: {
       clusterName: CLUSTER,

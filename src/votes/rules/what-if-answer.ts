@@ -1,0 +1,116 @@
+import { fail, succeed, type Result } from '../../kernel/finding.ts';
+import type { Instant } from '../../kernel/time.ts';
+import { expectedVotesOf } from './arithmetic.ts';
+import { nodesInWords, type Reason } from './device-vote.ts';
+import { weigh } from './evidence.ts';
+import { lossesSurvived, type LossesSurvived } from './losses.ts';
+import { predict, problemsWith, type Failure, type Prediction } from './prediction.ts';
+import { presentSituation } from './present-situation.ts';
+import { withoutPushes } from './pushes.ts';
+import { healthySituation, isUnknown, lastListed, type Situation, type Unknown } from './situation.ts';
+import { isFresh, type VoteEvidence } from './views.ts';
+import type { WhatIf } from './what-if.ts';
+
+/** `now`: the cluster as it is. `healthy`: as it would be if nothing were broken. */
+export type StartingPoint = 'now' | 'healthy';
+
+export interface WhatIfAnswer extends WhatIf {
+  readonly verdict: Prediction['verdict'] | 'unknown';
+  readonly from: StartingPoint;
+  /** When the oldest view behind the answer was taken. */
+  readonly asOf: Instant | null;
+  /** What the cluster could lose after this failure. */
+  readonly lossesSurvived: LossesSurvived;
+  readonly assumed: Pick<Situation, 'device' | 'tieBreaker' | 'twoNode' | 'activePartition'> & {
+    readonly tieBreakerSeen: boolean;
+  };
+}
+
+const READ = 'corosync-quorumtool, corosync-qdevice-tool and corosync-qnetd-tool';
+
+const IF_HEALTHY: Reason = {
+  text: 'This assumes a healthy cluster, whatever its state is now.',
+  source: 'votequorum(5)',
+};
+
+/** What is broken before the failure. */
+const damageIn = ({ down, partitions, arbiter, disconnected, device, names }: Situation): Reason[] => {
+  const sides = partitions.map((partition) => nodesInWords(partition, names));
+  const texts = [
+    down.length > 0 && `Already down: ${nodesInWords(down, names)}.`,
+    sides.length > 1 && `The cluster is already split: ${sides.join(' / ')}.`,
+    device && arbiter === 'down' && 'qnetd is not running on the arbiter.',
+    device &&
+      arbiter === 'up' &&
+      disconnected.length > 0 &&
+      `The quorum device on ${nodesInWords(disconnected, names)} is not connected to the arbiter, so the vote does not count there.`,
+  ];
+  return texts.flatMap((text) => (text ? [{ text, source: READ }] : []));
+};
+
+const oldestFreshView = ({ arbiter, nodes, at, limits }: VoteEvidence): Instant | null => {
+  const views = [
+    ...nodes.filter((view) => isFresh(view, at, limits.nodeFreshMs)),
+    ...(arbiter && isFresh(arbiter, at, limits.arbiterFreshMs) ? [arbiter] : []),
+  ];
+  return views.length === 0 ? null : (Math.min(...views.map((view) => view.at)) as Instant);
+};
+
+const answerFrom = (
+  situation: Situation | Unknown,
+  from: StartingPoint,
+  failure: Failure,
+  evidence: VoteEvidence,
+): WhatIfAnswer => {
+  const start = isUnknown(situation) ? healthySituation(evidence) : situation;
+  const { device, tieBreaker, twoNode, activePartition } = start;
+  const assumed = { device, tieBreaker, tieBreakerSeen: lastListed(evidence) !== null, twoNode, activePartition };
+  const prediction = predict(situation, failure);
+  if (isUnknown(prediction)) {
+    return {
+      verdict: 'unknown',
+      from,
+      asOf: null,
+      expectedVotes: expectedVotesOf({ nodeCount: start.nodes.length, device, twoNode }),
+      quorum: start.quorum,
+      quorate: [],
+      outcomes: [],
+      reasons: [{ text: `The present state of the cluster is not known: ${prediction.unknown}`, source: READ }],
+      lossesSurvived: lossesSurvived(prediction),
+      assumed,
+    };
+  }
+  const { after, reasons, ...result } = prediction;
+  return {
+    ...result,
+    from,
+    asOf: from === 'now' ? oldestFreshView(evidence) : null,
+    reasons: [...(from === 'now' ? damageIn(start) : [IF_HEALTHY]), ...reasons],
+    lossesSurvived: lossesSurvived(after),
+    assumed,
+  };
+};
+
+const WORST_FIRST: readonly WhatIfAnswer['verdict'][] = ['loses-quorum', 'unknown', 'partly', 'keeps-quorum'];
+
+const isWorse = (a: WhatIfAnswer, b: WhatIfAnswer): boolean =>
+  a.verdict === b.verdict
+    ? a.quorate.length < b.quorate.length
+    : WORST_FIRST.indexOf(a.verdict) < WORST_FIRST.indexOf(b.verdict);
+
+/**
+ * Answers a question about a failure from the views of a cluster. As for the state, reports from agents count only if they make the answer
+ * worse.
+ * @returns `what_if_…` errors if the question does not fit the cluster
+ */
+export const answerWhatIf = (evidence: VoteEvidence, from: StartingPoint, failure: Failure): Result<WhatIfAnswer> => {
+  const polledEvidence = withoutPushes(evidence);
+  const healthy = healthySituation(evidence);
+  const start = from === 'healthy' ? healthy : presentSituation(weigh(polledEvidence));
+  const problems = problemsWith(failure, healthy, isUnknown(start) ? healthy.nodes : start.down);
+  if (problems.length > 0) return fail(...problems);
+  const polled = answerFrom(start, from, failure, polledEvidence);
+  if (from === 'healthy') return succeed(polled);
+  const reported = answerFrom(presentSituation(weigh(evidence)), from, failure, evidence);
+  return succeed(isWorse(reported, polled) ? reported : polled);
+};

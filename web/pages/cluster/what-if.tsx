@@ -1,0 +1,74 @@
+import { Waiting } from '../../parts/findings.tsx';
+import { State } from '../../parts/state.tsx';
+import { useLive } from '../../service/live.ts';
+import { staleWhatIf } from '../../service/stale.ts';
+import { umpire, type Cluster, type WhatIf } from '../../service/umpire.ts';
+import { listed } from '../../words/format.ts';
+import { t } from '../../words/translate.ts';
+import { countOf } from '../../words/vote-words.ts';
+
+export type Question = {
+  readonly from: WhatIf['from'];
+  readonly down: string;
+  readonly arbiter: 'up' | 'down';
+};
+
+const Verdict = ({ cluster, answer }: { cluster: Cluster; answer: WhatIf }) => {
+  const { verdict, outcomes, expectedVotes: expected, quorum, lossesSurvived } = answer;
+  const total = Math.max(0, ...outcomes.map(({ votes }) => votes));
+  const count = countOf({ total, expected, quorum, qdevice: null });
+  const harm = t('Running VMs continue, new ones cannot start, and nodes with HA reset themselves.');
+  const losers = outcomes
+    .filter(({ quorate }) => !quorate)
+    .map(({ nodeId }) => cluster.nodes.find((node) => node.nodeId === nodeId)?.name ?? String(nodeId));
+  switch (verdict) {
+    case 'unknown':
+      return <State is="unknown">{t('It is unknown whether the cluster would keep running.')}</State>;
+    case 'loses-quorum':
+      return (
+        <>
+          <State is="lost">{t('The cluster would stop.')}</State> {count}. {harm}
+        </>
+      );
+    case 'partly':
+      return (
+        <>
+          <State is="lost">
+            {t('{nodes} would lose quorum.|{nodes} would lose quorum.', { nodes: listed(losers), n: losers.length })}
+          </State>{' '}
+          {harm}
+        </>
+      );
+    case 'keeps-quorum':
+      return (
+        <>
+          <State is={lossesSurvived.withArbiter ? 'running' : 'at-risk'}>{t('The cluster would keep running.')}</State>{' '}
+          {count}.
+        </>
+      );
+  }
+};
+
+/** The service's answer to a question about a failure. It follows the cluster while it is shown. */
+export const Answer = ({ cluster, question }: { cluster: Cluster; question: Question }) => {
+  const { value: answer, error } = useLive((options) => umpire.votes.whatIf(cluster, question, options), [], {
+    on: ['vote', 'cluster'],
+    clusterId: cluster.id,
+    whenStale: staleWhatIf,
+  });
+  if (!answer) return <Waiting error={error} />;
+  return (
+    <div>
+      <p>
+        {answer.from === 'healthy' && <strong>{t('If everything else were healthy:')} </strong>}
+        <Verdict cluster={cluster} answer={answer} />
+      </p>
+      {answer.reasons.length > 0 && (
+        <details>
+          <summary>{t('Why?')}</summary>
+          <p lang="en">{answer.reasons.map(({ text }) => text).join(' ')}</p>
+        </details>
+      )}
+    </div>
+  );
+};
