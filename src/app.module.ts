@@ -25,6 +25,7 @@ import { ReportsModule } from './reports/reports.module.ts';
 import { RenewalModule } from './renewal/renewal.module.ts';
 import { RiskModule } from './votes/risk/risk.module.ts';
 import { SealingModule } from './access/sealing/sealing.module.ts';
+import { TimekeepingModule } from './timekeeping/timekeeping.module.ts';
 import { VotesModule } from './votes/votes.module.ts';
 import { FailoverModule } from './failover/failover.module.ts';
 import { BackupsModule } from './backups/backups.module.ts';
@@ -49,6 +50,7 @@ const ROOMS = [
     FleetModule,
     ReportsModule,
     ErasureModule,
+    TimekeepingModule,
     OverviewModule,
   ],
 ];

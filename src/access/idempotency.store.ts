@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { LessThan } from 'typeorm';
+import { hasElapsed } from '../kernel/clock-change.ts';
 import { DAY_MS, MINUTE_MS, plus, type Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Transaction } from '../platform/database/database.ts';
@@ -40,7 +41,9 @@ export class IdempotencyStore {
     if (!known) return this.take(tx, request, now);
     if (known.requestHash !== request.requestHash) return { kind: 'other-request' };
     if (known.sealedAnswer !== null) return { kind: 'answered', sealedAnswer: known.sealedAnswer };
-    return now - known.createdAt < LOST_AFTER_MS ? { kind: 'running' } : this.takeOver(tx, known, request, now);
+    return hasElapsed(known.createdAt, LOST_AFTER_MS, now)
+      ? this.takeOver(tx, known, request, now)
+      : { kind: 'running' };
   }
 
   /** Stores the answer, unless another attempt has taken over the claim. */

@@ -1,4 +1,5 @@
 import { Inject, Injectable, Logger, type BeforeApplicationShutdown } from '@nestjs/common';
+import { hasElapsed } from '../kernel/clock-change.ts';
 import { MINUTE_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
@@ -19,7 +20,7 @@ export class TokenUse implements BeforeApplicationShutdown {
 
   note(token: Token): void {
     const now = this.clock.now();
-    const isFresh = token.lastUsedAt !== null && now - token.lastUsedAt < MINUTE_MS;
+    const isFresh = token.lastUsedAt !== null && !hasElapsed(token.lastUsedAt, MINUTE_MS, now);
     if (isFresh || this.underWay.has(token.id)) return;
     const noting = this.database
       .write((tx) => this.tokens.noteUse(tx, token.id, now))

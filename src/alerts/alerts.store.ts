@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { In, LessThan, MoreThan, type FindOptionsWhere } from 'typeorm';
+import { And, In, LessThan, MoreThan, type FindOptionsWhere } from 'typeorm';
 import type { AlertRuleName, AlertSeverity } from './rules/rule.ts';
 import type { AlertSubject } from './rules/symptom.ts';
-import type { Instant } from '../kernel/time.ts';
+import { type Instant, type Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { insertRows, replaceRow } from '../platform/database/rows.ts';
@@ -46,16 +46,18 @@ export class AlertsStore {
   }
 
   /** The open alert for a problem, or else the last one. */
-  latest(session: Session, scope: Scope, dedupKey: string): Promise<Alert | null> {
-    return session.manager.findOne(Alert, { where: { dedupKey, ...ownedBy(scope) }, order: { id: 'DESC' } });
+  async latest(session: Session, scope: Scope, dedupKey: string): Promise<Alert | null> {
+    // The id of an alert that was opened while the clock was ahead sorts after those of later ones.
+    const open = await session.manager.findOneBy(Alert, { openKey: dedupKey, ...ownedBy(scope) });
+    return open ?? session.manager.findOne(Alert, { where: { dedupKey, ...ownedBy(scope) }, order: { id: 'DESC' } });
   }
 
-  /** A batch of the alerts that are open or were resolved after a time, oldest first. */
-  async recent(session: Session, scope: Scope, resolvedAfter: Instant, afterId: string): Promise<Alert[]> {
+  /** A batch of the alerts that are open or were resolved in a period, oldest first. Not later: to Alertmanager, those would still be firing. */
+  async recent(session: Session, scope: Scope, resolved: Period, afterId: string): Promise<Alert[]> {
     const common = { id: MoreThan(afterId), ...ownedBy(scope) };
     const where = [
       { state: 'open' as const, ...common },
-      { resolvedAt: MoreThan(resolvedAfter), ...common },
+      { resolvedAt: And(MoreThan(resolved.from), LessThan(resolved.to)), ...common },
     ];
     return session.manager.find(Alert, { where, order: { id: 'ASC' }, take: 100 });
   }

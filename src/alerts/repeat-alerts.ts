@@ -60,9 +60,10 @@ export class RepeatAlerts implements OnApplicationBootstrap, BeforeApplicationSh
   private async repeatTo(webhook: Webhook, signal: AbortSignal): Promise<void> {
     if (!isFor({ event: 'alert.opened', customerId: webhook.customerId }, webhook)) return;
     const scope = webhook.customerId === null ? EVERYTHING : onlyCustomer(webhook.customerId);
-    const resolvedAfter = plus(this.clock.now(), -RESOLVED_FOR_MS);
+    const now = this.clock.now();
+    const resolved = { from: plus(now, -RESOLVED_FOR_MS), to: plus(now, MINUTE_MS) };
     for (let last: Alert | undefined; !signal.aborted;) {
-      const batch = await this.alerts.recent(this.database.read, scope, resolvedAfter, last?.id ?? '');
+      const batch = await this.alerts.recent(this.database.read, scope, resolved, last?.id ?? '');
       last = batch.at(-1);
       if (!last) return;
       const messages = await this.messagesOf(batch);

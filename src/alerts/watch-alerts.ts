@@ -5,6 +5,7 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
+import { hasElapsed } from '../kernel/clock-change.ts';
 import { SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
@@ -75,8 +76,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
       log: this.log,
       run: async () => {
         const now = this.clock.now();
-        // `last` lies in the future if the clock was set back.
-        if (last !== null && last <= now && now - last < source.everyMs) return;
+        if (last !== null && !hasElapsed(last, source.everyMs, now)) return;
         last = now;
         while (await this.evaluateBatch(source, loop));
       },

@@ -5,6 +5,7 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
+import { hasElapsed } from '../kernel/clock-change.ts';
 import { HOUR_MS, SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
@@ -92,7 +93,7 @@ export class KeepCheckpoints implements OnApplicationBootstrap, BeforeApplicatio
     if (more < 0) return true;
     return (
       more >= this.config.audit.checkpointEvery ||
-      this.clock.now() - (last?.createdAt ?? (await this.key.madeAt())) >= HOUR_MS
+      hasElapsed(last?.createdAt ?? (await this.key.madeAt()), HOUR_MS, this.clock.now())
     );
   }
 

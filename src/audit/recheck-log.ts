@@ -1,5 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
+import { hasElapsed } from '../kernel/clock-change.ts';
 import type { LeafRange } from './rules/merkle.ts';
 import { DAY_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -38,7 +39,7 @@ export class RecheckLog {
     const size = await this.tree.size(this.database.read);
     const { from, at, damage } = await this.tree.rechecked(this.database.read);
     const now = this.clock.now();
-    const isTime = Math.abs(now - at) >= DAY_MS / Math.ceil(size / PIECE);
+    const isTime = hasElapsed(at, DAY_MS / Math.ceil(size / PIECE), now);
     if (size === 0 || (damage === null && !isTime)) return;
     const piece = { from: from < size ? from : 0, to: Math.min(size, from + PIECE) };
     try {

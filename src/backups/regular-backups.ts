@@ -7,6 +7,7 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
+import { isTrusted } from '../kernel/clock-change.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
@@ -25,6 +26,8 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     run: () => this.run(),
   });
   private dueAt = Infinity;
+  /** Backups that were made while the clock was ahead. They are older than their names say, even once that time has come. */
+  private readonly misdated = new Set<string>();
 
   constructor(
     private readonly metrics: Metrics,
@@ -60,13 +63,15 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     if (this.config.backups === null) return;
     const { directory, everyHours, days } = this.config.backups;
     const now = this.clock.now();
-    // One from the future was made under a wrong clock, and must not hold up all others.
-    const older = (await backupsIn(directory)).filter(({ at }) => at <= now);
-    if (older.length > 0) this.dueAt = Math.max(...older.map(({ at }) => at)) + everyHours * HOUR_MS;
-    if (older.length > 0 && now < this.dueAt) return;
+    const all = await backupsIn(directory);
+    for (const { name, at } of all) if (at > now) this.misdated.add(name);
+    const dates = all.filter(({ name }) => !this.misdated.has(name)).map(({ at }) => at);
+    this.dueAt = dates.length > 0 ? Math.max(...dates) + everyHours * HOUR_MS : Math.min(this.dueAt, now);
+    if (now < this.dueAt) return;
     this.log.log(`made the backup ${await makeBackup(this.config, directory, now)}`);
     this.dueAt = now + everyHours * HOUR_MS;
-    for (const { name, at } of older) if (now - at >= days * DAY_MS) await rm(join(directory, name), { force: true });
+    if (!isTrusted(this.clock)) return;
+    for (const { name, at } of all) if (now - at >= days * DAY_MS) await rm(join(directory, name), { force: true });
   }
 }
 

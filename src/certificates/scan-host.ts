@@ -11,7 +11,7 @@ import { databaseUnreadable, readCertificates, type SeenCertificate } from './se
 import { SightingsStore, type ScannedHost } from './sightings.store.ts';
 
 /** A host whose scan failed is scanned again sooner. */
-const AGAIN_MS = { seen: DAY_MS, unseen: HOUR_MS } as const;
+export const AGAIN_MS = { seen: DAY_MS, unseen: HOUR_MS } as const;
 
 /** Reads the NSS databases of one host and records the certificates. Changes nothing on the host. */
 @Injectable()

@@ -5,6 +5,7 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
+import { isInFuture } from '../kernel/clock-change.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { instanceOptions } from '../changes/instance-of-job.ts';
 import { JobEnds } from '../changes/job-ends.ts';
@@ -46,7 +47,7 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
   private readonly listeners: ((arbiterId: string) => void)[] = [];
   private readonly ended: Job[] = [];
   private readonly schedule: Recurrence | null;
-  private readonly startedAt: Instant;
+  private startedAt: Instant;
 
   constructor(
     private readonly database: Database,
@@ -91,6 +92,7 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
   }
 
   private async run(stop: AbortSignal): Promise<void> {
+    if (isInFuture(this.startedAt, this.clock.now())) this.startedAt = this.clock.now();
     const session = this.database.read;
     const open = (await this.jobs.open(session)).filter(kindOf);
     for (const job of this.ended.splice(0)) await this.recordJob(job);

@@ -4,6 +4,8 @@ export type Instant = number & { readonly __brand: 'Instant' };
 /** Code that needs the current time takes a clock as an argument. */
 export interface Clock {
   now(): Instant;
+  /** Whether it has run for a while without a jump. A clock that a test sets need not tell. */
+  isSteady?(): boolean;
 }
 
 export const instant = (epochMs: number): Instant => {

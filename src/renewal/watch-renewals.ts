@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable, Logger, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
+import { isInFuture } from '../kernel/clock-change.ts';
 import { FlightsStore } from './campaigns/flights.store.ts';
 import { chooseNow, Flights } from './rules/choose.ts';
 import { NOTHING_REMEMBERED } from './rules/progress.ts';
@@ -113,6 +114,7 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
   /** Polls for revoked certificates and replaced CAs, because nothing reports them here. */
   private async recheckChanged(): Promise<void> {
     const now = this.clock.now();
+    if (isInFuture(this.retiringSince, now)) this.retiringSince = plus(now, -DAY_MS);
     await this.database.write(async (tx) => {
       await this.renewals.recheckRevoked(tx, plus(now, -DAY_MS), now);
       await this.renewals.recheckRetiring(tx, this.retiringSince, now);

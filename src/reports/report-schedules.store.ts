@@ -1,5 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { LessThanOrEqual } from 'typeorm';
+import { LessThanOrEqual, MoreThan } from 'typeorm';
+import type { Bound } from '../platform/database/prepared.ts';
+import type { Moments } from '../kernel/schedule.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
@@ -28,6 +30,17 @@ export class ReportSchedulesStore {
   due(session: Session, now: Instant, limit: number): Promise<ReportSchedule[]> {
     const where = { nextAt: LessThanOrEqual(now) };
     return session.manager.find(ReportSchedule, { where, order: { nextAt: 'ASC', id: 'ASC' }, take: limit });
+  }
+
+  /** The latest next date of the schedules with each expression and time zone. */
+  async latestDates(session: Session): Promise<(Moments & { readonly latest: number })[]> {
+    const sql = 'SELECT cron, time_zone, MAX(next_at) AS latest FROM report_schedules GROUP BY cron, time_zone';
+    const rows = await plainRows<{ cron: string; time_zone: string; latest: Bound }>(session, sql, []);
+    return rows.map((row) => ({ cron: row.cron, timeZone: row.time_zone, latest: Number(row.latest) }));
+  }
+
+  async bringForward(tx: Transaction, { cron, timeZone }: Moments, nextAt: Instant): Promise<void> {
+    await tx.manager.update(ReportSchedule, { cron, timeZone, nextAt: MoreThan(nextAt) }, { nextAt });
   }
 
   /** The customers with an onboarded cluster who do not get such a report from a schedule of their own. */

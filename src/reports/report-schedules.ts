@@ -7,7 +7,7 @@ import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
 import type { Result } from '../kernel/finding.ts';
 import { invalid, notFound } from '../kernel/refusal.ts';
 import { opensWithinAYear, type Recurrence } from '../kernel/schedule.ts';
-import type { Clock } from '../kernel/time.ts';
+import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { readRecurrence } from '../platform/clock/cron.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -76,6 +76,20 @@ export class ReportSchedules {
       const data = auditedSchedule(schedule);
       await this.audit.record(tx, caller.actor, schedule.customerId, { kind: 'report-schedule.deleted', data });
     });
+  }
+
+  /** Gives their next date back to schedules that skipped it while the clock was ahead. */
+  async replan(): Promise<void> {
+    const now = this.clock.now();
+    const yielder = new EventLoopYielder();
+    for (const recurring of await this.schedules.latestDates(this.database.read)) {
+      await yielder.yieldIfDue();
+      const recurrence = readRecurrence(recurring);
+      // Another process, whose clock is a little ahead, may just have enqueued the report that is next by this one.
+      const soon = recurrence.ok ? recurrence.value.next(plus(now, MINUTE_MS)) : null;
+      if (soon !== null && recurring.latest > soon)
+        await this.database.write((tx) => this.schedules.bringForward(tx, recurring, soon));
+    }
   }
 
   /** Enqueues the reports that are due. After a downtime, each schedule gets one report, not one for every missed date. */

@@ -35,5 +35,6 @@ import { FindExposed } from './exposure/find-exposed.ts';
     ...[ExposureStore, FindExposed, KnownActors, JobsOnRecord, ...SOURCE_PROVIDERS, Sources],
     ...[Reports, ReportSchedules, MakeReport, RunReport, WorkReports, SendReportNotice, AttachReport],
   ],
+  exports: [ReportSchedules],
 })
 export class ReportsModule {}

@@ -14,7 +14,7 @@ import { ReportsStore } from './reports.store.ts';
 import { SendReportNotice } from './send-report-notice.ts';
 
 /** A run that has not extended its lease for this long is dead, and another one takes over. */
-const LEASE_MS = 2 * MINUTE_MS;
+export const LEASE_MS = 2 * MINUTE_MS;
 const EXTEND_EVERY_MS = 20 * SECOND_MS;
 const MAX_ATTEMPTS = 3;
 /** A part is one row of the database. */

@@ -1,3 +1,4 @@
+import { hasElapsed } from '../kernel/clock-change.ts';
 import type { HostRef } from '../inventory/hosts/reach-hosts.ts';
 import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
 import type { HostConnections } from '../platform/ssh/host-connections.ts';
@@ -58,7 +59,7 @@ export class ConnectionPool {
 
   async closeIdle(): Promise<void> {
     const now = this.clock.now();
-    const idle = [...this.pooled].filter(([, { usedAt }]) => now - usedAt >= this.idleMs);
+    const idle = [...this.pooled].filter(([, { usedAt }]) => hasElapsed(usedAt, this.idleMs, now));
     for (const [key] of idle) this.pooled.delete(key);
     const closing: Promise<void>[] = [];
     const yielder = new EventLoopYielder();

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { hasElapsed, isInFuture } from '../kernel/clock-change.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { comesFrom } from './rules/addresses.ts';
 import type { RegisteredCluster } from './rules/imposters.ts';
@@ -11,7 +12,6 @@ import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { NewestViews } from './newest-views.ts';
-import { isInFuture } from './rules/clock-change.ts';
 import type { InstanceSource } from './source.ts';
 import type { ReadingChanges, ReadInstance } from './reading-changes.ts';
 import type { InstanceStateRow } from './vote.entity.ts';
@@ -53,7 +53,7 @@ export class JudgeInstances {
 
   private isDue({ source, isChanged }: ReadInstance): boolean {
     const last = this.judged.get(source.instanceId);
-    return isChanged || last?.state !== 'ok' || this.clock.now() - last.at >= REJUDGE_AFTER_MS;
+    return isChanged || last?.state !== 'ok' || hasElapsed(last.at, REJUDGE_AFTER_MS, this.clock.now());
   }
 
   private async judge(source: InstanceSource): Promise<InstanceStateRow> {

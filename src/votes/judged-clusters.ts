@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { hasElapsed } from '../kernel/clock-change.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -100,8 +101,8 @@ export class JudgedClusters {
 }
 
 const isCheckDue = ({ changedAt, checkedAt }: Note, now: Instant): boolean => {
-  if (changedAt === null || now - changedAt >= UNSETTLED_MS) return false;
-  return checkedAt === null || now - checkedAt >= Math.max(PAUSE_MS, 2 * (checkedAt - changedAt));
+  if (changedAt === null || hasElapsed(changedAt, UNSETTLED_MS, now)) return false;
+  return checkedAt === null || hasElapsed(checkedAt, Math.max(PAUSE_MS, 2 * (checkedAt - changedAt)), now);
 };
 
 /** The version shows whether the cluster was off-boarded and onboarded again in the meantime. */

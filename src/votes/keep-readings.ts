@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
+import { isInFuture } from '../kernel/clock-change.ts';
 import type { Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
@@ -12,7 +13,6 @@ import { digestOf, textOf } from './raw-reading.ts';
 import { ReadingChanges } from './reading-changes.ts';
 import { RecordClientAddresses } from './record-client-addresses.ts';
 import { ReportPace } from './report-pace.ts';
-import { isInFuture } from './rules/clock-change.ts';
 import type { NewReading, Source } from './source.ts';
 import type { Reading } from './vote.entity.ts';
 import { VotesStore, type RepeatedReading } from './votes.store.ts';

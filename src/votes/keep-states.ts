@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { isInFuture } from '../kernel/clock-change.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
@@ -10,7 +11,6 @@ import { FreshnessStore } from './freshness.store.ts';
 import { sourcesOf, type Judgement } from './judge-votes.ts';
 import { OutagesStore } from './outages/outages.store.ts';
 import { countedThroughout, limitsOf } from './rules/cadence.ts';
-import { isInFuture } from './rules/clock-change.ts';
 import { closing, gapBetween, stateChange, type NewTransition, type StateChange } from './state-change.ts';
 import { JudgedClusters } from './judged-clusters.ts';
 import type { VoteStateRow, VoteTransition } from './vote.entity.ts';

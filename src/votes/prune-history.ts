@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable, type BeforeApplicationShutdown } from '@nestjs/common';
+import { isTrusted } from '../kernel/clock-change.ts';
 import { DAY_MS, plus, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
@@ -51,6 +52,7 @@ export class PruneHistory implements BeforeApplicationShutdown {
   }
 
   private async prune(days: number, deleteOld: DeleteOld): Promise<void> {
+    if (!isTrusted(this.clock)) return;
     const before = plus(this.clock.now(), -days * DAY_MS);
     const { signal } = this.stopping;
     for (let batches = 0; batches < MAX_BATCHES && !signal.aborted; batches += 1) {

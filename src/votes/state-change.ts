@@ -1,8 +1,8 @@
+import { isInFuture } from '../kernel/clock-change.ts';
 import { info, warning, type Finding } from '../kernel/finding.ts';
 import { iso, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { findingsKey } from '../kernel/findings-key.ts';
 import type { Judgement } from './judge-votes.ts';
-import { isInFuture } from './rules/clock-change.ts';
 import type { VoteStateRow, VoteTransition } from './vote.entity.ts';
 
 export type NewTransition = Omit<VoteTransition, 'id'>;

@@ -1,11 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { hasElapsed } from '../kernel/clock-change.ts';
 import { AgentTokensStore } from '../access/agent-tokens.store.ts';
 import { AuthenticateAgent } from '../access/authenticate-agent.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Agent } from '../kernel/agent.ts';
 import { notFound, unauthenticated } from '../kernel/refusal.ts';
 import { onlyCustomer } from '../kernel/scope.ts';
-import { MINUTE_MS, parseInstant, type Clock } from '../kernel/time.ts';
+import { MINUTE_MS, parseInstant, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
@@ -21,7 +22,7 @@ const ADDRESS_CACHED_MS = 10 * MINUTE_MS;
 /** Accepts the reports of the agents on nodes, each of them once, and updates the vote state. */
 @Injectable()
 export class TakeReport {
-  private readonly addresses = new Map<string, { readonly address: string; readonly until: number }>();
+  private readonly addresses = new Map<string, { readonly address: string; readonly at: Instant }>();
   private readonly count: (outcome: 'taken' | 'replayed', by?: number) => void;
 
   constructor(
@@ -72,12 +73,12 @@ export class TakeReport {
 
   private async addressOf({ nodeId, clusterId, customerId }: Agent): Promise<string> {
     const cached = this.addresses.get(nodeId);
-    if (cached && cached.until > this.clock.now()) return cached.address;
+    if (cached && !hasElapsed(cached.at, ADDRESS_CACHED_MS, this.clock.now())) return cached.address;
     this.addresses.delete(nodeId);
     const cluster = await this.clusters.find(this.database.read, onlyCustomer(customerId), clusterId);
     const address = cluster?.nodes.find(({ id }) => id === nodeId)?.address;
     if (address === undefined) throw notFound('cluster');
-    this.addresses.set(nodeId, { address, until: this.clock.now() + ADDRESS_CACHED_MS });
+    this.addresses.set(nodeId, { address, at: this.clock.now() });
     return address;
   }
 

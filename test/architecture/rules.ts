@@ -46,6 +46,7 @@ const ORDER: readonly string[] = [
   'records',
   'backups',
   'reports',
+  'timekeeping',
   'overview',
 ];
 /** Reports on the process itself and uses platform alone. */

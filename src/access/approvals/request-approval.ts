@@ -14,7 +14,7 @@ import type { Approval, Party } from './approval.entity.ts';
 import { ApprovalsStore } from './approvals.store.ts';
 
 /** Long enough to wait overnight. After that, the plan is probably out of date. */
-const EXPIRES_MS = DAY_MS;
+export const EXPIRES_MS = DAY_MS;
 
 export type Proposal = Pick<Approval, 'id' | 'kind' | 'customerId' | 'subject' | 'request' | 'plan' | 'digest'>;
 

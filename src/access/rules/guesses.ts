@@ -1,3 +1,4 @@
+import { hasElapsed } from '../../kernel/clock-change.ts';
 import { MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 
 /** Invalid tokens that one address has sent. */
@@ -13,7 +14,7 @@ export const WINDOW_MS = 5 * MINUTE_MS;
 export const LOCKED_MS = 5 * MINUTE_MS;
 
 export const isLocked = (guesses: Guesses | undefined, now: Instant): boolean =>
-  guesses !== undefined && guesses.lockedUntil !== null && guesses.lockedUntil > now;
+  guesses !== undefined && guesses.lockedUntil !== null && !hasElapsed(guesses.lockedUntil - LOCKED_MS, LOCKED_MS, now);
 
 /**
  * Counts an invalid token. While the address is locked nothing changes, because tokens that worked from there before still do.
@@ -21,7 +22,7 @@ export const isLocked = (guesses: Guesses | undefined, now: Instant): boolean =>
  */
 export const counted = (before: Guesses | undefined, hash: string, allowed: number, now: Instant): Guesses => {
   if (before !== undefined && isLocked(before, now)) return before;
-  const isOver = before === undefined || now - before.since >= WINDOW_MS || before.lockedUntil !== null;
+  const isOver = before === undefined || hasElapsed(before.since, WINDOW_MS, now) || before.lockedUntil !== null;
   const { wrong, since }: Pick<Guesses, 'wrong' | 'since'> = isOver ? { wrong: [], since: now } : before;
   if (wrong.includes(hash)) return { wrong, since, lockedUntil: null };
   const all = [...wrong, hash];

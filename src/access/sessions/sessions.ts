@@ -12,7 +12,7 @@ import { OpaqueTokens } from '../opaque-tokens.ts';
 import type { BrowserSession } from './session.entity.ts';
 import { SessionsStore } from './sessions.store.ts';
 
-const LONGEST_MS = 12 * HOUR_MS;
+export const LONGEST_MS = 12 * HOUR_MS;
 
 export interface OpenedSession {
   readonly secret: Secret;

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { isTrusted } from '../../kernel/clock-change.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
@@ -53,7 +54,8 @@ export class AttemptDelivery {
   }
 
   private async record(delivery: Delivery, begunAt: Instant, outcome: AttemptOutcome): Promise<void> {
-    const { id: deliveryId, channel, targetId, attempts, giveUpAt } = delivery;
+    const { id: deliveryId, channel, targetId, attempts } = delivery;
+    const giveUpAt = isTrusted(this.clock) ? delivery.giveUpAt : null;
     const { status, finding, retryAfterMs, retry } = outcome;
     const now = this.clock.now();
     const next =

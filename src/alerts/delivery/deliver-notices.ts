@@ -17,7 +17,7 @@ import type { Channel, Delivery } from './delivery.entity.ts';
 import { PruneNotices } from './prune-notices.ts';
 
 /** Longer than any attempt takes, including the DNS lookup. */
-const LEASE_MS = MINUTE_MS;
+export const LEASE_MS = MINUTE_MS;
 /**
  * Concurrent attempts of this process. Webhook attempts mostly wait, so hundreds may hang before others queue behind them. All mail
  * goes to one server, and Exchange accepts 20 connections from one address (`MaxInboundConnectionPerSource`).

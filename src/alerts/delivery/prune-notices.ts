@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { hasElapsed, isTrusted } from '../../kernel/clock-change.ts';
 import { DAY_MS, HOUR_MS, plus, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -21,7 +22,7 @@ export class PruneNotices {
   /** Deletes old notices at most once an hour, or again at once while there are more. */
   async run(): Promise<void> {
     const now = this.clock.now();
-    if (this.last !== null && now - this.last < HOUR_MS) return;
+    if (!isTrusted(this.clock) || (this.last !== null && !hasElapsed(this.last, HOUR_MS, now))) return;
     const deleted = await this.database.write((tx) => this.deliveries.prune(tx, plus(now, -KEPT_MS), AT_ONCE));
     if (deleted < AT_ONCE) this.last = now;
   }

@@ -67,7 +67,7 @@ export const isNoLongerCheckable = (check: KeptCheck): boolean =>
 /** It was met before, and is unknown for the first time. Another check shows whether that lasts. */
 export const needsRecheck = (check: KeptCheck): boolean => wasMet(check) && check.unjudged === 1;
 
-const EVERY_MS = 6 * HOUR_MS;
+export const EVERY_MS = 6 * HOUR_MS;
 /** Spreads checks that began at the same time, for example when the service started. */
 const SPREAD_MS = 30 * MINUTE_MS;
 const SOON_MS = HOUR_MS;

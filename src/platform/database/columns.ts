@@ -24,8 +24,8 @@ const kind = (fixed: ColumnOptions): Kind => ((options: ColumnOptions = {}) => (
 
 /** A UUIDv7, which sorts by creation time. */
 export const id = kind({ type: 'varchar', length: 36 });
-/** Milliseconds since 1970. */
-export const instant = kind({ type: 'bigint', transformer: asNumber });
+/** Milliseconds since 1970. Its own transformer marks such columns: each needs an entry in `src/timekeeping/stored-times.ts`. */
+export const instant = kind({ type: 'bigint', transformer: { ...asNumber } });
 export const count = kind({ type: 'bigint', transformer: asNumber });
 export const text = kind({ type: 'text' });
 export const word = kind({ type: 'varchar', length: 255 });

@@ -39,13 +39,17 @@ export class BullWorkQueue extends ManagedQueue {
     this.#bull = bull;
     this.#clock = clock;
     this.#complaints = new Complaints(report, clock);
-    this.#schedules = new Schedules(clock, timings?.scheduleCheckMs);
+    this.#schedules = new Schedules(() => this.#empty(), timings?.scheduleCheckMs);
     this.#runner = new WorkRunner({ report, wake: (name, id, delayMs) => this.wake(name, id, { delayMs }) });
     this.#workers = new BullWorkers({ bull, runner: this.#runner, complaints: this.#complaints, timings });
   }
 
   start(): void {
-    for (const processor of this.processors.values()) this.#workers.start(processor);
+    for (const processor of this.processors.values()) {
+      this.#workers.start(processor);
+      // A process that dies while it empties a queue leaves it paused.
+      void this.#ask(processor.name, 'start', (queue) => queue.resume());
+    }
   }
 
   async stop(boundMs: number): Promise<void> {
@@ -83,15 +87,27 @@ export class BullWorkQueue extends ManagedQueue {
   }
 
   async counts(): Promise<Result<readonly WorkCounts[]>> {
-    const names = new Set([...this.processors.keys(), ...this.#queues.keys()]);
-    names.delete(PROBE);
-    const all = await Promise.all([...names].map((name) => this.#ask(name, 'counts', countsOf)));
+    const all = await Promise.all(this.#names().map((name) => this.#ask(name, 'counts', countsOf)));
     const counts: WorkCounts[] = [];
     for (const one of all) {
       if (!one.ok) return one;
       counts.push(one.value);
     }
     return succeed(counts);
+  }
+
+  /**
+   * Discards all that the store has. After the clock was set back, its schedules, delays and locks would all wait for the future, and
+   * none of it matters: the journal repeats the wakes.
+   */
+  async #empty(): Promise<boolean> {
+    const empty = (queue: BullQueue): Promise<void> => queue.obliterate({ force: true }).finally(() => queue.resume());
+    const answers = await Promise.all(this.#names().map((name) => this.#ask(name, 'empty', empty)));
+    return answers.every(({ ok }) => ok);
+  }
+
+  #names(): string[] {
+    return [...new Set([...this.processors.keys(), ...this.#queues.keys()])].filter((name) => name !== PROBE);
   }
 
   /** The earliest delayed wake wins, so an existing one may be brought forward. */

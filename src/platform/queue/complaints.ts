@@ -1,3 +1,4 @@
+import { hasElapsed } from '../../kernel/clock-change.ts';
 import { warning } from '../../kernel/finding.ts';
 import type { Clock } from '../../kernel/time.ts';
 import type { QueueReport } from './queue.ts';
@@ -21,7 +22,7 @@ export class Complaints {
   hear(part: string, failure: unknown): void {
     const now = this.#clock.now();
     const last = this.#since.get(part);
-    if (last !== undefined && now - last.at < QUIET_MS) {
+    if (last !== undefined && !hasElapsed(last.at, QUIET_MS, now)) {
       last.keptBack += 1;
       return;
     }

@@ -1,5 +1,5 @@
 import { succeed, type Result } from '../../kernel/finding.ts';
-import type { Clock } from '../../kernel/time.ts';
+import { SystemClock } from '../clock/clock.ts';
 import type { BullQueue } from './bull.ts';
 import { phaseOf } from './phase.ts';
 import { ask } from './unavailable.ts';
@@ -18,13 +18,16 @@ type Wanted = Map<string, Schedule>;
 /** The schedules that this process asked for. It sets those again that the store has lost. */
 export class Schedules {
   readonly #wanted = new Map<BullQueue, Wanted>();
-  readonly #clock: Clock;
+  /** The one by which BullMQ dates its beats. */
+  readonly #clock = new SystemClock();
   readonly #checkMs: number;
+  readonly #emptyStore: () => Promise<boolean>;
   #timer: NodeJS.Timeout | null = null;
   #isChecking = false;
 
-  constructor(clock: Clock, checkMs = CHECK_MS) {
-    this.#clock = clock;
+  /** @param emptyStore called when the store has times from a clock that was ahead; returns whether it succeeded */
+  constructor(emptyStore: () => Promise<boolean>, checkMs = CHECK_MS) {
+    this.#emptyStore = emptyStore;
     this.#checkMs = checkMs;
   }
 
@@ -60,12 +63,24 @@ export class Schedules {
   async #check(): Promise<void> {
     if (this.#isChecking) return;
     this.#isChecking = true;
+    if ((await this.#checkEach()) === 'ahead' && (await this.#emptyStore())) await this.#checkEach();
+    this.#isChecking = false;
+  }
+
+  async #checkEach(): Promise<'done' | 'down' | 'ahead'> {
     for (const [queue, wanted] of this.#wanted) {
       const settled = [...wanted].filter(([, { state }]) => state !== 'asked');
       const next = await ask('every', queue, () => nextBeats(queue));
-      if (!next.ok || !(await this.#setAgain(queue, settled, next.value))) break;
+      if (!next.ok) return 'down';
+      if (settled.some(([id, { everyMs }]) => this.#isAhead(next.value.get(id) ?? 0, everyMs))) return 'ahead';
+      if (!(await this.#setAgain(queue, settled, next.value))) return 'down';
     }
-    this.#isChecking = false;
+    return 'done';
+  }
+
+  /** A first beat may be nearly two periods away: the rest of the current one, and the schedule's phase. */
+  #isAhead(nextBeat: number, everyMs: number): boolean {
+    return nextBeat > this.#clock.now() + 2 * everyMs + this.#checkMs;
   }
 
   /**

@@ -5,6 +5,7 @@ import {
   Logger,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
+import { hasElapsed } from '../../kernel/clock-change.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
 import { refusedByFreeze } from '../../changes/freeze/service-frozen.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
@@ -116,7 +117,8 @@ export class KeyRotations implements OnApplicationBootstrap, BeforeApplicationSh
   }
 
   private isDue(credential: SshCredential | null): credential is Rotating {
-    return (credential?.rotation?.nextAttemptAt ?? Infinity) <= this.clock.now();
+    const next = credential?.rotation?.nextAttemptAt;
+    return next !== undefined && hasElapsed(next - RETRY_MS, RETRY_MS, this.clock.now());
   }
 
   /**

@@ -21,7 +21,7 @@ import { AbandonJob } from '../../changes/abandon-job.ts';
 
 /** These refusals are temporary, so the target is postponed. */
 const TEMPORARY = ['change_in_progress', 'service_frozen'];
-const POSTPONED_MS = MINUTE_MS;
+export const POSTPONED_MS = MINUTE_MS;
 /** Clusters may be waiting for their vote. */
 const POSTPONED_INSTANCE_MS = 2 * SECOND_MS;
 

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { isInFuture } from '../../kernel/clock-change.ts';
 import { lossesBy } from './rules/losses.ts';
 import { nextMove, type Move } from './rules/next-move.ts';
 import type { Finding } from '../../kernel/finding.ts';
@@ -46,7 +47,8 @@ export class DecideMove {
   ): Promise<readonly Finding[]> {
     const begun = members.filter(({ begunAt }) => begunAt !== null);
     const arbiterIds = [...new Set(begun.map(({ arbiterId }) => arbiterId))];
-    const since = instant(Math.max(lossesSince, (this.clearAt.get(id) ?? 0) - SETTLED_MS));
+    const clearAt = this.clearAt.get(id) ?? lossesSince;
+    const since = isInFuture(clearAt, now) ? lossesSince : instant(Math.max(lossesSince, clearAt - SETTLED_MS));
     const changes = await this.campaigns.voteChanges(this.database.read, customerId, arbiterIds, since);
     const losses = lossesBy(begun, changes, now);
     if (losses.length === 0) this.clearAt.set(id, now);

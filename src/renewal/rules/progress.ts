@@ -37,7 +37,7 @@ export interface Due extends Remembered, RenewalNeed {
 export const NOTHING_REMEMBERED: Remembered = { failures: 0, heldUntil: null, essence: null, finding: null };
 
 /** Connections and the trust in a CA change at any time, so every target is evaluated at least twice a day. */
-const LONGEST_REST_MS = DAY_MS / 2;
+export const LONGEST_REST_MS = DAY_MS / 2;
 /** While a target is due, its vote may return or somebody may plan a maintenance window. */
 const DUE_CHECK_MS = 10 * MINUTE_MS;
 

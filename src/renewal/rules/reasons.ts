@@ -1,5 +1,6 @@
+import { isInFuture } from '../../kernel/clock-change.ts';
 import { judgePublicKey, type PublicKeyReading } from '../../certificates/rules/request-rules.ts';
-import { iso, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { DAY_MS, iso, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { renewalDueAt, spreadFrom, type Dated } from './due.ts';
 import { lifeOf, type RenewalPolicy, type RenewedKind } from './policy.ts';
 
@@ -133,18 +134,31 @@ export const RENEWAL_REASONS: readonly RenewalReason[] = RULES.map(({ reason }) 
 /** Urgent reasons do not wait for a schedule: the vote could be lost at any moment. */
 export const isUrgent = (reason: RenewalReason): boolean => reason === 'revoked' || reason === 'latent_expiry';
 
-const needsOf = (input: RenewalInput): readonly RenewalNeed[] =>
+/** An event with a date in the future was recorded while the clock was ahead. It counts as a day old, which is the longest that its renewals are spread. */
+const withPastEvents = (input: RenewalInput, now: Instant): RenewalInput => {
+  const { certificate, ca, policySince } = input;
+  const past = (at: Instant): Instant => (isInFuture(at, now) ? plus(now, -DAY_MS) : at);
+  const { issuedAt, revokedAt } = certificate;
+  return {
+    ...input,
+    certificate: { ...certificate, issuedAt: past(issuedAt), revokedAt: revokedAt && past(revokedAt) },
+    ca: { ...ca, since: past(ca.since) },
+    policySince: policySince && past(policySince),
+  };
+};
+
+const needsOf = (input: RenewalInput, now: Instant): readonly RenewalNeed[] =>
   RULES.flatMap(({ reason, finds }) => {
-    const found = finds(input);
+    const found = finds(withPastEvents(input, now));
     return found ? [{ reason, ...found }] : [];
   });
 
 /** Why the certificate has to be replaced now, or null. */
 export const whyRenew = (input: RenewalInput, now: Instant): RenewalNeed | null =>
-  needsOf(input).find(({ dueAt }) => dueAt <= now) ?? null;
+  needsOf(input, now).find(({ dueAt }) => dueAt <= now) ?? null;
 
 /** The next reason that will apply as time passes, or null. */
 export const nextDue = (input: RenewalInput, now: Instant): RenewalNeed | null =>
-  needsOf(input)
+  needsOf(input, now)
     .filter(({ dueAt }) => dueAt > now)
     .toSorted((a, b) => a.dueAt - b.dueAt)[0] ?? null;

@@ -75,6 +75,15 @@ onEachDatabase('rotating an SSH key', (start) => {
     expectRotated(await settled());
   });
 
+  it('does not wait for an attempt that was planned while the clock was ahead', async () => {
+    down.add(SECOND);
+    app.clock.advance(60 * MINUTE_MS);
+    await rotate();
+    down.clear();
+    app.clock.advance(-60 * MINUTE_MS);
+    expectRotated(await settled());
+  });
+
   it('does not switch to a key that a host refuses, and can be cancelled', async () => {
     afterEdit = () => authorized.set(FIRST, new Set([old]));
     expect(codesIn((await rotate()).rotation)).toEqual(['new_key_refused']);

@@ -15,11 +15,14 @@ export const JITTER = 0.2;
 /** Receivers can ask for a longer delay, but notices must still arrive in useful time. */
 const MAX_RETRY_AFTER_MS = 6 * HOUR_MS;
 
+export const LONGEST_PAUSE_MS = Math.ceil(Math.max(MAX_RETRY_AFTER_MS, ...PAUSES_MS) * (1 + JITTER));
+
 export interface Failed {
   /** At least one. */
   readonly attempts: number;
   readonly now: Instant;
-  readonly giveUpAt: Instant;
+  /** null: do not give up yet, whatever the time. */
+  readonly giveUpAt: Instant | null;
   /** From the `Retry-After` header; null without one. */
   readonly retryAfterMs: number | null;
   /** Random, from 0 to less than 1. */
@@ -31,7 +34,7 @@ export const nextAttemptAt = ({ attempts, now, giveUpAt, retryAfterMs, chance }:
   const pause = PAUSES_MS[Math.min(attempts, PAUSES_MS.length) - 1] ?? 0;
   const asked = Math.min(retryAfterMs ?? 0, MAX_RETRY_AFTER_MS);
   const next = plus(now, Math.max(pause, asked) * (1 + JITTER * chance));
-  return next > giveUpAt ? null : next;
+  return giveUpAt !== null && next > giveUpAt ? null : next;
 };
 
 /**

@@ -14,6 +14,10 @@ describe('guessing', () => {
     expect(isLocked(locked, plus(NOON, LOCKED_MS))).toBe(false);
   });
 
+  it('does not keep a lock that began while the clock was ahead', () => {
+    expect(isLocked(guessed(['a', 'b', 'c'], plus(NOON, 100 * LOCKED_MS)), NOON)).toBe(false);
+  });
+
   it('does not include repeating one wrong token', () => {
     expect(isLocked(guessed(Array.from({ length: 100 }, () => 'a')), NOON)).toBe(false);
   });

@@ -44,6 +44,8 @@ const worlds: readonly (readonly [string, Partial<OnRecord>, Parameters<typeof i
     'ca_retiring',
   ],
   ['its CA is retiring', {}, { ca: ca('retiring') }, 'ca_retiring'],
+  ['it was revoked while the clock was ahead', { revokedAt: plus(NOW, 400 * DAY_MS) }, {}, 'revoked'],
+  ['its CA began to retire while the clock was ahead', {}, { ca: ca('retiring', -400 * DAY_MS) }, 'ca_retiring'],
   ['its key is RSA-1024', { key: WEAK }, {}, 'key_too_weak'],
   ['its key cannot be read', { key: null }, {}, null],
   ['its cluster has another name', {}, { expectedSubject: 'CN=c2' }, 'profile_changed'],

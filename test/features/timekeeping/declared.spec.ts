@@ -1,0 +1,81 @@
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { ENTITIES } from '../../../src/entities.ts';
+import { instant } from '../../../src/platform/database/columns.ts';
+import { STORED_TIMES } from '../../../src/timekeeping/stored-times.ts';
+import { startApp } from '../app.ts';
+
+const SOURCE = join(import.meta.dirname, '../../../src');
+
+const STORED = 'its times are in STORED_TIMES';
+const INTERVAL = 'it counts on a timer or on performance.now(), which setting the clock does not change';
+const QUEUE = 'the queue discards its delays and beats after the clock was ahead';
+const COMPARED = 'it compares the times that it holds with hasElapsed or isInFuture';
+
+/** Each file that repeats or delays work, or holds a time in memory, and why a clock that was ahead puts nothing off there. */
+const SCHEDULES: Readonly<Record<string, string>> = {
+  'access/sealing/shared-keys.ts': STORED,
+  'alerts/delivery/deliver-notices.ts': STORED,
+  'alerts/delivery/prune-notices.ts': COMPARED,
+  'alerts/repeat-alerts.ts': INTERVAL,
+  'alerts/send-heartbeat.ts': INTERVAL,
+  'alerts/watch-alerts.ts': COMPARED,
+  'audit/keep-checkpoints.ts': COMPARED,
+  'backups/compare-hosts.ts': INTERVAL,
+  'backups/history-marks.ts': INTERVAL,
+  'backups/regular-backups.ts': 'it ignores backups with a date in the future',
+  'certificates/watch-certificates.ts': STORED,
+  'changes/freeze/freeze-watch.ts': INTERVAL,
+  'changes/lease-keeper.ts': INTERVAL,
+  'changes/run-job.ts': QUEUE,
+  'changes/sweep-jobs.ts': INTERVAL,
+  'conformance/watch-conformance.ts': STORED,
+  'create-app.ts': INTERVAL,
+  'failover/test-arbiters.ts': COMPARED,
+  'platform/clock/repeat.ts': INTERVAL,
+  'platform/database/checkpoints.ts': INTERVAL,
+  'platform/http/event-stream.ts': INTERVAL,
+  'records/forget/refuse-certificates.ts': INTERVAL,
+  'records/ssh-keys/key-rotations.ts': COMPARED,
+  'renewal/campaigns/decide-move.ts': COMPARED,
+  'renewal/campaigns/drive-campaigns.ts': STORED,
+  'renewal/watch-renewals.ts': COMPARED,
+  'reports/run-report.ts': STORED,
+  'reports/work-reports.ts': QUEUE,
+  'timekeeping/watch-clock.ts': COMPARED,
+  'votes/judge-instances.ts': COMPARED,
+  'votes/take-report.ts': COMPARED,
+  'votes/watch-closely.ts': INTERVAL,
+  'votes/watch-freshness.ts': STORED,
+  'votes/watch-votes.ts': QUEUE,
+};
+
+const HAS_SCHEDULE = /new Repeat\(|setInterval\(|queue\.every\(|againInMs:|delayMs:|^ {2}private [^(\n]*\bInstant\b/m;
+
+it('every time column declares what happens to it after the clock was ahead, in src/timekeeping/stored-times.ts', async () => {
+  const app = await startApp();
+  const columns = ENTITIES.flatMap((entity) => {
+    const { tableName, columns: all } = app.database.read.manager.connection.getMetadata(entity);
+    const times = all.filter(({ transformer }) => transformer === instant().transformer);
+    return times.map(({ databaseName }) => `${tableName}.${databaseName}`);
+  });
+  await app.close();
+  const declared = Object.entries(STORED_TIMES).flatMap(([table, times]) =>
+    Object.keys(times).map((column) => `${table}.${column}`),
+  );
+  expect(declared.toSorted()).toEqual(columns.toSorted());
+});
+
+it('a file that is said to handle a time column exists', () => {
+  const treatments = Object.values(STORED_TIMES).flatMap((times) => Object.values(times).flat());
+  expect(treatments.filter((one) => one.kind === 'handled' && !existsSync(join(SOURCE, one.by)))).toEqual([]);
+});
+
+it('every schedule declares how it behaves after the clock was ahead, in this test', () => {
+  const files = globSync('**/*.ts', { cwd: SOURCE, exclude: ['cli/**', 'platform/queue/**'] });
+  const textOf = (file: string): string => readFileSync(join(SOURCE, file), 'utf8');
+  expect(files.filter((file) => HAS_SCHEDULE.test(textOf(file))).toSorted()).toEqual(Object.keys(SCHEDULES).toSorted());
+  const comparing = Object.keys(SCHEDULES).filter((file) => SCHEDULES[file] === COMPARED);
+  expect(comparing.filter((file) => !/hasElapsed|isInFuture/.test(textOf(file)))).toEqual([]);
+});
