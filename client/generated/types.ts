@@ -1334,6 +1334,10 @@ export type RestartImpact = {
      * True only if every cluster is known to keep quorum.
      */
     safe: boolean;
+    /**
+     * `unsafe`: a cluster is known to lose quorum. Do not restart on `unknown` either.
+     */
+    verdict: 'safe' | 'unsafe' | 'unknown';
     instances: Array<{
         instanceId: string;
         name: string;

@@ -122,6 +122,12 @@ export const obstaclesTo = ({ instances }: RestartImpact) =>
     ...findings.map(({ message }) => ({ name: `qnetd ${name}`, customerName: null, why: message })),
   ]);
 
+const RESTART_ANSWERS: Readonly<Record<RestartImpact['verdict'], readonly [string, ExitCode]>> = {
+  safe: ['Yes', EXIT.yes],
+  unsafe: ['No', EXIT.no],
+  unknown: ['Unknown', EXIT.unknown],
+};
+
 const restartSafe = async (session: Session, name: string): Promise<ExitCode> => {
   const arbiter = await find(session, name, 'arbiter');
   const impact = await session.umpire.arbiters.restartImpact(arbiter.id);
@@ -136,13 +142,12 @@ const restartSafe = async (session: Session, name: string): Promise<ExitCode> =>
     impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0),
     'cluster',
   );
-  const isKnown = impact.instances.some(({ wouldLose }) => wouldLose.length > 0);
+  const [word, exitCode] = RESTART_ANSWERS[impact.verdict];
   const text = impact.safe
-    ? `Yes: ${staying} would keep quorum without ${arbiter.name}.`
-    : `${isKnown ? 'No' : 'Unknown'}: do not stop ${arbiter.name} now.\n${table(rows, columns)}`;
+    ? `${word}: ${staying} would keep quorum without ${arbiter.name}.`
+    : `${word}: do not stop ${arbiter.name} now.\n${table(rows, columns)}`;
   session.terminal.show({ json: impact, rows, columns, text });
-  if (impact.safe) return EXIT.yes;
-  return isKnown ? EXIT.no : EXIT.unknown;
+  return exitCode;
 };
 
 export const addVote = (program: Command): void => {

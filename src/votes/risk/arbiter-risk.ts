@@ -15,9 +15,11 @@ import {
   isSafe,
   notKnown,
   restartImpactFrom,
+  restartVerdict,
   whileOk,
   type Impact,
   type RestartImpact,
+  type RestartVerdict,
 } from '../rules/restart-impact.ts';
 import { stateNow } from '../rules/state-now.ts';
 import { InstanceViews, type InstanceView } from './instance-views.ts';
@@ -64,6 +66,7 @@ export interface ArbiterImpact {
   readonly arbiterId: string;
   readonly at: Instant;
   readonly safe: boolean;
+  readonly verdict: RestartVerdict;
   readonly instances: readonly InstanceImpact[];
 }
 
@@ -97,7 +100,12 @@ export class ArbiterRisk {
     const instances: InstanceImpact[] = [];
     for (const instance of arbiter.instances)
       instances.push(await this.impactOfInstance(arbiter, await this.views.ofInstance(instance)));
-    return { arbiterId, at: this.clock.now(), safe: instances.every(({ safe }) => safe), instances };
+    const safe = instances.every((instance) => instance.safe);
+    const verdict = restartVerdict(
+      safe,
+      instances.flatMap(({ clusters }) => clusters),
+    );
+    return { arbiterId, at: this.clock.now(), safe, verdict, instances };
   }
 
   private async find({ scope }: Caller, arbiterId: string): Promise<VisibleArbiter> {

@@ -15,6 +15,9 @@ export const restartImpactSchema = resource('RestartImpact', {
   arbiterId: uuid,
   at: time,
   safe: z.boolean().describe('True only if every cluster is known to keep quorum.'),
+  verdict: z
+    .enum(['safe', 'unsafe', 'unknown'])
+    .describe('`unsafe`: a cluster is known to lose quorum. Do not restart on `unknown` either.'),
   instances: z.array(
     z.object({
       instanceId: uuid,

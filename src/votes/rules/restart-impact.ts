@@ -73,3 +73,11 @@ export const restartImpactFrom = (evidence: VoteEvidence): RestartImpact => {
 /** Whether qnetd can stop: every cluster is known to keep quorum, or has already lost it. */
 export const isSafe = (impacts: readonly Pick<RestartImpact, 'impact'>[]): boolean =>
   impacts.every(({ impact }) => impact === 'stays-quorate' || impact === 'lost');
+
+export type RestartVerdict = 'safe' | 'unsafe' | 'unknown';
+
+/** `unsafe` needs a cluster that is known to lose quorum; every other obstacle is something that Umpire does not know. */
+export const restartVerdict = (safe: boolean, impacts: readonly Pick<RestartImpact, 'impact'>[]): RestartVerdict => {
+  if (safe) return 'safe';
+  return impacts.some(({ impact }) => impact === 'would-lose') ? 'unsafe' : 'unknown';
+};

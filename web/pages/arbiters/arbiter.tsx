@@ -26,14 +26,17 @@ const Restart = ({ id }: { id: string }) => {
   if (!impact) return <Waiting error={error} />;
   const obstacles = impact.instances.flatMap(({ wouldLose, notKnown }) => [...wouldLose, ...notKnown]);
   const n = impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0);
-  const [state, answer] = isStale
-    ? (['unknown', t('Unknown. Do not restart it now.')] as const)
-    : impact.safe
-      ? ([
-          'ok',
-          t('Yes. {n} cluster would keep running without it.|Yes. {n} clusters would keep running without it.', { n }),
-        ] as const)
-      : (['lost', t('No. This page changes as soon as it is safe.')] as const);
+  const [state, answer] =
+    isStale || impact.verdict === 'unknown'
+      ? (['unknown', t('Unknown. Do not restart it now.')] as const)
+      : impact.safe
+        ? ([
+            'ok',
+            t('Yes. {n} cluster would keep running without it.|Yes. {n} clusters would keep running without it.', {
+              n,
+            }),
+          ] as const)
+        : (['lost', t('No. This page changes as soon as it is safe.')] as const);
   return (
     <Section title={t('Can it be restarted now?')} tone={STATES[state][0]}>
       <p class="verdict" role="status">

@@ -136,7 +136,11 @@ onEachDatabasePreferringPostgres('an arbiter with clusters of two customers', (s
 
   it('is safe to stop when all clusters are healthy, but not if their views have expired', async () => {
     await putState(app, { clusterId: otherCluster, customerId }, 'ok');
-    expect(await impact(app.admin)).toMatchObject({ safe: true, instances: [{ staysQuorate: 2, notKnown: [] }] });
+    expect(await impact(app.admin)).toMatchObject({
+      safe: true,
+      verdict: 'safe',
+      instances: [{ staysQuorate: 2, notKnown: [] }],
+    });
     await putState(app, { clusterId: otherCluster, customerId }, 'ok', { freshUntil: null });
     expect(await impact(app.admin)).toMatchObject({ safe: false });
     await putState(app, { clusterId: otherCluster, customerId }, 'lost');
@@ -151,7 +155,11 @@ onEachDatabasePreferringPostgres('an arbiter with clusters of two customers', (s
     const notKnown = [
       { clusterId: app.clusterId, customerId: app.customerId, reason: { code: 'restart_impact_unknown' } },
     ];
-    expect(await impact(app.admin)).toMatchObject({ safe: false, instances: [{ staysQuorate: 1, notKnown }] });
+    expect(await impact(app.admin)).toMatchObject({
+      safe: false,
+      verdict: 'unknown',
+      instances: [{ staysQuorate: 1, notKnown }],
+    });
     expect(await impact(customer)).toMatchObject({ safe: false, instances: [{ staysQuorate: 0, notKnown }] });
     expect(await impact(other)).toMatchObject({ safe: true, instances: [{ staysQuorate: 1, notKnown: [] }] });
     await turn('onboarded');
