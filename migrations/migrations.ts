@@ -35,6 +35,7 @@ import { Sessions1764000040000 } from './1764000040000-sessions.ts';
 import { Receivers1764000041000 } from './1764000041000-receivers.ts';
 import { NotesAndOutages1764000042000 } from './1764000042000-notes-and-outages.ts';
 import { NodeSearch1764000043000 } from './1764000043000-node-search.ts';
+import { FirewallTraces1764000045000 } from './1764000045000-firewall-traces.ts';
 import { WhoConfirmedHostKeys1764000047000 } from './1764000047000-who-confirmed-host-keys.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
@@ -76,5 +77,6 @@ export const MIGRATIONS = [
   Receivers1764000041000,
   NotesAndOutages1764000042000,
   NodeSearch1764000043000,
+  FirewallTraces1764000045000,
   WhoConfirmedHostKeys1764000047000,
 ];

@@ -24,8 +24,11 @@ const IN_SUITES = Object.entries({
   'debian-13.spec.ts': 'ssh_turned_away',
   'failover.spec.ts': `old_host_unconfirmed old_host_still_votes old_host_stopped no_standby standby_port_closed
     standby_in_use standby_has_address room_left runs_steadily split_decided standby_ready`,
+  'firewall.spec.ts': `firewall_drops_node firewall_may_drop_node firewall_behind_nat firewall_addresses_fixed
+    firewall_list_full`,
   'hand-over.spec.ts': 'stock_qnetd_kept',
   'life/events.ts': 'rename_pending',
+  'named-arbiter.spec.ts': 'arbiter_address_loopback',
   'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',
   'real-files.spec.ts': 'quorum_section_missing arbiter_is_a_guest',
   'reconcile.spec.ts': 'awaiting_replacement',

@@ -676,7 +676,7 @@ export type Instance = {
      */
     firewalled: boolean;
     /**
-     * Other addresses that its firewall admits, as configured by the last `firewall` job.
+     * Other addresses and CIDR ranges that its firewall admits, as configured by the last `firewall` job.
      */
     admit: Array<string>;
 };
@@ -1672,9 +1672,13 @@ export type FirewallJob = {
          */
         on?: boolean;
         /**
-         * Addresses to admit in addition to the known ones of the nodes, for example of a NAT gateway. They are kept for later jobs. A new list replaces the previous one, and [] clears it.
+         * Fixed addresses and CIDR ranges to admit in addition to the known addresses of the nodes, for example of a NAT gateway. They are kept for later jobs. A new list replaces the previous one, and [] clears it.
          */
         admit?: Array<string>;
+        /**
+         * Addresses and CIDR ranges to add to the list of `admit`, without removing any.
+         */
+        alsoAdmit?: Array<string>;
     };
     /**
      * Answer with the plan (200), and change nothing.

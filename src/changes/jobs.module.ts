@@ -8,6 +8,7 @@ import { CustomersModule } from '../customers/customers.module.ts';
 import { FreezeModule } from './freeze/freeze.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
+import { CheckArbiterPort } from './arbiter-port/check-arbiter-port.ts';
 import { SubmitJob } from './submit-job.ts';
 import { ConnectedClients } from './connected-clients.ts';
 import { ConnectionShelf } from './connection-shelf.ts';
@@ -69,7 +70,7 @@ import { NamesModule } from '../inventory/names/names.module.ts';
     JobStream,
     ...KIND_PROVIDERS,
     ...[CaTrust, PlanClusterRotation, PlanServerRotation, ConnectedClients, InspectCluster, FindNodes, FollowCluster],
-    ...[InstanceContents, AbandonJob, HostWork],
+    ...[InstanceContents, AbandonJob, HostWork, CheckArbiterPort],
     JobKinds,
     FirewallRules,
     ...STEP_PROVIDERS,

@@ -15,9 +15,7 @@ export const fullName = ({ name, customerName }: { name: string; customerName?: 
 export const pathOf = ({ name, customerName }: { name: string; customerName?: string | null }): string =>
   customerName ? `${customerName}/${name}` : name;
 
-/** The text as one word for a shell, in hints that people copy. */
-export const quoted = (text: string): string =>
-  /^[\p{L}\d_./:@-]+$/u.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+export { quoted } from '../kernel/shell-word.ts';
 
 const search = async ({ umpire }: Session, q: string, kinds: readonly Kind[]): Promise<Hit[]> =>
   (await Promise.all(kinds.map((type) => umpire.search.find({ q, type })))).flatMap(({ items }) => items);

@@ -7,7 +7,7 @@ import { ARBITER_CHECKS, type ArbiterSeen } from './rules/arbiter-checks.ts';
 import { arbiterProbe, type ArbiterProbe } from './rules/arbiter-probe.ts';
 import { nodeInComment, type NamedKey } from './rules/authorized-keys.ts';
 import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
-import { INSTANCE_CHECKS, type InstanceSeen } from './rules/instance-checks.ts';
+import { instanceChecks, type InstanceSeen } from './rules/instance-checks.ts';
 import { instanceProbe, type InstanceProbe } from './rules/instance-probe.ts';
 import type { Found } from '../changes/rules/gates/situation.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
@@ -20,6 +20,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { fingerprintOfKey } from '../platform/crypto/ssh-keys.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
+import { PortFirewalls } from '../votes/firewall/port-firewalls.ts';
 import { NewestViews } from '../votes/newest-views.ts';
 import { ConformanceStore } from './conformance.store.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
@@ -37,6 +38,7 @@ export class CheckArbiter {
     private readonly installed: InstalledCertificates,
     private readonly tests: ArbiterTestsStore,
     private readonly views: NewestViews,
+    private readonly firewalls: PortFirewalls,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -51,7 +53,8 @@ export class CheckArbiter {
     const tests = await this.tests.of(this.database.read, instances);
     for (const instance of instances) {
       const subject = `${arbiter.name}:${instance.port}`;
-      checked.push(...runChecks(INSTANCE_CHECKS, subject, await this.instanceSeen(arbiter, instance, host, session)));
+      const checks = instanceChecks(instance);
+      checked.push(...runChecks(checks, subject, await this.instanceSeen(arbiter, instance, host, session)));
       for (const test of tests.filter(({ instanceId }) => instanceId === instance.id))
         checked.push(...runChecks([TEST_CHECKS[test.kind]], subject, { seen: test }));
     }
@@ -88,6 +91,7 @@ export class CheckArbiter {
     const database = { host: arbiter.name, path: place.database, instance, clusterId: null };
     const clusters = await this.clusters.ofInstance(this.database.read, EVERYTHING, instance.id);
     const addresses = await this.addressesIn(clusters);
+    const connecting = await this.firewalls.nodesOf(clusters, found.facts.clusters);
     return {
       seen: {
         arbiter: arbiter.name,
@@ -107,6 +111,7 @@ export class CheckArbiter {
           oldTables: host.facts.oldTables,
           firewall: jobRequest('firewall', arbiter, instance),
         },
+        firewall: { ...(await this.firewalls.of(instance)), nodes: connecting },
         rotation: jobRequest('rotate', arbiter, instance),
       },
     };

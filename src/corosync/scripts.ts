@@ -65,6 +65,8 @@ export const SCRIPTS = {
   awaitConfig: load('await-config'),
   leave: changing('leave'),
   tryCertificate: load('try-certificate'),
+  tryPort: load('try-port'),
+  watchPort: reading('watch-port', 'firewall'),
   installPackages: changing('install-packages'),
   removePackages: changing('remove-packages'),
   forgetPackages: changing('forget-packages'),

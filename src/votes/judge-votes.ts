@@ -11,6 +11,7 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
+import { PortFirewalls } from './firewall/port-firewalls.ts';
 import type { NewestView } from './newest-view.ts';
 import { NewestViews } from './newest-views.ts';
 import type { NodeSight } from './raw-reading.ts';
@@ -36,6 +37,7 @@ export class JudgeVotes {
     private readonly database: Database,
     private readonly clusters: ClustersStore,
     private readonly views: NewestViews,
+    private readonly firewalls: PortFirewalls,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -48,9 +50,10 @@ export class JudgeVotes {
       const view = await this.views.of(source);
       if (view) ofNodes.push({ source, view });
     }
+    const firewall = await this.firewalls.ofCluster(cluster);
     const at = this.clock.now();
     const evidence: VoteEvidence = {
-      inventory: inventoryOf(cluster),
+      inventory: { ...inventoryOf(cluster), firewall },
       arbiter: ofArbiter && { ...ofArbiter.sight, at: ofArbiter.lastAt },
       nodes: ofNodes.map(({ source, view }) => ({
         ...view.sight,

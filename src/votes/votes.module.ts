@@ -1,8 +1,12 @@
 import { Module } from '@nestjs/common';
 import { AccessModule } from '../access/access.module.ts';
+import { CustomersModule } from '../customers/customers.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { PortFirewalls } from './firewall/port-firewalls.ts';
+import { TraceFirewall } from './firewall/trace-firewall.ts';
+import { WatchFirewalls } from './firewall/watch-firewalls.ts';
 import { FreshnessStore } from './freshness.store.ts';
 import { JudgeInstances } from './judge-instances.ts';
 import { JudgeVotes } from './judge-votes.ts';
@@ -25,11 +29,12 @@ import { WatchFreshness } from './watch-freshness.ts';
 import { WatchVotes } from './watch-votes.ts';
 
 @Module({
-  imports: [AccessModule, HostsModule, ArbitersModule, ClustersModule],
+  imports: [AccessModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule],
   controllers: [VotesController, ReportsController],
   providers: [
     ...[VotesStore, FreshnessStore, OutagesStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
     ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadVotes],
+    ...[PortFirewalls, TraceFirewall, WatchFirewalls],
     ...[WatchVotes, WatchClosely, WatchFreshness, PruneHistory, ReportSequences, TakeReport],
   ],
   exports: [
@@ -42,6 +47,8 @@ import { WatchVotes } from './watch-votes.ts';
     KeepStates,
     NewestViews,
     JudgeVotes,
+    PortFirewalls,
+    TraceFirewall,
   ],
 })
 export class VotesModule {}

@@ -12,6 +12,7 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { ConnectionPool } from './connection-pool.ts';
+import { WatchFirewalls } from './firewall/watch-firewalls.ts';
 import { JudgeVotes } from './judge-votes.ts';
 import { ReadVotes } from './read-votes.ts';
 import { isFresh, type VoteEvidence } from './rules/views.ts';
@@ -49,6 +50,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     reach: ReachHosts,
     private readonly votes: ReadVotes,
     private readonly judge: JudgeVotes,
+    private readonly firewalls: WatchFirewalls,
     private readonly queue: WorkQueue,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) clock: Clock,
@@ -156,6 +158,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     const reached = await this.votes.ofNodes(cluster, nodes, (node) => this.session(node));
     for (const [nodeId, wasReached] of reached) this.unreachable.record(nodeId, wasReached);
     await Promise.all(nodes.map((node) => this.connections.release(node)));
+    await this.firewalls.traceIfNeeded(cluster);
     return 'done';
   }
 

@@ -75,7 +75,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     expect([exitCode, out.match(/\[y\/N/g)?.length], out).toEqual([0, 2]);
     expect(out).toMatch(/duo \(ACME GmbH\) has its vote: .*■■│◆/);
     (await sampler.stop()).assertNeverInquorate(STRICTNESS);
-    expect((await lab.arbiter.run('nft list ruleset')).stdout).toContain(at('duo-2'));
+    expect((await lab.arbiter.run('nft list ruleset')).stdout).toBe('');
     expect(await succeeds(...onboardDuo())).toContain('already onboarded');
   });
 

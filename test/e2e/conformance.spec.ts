@@ -72,7 +72,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
       .poll(async () => (await world().client.vote(clusterId)).state, { timeout: 30_000, interval: 250 })
       .toBe('ok');
 
-  it('holds after preparation and onboarding, except for who can reach the ports', async () => {
+  it('holds after preparation and onboarding, with open ports', async () => {
     const { inventory } = world();
     for (const isolation of ['shared', 'per-customer'] as const) {
       const prepared = await inventory.prepareArbiter(isolation);
@@ -82,20 +82,19 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     }
     const onboarded = await inventory.onboard(clusterId);
     expect(onboarded.state, stepsOf(onboarded)).toBe('done');
-    expect(failedIn(await look('arbiters'))).toEqual([
-      'failed port_open_to_nodes_only arbiter:5403',
-      'failed port_open_to_nodes_only arbiter:5410',
-    ]);
+    expect(failedIn(await look('arbiters'))).toEqual([]);
     // Its qnetd is shared, so access to the port is not reported for the cluster.
     const cluster = await look('clusters');
     expect(failedIn(cluster)).toEqual([]);
     expect(cluster.state).toBe('conformant');
   });
 
-  it('holds for the ports once the suggested rules are applied, and the vote stays', async () => {
-    const { lab } = world();
-    const { checks } = await look('arbiters');
-    for (const { mend } of checks.filter(({ result }) => result === 'failed')) await mendBy(lab.arbiter, mend ?? '');
+  it('holds for the ports once they have firewalls, and the vote stays', async () => {
+    const { lab, inventory } = world();
+    for (const options of [{}, { customerId: inventory.customerId }]) {
+      const request = { kind: 'firewall', arbiterId: inventory.arbiterId, options };
+      await mendBy(lab.arbiter, `POST /v1/jobs ${JSON.stringify(request)}`);
+    }
     const arbiter = await look('arbiters');
     expect(failedIn(arbiter)).toEqual([]);
     expect(arbiter.state).toBe('conformant');

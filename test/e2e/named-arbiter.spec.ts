@@ -24,8 +24,18 @@ describeWorld(
       const [path, { nodes }] = [`/v1/arbiters/${inventory.arbiterId}`, lab.cluster('duo')];
       await pointNameAt(lab.arbiter);
       await client.ask('PATCH', path, { address: NAME }, { 'if-match': '*' });
-      for (const job of [await inventory.prepareArbiter(), await inventory.onboard(await inventory.register('duo'))])
-        expect(job.state, stepsOf(job)).toBe('done');
+      const prepared = await inventory.prepareArbiter();
+      expect(prepared.state, stepsOf(prepared)).toBe('done');
+      const clusterId = await inventory.register('duo');
+
+      await nodes[0]?.run(`sed -i 's/.* ${NAME}/127.0.1.1 ${NAME}/' /etc/hosts`);
+      expect(await client.post('/v1/jobs', { kind: 'onboard', clusterId, dryRun: true })).toMatchObject({
+        allowed: false,
+        findings: expect.arrayContaining([expect.objectContaining({ code: 'arbiter_address_loopback' })]),
+      });
+      await pointNameAt(lab.arbiter);
+      const onboarded = await inventory.onboard(clusterId);
+      expect(onboarded.state, stepsOf(onboarded)).toBe('done');
       expect(await nodes[0]?.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${NAME}`);
 
       await lab.arbiter.powerOff();

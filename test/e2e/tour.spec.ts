@@ -138,14 +138,16 @@ describeWorld('The lifecycle of clusters', options, (world) => {
     for (const name of CLUSTERS) await expectVote(name);
   });
 
-  it('finds that the arbiter’s ports are open to everyone, and closes them (invariant 1)', async () => {
+  it('accepts the arbiter’s open ports, and closes them on request (invariant 1)', async () => {
     const { client, inventory } = world();
     const check = () => client.checked<Conformance>('arbiters', inventory.arbiterId);
-    const failed = (await check()).checks.filter(({ result }) => result === 'failed');
-    expect(failed.map(({ code }) => code)).toEqual(['port_open_to_nodes_only', 'port_open_to_nodes_only']);
-    for (const { mend } of failed)
-      await run(JSON.parse(mend?.replace('POST /v1/jobs ', '') ?? '') as Record<string, unknown>);
-    expect(await check()).toMatchObject({ state: 'conformant' });
+    const portChecks = ({ checks }: Conformance) => checks.filter(({ code }) => code === 'port_open_to_nodes_only');
+    const open = await check();
+    expect([open.state, portChecks(open)]).toEqual(['conformant', []]);
+    for (const options of [{}, { customerId: inventory.customerId }])
+      await run({ kind: 'firewall', arbiterId: inventory.arbiterId, options });
+    const closed = await check();
+    expect([closed.state, portChecks(closed).map(({ result }) => result)]).toEqual(['conformant', ['met', 'met']]);
   });
 
   it('installs the agent, receives its reports, and removes it without a trace', async () => {

@@ -68,8 +68,7 @@ export const withoutDelays = async (client: Client): Promise<void> => {
 const MOST = 200;
 
 /**
- * The open alerts of clusters and arbiters, except for conformance, which always fires because the lab has no firewall and has its
- * own suite.
+ * The open alerts of clusters and arbiters, except for conformance, which has its own suite.
  */
 export const openAlerts = async (client: Client): Promise<readonly AlertView[]> => {
   const { items } = await client.get<{ items: AlertView[] }>(`/v1/alerts?state=open&limit=${MOST}`);

@@ -28,6 +28,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'what-if': { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
   failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true },
   'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true },
+  firewall: { clusters: ['open:2', 'shut:2'], arbiter: 'fresh', spareArbiter: true },
   dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh' },
   spreadsheet: { clusters: ['a', 'b', 'c', 'd'].flatMap(tenClusters), arbiter: 'fresh' },
   histories: {
@@ -77,6 +78,7 @@ export const PATIENT: readonly string[] = [
   'reconcile',
   'failover',
   'what-if',
+  'firewall',
   'advice-arbiter',
   'advice-device',
   'advice-certificates',
@@ -93,6 +95,7 @@ export const QUICK: readonly string[] = [
   'what-if',
   'situations',
   'command-line',
+  'firewall',
   'dashboard',
   'backup',
   'sbd',

@@ -43,8 +43,9 @@ const LOOKS = [
   'look-conformance-arbiter.sh',
   'look-conformance-instance.sh',
   'look-conformance-node.sh',
+  'watch-port.sh',
 ];
-const WAITS = ['await-config.sh', 'try-certificate.sh'];
+const WAITS = ['await-config.sh', 'try-certificate.sh', 'try-port.sh'];
 /** Only changes the host's record of our jobs. */
 const REMEMBERED = ['raise-fence.sh', 'leave.sh'];
 /** Reads under the host's lock, so that nothing changes meanwhile. */
@@ -370,6 +371,8 @@ export class FakeHosts {
       case 'finish-hand-over.sh':
         node.held = false;
         return told('');
+      case 'try-port.sh':
+        return told('connected\n');
       case 'try-certificate.sh':
         // One refused certificate stands for all devices, because all certificates of a cluster are distrusted together.
         return told(

@@ -2,6 +2,7 @@ import type { Target } from './target.ts';
 import { certificateTargets } from './targets/certificates.ts';
 import { confTargets } from './targets/conf.ts';
 import { factTargets } from './targets/facts.ts';
+import { firewallTargets } from './targets/firewall.ts';
 import { inventoryTargets } from './targets/inventory.ts';
 import { probeTargets } from './targets/probe.ts';
 import { settingsTargets } from './targets/settings.ts';
@@ -14,6 +15,7 @@ export const TARGETS: readonly Target[] = [
   ...confTargets,
   ...factTargets,
   ...probeTargets,
+  ...firewallTargets,
   ...certificateTargets,
   ...voteStateTargets,
   ...inventoryTargets,

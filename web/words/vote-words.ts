@@ -1,4 +1,4 @@
-import type { Cluster, Vote } from '../service/umpire.ts';
+import type { Cluster, Finding, Vote } from '../service/umpire.ts';
 import { listed } from './format.ts';
 import { say } from './service/say.ts';
 import { t } from './translate.ts';
@@ -81,7 +81,27 @@ export const hostName = ({ nodes }: Pick<Cluster, 'nodes'>, address: string): st
 
 type Hosts = Pick<Cluster, 'nodes' | 'arbiterName'>;
 
+/** The service has put the addresses and the commands together. */
+const firewallCause = ({ code, params }: Finding): Cause => {
+  const addresses = Array.isArray(params['addresses']) ? listed(params['addresses'].map(String)) : '';
+  const [command, off] = [params['command'], String(params['offCommand'])];
+  const orOff = t('If the site’s address can change, switch the firewall off: `{off}`.', { off });
+  if (code === 'firewall_may_drop_node' || addresses === '')
+    return { what: t('Umpire’s firewall may be dropping the nodes.'), advice: orOff };
+  const what = params['confirmed']
+    ? t('Umpire’s firewall drops the nodes, which now connect from {addresses}.', { addresses })
+    : t('Umpire’s firewall drops {addresses}. Check whether the site’s new address is among them.', { addresses });
+  const admit = typeof command === 'string' ? `${t('To admit it, run `{command}`.', { command })} ` : '';
+  return { what, advice: admit + orOff };
+};
+
 export const commonCausesIn = (findings: Judged['findings'], cluster: Hosts): Cause[] => {
+  const dropped = findings.find(({ code }) => code === 'firewall_drops_node' || code === 'firewall_may_drop_node');
+  const others = otherCausesIn(findings, cluster);
+  return dropped ? [firewallCause(dropped), ...others] : others;
+};
+
+const otherCausesIn = (findings: Judged['findings'], cluster: Hosts): Cause[] => {
   const explained = new Set<string>();
   return CAUSES.flatMap(([codes, tell]) => {
     const subjects = new Set(findings.filter(({ code }) => codes.includes(code)).map(({ subject }) => subject));

@@ -131,13 +131,19 @@ const whileFine = (open: Open, { rule, now }: Circumstances): Judgement => {
   return { change: open.clearedAt === null ? keep(open, { clearedAt }) : null, next: dueAt };
 };
 
+/** These are found only seconds after the alert has opened, and have the command that ends it. */
+const LATE_CAUSES = ['firewall_drops_node'];
+
+const revealsCause = ({ findings }: Symptom, { told }: Open): boolean =>
+  findings.some(({ code }) => LATE_CAUSES.includes(code) && !told.includes(code));
+
 /** A problem that returns or changes keeps its alert; recipients get updates from time to time. */
 const whileBad = (symptom: Symptom, open: Open, circumstances: Circumstances): Judgement => {
   const { rule, now } = circumstances;
   const recurrences = open.recurrences + (open.clearedAt === null ? 0 : 1);
   const essence = essenceOf(symptom, rule.severity, recurrences);
   const isNews = essence !== open.told;
-  const mayNotifyAt = plus(open.toldAt, UPDATE_EVERY_MS);
+  const mayNotifyAt = revealsCause(symptom, open) ? now : plus(open.toldAt, UPDATE_EVERY_MS);
   const isMuted = now < (open.mutedUntil ?? now);
   const quietUntil = isMuted ? plus(now, SUPPRESSED_CHECK_MS) : suppressedUntil(open.since, circumstances);
   const notBefore = now < mayNotifyAt ? mayNotifyAt : quietUntil;

@@ -11,7 +11,8 @@ import { Database } from '../../platform/database/database.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../job-kind.ts';
 import { deleteAuthority, distrustAuthority } from './remove-authority.ts';
 import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
-import { proveHandshake, trialOf } from '../steps/try-certificate.ts';
+import { proveHandshake } from '../steps/prove-handshake.ts';
+import { trialOf } from '../steps/try-certificate.ts';
 import { CaTrust, caOptions, type CaOptions, type TrustSituation } from './ca-trust.ts';
 
 /** Removes a CA generation from the nodes of a cluster, or from an arbiter, once nothing depends on it any more. */

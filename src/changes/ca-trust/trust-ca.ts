@@ -4,7 +4,8 @@ import { inStages, refusal, type Plan, type PlannedStep } from '../rules/jobs/pl
 import { trustObstacles } from '../../certificates/rules/rollover-authority.ts';
 import type { JobKind, PlanRequest } from '../job-kind.ts';
 import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
-import { proveHandshake, trialOf } from '../steps/try-certificate.ts';
+import { proveHandshake } from '../steps/prove-handshake.ts';
+import { trialOf } from '../steps/try-certificate.ts';
 import { trustAuthority } from '../steps/trust-authority.ts';
 import { CaTrust, caOptions, type CaOptions, type TrustSituation } from './ca-trust.ts';
 

@@ -1,14 +1,16 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
-import { ipAddress } from '../../kernel/ip-address.ts';
-import { error, hasError, info, type Finding } from '../../kernel/finding.ts';
+import { ipRange, standardRanges } from '../../kernel/ip-range.ts';
+import { error, hasError, info, warning, type Finding } from '../../kernel/finding.ts';
 import { hostFindings } from '../rules/gates/host-gates.ts';
 import { decideFirewall, type FirewallDecision, type FirewallSituation } from './rules/decide.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../rules/jobs/plan.ts';
 import type { RegisteredCluster } from '../../votes/rules/imposters.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
+import { PortFirewalls } from '../../votes/firewall/port-firewalls.ts';
+import { explainTranslation } from '../../votes/firewall/rules/port-firewall.ts';
 import { NewestViews } from '../../votes/newest-views.ts';
 import { customerOption } from '../instance-of-job.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../job-kind.ts';
@@ -16,16 +18,21 @@ import { probeArbiter } from '../probe-hosts.ts';
 import { dropFirewall, putFirewall, recordFirewall } from '../steps/firewall.ts';
 import { forgetPackages, installPackages } from '../steps/install-packages.ts';
 
+const MAX_NAMED = 100;
+const RANGE =
+  'write an IPv4 or IPv6 address, or a range by its first address and prefix length, such as 198.51.100.0/24';
+const ranges = z
+  .array(z.string().refine((text) => ipRange(text) !== null, RANGE))
+  .max(MAX_NAMED)
+  .optional();
+
 const options = z.strictObject({
   ...customerOption,
   on: z.boolean().default(true).describe('Whether the port should have a firewall. false opens it to everyone.'),
-  admit: z
-    .array(z.string().refine((text) => ipAddress(text) !== null, 'an IPv4 or IPv6 address'))
-    .max(100)
-    .optional()
-    .describe(
-      'Addresses to admit in addition to the known ones of the nodes, for example of a NAT gateway. They are kept for later jobs. A new list replaces the previous one, and [] clears it.',
-    ),
+  admit: ranges.describe(
+    'Fixed addresses and CIDR ranges to admit in addition to the known addresses of the nodes, for example of a NAT gateway. They are kept for later jobs. A new list replaces the previous one, and [] clears it.',
+  ),
+  alsoAdmit: ranges.describe('Addresses and CIDR ranges to add to the list of `admit`, without removing any.'),
 });
 type Options = z.output<typeof options>;
 
@@ -39,6 +46,7 @@ export class Firewall implements JobKind<Options> {
 
   constructor(
     private readonly views: NewestViews,
+    private readonly firewalls: PortFirewalls,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -49,7 +57,8 @@ export class Firewall implements JobKind<Options> {
     if (!asked.on && !instance.firewalled) return { steps: [], findings: [openAlready(target)], quorum: null };
     const { found } = await probeArbiter(arbiter, instance, openHost, this.clock);
     if ('unreachable' in found) return refusal([found.unreachable]);
-    const named = asked.admit ?? instance.admit;
+    const named = standardRanges([...(asked.admit ?? instance.admit), ...(asked.alsoAdmit ?? [])]);
+    if (asked.on && named.length > MAX_NAMED) return refusal([listFull(target)]);
     const decision = await this.decide(target, { connected: found.facts.clusters, further: named });
     // Unexpected clients are a reason not to shut others out, but no reason against opening the port.
     const findings = [...hostFindings(found.facts, arbiter.name), ...(asked.on ? decision.findings : [])];
@@ -57,7 +66,18 @@ export class Firewall implements JobKind<Options> {
     const steps = asked.on
       ? stepsToPut(request, { ...decision, named }, found.facts.packages.has('nftables'))
       : stepsToDrop(request, decision.admitted);
-    return { steps, findings, quorum: null };
+    const warnings = asked.on ? await this.translationWarnings(target, named, found.facts.clusters) : [];
+    return { steps, findings: [...warnings, ...findings], quorum: null };
+  }
+
+  private async translationWarnings(
+    { arbiter, instance, served }: JobTarget,
+    admit: readonly string[],
+    connected: FirewallSituation['connected'],
+  ): Promise<Finding[]> {
+    const firewall = await this.firewalls.of({ ...instance, admit });
+    const risk = explainTranslation(firewall, await this.firewalls.nodesOf(served, connected));
+    return risk ? [warning('firewall_behind_nat', arbiter.name, risk.message, risk.params)] : [];
   }
 
   async decide(
@@ -107,6 +127,11 @@ const stepsToDrop = (
 
 export const notPrepared = (name: string): Finding =>
   error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared: run a prepare-arbiter job first.`);
+
+const listFull = ({ arbiter, instance }: JobTarget): Finding => {
+  const message = `Port ${instance.port} of "${arbiter.name}" can admit at most ${MAX_NAMED} additional addresses and ranges. Replace the list with --admit-only, or switch the firewall off with --off.`;
+  return error('firewall_list_full', arbiter.name, message, { most: MAX_NAMED });
+};
 
 const openAlready = ({ arbiter, instance }: JobTarget): Finding => {
   const message = `Port ${instance.port} of "${arbiter.name}" has no firewall, so there is nothing to do.`;

@@ -13,6 +13,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
+import { asClients, CheckArbiterPort } from '../arbiter-port/check-arbiter-port.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../job-kind.ts';
 import { probeArbiter, probeCluster } from '../probe-hosts.ts';
 import { restoreAfterSeconds } from '../steps/config-change.ts';
@@ -54,6 +55,7 @@ export class Move implements JobKind<Options> {
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
     private readonly certificates: CertificatesStore,
+    private readonly port: CheckArbiterPort,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -77,12 +79,14 @@ export class Move implements JobKind<Options> {
     const nodes = seenNodes(situation.nodes);
     const watchdogs = watchdogsWithDevice({ ...request, cluster: cluster.name, nodes, changesConfig: true });
     const decided = { decision, nodes, to, certificates, watchdogs };
-    return {
+    const plan = {
       steps: stepsFor(request, cluster, decided),
       findings: [...findings, ...watchdogs.findings],
       quorum,
       toInstanceId: to.id,
     };
+    const clients = { to: { arbiter: target.arbiter, instance: to }, nodes: asClients(nodes, cluster, openHost) };
+    return this.port.requireReachable(plan, request, clients);
   }
 }
 

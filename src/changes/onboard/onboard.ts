@@ -7,6 +7,7 @@ import { decideOnboarding, type OnboardingDecision } from './rules/decide.ts';
 import { seenNodes, type SeenNode } from '../rules/gates/situation.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
+import { asClients, CheckArbiterPort } from '../arbiter-port/check-arbiter-port.ts';
 import { restoreAfterSeconds } from '../steps/config-change.ts';
 import { probeCluster } from '../probe-hosts.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../job-kind.ts';
@@ -28,7 +29,10 @@ export class Onboard implements JobKind<Options> {
   readonly changes = true;
   readonly options = options;
 
-  constructor(@Inject(CLOCK) private readonly clock: Clock) {}
+  constructor(
+    private readonly port: CheckArbiterPort,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
 
   async plan(request: PlanRequest<Options>): Promise<Plan> {
     const cluster = clusterOf(request.target);
@@ -40,7 +44,9 @@ export class Onboard implements JobKind<Options> {
     const nodes = seenNodes(situation.nodes);
     const watchdogs = watchdogsWithDevice({ ...request, cluster: cluster.name, nodes, changesConfig: true });
     const steps = hasError(watchdogs.findings) ? [] : stepsFor(request, cluster, decision, nodes, watchdogs);
-    return { steps, findings: [...findings, ...watchdogs.findings], quorum };
+    const plan = { steps, findings: [...findings, ...watchdogs.findings], quorum };
+    const clients = { to: request.target, nodes: asClients(nodes, cluster, request.openHost) };
+    return this.port.requireReachable(plan, request, clients);
   }
 }
 

@@ -20,7 +20,7 @@ import {
 import { forgetPackages, installPackages } from '../steps/install-packages.ts';
 import { holdQdevice, startQdevice, stopQdevice } from '../steps/qdevice.ts';
 import { keepConfig } from '../steps/restore-timer.ts';
-import { proveHandshake } from '../steps/try-certificate.ts';
+import { proveHandshake } from '../steps/prove-handshake.ts';
 import { deviceStateOf, type ConfigEdit, type DeviceWork } from './rules/situation.ts';
 import type { WatchdogPlan } from '../watchdogs/watchdogs.ts';
 
@@ -51,6 +51,7 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
     instanceId: instance.id,
     commonName: cluster.name,
   } as const;
+  const trial = { address: arbiter.address, port: instance.port, clusterName: cluster.name };
   const change = edit && changeOf(scene, edit, work.votes);
   // In the middle of a rename, one node has no device.
   const isComplete = nodes.every(({ facts }) => (facts.runningName ?? cluster.name) === cluster.name);
@@ -59,6 +60,10 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
     certify.map(({ address, id }) => requestKey(address, id, place)),
     certify.map(({ address, id }) => issueCertificate(address, id, order)),
     admitNodes(arbiter, instance, nodes),
+    certify.map(({ address, id }) => buildDatabase(address, id, place)),
+    start.map((node) =>
+      proveHandshake(node.address, node.id, { ...trial, database: certify.includes(node) ? place.stage : place.live }),
+    ),
     ...scene.watchdogs.before,
     ...(change && edit.how === 'add' ? adding(scene, work, change, place) : replacing(scene, work, change, place)),
     isComplete ? [confirmVote(cluster.name, { clusterId: cluster.id, device })] : [],
@@ -97,9 +102,8 @@ const replacing = (
   change: ConfigChange | null,
   place: NssPlace,
 ): Stage[] => {
-  const { cluster, to } = scene;
+  const { cluster } = scene;
   const { stage, live } = place;
-  const trial = { address: to.arbiter.address, port: to.instance.port, clusterName: cluster.name };
   const nodes = start.map((node): HandedNode => ({
     hostId: node.id,
     subject: node.address,
@@ -110,10 +114,6 @@ const replacing = (
     was: hasDatabase(node) ? deviceStateOf(node) : 'stopped',
   }));
   return [
-    certify.map(({ address, id }) => buildDatabase(address, id, place)),
-    nodes.map(({ subject, hostId, swaps }) =>
-      proveHandshake(subject, hostId, { ...trial, database: swaps ? stage : live }),
-    ),
     ...stop.flatMap(({ address, id }) => [[holdQdevice(address, id, {})], [stopQdevice(address, id, { votes })]]),
     ...(change ? [[guardConfig(cluster.name, change)], ...beforeHandOver(change)] : []),
     moving(scene),

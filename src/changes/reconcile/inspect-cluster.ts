@@ -27,6 +27,7 @@ import type { ReadConfig } from '../rules/gates/node-config.ts';
 export interface Inspection {
   readonly situation: ReconcilingSituation;
   readonly found: FoundCluster;
+  readonly members: readonly Member[];
   /** The certificates that are on record as installed, with the inventory id of the node that can still use each. */
   readonly certificates: readonly { readonly certificate: Certificate; readonly holder: string | null }[];
   /** Whether the cluster gets its vote from a qnetd on the arbiter that the stock tools have set up. */
@@ -79,7 +80,7 @@ export class InspectCluster {
     };
     const usesStockQnetd = before !== null && seenArbiter(before)?.database === 'database' && connected.length > 0;
     const found: FoundCluster = { name, kind, nodes: members.map(({ record }) => record) };
-    return succeed({ situation, found, certificates, usesStockQnetd });
+    return succeed({ situation, found, members, certificates, usesStockQnetd });
   }
 
   /** The qnetd on the recorded arbiter that the cluster is leaving; null if it stays where it is. Any unknown port may be the stock one. */

@@ -7,6 +7,7 @@ import { recordChanges, type FoundCluster } from '../../inventory/clusters/rules
 import { fail, hasError, succeed, type Result } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { adviceFor } from '../../votes/rules/advice.ts';
+import { CheckArbiterPort } from '../arbiter-port/check-arbiter-port.ts';
 import { clusterOf, type Destination, type JobKind, type JobTarget, type PlanRequest } from '../job-kind.ts';
 import { recordOnboarding } from '../onboard/record-onboarding.ts';
 import { gateFindings } from '../rules/gates/gates.ts';
@@ -40,6 +41,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
     private readonly inspect: InspectCluster,
+    private readonly port: CheckArbiterPort,
   ) {}
 
   async plan(request: PlanRequest<ReconcileOptions>): Promise<Plan> {
@@ -51,8 +53,12 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value);
     const { decision, findings, quorum } = decideReconciliation(situation);
     if (!decision) return refusal(findings, quorum);
-    const plan = planWork(request, to.value, inspected.value, decision);
-    return { ...plan, findings: [...plan.findings, ...findings], quorum };
+    const work = planWork(request, to.value, inspected.value, decision);
+    const plan = { ...work, findings: [...work.findings, ...findings], quorum };
+    const nodes = inspected.value.members
+      .filter(({ id }) => decision.start.some((node) => node.id === id))
+      .map((member) => ({ ...member, name: member.record.name }));
+    return this.port.requireReachable(plan, request, { to: to.value, nodes });
   }
 
   private async destination({

@@ -50,6 +50,8 @@ export class TryInstance implements Step<Tried> {
 interface Reached {
   readonly address: string;
   readonly port: number;
+  /** Whether the port has Umpire's firewall; missing in old jobs. */
+  readonly firewalled?: boolean;
   readonly nodes: readonly { readonly id: string; readonly address: string; readonly clusterName: string }[];
 }
 
@@ -61,7 +63,7 @@ export class ReachStandby implements Step<Reached> {
   readonly name = 'reach-standby';
   readonly undo = null;
 
-  async do({ subject, hostOf, input: { address, port, nodes } }: StepWork<Reached>): Promise<void> {
+  async do({ subject, hostOf, input: { address, port, nodes, firewalled } }: StepWork<Reached>): Promise<void> {
     const trials = await Promise.all(
       nodes.map(({ id, clusterName }) =>
         tryIfReached({ host: () => hostOf(id), input: { address, port, clusterName } }),
@@ -71,7 +73,10 @@ export class ReachStandby implements Step<Reached> {
       .filter((_, index) => trials[index] && couldNotConnect(trials[index]))
       .map((node) => node.address);
     if (cutOff.length === 0) return;
-    const message = `${cutOff.join(', ')} cannot reach TCP port ${port} of the standby (${address}). Open it for the nodes in every firewall between them.`;
+    const own = firewalled
+      ? " Umpire's own firewall is one of them, and admits the same addresses as on the arbiter."
+      : '';
+    const message = `${cutOff.join(', ')} cannot reach TCP port ${port} of the standby (${address}). Open it for the nodes in every firewall between them.${own}`;
     throw new StepFailure(error('standby_port_closed', subject, message, { address, port }));
   }
 }

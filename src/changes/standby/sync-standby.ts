@@ -73,7 +73,7 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
       ...contents,
       [tryInstance(name, id, { ...parked, arbiterAddress: target.arbiter.address })],
       [proveVote(name, there)],
-      [reachStandby(name, { ...there, nodes: nodesToTry(target) })],
+      [reachStandby(name, { ...there, firewalled: target.instance.firewalled, nodes: nodesToTry(target) })],
       [parkInstance(name, id, parked)],
       tidying,
       isNew ? [deleteOldDatabases(name, id, { live: placeOf(target.instance).database })] : [],

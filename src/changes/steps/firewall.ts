@@ -63,10 +63,11 @@ export class DropFirewall implements Step<Port> {
 }
 
 /** Admits these nodes and this service, if the port has a firewall. */
-export const admitNodes = ({ id, name }: Arbiter, { firewalled, port }: QnetdInstance, nodes: readonly SeenNode[]) => {
-  const addresses = nodes.flatMap(({ address, facts }) => [address, ...facts.addresses]);
-  return firewalled ? [planned<Port>('admit-nodes', name, id, { port, admitted: numericAddresses(addresses) })] : [];
-};
+export const admitNodes = ({ id, name }: Arbiter, { firewalled, port }: QnetdInstance, nodes: readonly SeenNode[]) =>
+  firewalled ? [planned<Port>('admit-nodes', name, id, { port, admitted: addressesToAdmit(nodes) })] : [];
+
+export const addressesToAdmit = (nodes: readonly SeenNode[]): readonly string[] =>
+  numericAddresses(nodes.flatMap(({ address, facts }) => [address, ...facts.addresses]));
 
 /** Comes before the first connection of new nodes. */
 @Injectable()

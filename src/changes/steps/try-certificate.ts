@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { error, warning } from '../../kernel/finding.ts';
 import { DatabaseDirectory } from '../../corosync/qnetd/nss.ts';
-import { readTrial, type Trial, couldNotConnect } from '../../corosync/qnetd/trial.ts';
+import { readTrial, type Trial } from '../../corosync/qnetd/trial.ts';
 import { HostRefusal } from '../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { JobTarget } from '../job-kind.ts';
@@ -136,34 +136,3 @@ const notProven = (subject: string, control: Trial | null, trial: Trial) =>
     `The arbiter’s database no longer trusts the certificate of ${subject}, but a test could not confirm that qnetd refuses it. Result before: ${control?.verdict ?? 'not tried'}; after: ${trial.verdict}. ${wordsOf(trial) || wordsOf(control)}`.trim(),
     { before: control?.verdict ?? 'not tried', after: trial.verdict },
   );
-
-export const proveHandshake = (subject: string, hostId: string, input: TrialInput) =>
-  planned('prove-handshake', subject, hostId, input);
-
-/**
- * Tests in a separate handshake from the node that the device could connect now: each side accepts the other's certificate. No existing
- * connection is affected.
- */
-@Injectable()
-export class ProveHandshake implements Step<TrialInput, Trial> {
-  readonly name = 'prove-handshake';
-  readonly undo = null;
-
-  async do(work: StepWork<TrialInput, Trial>): Promise<Trial> {
-    const trial = await tryCertificate(work, 'accepted');
-    if (trial.verdict === 'accepted') return trial;
-    const { address, port } = work.input;
-    if (couldNotConnect(trial)) throw new StepFailure(portClosed(work.subject, address, port));
-    throw new StepFailure(refused(work.subject, trial.verdict === 'refused' ? trial.alert : trial.why));
-  }
-}
-
-const portClosed = (node: string, arbiter: string, port: number) => {
-  const message = `${node} cannot reach TCP port ${port} of the arbiter (${arbiter}). Open it for the nodes in every firewall between them. The device of the node was not changed.`;
-  return error('arbiter_port_closed', node, message, { address: arbiter, port });
-};
-
-const refused = (subject: string, why: string) => {
-  const message = `A test handshake between ${subject} and the arbiter failed (${why}). The existing connection was not affected, and the job undoes its changes.`;
-  return error('handshake_failed', subject, message, { why });
-};

@@ -80,6 +80,24 @@ const revoke = async (
   );
 };
 
+interface FirewallFlags extends JobFlags {
+  readonly customer?: string;
+  readonly admit?: string[];
+  readonly admitOnly?: string[];
+  readonly off?: boolean;
+}
+
+const firewall = async (session: Session, name: string, flags: FirewallFlags) => {
+  const arbiter = await find(session, name, 'arbiter');
+  const options = {
+    customerId: await idOf(session, flags.customer, 'customer'),
+    on: flags.off ? false : undefined,
+    admit: flags.admitOnly,
+    alsoAdmit: flags.admit,
+  };
+  return runJob(session, fullName(arbiter), { kind: 'firewall', arbiterId: arbiter.id, options }, flags);
+};
+
 /** A job that takes no option but the customer whose qnetd is meant. */
 const simple = (kind: NewJob['kind'], ...about: ('cluster' | 'arbiter')[]) =>
   action(async (session, name: string, flags: JobFlags & { customer?: string }) => {
@@ -119,7 +137,9 @@ export const addChanges = (program: Command): void => {
     .option('--now', 'also end its connection')
     .action(action(revoke));
   ofInstance(job('prepare <arbiter>', 'start a qnetd on an arbiter')).action(simple('prepare-arbiter', 'arbiter'));
-  ofInstance(job('firewall <arbiter>', "close a qnetd's port to all but its nodes")).action(
-    simple('firewall', 'arbiter'),
-  );
+  ofInstance(job('firewall <arbiter>', "close a qnetd's port to all but its nodes, or open it again"))
+    .option('--admit <addresses>', 'fixed addresses or CIDR ranges to admit as well', several)
+    .option('--admit-only <addresses>', 'the same, but instead of those admitted earlier', several)
+    .addOption(new Option('--off', 'remove the firewall').conflicts(['admit', 'admitOnly']))
+    .action(action(firewall));
 };

@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs';
-import { InvalidArgumentError, type Command } from 'commander';
+import { InvalidArgumentError, Option, type Command } from 'commander';
 import { action } from '../command.ts';
 import { EXIT, Stop, worstOf, wrongUsage, type ExitCode } from '../exit.ts';
 import { findCluster, fullName } from '../find.ts';
@@ -40,7 +40,13 @@ export const withOnboardFlags = (command: Command): Command =>
   withJobFlags(command)
     .option('--accept-odd-node-risk', 'you have read the warnings about an odd number of nodes')
     .option('--adjust-sbd', "raise sbd's timeouts if they are too short for a device")
-    .option('--no-firewall', "leave a new qnetd's port open to everybody");
+    .addOption(
+      new Option(
+        '--firewall',
+        "close the qnetd's port to all but the nodes; only if the site's address is fixed",
+      ).conflicts('detach'),
+    )
+    .option('--no-firewall', "leave the qnetd's port open; this is the default");
 
 export const loginOf = (text: string): Login => {
   const login = loginIn(text);

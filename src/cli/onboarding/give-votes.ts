@@ -12,7 +12,7 @@ import { aFewAtOnce } from './a-few-at-once.ts';
 export interface OnboardFlags extends JobFlags {
   readonly acceptOddNodeRisk?: boolean;
   readonly adjustSbd?: boolean;
-  /** false with `--no-firewall`. */
+  /** Whether the user has asked for a firewall. */
   readonly firewall?: boolean;
 }
 
@@ -41,7 +41,10 @@ const jobFor = ({ arbiter, instance: { customerId } }: Voter, kind: 'prepare-arb
   options: customerId === null ? {} : { customerId },
 });
 
-/** From registered clusters to votes: a qnetd where one is missing, one question about all plans, the jobs, the firewall. */
+const firewallCommand = ({ arbiter, instance: { customerName } }: Voter): string =>
+  `umpire firewall ${quoted(pathOf(arbiter))}${customerName ? ` --customer ${quoted(customerName)}` : ''}`;
+
+/** From registered clusters to votes: a qnetd where one is missing, one question about all plans, the jobs, a firewall on request. */
 export class GiveVotes {
   private readonly failures: ExitCode[] = [];
 
@@ -69,9 +72,11 @@ export class GiveVotes {
     if (flags.plan || allowed.length === 0)
       return { exitCode: worstOf(this.failures), results: planned.map(({ plan }) => plan) };
 
-    const toClose = flags.firewall === false || flags.detach ? [] : await this.unused(ready);
+    const toClose = flags.firewall ? this.withoutFirewall(ready) : [];
     if (toClose.length > 0)
-      session.terminal.say("Afterwards, the qnetd's port on the arbiter is closed to all but the nodes.");
+      session.terminal.say(
+        "Afterwards, the qnetd's port is closed to all but the nodes. If their site gets another address, they lose the vote.",
+      );
     const text = allowed.map(({ cluster, plan }) => `${fullName(cluster)}\n${planDetails(plan)}`).join('\n\n');
     await session.confirm(planned.length === 1 ? 'Onboard it?' : `Onboard ${counted(allowed.length, 'cluster')}?`, {
       label: 'the steps and the diff',
@@ -144,20 +149,15 @@ export class GiveVotes {
     return planOf('reconcile');
   }
 
-  /** The customers' own instances that serve no cluster yet. A firewall on any other could lock somebody out. */
-  private async unused(voters: readonly Voter[]): Promise<Voter[]> {
-    const found = await aFewAtOnce(voters, async (voter) => {
-      const { customerId, firewalled } = voter.instance;
-      if (firewalled || customerId === null) return [];
-      const { total } = await this.session.umpire.clusters.list({
-        customerId,
-        arbiterId: voter.arbiter.id,
-        state: 'onboarded',
-        limit: 1,
-      });
-      return total === 0 ? [voter] : [];
-    });
-    return found.flat();
+  /** The instances whose ports are to be closed, as `--firewall` asks. A shared one is left alone, because that affects other customers. */
+  private withoutFirewall(voters: readonly Voter[]): Voter[] {
+    const { terminal } = this.session;
+    const open = voters.filter(({ instance }) => !instance.firewalled);
+    if (voters.some(({ arbiter }) => arbiter.instances.length === 0))
+      terminal.say('Only the provider can give a port a firewall, so --firewall has no effect.');
+    for (const voter of open.filter(({ instance }) => instance.customerId === null))
+      terminal.say(`Port ${voter.instance.port} is shared, so it stays open. To close it: ${firewallCommand(voter)}`);
+    return open.filter(({ instance }) => instance.customerId !== null);
   }
 
   private async onboard({ cluster, request }: Planned, isQuiet: boolean): Promise<Job[]> {
@@ -171,14 +171,19 @@ export class GiveVotes {
     return jobs;
   }
 
-  /** The vote does not depend on it, so a failure is only reported. */
+  /** Only now is it known from which addresses the nodes connect, so the warnings of this plan come last. */
   private async close(voter: Voter): Promise<void> {
-    await this.session.umpire.jobs.run(jobFor(voter, 'firewall')).catch((thrown: unknown) => {
-      const again = `umpire firewall ${quoted(pathOf(voter.arbiter))} --customer ${quoted(voter.instance.customerName ?? '')}`;
-      this.session.terminal.say(
-        `Port ${voter.instance.port} stays open to everybody.\n${failureText(thrown)}\nTo try again: ${again}`,
-      );
-    });
+    const { umpire, terminal } = this.session;
+    const request = jobFor(voter, 'firewall');
+    const port = `Port ${voter.instance.port} of ${voter.arbiter.name}`;
+    try {
+      terminal.say(planSummary(`Firewall for port ${voter.instance.port}`, await umpire.jobs.plan(request)));
+      await umpire.jobs.run(request);
+      terminal.say(`${port} now admits only the nodes.`);
+    } catch (thrown) {
+      terminal.say(`${port} stays open.\n${failureText(thrown)}\nTo try again: ${firewallCommand(voter)}`);
+      this.failures.push(EXIT.no);
+    }
   }
 
   /** @returns the job, or nothing if it was refused */

@@ -8,6 +8,8 @@ import { noForeign, noStock, ownCertificate, type CertificateDatabase } from './
 import { failed, met, metIf, unknown, unreached, type Check, type Evidence, type Verdict } from './check.ts';
 import type { InstanceProbe } from './instance-probe.ts';
 import { asPrepared, commands } from './fixes.ts';
+import { fixedAddressesVerdict, type FirewallSeen } from './firewall-check.ts';
+import { isWithin } from '../../kernel/ip-range.ts';
 import { portVerdict, type GuardedPort } from './port-check.ts';
 import { qnetdOptions } from './qnetd-arguments.ts';
 import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './versions.ts';
@@ -22,6 +24,7 @@ export interface InstanceSeen {
   /** All registered clusters of the instance. */
   readonly clusters: readonly RegisteredCluster[];
   readonly guard: Omit<GuardedPort, 'elsewhere'>;
+  readonly firewall: FirewallSeen;
   /** The API request for a new server certificate. */
   readonly rotation: string;
   readonly now: Instant;
@@ -108,9 +111,10 @@ const knownVerdict = (seen: InstanceSeen): Verdict => {
 /** Connected addresses that a firewall would block, because they belong to no known node. */
 const elsewhere = ({ facts, guard }: InstanceSeen): readonly string[] => {
   if (facts.clusters.kind !== 'known') return [];
-  const known = new Set([...guard.nodes, ...guard.others].map(plainAddress));
+  const known = [...guard.nodes, ...guard.others];
+  const exact = new Set(known.map(plainAddress));
   const connected = facts.clusters.value.flatMap(({ clients }) => clients.map(({ address }) => plainAddress(address)));
-  return [...new Set(connected)].filter((address) => !known.has(address));
+  return [...new Set(connected)].filter((address) => !exact.has(address) && !isWithin(address, known));
 };
 
 /** If all clients are legitimate, an unknown address is that of an address translation and must be admitted. */
@@ -144,7 +148,23 @@ const steadyVerdict = (seen: InstanceSeen): Verdict => {
   return metIf(restarts <= MAX_RESTARTS || (ageS ?? 0) > CALM_AFTER_S, fix, { restarts });
 };
 
-/** The checks of each prepared qnetd instance. */
+/** A firewall is the operator's choice. Without one, required TLS and client certificates protect the port. */
+const FIREWALL_CHECKS: readonly Check<InstanceSeen>[] = [
+  {
+    code: 'port_open_to_nodes_only',
+    title: 'Only the nodes can reach the port',
+    // Other hosts can then neither flood qnetd nor exploit a flaw in it.
+    check: reachVerdict,
+  },
+  {
+    code: 'firewall_addresses_fixed',
+    title: 'The firewall depends on no outside address that may change',
+    // Many lines get a new address every night, and the nodes behind them would lose their vote for good.
+    check: ({ firewall }) => fixedAddressesVerdict(firewall),
+  },
+];
+
+/** The checks of prepared qnetd instances. */
 export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
   {
     code: 'tls_demanded',
@@ -201,12 +221,7 @@ export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
     // qdevice accepts an expired server certificate and only logs a warning.
     check: ({ database, rotation, now }) => ownCertificate(database, Nickname.qnetdCert, rotation, now),
   },
-  {
-    code: 'port_open_to_nodes_only',
-    title: 'Only the nodes can reach the port',
-    // Other hosts can then neither flood qnetd nor exploit a flaw in it.
-    check: reachVerdict,
-  },
+  ...FIREWALL_CHECKS,
   {
     code: 'room_left',
     title: 'qnetd has room for more nodes',
@@ -220,3 +235,7 @@ export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
     check: steadyVerdict,
   },
 ];
+
+/** The checks that apply to one instance. */
+export const instanceChecks = ({ firewalled }: { readonly firewalled: boolean }): readonly Check<InstanceSeen>[] =>
+  INSTANCE_CHECKS.filter((check) => firewalled || !FIREWALL_CHECKS.includes(check));

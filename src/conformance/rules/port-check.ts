@@ -1,6 +1,7 @@
 import { failed, met, unknown, type Evidence, type Verdict } from './check.ts';
 import { everyAddress, contains, listed, union, without, type AddressRanges } from '../../kernel/address-ranges.ts';
 import { addressText, ipAddress, type IpAddress } from '../../kernel/ip-address.ts';
+import { ipRange } from '../../kernel/ip-range.ts';
 import { admittedBy } from './nft-admitted.ts';
 import type { Ruleset } from './nft-ruleset.ts';
 
@@ -10,7 +11,7 @@ export interface GuardedPort {
   readonly port: number;
   /** The registered addresses of the nodes that must reach it. */
   readonly nodes: readonly string[];
-  /** Others that may reach it: nodes that are not yet onboarded, further addresses of nodes, addresses that users have added, and this service. */
+  /** Others that may reach it: nodes that are not yet onboarded, further addresses of nodes, addresses and ranges that users have added, and this service. */
   readonly others: readonly string[];
   /** The other addresses from which clients are connected. */
   readonly elsewhere: readonly string[];
@@ -35,8 +36,8 @@ const known = (texts: readonly string[]): readonly Known[] =>
     return address ? [{ text, address }] : [];
   });
 
-const ofFamily = (all: readonly Known[], family: 4 | 6): AddressRanges =>
-  union(all.flatMap(({ address }) => (address.family === family ? [[address.value, address.value] as const] : [])));
+const ofFamily = (texts: readonly string[], family: 4 | 6): AddressRanges =>
+  union(texts.map(ipRange).flatMap((range) => (range?.family === family ? [[range.first, range.last] as const] : [])));
 
 /** Rules that were not understood can only block more addresses. Addresses that the other rules block are therefore certainly blocked. */
 export const portVerdict = (guarded: GuardedPort): Verdict => {
@@ -52,7 +53,7 @@ export const portVerdict = (guarded: GuardedPort): Verdict => {
     });
   if (ruleset === null) return unknown({ port, expected, why: 'the nft rules could not be read' });
   const required = known(nodes);
-  const allowed = known([...nodes, ...others]);
+  const allowed = [...nodes, ...others];
   const admitted = FAMILIES.map((family) => {
     const { addresses, exact } = admittedBy(ruleset, { family, port });
     return { family, addresses, exact, strangers: without(addresses, ofFamily(allowed, family)) };

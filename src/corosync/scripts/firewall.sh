@@ -10,9 +10,23 @@ firewall_of() {
   firewall_wanted=/etc/systemd/system/multi-user.target.wants/$firewall_unit
 }
 
-# Prints the admitted addresses, one per line. The rules file lists them in comments, so that the rules need not be parsed.
+# Prints the admitted addresses and ranges, one per line. The rules file lists them in comments, so that the rules need not be parsed.
 firewall_admitted() {
   [ ! -e "$firewall_rules" ] || sed -n 's/^# //p' "$firewall_rules"
+}
+
+# Whether an address is among these addresses and ranges. Arguments: ADDRESS LIST (one per line)
+firewall_covers() {
+  printf '%s\n' "$2" | grep -qFx "$1" && return 0
+  printf '%s\n' "$2" | perl -MSocket=inet_pton,AF_INET,AF_INET6 -e '
+    sub bits { unpack "B*", inet_pton($_[0] =~ /:/ ? AF_INET6 : AF_INET, $_[0]) // "" }
+    my $address = bits shift;
+    while (<STDIN>) {
+        my ($first, $length) = m{^(\S+)/(\d+)$} or next;
+        my $range = bits $first;
+        exit 0 if length $range == length $address && substr($range, 0, $length) eq substr $address, 0, $length;
+    }
+    exit 1' "$1"
 }
 
 # Drops traffic of this protocol from addresses that are not admitted. Arguments: PROTOCOL FIELD ADDRESS… (comma-separated)

@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154
 # Restricts a qnetd port to these addresses and this service; existing connections stay open. Prints this service's source address.
 # Arguments: INSTANCE PORT (see qnetd-instance.sh) [keep]. With `keep`, addresses that are already admitted stay.
-# Payload: the addresses, one per line.
+# Payload: the addresses and ranges, one per line.
 qnetd_instance "$1"
 firewall_of "$2"
 service=$(service_address)
@@ -15,9 +15,9 @@ if systemctl -q is-active "$qnetd_unit"; then
   [ "${clients:-unknown}" = 0 ] || [ -n "$connected" ] || refuse qnetd_silent 'qnetd does not list its clients'
   for address in $connected; do
     case $address in 127.* | ::1) continue ;; esac
-    printf '%s\n' "$asked" | grep -qFx "$address" && continue
+    firewall_covers "$address" "$asked" && continue
     # An address that is admitted and in use may belong to a node without being registered, so it stays admitted.
-    firewall_admitted | grep -qFx "$address" || refuse firewall_shuts_out "$address is connected to qnetd, but the new firewall would block it"
+    firewall_covers "$address" "$(firewall_admitted)" || refuse firewall_shuts_out "$address is connected to qnetd, but the new firewall would block it"
     asked=$(printf '%s\n%s\n' "$asked" "$address" | sort -u)
   done
 fi

@@ -71,7 +71,7 @@ export class QnetdInstance {
   @Column(flag({ default: false }))
   firewalled!: boolean;
 
-  /** Other addresses that the firewall admits, such as those of NAT gateways. Users configure them. */
+  /** Other addresses and ranges that the firewall admits, such as those of NAT gateways. Users configure them. */
   @Column(json({ default: '[]' }))
   admit!: readonly string[];
 

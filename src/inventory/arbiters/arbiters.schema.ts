@@ -38,7 +38,7 @@ const instanceSchema = resource('Instance', {
   firewalled: z.boolean().describe('Whether a firewall restricts its port to the nodes of its clusters.'),
   admit: z
     .array(z.string())
-    .describe('Other addresses that its firewall admits, as configured by the last `firewall` job.'),
+    .describe('Other addresses and CIDR ranges that its firewall admits, as configured by the last `firewall` job.'),
 });
 
 export const arbiterSchema = resource('Arbiter', {

@@ -1,6 +1,7 @@
 import { Column, Entity, Index, PrimaryColumn, Unique } from 'typeorm';
 import type { Instant } from '../../kernel/time.ts';
 import type { SetAside } from '../../corosync/conf/edit.ts';
+import type { FirewallTrace } from './rules/firewall-trace.ts';
 import type { Leftovers } from './rules/leftovers.ts';
 import { count, id, instant, json, word } from '../../platform/database/columns.ts';
 
@@ -107,6 +108,10 @@ export class Node {
   /** The address from which its device last connected to qnetd; null before the first connection. */
   @Column(word({ name: 'way_in', nullable: true }))
   wayIn!: string | null;
+
+  /** What the arbiter's firewall does with its packets; null unless its device cannot connect to a port that has one. */
+  @Column(json({ name: 'firewall_trace', nullable: true }))
+  firewallTrace!: FirewallTrace | null;
 
   /** Packages that onboarding installed, or null. */
   @Column(json({ nullable: true }))

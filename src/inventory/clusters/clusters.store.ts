@@ -186,6 +186,12 @@ export class ClustersStore {
     await eachRow(tx, 'UPDATE nodes SET way_in = ? WHERE id = ?', rows);
   }
 
+  async recordFirewallTraces(tx: Transaction, nodes: readonly Pick<Node, 'id' | 'firewallTrace'>[]): Promise<void> {
+    // In the same order as above, so that two transactions cannot wait for each other.
+    for (const { id, firewallTrace } of nodes.toSorted((a, b) => (a.id < b.id ? -1 : 1)))
+      await tx.manager.update(Node, { id }, { firewallTrace });
+  }
+
   async updateNodeCleanup(
     tx: Transaction,
     id: string,

@@ -68,5 +68,5 @@ const rowOf = (
 ): Node => {
   const same = nodes.find(({ id, machineId }) => id === node.id && machineId === node.machineId);
   const { wayIn = null, brought = null, leftovers = null } = same ?? {};
-  return { ...node, clusterId, customerId, position, wayIn, brought, leftovers };
+  return { ...node, clusterId, customerId, position, wayIn, firewallTrace: null, brought, leftovers };
 };

@@ -156,4 +156,5 @@ export const nodeRow = (
   brought: null,
   leftovers: null,
   wayIn: null,
+  firewallTrace: null,
 });

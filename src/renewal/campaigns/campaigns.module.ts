@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { ApprovalsModule } from '../../access/approvals/approvals.module.ts';
+import { ClustersModule } from '../../inventory/clusters/clusters.module.ts';
 import { ArbitersModule } from '../../inventory/arbiters/arbiters.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { CertificatesModule } from '../../certificates/certificates.module.ts';
@@ -21,7 +22,7 @@ import { StartRollover } from './start-rollover.ts';
 import { PlanMove } from './plan-move.ts';
 
 @Module({
-  imports: [ApprovalsModule, AuditModule, ArbitersModule, CertificatesModule, FreezeModule, JobsModule],
+  imports: [ApprovalsModule, AuditModule, ArbitersModule, CertificatesModule, ClustersModule, FreezeModule, JobsModule],
   controllers: [CampaignsController],
   providers: [
     ...[CampaignsStore, StartCampaign, RequestCampaign, ChangeCampaign, RolloversStore, StartRollover, AdvanceRollover],

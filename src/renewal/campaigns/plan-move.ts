@@ -3,6 +3,7 @@ import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.en
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { isStandby } from '../../inventory/arbiters/ensure-instance.ts';
 import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
+import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { forbidden, notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
@@ -23,7 +24,10 @@ export const instanceTarget = (
 /** Works out which jobs a move campaign consists of. */
 @Injectable()
 export class PlanMove {
-  constructor(private readonly arbiters: ArbitersStore) {}
+  constructor(
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
+  ) {}
 
   async demandPossible(session: Session, scope: Scope, { toArbiterId }: NewMove): Promise<void> {
     if (scope.kind === 'customer')
@@ -52,9 +56,13 @@ export class PlanMove {
       const place = { arbiterId: arbiter.id, customerId };
       const present = there.find((instance) => instance.customerId === customerId);
       if (present?.state !== 'prepared') instances.push(instanceTarget(place));
-      const closed = await this.firewalledInstancesOf(session, arriving);
+      const former = await this.instancesOf(session, arriving);
+      const closed = former.filter(({ firewalled }) => firewalled);
       const admit = [...new Set([...closed, ...(present ? [present] : [])].flatMap((instance) => instance.admit))];
-      if (closed.length > 0) firewalls.push(instanceTarget(place, { admit }));
+      // A firewall was chosen for these clusters only. It must not be imposed on others that will share the port.
+      const suitsAll =
+        present?.firewalled || (closed.length === former.length && !(await this.isInUse(session, present)));
+      if (closed.length > 0 && suitsAll) firewalls.push(instanceTarget(place, { admit }));
     }
     // The ports are closed last, when it is known from which addresses the nodes really connect.
     return [
@@ -64,11 +72,16 @@ export class PlanMove {
     ];
   }
 
-  private async firewalledInstancesOf(session: Session, clusters: readonly Cluster[]): Promise<QnetdInstance[]> {
+  private async isInUse(session: Session, instance: QnetdInstance | undefined): Promise<boolean> {
+    const served = instance ? await this.clusters.ofInstance(session, EVERYTHING, instance.id) : [];
+    return served.some(({ state }) => state === 'onboarded');
+  }
+
+  private async instancesOf(session: Session, clusters: readonly Cluster[]): Promise<QnetdInstance[]> {
     const instances: QnetdInstance[] = [];
     for (const id of new Set(clusters.map(({ instanceId }) => instanceId))) {
       const instance = await this.arbiters.findInstance(session, id);
-      if (instance?.firewalled) instances.push(instance);
+      if (instance) instances.push(instance);
     }
     return instances;
   }

@@ -1,4 +1,4 @@
-import { isAmong } from '../../kernel/ip-address.ts';
+import { isWithin } from '../../kernel/ip-range.ts';
 import { isVerified, plainAddress } from './addresses.ts';
 import type { VoteEvidence } from './views.ts';
 import type { VoteState } from './vote-state.ts';
@@ -13,7 +13,7 @@ export const hasSuspects = (vote: Pick<VoteState, 'findings'>): boolean => suspe
 
 /**
  * The address from which each node's device connects, by the node's own id. Clients that may be impostors are left out.
- * @param permitted addresses that a person has confirmed as belonging to nodes
+ * @param permitted addresses and ranges that a person has confirmed as belonging to nodes
  */
 export const clientAddresses = (
   { inventory, arbiter }: Pick<VoteEvidence, 'inventory' | 'arbiter'>,
@@ -27,7 +27,7 @@ export const clientAddresses = (
     const [client, ...others] = listed?.clients.filter((one) => one.nodeId === nodeId) ?? [];
     if (!client || others.length > 0 || !isVerified(client)) return [];
     const from = plainAddress(client.address);
-    return suspects.includes(address) && !isAmong(from, permitted) ? [] : [[id, from] as const];
+    return suspects.includes(address) && !isWithin(from, permitted) ? [] : [[id, from] as const];
   });
   return new Map(found);
 };

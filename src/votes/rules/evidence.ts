@@ -29,6 +29,8 @@ export type Seen<T> =
 
 /** A registered node with its fresh views. */
 export interface NodeEvidence {
+  /** The id in the database. */
+  readonly id: string;
   readonly address: string;
   readonly name: string;
   readonly nodeId: NodeId | null;
@@ -124,6 +126,7 @@ const nodeEvidence = (node: InventoryNode, evidence: VoteEvidence): NodeEvidence
   const sight = settleNode(views, evidence);
   const found = foreignIdentityIn(sight, node, evidence.inventory);
   return {
+    id: node.id,
     address: node.address,
     name: node.name ?? node.address,
     nodeId: node.nodeId ?? (found === null ? (valueOf(sight.quorum)?.nodeId ?? null) : null),

@@ -1,3 +1,4 @@
+import * as firewall from '../firewall/rules/vote-rules.ts';
 import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type World } from './evidence.ts';
@@ -10,6 +11,8 @@ import type { VoteFinding } from './vote-finding.ts';
 
 /** What is true of a healthy cluster, most important first. */
 const clusterRules: readonly ClusterRule[] = [
+  // A cause comes before its consequences.
+  firewall.firewallDropsNoNode,
   isProvenQuorate,
   agreement.onePartitionIsQuorate,
   risk.survivesOneMoreFailure,
@@ -28,6 +31,7 @@ const clusterRules: readonly ClusterRule[] = [
   agreement.configuredNodesAreOurs,
   agreement.parityFitsTheDevice,
   agreement.configVersionsAgree,
+  firewall.firewallAddressesAreFixed,
 ];
 
 /** What is true of each node of a healthy cluster. */

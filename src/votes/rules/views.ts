@@ -5,6 +5,8 @@ import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
 import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
+import type { FirewallTrace } from '../../inventory/clusters/rules/firewall-trace.ts';
+import type { ConnectingNode, PortFirewall } from '../firewall/rules/port-firewall.ts';
 import type { Device } from './arithmetic.ts';
 
 export interface InventoryNode {
@@ -17,6 +19,12 @@ export interface InventoryNode {
   readonly name?: string;
 }
 
+/** A node of a cluster whose qnetd has a firewall. */
+export interface FirewalledNode extends ConnectingNode {
+  readonly id: string;
+  readonly trace: FirewallTrace | null;
+}
+
 /** The cluster as it is registered. */
 export interface Inventory {
   readonly clusterName: ClusterName;
@@ -25,6 +33,8 @@ export interface Inventory {
   readonly device: Device | null;
   /** The cluster is not onboarded, and `device` is the one that another tool gave it. */
   readonly isForeign?: boolean;
+  /** Missing if the port of its qnetd has none, or nothing suggests that it matters. */
+  readonly firewall?: PortFirewall & { readonly nodes: readonly FirewalledNode[] };
 }
 
 /** The result of reading an arbiter. */

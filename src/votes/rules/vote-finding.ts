@@ -6,6 +6,9 @@ import { shortened } from './shortened.ts';
  * another meaning.
  */
 export const VOTE_FINDING_CODES = [
+  // what Umpire's own firewall does
+  'firewall_drops_node',
+  'firewall_may_drop_node',
   // the verdict
   'quorum_lost',
   'quorum_unproven',
@@ -33,6 +36,7 @@ export const VOTE_FINDING_CODES = [
   'configured_nodes_differ',
   'parity_flipped',
   'config_versions_differ',
+  'firewall_behind_nat',
   // whether a node was seen
   'node_not_read',
   'node_view_stale',

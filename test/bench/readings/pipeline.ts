@@ -74,6 +74,11 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const votes = <T>(name: string) => built<T>(`src/votes/${name}.js`);
   const { VotesStore } = await votes<typeof import('../../../src/votes/votes.store.ts')>('votes.store');
   const { NewestViews } = await votes<typeof import('../../../src/votes/newest-views.ts')>('newest-views');
+  const { PortFirewalls } =
+    await votes<typeof import('../../../src/votes/firewall/port-firewalls.ts')>('firewall/port-firewalls');
+  const { CustomersStore } = await built<typeof import('../../../src/customers/customers.store.ts')>(
+    'src/customers/customers.store.js',
+  );
   const { JudgeVotes } = await votes<typeof import('../../../src/votes/judge-votes.ts')>('judge-votes');
   const { JudgeInstances } = await votes<typeof import('../../../src/votes/judge-instances.ts')>('judge-instances');
   const { JudgedClusters } = await votes<typeof import('../../../src/votes/judged-clusters.ts')>('judged-clusters');
@@ -110,7 +115,8 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const [store, clusters, judged] = [new VotesStore(), new ClustersStore(), new JudgedClusters(clock)];
   const views = new NewestViews(database, store);
   const pace = new ReportPace(clock);
-  const judge = new JudgeVotes(database, clusters, views, config, clock);
+  const firewalls = new PortFirewalls(database, new ArbitersStore(), new CustomersStore(), views);
+  const judge = new JudgeVotes(database, clusters, views, firewalls, config, clock);
   const [fresh, audit] = [new FreshnessStore(), new AuditStore(clock, new AuditTreeStore())];
   const states = new KeepStates(store, fresh, new OutagesStore(), audit, judged, config, clock);
   const instances = new JudgeInstances(database, clusters, views, store, clock);

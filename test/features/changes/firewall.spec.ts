@@ -88,6 +88,15 @@ describe('an address that a user has named', () => {
     expect(await portCheck()).toMatchObject({ result: 'failed', evidence: { admits: [`${NAMED} over IPv4`] } });
   });
 
+  it('may be a range, and may be added to the list', async () => {
+    await put({ admit: ['203.0.113.0/24'] });
+    expect(await put({ alsoAdmit: ['2001:DB8::/32'] })).toEqual([...NODES, '2001:db8::/32', '203.0.113.0/24']);
+    rulesAdmit(...NODES, NAMED, OTHER_PROCESS);
+    expect(await portCheck()).toMatchObject({ result: 'met' });
+    const request = { kind: 'firewall', arbiterId: app.arbiterId, options: { alsoAdmit: [`${NAMED}/24`] } };
+    await app.admin.post('/v1/jobs').send(request).expect(400);
+  });
+
   it('is admitted and recorded again if the job that removes it is undone', async () => {
     await put({ admit: [NAMED] });
     const { arbiterId, admin, hosts } = app;

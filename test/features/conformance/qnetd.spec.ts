@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import { iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import type { Agent } from '../app.ts';
@@ -36,13 +37,15 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
     const own = await takeOwnForPrepared(app, app.arbiterId, app.customerId);
     const moved = { id: app.clusterId, arbiterId: app.arbiterId, instanceId: own.id, updatedAt: app.clock.now() };
     await app.database.write((tx) => app.umpire.app.get(ClustersStore, { strict: false }).moveTo(tx, moved));
+    const arbiters = app.umpire.app.get(ArbitersStore, { strict: false });
+    await app.database.write((tx) => arbiters.updateInstance(tx, { ...own, state: 'prepared', firewalled: true }));
     // This one has not been checked yet.
     expect(await app.shown('clusters', customer)).toMatchObject({ state: 'unknown', qnetd: { checkedAt: null } });
     await app.checkNow('arbiters');
 
     const [ours, theirs] = [await app.shown('clusters'), await app.shown('clusters', customer)];
     expect(theirs).toMatchObject({ state: 'not-conformant', qnetd: { name: `north:${own.port}`, shared: false } });
-    expect(ofQnetd(theirs)).toHaveLength(12);
+    expect(ofQnetd(theirs)).toHaveLength(13);
     const port = { code: 'port_open_to_nodes_only', result: 'failed' };
     expect(ofQnetd(ours)).toContainEqual(expect.objectContaining({ ...port, mend: expect.stringMatching(/^POST /) }));
     expect(ofQnetd(theirs)).toContainEqual(expect.objectContaining({ ...port, mend: null }));

@@ -61,7 +61,8 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
   'install-agent': [{ name: 'reportTo', label: t('Address at which the nodes reach Umpire'), value: location.origin }],
   firewall: [
     { ...check('on', t('Admit only the nodes')), value: true },
-    optional('admit', t('Further addresses to admit'), { type: 'words' }),
+    optional('alsoAdmit', t('Fixed addresses or ranges to add, such as 198.51.100.0/24'), { type: 'words' }),
+    optional('admit', t('Addresses or ranges that replace those added earlier'), { type: 'words' }),
   ],
   'retire-instance': [ARBITER_GONE],
   'trust-ca': [CA],

@@ -99,7 +99,7 @@ const Finished = ({ job, clusterId }: { job: Job; clusterId: string }) => {
         </Action>
         {instance?.firewalled === false && (
           <Action to={link(`/arbiters/${job.arbiterId}/plan/firewall`, { customerId: instance.customerId })}>
-            {t('Close the arbiter’s port to all but the nodes')}
+            {t('Add a firewall (only if the site’s address is fixed)')}
           </Action>
         )}
       </div>

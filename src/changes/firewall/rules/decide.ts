@@ -1,6 +1,6 @@
 import type { QnetdCluster } from '../../../corosync/tools/qnetd-tool.ts';
 import type { ToolReading } from '../../../corosync/tools/tool.ts';
-import { isAmong } from '../../../kernel/ip-address.ts';
+import { isWithin, standardRanges } from '../../../kernel/ip-range.ts';
 import { error, info, type Finding } from '../../../kernel/finding.ts';
 import { numericAddresses } from '../../../votes/rules/addresses.ts';
 import { unauthorisedClients, type RegisteredCluster } from '../../../votes/rules/imposters.ts';
@@ -13,7 +13,7 @@ export interface FirewallSituation {
   readonly connected: ToolReading<readonly QnetdCluster[]>;
   /** The addresses from which the nodes of onboarded clusters last connected; null for a node that was never seen connected. */
   readonly waysIn: readonly (string | null)[];
-  /** Further addresses from the request. */
+  /** Further addresses and ranges from the request. */
   readonly further: readonly string[];
 }
 
@@ -34,9 +34,7 @@ export const decideFirewall = (situation: FirewallSituation): FirewallDecision =
   const listed = connected.kind === 'known' ? connected.value : [];
   const inUse = listed.flatMap(({ clients }) => clients.map(({ address }) => address));
   const nodes = clusters.flatMap(({ nodes: all }) => all.flatMap(({ addresses }) => addresses));
-  const admitted = [
-    ...new Set(numericAddresses([...nodes, ...inUse, ...waysIn.filter((way) => way !== null), ...further])),
-  ].toSorted();
+  const admitted = standardRanges([...nodes, ...inUse, ...waysIn.filter((way) => way !== null), ...further]);
   const strangers = unauthorisedClients(listed, clusters).filter((found) => !isSettled(found, further));
   const errors = [
     ...(connected.kind === 'known' ? [] : [connected.finding]),
@@ -57,7 +55,7 @@ export const decideFirewall = (situation: FirewallSituation): FirewallDecision =
 
 /** Only informative, or a client at an address that a person has admitted. */
 const isSettled = ({ code, severity, params }: Finding, named: readonly string[]): boolean =>
-  severity === 'info' || (code === 'client_from_elsewhere' && isAmong(String(params['address']), named));
+  severity === 'info' || (code === 'client_from_elsewhere' && isWithin(String(params['address']), named));
 
 const shutsOut = (arbiter: string, strangers: readonly Finding[]): Finding => {
   const message = `An unexpected client is connected and would be shut out. Deal with it first: ${strangers[0]?.message}`;
@@ -71,6 +69,6 @@ const withoutAddress = ({ name, nodes }: RegisteredCluster): Finding[] =>
   nodes
     .filter(({ addresses }) => numericAddresses(addresses).length === 0)
     .map(({ addresses: [address = ''] }) => {
-      const message = `Node ${address} of "${name}" is registered by name, and none of its IP addresses is known. Add the one from which it reaches the arbiter to options.admit.`;
+      const message = `Node ${address} of "${name}" is registered by name, and none of its IP addresses is known. Add the one from which it reaches the arbiter with --admit (options.admit in the API).`;
       return error('node_address_unknown', name, message, { address });
     });

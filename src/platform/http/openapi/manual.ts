@@ -9,7 +9,7 @@ export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Co
 1. \`customers.create\`, and \`credentials.create\`. Add the public key to \`authorized_keys\` on the arbiter and the nodes.
 2. \`hostKeys.scan\`, and compare the fingerprints on the hosts. Send them in the next step.
 3. \`arbiters.create\`, and \`clusters.create\` with the address of one node.
-4. \`jobs.create\` with the kind \`prepare-arbiter\`, then \`onboard\`, then \`firewall\`. Follow each with \`jobs.events\`.
+4. \`jobs.create\` with the kind \`prepare-arbiter\`, then \`onboard\`. Follow each with \`jobs.events\`.
 5. \`votes.get\` says \`ok\`.
 
 ### Conventions

@@ -37,6 +37,15 @@ describe('an alert with 60 s before it opens and 30 s before it is resolved', ()
     expect(noticesIn(live({ phases, until: 600 }).written)).toEqual(expected);
   });
 
+  it('sends the address that the firewall drops without the usual pause, but only once', () => {
+    const phases = [
+      bad(0, 'firewall_may_drop_node'),
+      bad(70, 'firewall_drops_node'),
+      bad(80, 'firewall_drops_node', 'x'),
+    ];
+    expect(noticesIn(live({ phases, until: 600 }).written)).toEqual(['60 open', '70 update', '370 update']);
+  });
+
   it('starts when the problem began, not when it was opened', () => {
     const [open] = live({ phases: [FINE, bad(10)], until: 200 }).written.filter(({ change }) => change.kind === 'open');
     expect(open?.change).toMatchObject({ since: at(10) });

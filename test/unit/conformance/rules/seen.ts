@@ -156,6 +156,7 @@ export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSee
     place: placeOf({ customerId: null, port: 5403 }),
     now: NOW,
     rotation: 'POST /v1/jobs {}',
+    firewall: { port: 5403, admit: [], command: 'umpire firewall north', nodes: [] },
     facts: {
       ...probe,
       status: 'status' in change ? probe.status : known({ ...arbiter.status.value, tls: 'required' }),

@@ -80,6 +80,13 @@ describe('the firewall of a port', () => {
     expect(await rules()).toContain('ip saddr != { 10.77.1.1,10.77.1.2 } drop');
   });
 
+  it('counts a connected address as admitted if a range contains it', async () => {
+    await connected('::ffff:198.51.100.200', '2001:db8::7');
+    expect((await put('198.51.100.0/25', '2001:db8::/32')).stderr).toContain('firewall_shuts_out: 198.51.100.200 ');
+    expect(await put('198.51.100.128/25', '2001:db8::/32')).toMatchObject({ exitCode: 0, stderr: '' });
+    expect(await rules()).toContain('ip saddr != { 198.51.100.128/25 } drop');
+  });
+
   it('keeps all addresses on request', async () => {
     await put('10.77.1.1', '10.77.1.2');
     await putKeeping('10.77.1.3');

@@ -338,11 +338,14 @@ describe('the findings', () => {
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 
-  it('cover every code except the infos above and those about agents (pushes.spec.ts)', () => {
+  it('cover every code except the infos above, those about agents (pushes.spec.ts) and those about the firewall (../firewall)', () => {
     const reached = new Set<string>(all.map((finding) => finding.code));
     expect(VOTE_FINDING_CODES.filter((code) => !reached.has(code))).toEqual([
+      'firewall_drops_node',
+      'firewall_may_drop_node',
       'arbiter_accepts_plaintext',
       'config_versions_differ',
+      'firewall_behind_nat',
       'agent_silent',
       'node_clock_differs',
     ]);

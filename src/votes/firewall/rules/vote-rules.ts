@@ -1,0 +1,57 @@
+import type { FirewallTrace } from '../../../inventory/clusters/rules/firewall-trace.ts';
+import { isWithin } from '../../../kernel/ip-range.ts';
+import { valueOf, type NodeEvidence, type World } from '../../rules/evidence.ts';
+import { isConnected, opinionOf } from '../../rules/opinion.ts';
+import { clientsOf, type ClusterRule } from '../../rules/rule.ts';
+import type { FirewalledNode } from '../../rules/views.ts';
+import { voteError, voteInfo, voteWarning } from '../../rules/vote-finding.ts';
+import { explainDrop, explainPossibleDrop, explainTranslation, translatedAddresses } from './port-firewall.ts';
+
+/** A quorate partition does not have the node, and nobody can read it. */
+const isOffline = ({ reference }: World, node: NodeEvidence): boolean =>
+  valueOf(node.quorum) === null &&
+  reference !== null &&
+  opinionOf(reference) === 'quorate' &&
+  !reference.members.some(({ nodeId }) => nodeId === node.nodeId);
+
+/** Whether qnetd runs, and the node's device is not connected to it although it may be trying. */
+export const isCutOff = (world: World, node: NodeEvidence): boolean => {
+  if (valueOf(world.clusters) === null || node.nodeId === null || node.device.kind === 'down') return false;
+  const daemon = valueOf(node.device);
+  if (daemon !== null && !isConnected(daemon)) return true;
+  return clientsOf(world, node).length === 0 && !isOffline(world, node);
+};
+
+/** Addresses that were admitted since the trace are no longer dropped. */
+const currentTrace = ({ trace }: FirewalledNode, admit: readonly string[]): FirewallTrace => {
+  if (trace === null) return { result: 'unknown' };
+  const isAdmitted = 'addresses' in trace && trace.addresses.some((address) => isWithin(address, admit));
+  return isAdmitted ? { result: 'passed' } : trace;
+};
+
+/** Umpire's own firewall keeps no node from the arbiter. */
+export const firewallDropsNoNode: ClusterRule = (world) => {
+  const { firewall, clusterName } = world.inventory;
+  if (!firewall) return null;
+  const cutOff = world.nodes.flatMap((node) => {
+    const known = firewall.nodes.find(({ id }) => id === node.id);
+    if (!known || !isCutOff(world, node)) return [];
+    return [{ ...known, name: node.name, trace: currentTrace(known, firewall.admit) }];
+  });
+  const drop = explainDrop(firewall, cutOff);
+  if (drop) return voteError('firewall_drops_node', clusterName, drop.message, drop.params);
+  // The alert about the vote opens before a trace can end, and should already point to the likely cause.
+  const untraced = cutOff.filter((node) => node.trace.result === 'unknown' && translatedAddresses([node]).length > 0);
+  if (untraced.length === 0) return null;
+  const { message, params } = explainPossibleDrop(firewall, untraced);
+  return voteWarning('firewall_may_drop_node', clusterName, message, params);
+};
+
+/** The vote does not depend on an outside address that may change. It is present for now, so the conformance check raises the alert. */
+export const firewallAddressesAreFixed: ClusterRule = (world) => {
+  const { firewall, clusterName } = world.inventory;
+  // The last outside address of a node that is cut off may be the wrong one to confirm.
+  if (!firewall || world.nodes.some((node) => isCutOff(world, node))) return null;
+  const risk = explainTranslation(firewall, firewall.nodes);
+  return risk && voteInfo('firewall_behind_nat', clusterName, risk.message, risk.params);
+};

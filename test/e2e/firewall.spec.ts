@@ -1,0 +1,185 @@
+import { copyFileSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Alert, Cluster, Conformance, Finding, Job, Plan, Vote, VoteChange } from '../../client/umpire.ts';
+import { COMMAND, User, type Ran, type Running } from '../cli/user.ts';
+import type { LabHost } from '../lab/host.ts';
+import { Lab, labObstacle } from '../lab/lab.ts';
+import { SiteRouter } from './site-router.ts';
+
+const PATIENTLY = { timeout: 150_000, interval: 500 };
+
+/** Two customers: `open` is onboarded by default, `shut` with a firewall. */
+describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter', () => {
+  const user = new User({
+    UMPIRE_LISTEN: '127.0.0.1:0',
+    UMPIRE_ARBITER_TESTS_CRON: 'off',
+    UMPIRE_NODES_EVERY_SECONDS: '10',
+  });
+  let lab: Lab;
+  let service: Running;
+  let router: SiteRouter;
+
+  const nodesOf = (cluster: string): readonly LabHost[] => lab.cluster(cluster).nodes;
+  const passed = ({ exitCode, out, err }: Ran): string => {
+    expect(exitCode, out + err).toBe(0);
+    return out + err;
+  };
+  const succeeds = async (...args: string[]): Promise<string> => passed(await user.run(...args));
+  /** Runs a command of a finding in a shell, as it was printed. */
+  const paste = async (line: unknown): Promise<string> => {
+    const shell = new User({ HOME: user.home }, ['sh', '-c']);
+    const ran = await shell.run(`umpire() { '${process.execPath}' '${COMMAND}' "$@" --yes; }; ${String(line)}`);
+    shell[Symbol.dispose]();
+    return passed(ran);
+  };
+  const voteOf = (cluster: string) => user.json<Vote>('vote', cluster);
+  /** Waits until qnetd has both nodes at their new address, and the vote is counted. */
+  const votesFrom = async (cluster: string, address: string): Promise<void> => {
+    const clients = async () =>
+      (await lab.arbiter.run('for s in /run/umpire-qnetd/*/qnetd.sock; do corosync-qnetd-tool -p $s -l; done')).stdout;
+    await expect.poll(async () => (await clients()).split(`${address}:`).length - 1, PATIENTLY).toBe(2);
+    await expect.poll(async () => (await voteOf(cluster)).votes.qdevice, PATIENTLY).toBe(1);
+  };
+  const failedChecks = async (): Promise<string[]> => {
+    const { items } = await user.json<{ items: { id: string }[] }>('arbiters');
+    const { checks } = await user.json<Conformance>('api', 'POST', `arbiters/${items[0]?.id}/conformance`);
+    return checks.filter(({ result }) => result === 'failed').map(({ code, subject }) => `${code} ${subject}`);
+  };
+  const configs = () =>
+    Promise.all(
+      nodesOf('open').map(async (node) => [
+        await node.readFile('/etc/corosync/corosync.conf'),
+        (await node.run('corosync-cmapctl -g totem.config_version')).stdout,
+      ]),
+    );
+
+  beforeAll(async () => {
+    lab = await Lab.attach();
+    router = new SiteRouter(lab.spareArbiter, lab.arbiter);
+    mkdirSync(join(user.home, '.ssh'));
+    copyFileSync(lab.paths.knownHosts, join(user.home, '.ssh/known_hosts'));
+    service = user.start('serve');
+    await service.says(/listening on/);
+    const trusting = ['--identity', lab.privateKey, '--yes'];
+    await succeeds('add', 'arbiter', lab.arbiter.address, '--name', 'north', ...trusting);
+    for (const [cluster, customer] of Object.entries({ open: 'ACME GmbH', shut: "O'Neill & Co" })) {
+      await succeeds('add', 'cluster', lab.host(`${cluster}-1`).address, '--customer', customer, ...trusting);
+      await succeeds('prepare', 'north', '--customer', customer, '--yes');
+    }
+  });
+  afterAll(async () => {
+    await service.stop('SIGINT');
+    user[Symbol.dispose]();
+  });
+
+  it('is tried by the plan of an onboarding, which names the node, the port and the reason', async () => {
+    const [first, second] = [lab.host('open-1'), lab.host('open-2')];
+    const before = await configs();
+    const site = `nft 'add table inet site; add chain inet site out { type filter hook output priority 0; }; add rule inet site out tcp dport 5404-6000 drop'`;
+    await first.run(site);
+    await second.run(`ip route add unreachable ${lab.arbiter.address}`);
+    const { exitCode, out, err } = await user.run('onboard', 'open', '--yes');
+    await first.run('nft delete table inet site');
+    await second.run(`ip route del unreachable ${lab.arbiter.address}`);
+
+    const closed = (node: LabHost) =>
+      `${node.name} (${node.address}) cannot reach TCP port 5410 of the arbiter (${lab.arbiter.address}): `;
+    expect(exitCode).toBe(1);
+    expect(out + err).toContain(`${closed(first)}the connection timed out. Open it for the nodes`);
+    expect(out + err).toContain(`${closed(second)}there is no route`);
+    expect(out + err).toContain('[arbiter_port_closed]');
+    expect(await configs()).toEqual(before);
+  });
+
+  it('is tried again with TLS before corosync.conf is touched', async () => {
+    const before = await configs();
+    // Connections are accepted, but nothing passes through them.
+    await lab.arbiter.run(`nft 'add table inet proxy; add chain inet proxy in { type filter hook input priority 0; };
+      add rule inet proxy in tcp dport 5410 tcp flags & psh == psh reject with tcp reset'`);
+    const job = await user.json<Job>('onboard', 'open', '--yes');
+    await lab.arbiter.run('nft delete table inet proxy');
+    expect(job).toMatchObject({ state: 'undone', finding: { code: 'handshake_failed', params: { port: 5410 } } });
+    expect(await configs()).toEqual(before);
+  });
+
+  it('gets a firewall only on request, with a warning if the nodes are behind a translation (invariant 34)', async () => {
+    await router.assign(nodesOf('open'), '10.77.8.10');
+    await router.assign(nodesOf('shut'), '10.77.9.10');
+    const [open, shut] = await Promise.all([
+      succeeds('onboard', 'open', '--yes'),
+      succeeds('onboard', 'shut', '--firewall', '--yes'),
+    ]);
+    expect(open).not.toMatch(/firewall/i);
+    expect(shut).toMatch(/warning: .*address translation \(NAT\), from 10\.77\.9\.10\b.*\[firewall_behind_nat\]/);
+    expect((await lab.arbiter.run('nft list tables')).stdout).toBe('table inet umpire_qnetd_5411\n');
+    expect(await failedChecks()).toEqual(['firewall_addresses_fixed north:5411']);
+
+    const warning = async () => (await voteOf('shut')).findings.find(({ code }) => code === 'firewall_behind_nat');
+    await expect.poll(warning, PATIENTLY).toBeDefined();
+    expect(await paste((await warning())?.params['command'])).not.toContain('firewall_behind_nat');
+    expect(await failedChecks()).toEqual([]);
+  });
+
+  let dropped: Finding | undefined;
+
+  it('stays open by default when the outside address changes (invariant 34)', async () => {
+    await router.assign(nodesOf('open'), '10.77.8.20');
+    await router.assign(nodesOf('shut'), '10.77.9.20');
+    await votesFrom('open', '10.77.8.20');
+  });
+
+  it('is named first when the firewall drops the nodes, with their address and not that of a scanner', async () => {
+    await using _ = await router.stranger('10.77.7.7', 5411);
+    const first = async () => (dropped = (await voteOf('shut')).findings[0]);
+    const params = { addresses: ['10.77.9.20'], confirmed: true };
+    await expect.poll(first, PATIENTLY).toMatchObject({ code: 'firewall_drops_node', params });
+    const command = `umpire firewall ${lab.arbiter.address} --customer 'O'\\''Neill & Co' --admit 10.77.9.20`;
+    expect(dropped?.params['command']).toBe(command);
+    expect((await user.run('vote', 'shut')).out).toMatch(/\n\nerror: .*Umpire's own firewall .*--admit 10\.77\.9\.20`/);
+
+    const alerts = async () => (await user.json<{ items: Alert[] }>('api', 'GET', 'alerts?state=open')).items;
+    const absent = async () =>
+      (await alerts()).find(({ rule, clusterName }) => rule === 'vote_absent' && clusterName === 'shut')?.findings[0];
+    await expect.poll(absent, PATIENTLY).toMatchObject({ code: 'firewall_drops_node', params });
+
+    // The firewall was already suspected when the vote went.
+    const { id } = (await user.json<{ items: Cluster[] }>('clusters')).items.find(({ name }) => name === 'shut') ?? {};
+    const { items: history } = await user.json<{ items: VoteChange[] }>('api', 'GET', `clusters/${id}/vote-history`);
+    expect(history.map((change) => change.findings[0]?.code)).toContain('firewall_may_drop_node');
+
+    const { findings } = await user.json<Plan>('reconcile', 'shut', '--plan');
+    expect(findings[0]).toMatchObject({ code: 'arbiter_port_closed', params: { reason: 'umpire-firewall', command } });
+  });
+
+  it('is named with a probable address if the nodes cannot be reached either', { tags: ['thorough'] }, async () => {
+    const closeSsh = `nft 'add table inet site; add chain inet site in { type filter hook input priority 0; };
+      add rule inet site in tcp dport 22 reject with tcp reset'`;
+    for (const node of nodesOf('shut')) await node.run(closeSsh);
+    const params = { addresses: ['10.77.9.20'], confirmed: false, command: dropped?.params['command'] };
+    await expect
+      .poll(async () => (await voteOf('shut')).findings[0], PATIENTLY)
+      .toMatchObject({ code: 'firewall_drops_node', params });
+    for (const node of nodesOf('shut')) await node.run('nft delete table inet site');
+  });
+
+  it('is restored by the command of that finding, which keeps what was admitted before', async () => {
+    await paste(dropped?.params['command']);
+    await votesFrom('shut', '10.77.9.20');
+    const { items } = await user.json<{ items: { instances: object[] }[] }>('arbiters');
+    expect(items[0]?.instances).toContainEqual(expect.objectContaining({ admit: ['10.77.9.10', '10.77.9.20'] }));
+  });
+
+  it('stays open for any address of an admitted range', async () => {
+    const ranges = '10.77.9.0/24,10.77.9.128/25,2001:DB8::/32,2001:db8:1::/48';
+    const firewall = ['firewall', 'north', '--customer', "O'Neill & Co", '--yes'];
+    const hundred = Array.from({ length: 100 }, (_, at) => `10.77.6.${at}`).join();
+    expect((await user.run(...firewall, '--admit', hundred)).err).toMatch(/--admit-only.*\[firewall_list_full\]/);
+    await succeeds(...firewall, '--admit-only', ranges);
+    await router.assign(nodesOf('shut'), '10.77.9.130');
+    await votesFrom('shut', '10.77.9.130');
+    expect(await failedChecks()).toEqual([]);
+    await paste(dropped?.params['offCommand']);
+    expect((await lab.arbiter.run('nft list tables')).stdout).toBe('');
+  });
+});
