@@ -37,6 +37,7 @@ import { NotesAndOutages1764000042000 } from './1764000042000-notes-and-outages.
 import { NodeSearch1764000043000 } from './1764000043000-node-search.ts';
 import { FirewallTraces1764000045000 } from './1764000045000-firewall-traces.ts';
 import { WhoConfirmedHostKeys1764000047000 } from './1764000047000-who-confirmed-host-keys.ts';
+import { SealedWebhookUrls1764000047100 } from './1764000047100-sealed-webhook-urls.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -79,4 +80,5 @@ export const MIGRATIONS = [
   NodeSearch1764000043000,
   FirewallTraces1764000045000,
   WhoConfirmedHostKeys1764000047000,
+  SealedWebhookUrls1764000047100,
 ];

@@ -16,7 +16,7 @@ import { Database } from '../platform/database/database.ts';
 import type { Alert } from './alert.entity.ts';
 import { AlertsStore } from './alerts.store.ts';
 import { CallWebhook } from './delivery/call-webhook.ts';
-import { isFor, withLink } from './delivery/rules/notice.ts';
+import { isFor, noticeFor, withLink } from './delivery/rules/notice.ts';
 import { alertmanagerCall } from './delivery/rules/receivers/alertmanager.ts';
 import { messageOf, type Message } from './delivery/rules/receivers/message.ts';
 import type { Webhook } from './delivery/webhook.entity.ts';
@@ -66,14 +66,14 @@ export class RepeatAlerts implements OnApplicationBootstrap, BeforeApplicationSh
       const batch = await this.alerts.recent(this.database.read, scope, resolved, last?.id ?? '');
       last = batch.at(-1);
       if (!last) return;
-      const messages = await this.messagesOf(batch);
+      const messages = await this.messagesOf(batch, webhook);
       const { finding } = await this.call.run(webhook, randomUUIDv7(), (to) => alertmanagerCall(messages, to), signal);
       if (finding) return this.log.warn(`alerts could not be repeated for webhook ${webhook.id}: ${finding.code}`);
     }
   }
 
   /** Leaves out a resolved alert whose problem has returned, because Alertmanager would take the two for one. */
-  private async messagesOf(alerts: readonly Alert[]): Promise<Message[]> {
+  private async messagesOf(alerts: readonly Alert[], webhook: Webhook): Promise<Message[]> {
     const [session, yielder] = [this.database.read, new EventLoopYielder()];
     const { open } = await this.alerts.known(
       session,
@@ -90,7 +90,7 @@ export class RepeatAlerts implements OnApplicationBootstrap, BeforeApplicationSh
         alert,
         resolvedAt ?? this.clock.now(),
       );
-      messages.push(messageOf({ id, ...withLink(notice, this.config.publicUrl) }));
+      messages.push(messageOf({ id, ...withLink(noticeFor(notice, webhook), this.config.publicUrl) }));
     }
     return messages;
   }

@@ -36,6 +36,10 @@ export class SendAlertNotice {
     const { id: alertId, subjectKind: kind, subjectId: id, customerId } = alert;
     const noticed: NoticeAlert = { ...alert, subject: { kind, id } };
     const names = await this.namesOf(session, alert);
+    const contentWith = (shown: Names) => ({
+      data: noticeData(action, noticed, shown),
+      ...noticeWords(action, noticed, shown),
+    });
     return {
       event: EVENTS[action],
       customerId,
@@ -43,8 +47,8 @@ export class SendAlertNotice {
       urgency: urgencyOf(alert),
       page: `/alerts/${alertId}`,
       thread: alert.dedupKey,
-      data: noticeData(action, noticed, names),
-      ...noticeWords(action, noticed, names),
+      ...contentWith(names),
+      forCustomer: contentWith({ ...names, arbiter: null }),
     };
   }
 

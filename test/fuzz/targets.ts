@@ -1,6 +1,7 @@
 import type { Target } from './target.ts';
 import { certificateTargets } from './targets/certificates.ts';
 import { confTargets } from './targets/conf.ts';
+import { echoTargets } from './targets/echoes.ts';
 import { factTargets } from './targets/facts.ts';
 import { firewallTargets } from './targets/firewall.ts';
 import { inventoryTargets } from './targets/inventory.ts';
@@ -20,6 +21,7 @@ export const TARGETS: readonly Target[] = [
   ...voteStateTargets,
   ...inventoryTargets,
   ...settingsTargets,
+  ...echoTargets,
 ];
 
 /** @throws Error if no target has that name */

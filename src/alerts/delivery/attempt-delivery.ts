@@ -15,6 +15,7 @@ import { DeliveryMetrics } from './delivery-metrics.ts';
 import { nextAttemptAt } from './rules/retry.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
+import { auditOwnerOf } from './webhook.entity.ts';
 import { WebhooksStore } from './webhooks.store.ts';
 
 const KEPT_CHARACTERS = 4_096;
@@ -91,6 +92,6 @@ export class AttemptDelivery {
     if (!(await this.webhooks.disable(tx, { ...webhook, disabledBy: finding, updatedAt }))) return;
     await this.deliveries.cancelPending(tx, webhookId, updatedAt);
     const data = { webhookId, name: webhook.name, finding: finding.code };
-    await this.audit.record(tx, THE_SERVICE, webhook.customerId, { kind: 'webhook.disabled', data });
+    await this.audit.record(tx, THE_SERVICE, auditOwnerOf(webhook), { kind: 'webhook.disabled', data });
   }
 }

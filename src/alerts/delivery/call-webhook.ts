@@ -1,18 +1,28 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { error, type Finding } from '../../kernel/finding.ts';
+import { error, succeed, type Finding, type Result } from '../../kernel/finding.ts';
+import { parseJson } from '../../kernel/json.ts';
 import { SECOND_MS, type Clock } from '../../kernel/time.ts';
 import { webhookUrl } from '../../kernel/webhook-url.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { WebhookSender, type WebhookAnswer } from '../../platform/webhook/webhook-sender.ts';
 import { WebhookTargets } from '../../platform/webhook/webhook-target.ts';
+import type { TicketNews } from '../tickets/rules/ticket.ts';
 import { unanswered, type AttemptOutcome } from './attempt-outcome.ts';
 import { meaningOf } from './rules/answer.ts';
+import { withoutCredential, withoutUrl } from './rules/echoes.ts';
 import type { Call, Receiver } from './rules/receivers/format.ts';
+import { FORMATS } from './rules/receivers/formats.ts';
 import { readRetryAfter } from './rules/retry.ts';
 import type { Webhook } from './webhook.entity.ts';
 import { WebhookSecrets } from './webhook-secrets.ts';
 
-type Compose = (receiver: Pick<Receiver, 'url' | 'credential' | 'options'>) => Call | null;
+type Destination = Pick<Receiver, 'url' | 'credential' | 'options'>;
+type Compose = (receiver: Destination) => Call | null;
+
+interface CallOutcome extends AttemptOutcome {
+  /** The ticket that the answer names. */
+  readonly ticket?: TicketNews | null;
+}
 
 const NOTHING_TO_SEND: AttemptOutcome = { status: null, answer: '', finding: null, retryAfterMs: null, retry: 'never' };
 
@@ -27,22 +37,30 @@ export class CallWebhook {
   ) {}
 
   /** @param id the `webhook-id` */
-  async run(webhook: Webhook, id: string, compose: Compose, signal: AbortSignal): Promise<AttemptOutcome> {
-    const [secrets, sealed] = [this.secrets.signing(webhook), this.secrets.credentialOf(webhook)];
+  async run(webhook: Webhook, id: string, compose: Compose, signal: AbortSignal): Promise<CallOutcome> {
+    const secrets = this.secrets.signing(webhook);
     if (!secrets.ok) return failed(secrets);
-    if (!sealed.ok) return failed(sealed);
-    const credential = sealed.value?.reveal() ?? '';
-    const call = compose({ url: webhook.url, options: webhook.options, credential });
+    const receiver = this.receiverOf(webhook);
+    if (!receiver.ok) return failed(receiver);
+    const call = compose(receiver.value);
     if (call === null) return NOTHING_TO_SEND;
     const url = webhookUrl(call.url);
     const target = url.ok ? await this.targets.find(url.value, webhook.mayBeInside) : url;
     if (!target.ok) return failed(target);
     const timestamp = Math.floor(this.clock.now() / SECOND_MS);
     const message = { ...call, id, body: JSON.stringify(call.body), secrets: secrets.value, timestamp };
-    return this.outcomeOf(webhook, await this.sender.send(target.value, message, signal), credential);
+    return this.outcomeOf(webhook, await this.sender.send(target.value, message, signal), receiver.value);
   }
 
-  private outcomeOf(webhook: Webhook, answer: WebhookAnswer, credential: string): AttemptOutcome {
+  private receiverOf(webhook: Webhook): Result<Destination> {
+    const url = this.secrets.urlOf(webhook);
+    if (!url.ok) return url;
+    const credential = this.secrets.credentialOf(webhook);
+    if (!credential.ok) return credential;
+    return succeed({ url: url.value.reveal(), credential: credential.value?.reveal() ?? '', options: webhook.options });
+  }
+
+  private outcomeOf(webhook: Webhook, answer: WebhookAnswer, { url, credential }: Destination): CallOutcome {
     if (answer.kind === 'timeout')
       return unanswered(error('webhook_timeout', webhook.name, 'The receiver did not answer within 15 s.'));
     if (answer.kind === 'unreached') {
@@ -50,10 +68,12 @@ export class CallWebhook {
       return unanswered(error('webhook_unreached', webhook.name, message, { cause: answer.code }));
     }
     const { status, body, retryAfter } = answer;
-    // Some receivers quote the request in their answer.
-    const text = credential === '' ? body : body.replaceAll(credential, '[credential]');
+    const cleaned = withoutCredential(body, credential);
+    // Before the URL is masked, because the link to a ticket may share a part of it.
+    const ticket = FORMATS[webhook.format].ticketIn?.(parseJson(cleaned), url);
+    const text = withoutUrl(cleaned, url);
     const retryAfterMs = readRetryAfter(retryAfter, this.clock.now());
-    return { status, answer: text, retryAfterMs, ...meaningOf(status, text, webhook) };
+    return { status, answer: text, retryAfterMs, ticket, ...meaningOf(status, text, webhook) };
   }
 }
 

@@ -15,10 +15,15 @@ import type { MailRecipient } from './mail-recipient.entity.ts';
 import { MailRecipients } from './mail-recipients.ts';
 import type { Notice } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
-import type { Webhook } from './webhook.entity.ts';
-import { auditedWebhook, Webhooks } from './webhooks.ts';
+import { auditOwnerOf } from './webhook.entity.ts';
+import { auditedWebhook, Webhooks, type WebhookWithUrl } from './webhooks.ts';
 
 export type DeliveryWithLog = Delivery & { readonly log: readonly DeliveryAttempt[] };
+
+type Subscriber = WebhookWithUrl | MailRecipient;
+
+const ownerOf = (subscriber: Subscriber): string | null =>
+  'url' in subscriber ? auditOwnerOf(subscriber) : subscriber.customerId;
 
 /** What was sent to one webhook or mail recipient, with the log of attempts. */
 @Injectable()
@@ -59,7 +64,7 @@ export class Deliveries {
    * @throws Refusal when there is no such delivery, or when it is still pending
    */
   async redeliver(caller: Caller, target: Target, id: string): Promise<DeliveryWithLog> {
-    const { customerId } = await this.subscriber(caller, target);
+    const subscriber = await this.subscriber(caller, target);
     await this.database.write(async (tx) => {
       const delivery = await this.deliveries.find(tx, target.id, id);
       if (!delivery) throw notFound('delivery');
@@ -68,7 +73,7 @@ export class Deliveries {
       const now = this.clock.now();
       await this.deliveries.restart(tx, delivery, now, plus(now, TRIED_FOR_MS));
       const data = { deliveryId: id, targetId: target.id, event: delivery.event };
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'delivery.requested-again', data });
+      await this.audit.record(tx, caller.actor, ownerOf(subscriber), { kind: 'delivery.requested-again', data });
       tx.afterCommit(() => this.deliverer.wake());
     });
     return this.get(caller, target, id);
@@ -82,13 +87,13 @@ export class Deliveries {
         'url' in subscriber
           ? { kind: 'webhook.test-requested', data: auditedWebhook(subscriber) }
           : { kind: 'mail-recipient.test-requested', data: { recipientId: target.id, address: subscriber.address } };
-      await this.audit.record(tx, caller.actor, subscriber.customerId, event);
+      await this.audit.record(tx, caller.actor, ownerOf(subscriber), event);
       return this.enqueue.to(tx, this.testNotice(subscriber.customerId), target);
     });
   }
 
   /** @throws Refusal when there is no such target within the caller's scope */
-  private subscriber(caller: Caller, { channel, id }: Target, session?: Session): Promise<Webhook | MailRecipient> {
+  private subscriber(caller: Caller, { channel, id }: Target, session?: Session): Promise<Subscriber> {
     return (channel === 'webhook' ? this.webhooks : this.recipients).get(caller, id, session);
   }
 

@@ -37,12 +37,15 @@ export class EnqueueNotice {
     const of = concernsAll(notice.event) ? 'anybody' : notice.customerId;
     const webhooks = await this.webhooks.listeningTo(tx, of);
     const recipients = await this.recipients.listeningTo(tx, of);
-    const targets: Target[] = [
-      ...webhooks.filter((one) => isFor(notice, one)).map(({ id }) => ({ channel: 'webhook' as const, id })),
-      ...recipients.filter((one) => isFor(notice, one)).map(({ id }) => ({ channel: 'mail' as const, id })),
-    ];
-    const { channels } = notice;
-    await this.store(tx, notice, channels ? targets.filter(({ channel }) => channels.includes(channel)) : targets);
+    const listeners = [
+      ...webhooks.map((one) => ({ ...one, channel: 'webhook' as const })),
+      ...recipients.map((one) => ({ ...one, channel: 'mail' as const })),
+    ].filter((one) => isFor(notice, one) && (notice.channels?.includes(one.channel) ?? true));
+    // Two stored notices, because a customer's listeners may get other content.
+    const ofCustomer = listeners.filter(({ customerId }) => customerId !== null);
+    const ofProvider = listeners.filter(({ customerId }) => customerId === null);
+    await this.store(tx, notice, ofProvider);
+    await this.store(tx, { ...notice, ...notice.forCustomer }, ofCustomer);
   }
 
   /** To one target, whatever it subscribes to. */

@@ -12,6 +12,7 @@ import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { MailRecipients } from './mail-recipients.ts';
 import { NoticeAttachments } from './notice-attachments.ts';
 import { PruneNotices } from './prune-notices.ts';
+import { SealClearUrls } from './seal-clear-urls.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
 import { SendCheckpoints } from './send-checkpoints.ts';
@@ -28,7 +29,7 @@ import { CallWebhook } from './call-webhook.ts';
   imports: [CustomersModule],
   controllers: [WebhooksController, WebhookDeliveriesController, MailRecipientsController, MailDeliveriesController],
   providers: [
-    ...[WebhooksStore, WebhookSecrets, Webhooks, MailRecipientsStore, MailRecipients],
+    ...[WebhooksStore, WebhookSecrets, SealClearUrls, Webhooks, MailRecipientsStore, MailRecipients],
     ...[DeliveriesStore, Deliveries, EnqueueNotice],
     ...[DeliverNotices, AttemptDelivery, SendToWebhook, SendToMailbox, DeliveryMetrics, PruneNotices],
     ...[SendCheckpoints, NoticeAttachments, CallWebhook, TicketsStore, KeepTickets, AlertsStore],

@@ -1,5 +1,4 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
-import { parseJson } from '../../kernel/json.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -42,8 +41,7 @@ export class SendToWebhook {
       signal,
     );
     await this.noteRejection(webhook, outcome);
-    const named = format.ticketIn?.(parseJson(outcome.answer), webhook.url) ?? null;
-    const news = outcome.finding ? null : newsAfter(message.action, named, ticket);
+    const news = outcome.finding ? null : newsAfter(message.action, outcome.ticket ?? null, ticket);
     if (news) await this.database.write((tx) => this.keepTickets.run(tx, webhook, message.key, news));
     // The ticket was deleted, so the next attempt opens a new one.
     if (outcome.status === 404 && ticket && webhook.format === 'zammad')

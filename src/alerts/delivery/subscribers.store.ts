@@ -11,12 +11,21 @@ export abstract class SubscribersStore<T extends Subscriber> {
   /** Selects the rows that receive notices. */
   protected abstract readonly active: FindOptionsWhere<T>;
 
+  /** Selects the rows that exist for a caller. Every route finds its subscriber through this. */
+  protected visibleIn(scope: Scope): FindOptionsWhere<T> {
+    return ownedBy(scope) as FindOptionsWhere<T>;
+  }
+
   find(session: Session, scope: Scope, id: string): Promise<T | null> {
-    return session.manager.findOneBy(this.entity, { id, ...ownedBy(scope) } as FindOptionsWhere<T>);
+    return session.manager.findOneBy(this.entity, { id, ...this.visibleIn(scope) });
   }
 
   page(session: Session, scope: Scope, request: PageRequest): Promise<Page<T>> {
-    return findPage(session.manager, this.entity, ownedBy(scope) as FindOptionsWhere<T>, request);
+    return findPage(session.manager, this.entity, this.visibleIn(scope), request);
+  }
+
+  countOf(session: Session, customerId: string): Promise<number> {
+    return session.manager.countBy<Subscriber>(this.entity, { customerId });
   }
 
   /** Active subscribers to notices about this customer (null: about none, `anybody`: about all), oldest first. */

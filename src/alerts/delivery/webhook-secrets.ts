@@ -9,7 +9,7 @@ import type { Webhook } from './webhook.entity.ts';
 
 type SecretColumns = Pick<Webhook, 'sealedSecret' | 'sealedOldSecret' | 'oldSecretUntil'>;
 
-/** Encrypts the signing secrets and credentials of webhooks. */
+/** Encrypts the URLs, signing secrets and credentials of webhooks. */
 @Injectable()
 export class WebhookSecrets {
   constructor(
@@ -37,6 +37,14 @@ export class WebhookSecrets {
     });
   }
 
+  sealUrl(id: string, url: string): string {
+    return seal(new Secret(url), urlPlace(id), this.keyring);
+  }
+
+  urlOf({ id, sealedUrl }: Webhook): Result<Secret> {
+    return unseal(sealedUrl ?? '', urlPlace(id), this.keyring);
+  }
+
   sealCredential(id: string, credential: string | null): string | null {
     return credential === null ? null : seal(new Secret(credential), credentialPlace(id), this.keyring);
   }
@@ -57,6 +65,7 @@ export class WebhookSecrets {
   }
 }
 
+const urlPlace = (id: string): Place => ({ table: 'webhooks', column: 'sealed_url', id });
 const secretPlace = (id: string): Place => ({ table: 'webhooks', column: 'sealed_secret', id });
 const oldSecretPlace = (id: string): Place => ({ table: 'webhooks', column: 'sealed_old_secret', id });
 const credentialPlace = (id: string): Place => ({ table: 'webhooks', column: 'sealed_credential', id });

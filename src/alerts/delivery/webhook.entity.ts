@@ -1,7 +1,7 @@
-import { Column, Entity } from 'typeorm';
+import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { flag, instant, json, text, word } from '../../platform/database/columns.ts';
+import { flag, id, instant, json, text, word } from '../../platform/database/columns.ts';
 import { Subscriber } from './subscriber.entity.ts';
 import type { FormatName, FormatOptions } from './rules/receivers/format.ts';
 
@@ -10,8 +10,9 @@ export class Webhook extends Subscriber {
   @Column(word())
   name!: string;
 
-  @Column(text())
-  url!: string;
+  /** null only between the migration of an older database and the start of the service. */
+  @Column(text({ name: 'sealed_url', nullable: true }))
+  sealedUrl!: string | null;
 
   @Column(word({ default: 'umpire' }))
   format!: FormatName;
@@ -34,7 +35,7 @@ export class Webhook extends Subscriber {
   @Column(json({ name: 'disabled_by', nullable: true }))
   disabledBy!: Finding | null;
 
-  /** Whether it may use addresses in `UMPIRE_WEBHOOK_ALLOW`: not if a customer's token has set the URL. */
+  /** The provider has created it, so it may use addresses in `UMPIRE_WEBHOOK_ALLOW`, and no customer can see it. This never changes. */
   @Column(flag({ name: 'may_be_inside' }))
   mayBeInside!: boolean;
 
@@ -51,3 +52,16 @@ export class Webhook extends Subscriber {
   @Column(instant({ name: 'updated_at' }))
   updatedAt!: Instant;
 }
+
+/** The URL of a webhook from a version that did not seal it. `SealClearUrls` empties this table. */
+@Entity('clear_webhook_urls')
+export class ClearWebhookUrl {
+  @PrimaryColumn(id({ name: 'webhook_id' }))
+  webhookId!: string;
+
+  @Column(text())
+  url!: string;
+}
+
+/** Whose audit log has the events of a webhook. They name its host, so those of the provider's webhooks are not for a customer. */
+export const auditOwnerOf = ({ mayBeInside, customerId }: Webhook): string | null => (mayBeInside ? null : customerId);

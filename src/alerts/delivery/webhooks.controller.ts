@@ -1,7 +1,6 @@
 import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
-import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
@@ -22,18 +21,13 @@ import {
   type SecretRotation,
   type WebhookChange,
 } from './webhooks.schema.ts';
-import { WebhooksStore } from './webhooks.store.ts';
 import { Webhooks } from './webhooks.ts';
 
 /** Reading needs admin too, because a webhook's URL is often a secret. */
 @Controller('v1/webhooks')
 @Requires('admin')
 export class WebhooksController {
-  constructor(
-    private readonly database: Database,
-    private readonly store: WebhooksStore,
-    private readonly webhooks: Webhooks,
-  ) {}
+  constructor(private readonly webhooks: Webhooks) {}
 
   @Post()
   @Operation('webhooks.create', 'Add a webhook', 'Its requests are signed as Standard Webhooks describes.')
@@ -51,8 +45,8 @@ export class WebhooksController {
   @Get()
   @Operation('webhooks.list', 'List webhooks', 'A webhook without a customer gets the notices of all customers.')
   @Answers(200, 'The webhooks, newest first.', webhookPageSchema)
-  async list(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    return presentPage(mapPage(await this.store.page(this.database.read, scope, pageRequest(query)), presentWebhook));
+  async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
+    return presentPage(mapPage(await this.webhooks.page(caller, pageRequest(query)), presentWebhook));
   }
 
   @Get(':id')

@@ -3,7 +3,7 @@ import { CHOSEN_EVENTS } from './rules/notice.ts';
 import { iso } from '../../kernel/time.ts';
 import { pageOf } from '../../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
-import type { Webhook } from './webhook.entity.ts';
+import type { WebhookWithUrl } from './webhooks.ts';
 import { resource } from '../../platform/http/resource.ts';
 import { FORMAT_NAMES } from './rules/receivers/format.ts';
 import { isTemplate } from './rules/receivers/template.ts';
@@ -112,7 +112,7 @@ export const webhookWithSecretSchema = webhookSchema
 export const webhookPageSchema = pageOf(webhookSchema);
 
 /** Leaves out the sealed secrets. */
-export const presentWebhook = ({ id, name, customerId, url, events, state, disabledBy, ...rest }: Webhook) => ({
+export const presentWebhook = ({ id, name, customerId, url, events, state, disabledBy, ...rest }: WebhookWithUrl) => ({
   id,
   name,
   customerId,

@@ -12,9 +12,10 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7, randomWebhookSecret } from '../../platform/crypto/random.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
+import { mapPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { WebhookTargets } from '../../platform/webhook/webhook-target.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
-import type { Webhook } from './webhook.entity.ts';
+import { auditOwnerOf, type Webhook } from './webhook.entity.ts';
 import { WebhookSecrets } from './webhook-secrets.ts';
 import type { NewWebhook, WebhookChange } from './webhooks.schema.ts';
 import { WebhooksStore } from './webhooks.store.ts';
@@ -22,8 +23,11 @@ import { TicketsStore } from '../tickets/tickets.store.ts';
 import { ALARMS } from './rules/notice.ts';
 import { flawIn, FORMATS } from './rules/receivers/formats.ts';
 
+/** The URL is empty if it cannot be decrypted, so that the webhook can still be listed, corrected and deleted. */
+export type WebhookWithUrl = Webhook & { readonly url: string };
+
 export interface WebhookWithSecret {
-  readonly webhook: Webhook;
+  readonly webhook: WebhookWithUrl;
   /** Returned to the caller once and never shown again. */
   readonly secret: Secret;
 }
@@ -46,18 +50,24 @@ export class Webhooks {
   ) {}
 
   /** @throws Refusal when there is no such webhook within the caller's scope */
-  async get({ scope }: Caller, id: string, session: Session = this.database.read): Promise<Webhook> {
+  async get({ scope }: Caller, id: string, session: Session = this.database.read): Promise<WebhookWithUrl> {
     const webhook = await this.webhooks.find(session, scope, id);
     if (!webhook) throw notFound('webhook');
-    return webhook;
+    return this.withUrl(webhook);
+  }
+
+  async page({ scope }: Caller, request: PageRequest): Promise<Page<WebhookWithUrl>> {
+    return mapPage(await this.webhooks.page(this.database.read, scope, request), (webhook) => this.withUrl(webhook));
   }
 
   /** @throws Refusal when the URL cannot be used, the customer does not exist, or it has too many webhooks */
   async create(caller: Caller, asked: NewWebhook): Promise<WebhookWithSecret> {
     const { name, events, format, options = {}, credential = null } = asked;
     const customerId = ownerFor(caller, asked.customerId);
-    const checked = await this.checkUrl(caller, asked.url);
-    demandWorkable({ ...checked, format, options }, credential);
+    // The MSP has allowed internal ranges for itself, not for its customers.
+    const mayBeInside = caller.scope.kind === 'all';
+    const url = await this.checkUrl(asked.url, mayBeInside);
+    demandWorkable({ url, format, options }, credential);
     const id = randomUUIDv7();
     const secret = randomWebhookSecret();
     const now = this.clock.now();
@@ -65,7 +75,8 @@ export class Webhooks {
       id,
       name,
       customerId,
-      ...checked,
+      sealedUrl: this.secrets.sealUrl(id, url),
+      mayBeInside,
       format,
       options,
       sealedCredential: this.secrets.sealCredential(id, credential),
@@ -82,42 +93,50 @@ export class Webhooks {
     await this.database.write(async (tx) => {
       if (customerId !== null) await this.demandRoom(tx, caller, customerId);
       await this.webhooks.insert(tx, webhook);
-      await this.record(tx, caller, 'webhook.created', webhook);
+      await this.record(tx, caller, 'webhook.created', { ...webhook, url });
     });
-    return { webhook, secret };
+    return { webhook: { ...webhook, url }, secret };
   }
 
   /**
    * Disabling a webhook cancels its pending deliveries.
    * @throws Refusal when the webhook does not exist or has changed since it was read, or when the new URL cannot be used
    */
-  async change(caller: Caller, id: string, ifMatch: string | undefined, change: WebhookChange): Promise<Webhook> {
+  async change(
+    caller: Caller,
+    id: string,
+    ifMatch: string | undefined,
+    change: WebhookChange,
+  ): Promise<WebhookWithUrl> {
     // First of all, so that callers without access to this webhook get a 404, whatever the URL.
-    await this.get(caller, id);
+    const { mayBeInside } = await this.get(caller, id);
     // Outside the transaction, because it waits for DNS.
-    const checked = change.url === undefined ? {} : await this.checkUrl(caller, change.url);
+    const newUrl = change.url === undefined ? null : await this.checkUrl(change.url, mayBeInside);
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
       demandMatch(ifMatch, before.version);
       const { name = before.name, events = before.events, state = before.state } = change;
       const { format = before.format, options = format === before.format ? before.options : {} } = change;
-      const receiver = { url: before.url, ...checked, format, options };
+      const receiver = { url: newUrl ?? before.url, format, options };
+      if (receiver.url === '')
+        throw invalid('invalid_webhook_url', 'The stored URL cannot be decrypted. Send it again.');
       const credential = change.credential === undefined ? this.keptCredential(before, receiver) : change.credential;
       demandWorkable(receiver, credential);
       if (!isSameReceiver(before, receiver)) await this.tickets.forget(tx, { webhookId: id });
-      const after: Webhook = {
+      const after: WebhookWithUrl = {
         ...before,
         name,
         events,
         state,
         ...receiver,
+        sealedUrl: this.secrets.sealUrl(id, receiver.url),
         sealedCredential: this.secrets.sealCredential(id, credential),
         rejection: isSameReceiver(before, receiver) ? before.rejection : null,
         disabledBy: change.state === undefined ? before.disabledBy : null,
         version: before.version + 1,
         updatedAt: this.clock.now(),
       };
-      demandWritten(await this.webhooks.update(tx, after, before.version));
+      demandWritten(await this.webhooks.update(tx, rowOf(after), before.version));
       if (before.state === 'active' && state === 'disabled')
         await this.deliveries.cancelPending(tx, id, after.updatedAt);
       await this.record(tx, caller, 'webhook.changed', after);
@@ -145,15 +164,20 @@ export class Webhooks {
       const columns = this.secrets.replaced(before, secret, overlapHours);
       if (!columns.ok) throw conflict('webhook_secret_unreadable', UNREADABLE, columns.findings);
       const after = { ...before, ...columns.value, version: before.version + 1, updatedAt: this.clock.now() };
-      if (!(await this.webhooks.update(tx, after, before.version))) throw conflict('changed_meanwhile', CHANGED);
+      if (!(await this.webhooks.update(tx, rowOf(after), before.version))) throw conflict('changed_meanwhile', CHANGED);
       await this.record(tx, caller, 'webhook.secret-rotated', after);
       return after;
     });
     return { webhook, secret };
   }
 
+  private withUrl(webhook: Webhook): WebhookWithUrl {
+    const url = this.secrets.urlOf(webhook);
+    return { ...webhook, url: url.ok ? url.value.reveal() : '' };
+  }
+
   /** Otherwise an administrator could learn a stored credential by changing the URL or the template. */
-  private keptCredential(before: Webhook, after: Receiver): string | null {
+  private keptCredential(before: WebhookWithUrl, after: Receiver): string | null {
     const kept = this.secrets.credentialOf(before);
     const isSame = isSameReceiver(before, after) && isDeepStrictEqual(before.options.template, after.options.template);
     if (kept.ok && (kept.value === null || isSame)) return kept.value?.reveal() ?? null;
@@ -161,14 +185,12 @@ export class Webhooks {
   }
 
   /** Reports at once what would fail at the first delivery. Each delivery checks again, because DNS answers change. */
-  private async checkUrl({ scope }: Caller, text: string): Promise<Pick<Webhook, 'url' | 'mayBeInside'>> {
+  private async checkUrl(text: string, mayBeInside: boolean): Promise<string> {
     const read = webhookUrl(text);
     if (!read.ok) throw unusable(read.findings);
-    // The MSP has allowed internal ranges for itself, not for its customers.
-    const mayBeInside = scope.kind === 'all';
     const found = await this.targets.find(read.value, mayBeInside);
     if (!found.ok) throw unusable(found.findings);
-    return { url: read.value.href, mayBeInside };
+    return read.value.href;
   }
 
   private async demandRoom(tx: Transaction, { scope }: Caller, customerId: string): Promise<void> {
@@ -176,7 +198,7 @@ export class Webhooks {
     if ((await this.webhooks.countOf(tx, customerId)) >= MAX_PER_CUSTOMER)
       throw conflict(
         'too_many_webhooks',
-        `A customer can have at most ${MAX_PER_CUSTOMER} webhooks. Delete one first.`,
+        `A customer can have at most ${MAX_PER_CUSTOMER} webhooks, including those that the provider has added for it. Delete one first.`,
       );
   }
 
@@ -184,16 +206,18 @@ export class Webhooks {
     tx: Transaction,
     { actor }: Caller,
     kind: 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated',
-    webhook: Webhook,
+    webhook: WebhookWithUrl,
   ): Promise<void> {
-    return this.audit.record(tx, actor, webhook.customerId, { kind, data: auditedWebhook(webhook) });
+    return this.audit.record(tx, actor, auditOwnerOf(webhook), { kind, data: auditedWebhook(webhook) });
   }
 }
 
-type Receiver = Pick<Webhook, 'url' | 'format' | 'options'>;
+const rowOf = ({ url: _, ...row }: WebhookWithUrl): Webhook => row;
+
+type Receiver = Pick<WebhookWithUrl, 'url' | 'format' | 'options'>;
 
 const isSameReceiver = (a: Receiver, b: Receiver): boolean =>
-  a.format === b.format && new URL(a.url).origin === new URL(b.url).origin;
+  a.format === b.format && URL.parse(a.url)?.origin === URL.parse(b.url)?.origin;
 
 const demandWorkable = ({ format, ...receiver }: Receiver, credential: string | null): void => {
   const flaw = flawIn(format, { ...receiver, credential });
@@ -201,10 +225,10 @@ const demandWorkable = ({ format, ...receiver }: Receiver, credential: string | 
 };
 
 /** The host alone: the path of a webhook's URL is often a secret. */
-export const auditedWebhook = ({ id: webhookId, name, url }: Webhook) => ({
+export const auditedWebhook = ({ id: webhookId, name, url }: WebhookWithUrl) => ({
   webhookId,
   name,
-  host: new URL(url).hostname,
+  host: URL.parse(url)?.hostname ?? '',
 });
 
 const UNREADABLE =

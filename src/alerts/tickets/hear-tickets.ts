@@ -6,6 +6,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { knowsSecret, type Proof } from '../../platform/webhook/sign.ts';
 import { EnqueueNotice } from '../delivery/enqueue-notice.ts';
+import { noticeFor } from '../delivery/rules/notice.ts';
 import { WebhookSecrets } from '../delivery/webhook-secrets.ts';
 import { WebhooksStore } from '../delivery/webhooks.store.ts';
 import { SendAlertNotice } from '../send-alert-notice.ts';
@@ -43,7 +44,7 @@ export class HearTickets {
         // Closing a ticket does not end the problem. To keep it closed, mute the alert.
         if (alert?.state !== 'open' || alert.clearedAt !== null || now < (alert.mutedUntil ?? now)) continue;
         const reminder = await this.notices.noticeOf(tx, 'update', alert, now);
-        await this.outbox.to(tx, reminder, { channel: 'webhook', id: webhookId });
+        await this.outbox.to(tx, noticeFor(reminder, webhook), { channel: 'webhook', id: webhookId });
       }
     });
   }

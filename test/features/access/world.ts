@@ -1,6 +1,7 @@
 import { vi } from 'vitest';
 import { GrantAgentToken } from '../../../src/access/grant-agent-token.ts';
 import { mintToken } from '../../../src/access/token-text.ts';
+import { Webhook } from '../../../src/alerts/delivery/webhook.entity.ts';
 import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { WatchCertificates } from '../../../src/certificates/watch-certificates.ts';
@@ -124,6 +125,8 @@ const thingsOf = async (app: TestApp, name: string, arbiterId: string): Promise<
   const scheduleId = await created(admin, '/v1/rotation-schedules', { customerId, ...weekly });
   const hook = { name: `${low}-hook`, url: `http://127.0.0.1:65000/${low}`, customerId };
   const webhookId = await created(admin, '/v1/webhooks', hook);
+  // As if the customer had created it. That would need a public address, and tests must not contact one.
+  await app.database.write((tx) => tx.manager.update(Webhook, { id: webhookId }, { mayBeInside: false }));
   const mailbox = { address: `noc@${low}.example`, customerId };
   const recipientId = await created(admin, '/v1/mail-recipients', mailbox);
   const monthly = { kind: 'changes', format: 'csv', covers: 'month', cron: '0 6 1 * *', timeZone: 'UTC' };

@@ -28,6 +28,8 @@ export interface Notice {
   readonly subject: string;
   /** Plain text for e-mail. */
   readonly text: string;
+  /** What those who listen to one customer get instead, because customers cannot see all that it names. */
+  readonly forCustomer?: Pick<Notice, 'data' | 'subject' | 'text'>;
   /** The path of its page in the dashboard. */
   readonly page?: string;
   /** Skips those who listen to all customers, and has no link: its readers need not have an account. */
@@ -39,6 +41,10 @@ export interface Notice {
   /** Notices of one thread reach each receiver in order. Default: independent of all others. */
   readonly thread?: string;
 }
+
+/** The notice as this listener may see it. */
+export const noticeFor = (notice: Notice, { customerId }: Pick<Listener, 'customerId'>): Notice =>
+  customerId === null ? notice : { ...notice, ...notice.forCustomer };
 
 /** Adds the link to its page, if the service knows its own address. */
 export const withLink = (notice: Notice, publicUrl: string | null): Notice => {

@@ -56,6 +56,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'tickets', action: 'delete', where: OWN },
   { table: 'status_pages', action: 'delete', where: OWN },
   { table: 'webhooks', action: 'delete', where: OWN },
+  { table: 'clear_webhook_urls', action: 'already-deleted', because: 'the service empties it when it starts' },
   { table: 'mail_recipients', action: 'delete', where: OWN },
   { table: 'alerts', action: 'delete', where: OWN },
   { table: 'alerts', action: 'keep', because: IN_FINDINGS },

@@ -1,5 +1,6 @@
 import type { Notice } from '../../../../src/alerts/delivery/rules/notice.ts';
 import { EnqueueNotice } from '../../../../src/alerts/delivery/enqueue-notice.ts';
+import { Webhook } from '../../../../src/alerts/delivery/webhook.entity.ts';
 import type { TestApp } from '../../app.ts';
 import type { WebServer } from '../../../unit/platform/webhook/web-server.ts';
 import { eventually } from '../../changes/jobs-app.ts';
@@ -36,6 +37,13 @@ export const registerAt = async (app: TestApp, web: WebServer, asked: object = {
     .expect(201);
   const { id, secret } = answer.body as { id: string; secret: string };
   return { id, secret, etag: answer.headers['etag'] ?? '' };
+};
+
+/** A webhook as a customer's token creates it. That would need a public address, and tests must not contact one. */
+export const registerAsCustomer = async (app: TestApp, web: WebServer, customerId: string): Promise<MadeWebhook> => {
+  const made = await registerAt(app, web, { customerId });
+  await app.database.write((tx) => tx.manager.update(Webhook, { id: made.id }, { mayBeInside: false }));
+  return made;
 };
 
 export interface SeenDelivery {

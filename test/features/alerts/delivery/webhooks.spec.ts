@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { startWebServer, type WebServer } from '../../../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp } from '../../app.ts';
-import { ALLOWED, deliveriesOf, registerAt } from './receiver.ts';
+import { ALLOWED, deliveriesOf, registerAsCustomer, registerAt } from './receiver.ts';
 
 describe('webhooks', () => {
   let app: TestApp;
@@ -121,9 +121,9 @@ describe('webhooks', () => {
 
   it('are invisible to other customers', async () => {
     const [mine, others] = [await app.customer('Mine'), await app.customer('Others')];
-    const theirs = await registerAt(app, web, { customerId: others });
+    const theirs = await registerAsCustomer(app, web, others);
     const ofMsp = await registerAt(app, web);
-    const own = await registerAt(app, web, { customerId: mine });
+    const own = await registerAsCustomer(app, web, mine);
     const { agent } = await app.tokenFor({ scopes: ['admin'], customerId: mine });
     const seen = (await agent.get('/v1/webhooks').expect(200)).body as { items: { id: string }[] };
     expect(seen.items.map(({ id }) => id)).toEqual([own.id]);
@@ -150,13 +150,15 @@ describe('webhooks', () => {
     return deliveriesOf(app, `/v1/webhooks/${id}`);
   };
 
-  it('cannot use the MSP’s allowed ranges if a customer’s token set the URL', async () => {
+  it('cannot use the MSP’s allowed ranges if a customer’s token created them', async () => {
     const customerId = await app.customer('Curious');
     const { agent } = await app.tokenFor({ scopes: ['admin'], customerId });
     const refused = await agent.post('/v1/webhooks').send({ name: 'w', url: here() }).expect(400);
     expect(refused.body).toMatchObject({ code: 'webhook_target_refused' });
-    const { id } = await registerAt(app, web, { customerId });
-    await agent.patch(`/v1/webhooks/${id}`).set('If-Match', '*').send({ url: here() }).expect(400);
+    const { id } = await registerAsCustomer(app, web, customerId);
+    // The provider cannot grant it either, as `umpire apply` would by sending the customer's URL back.
+    for (const caller of [agent, app.admin])
+      await caller.patch(`/v1/webhooks/${id}`).set('If-Match', '*').send({ url: here() }).expect(400);
     await agent.patch(`/v1/webhooks/${id}`).set('If-Match', '*').send({ name: 'renamed' }).expect(200);
   });
 
