@@ -38,6 +38,8 @@ import { NodeSearch1764000043000 } from './1764000043000-node-search.ts';
 import { FirewallTraces1764000045000 } from './1764000045000-firewall-traces.ts';
 import { WhoConfirmedHostKeys1764000047000 } from './1764000047000-who-confirmed-host-keys.ts';
 import { SealedWebhookUrls1764000047100 } from './1764000047100-sealed-webhook-urls.ts';
+import { MailLimits1764000047200 } from './1764000047200-mail-limits.ts';
+import { NamesInOneLine1764000047300 } from './1764000047300-names-in-one-line.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -81,4 +83,6 @@ export const MIGRATIONS = [
   FirewallTraces1764000045000,
   WhoConfirmedHostKeys1764000047000,
   SealedWebhookUrls1764000047100,
+  MailLimits1764000047200,
+  NamesInOneLine1764000047300,
 ];

@@ -34,6 +34,7 @@ import { NodeOutage } from './votes/outages/node-outage.entity.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './votes/vote.entity.ts';
 import { Delivery, DeliveryAttempt, NoticeRow } from './alerts/delivery/delivery.entity.ts';
 import { MailRecipient } from './alerts/delivery/mail-recipient.entity.ts';
+import { MailUsage } from './alerts/delivery/mail-usage.entity.ts';
 import { ClearWebhookUrl, Webhook } from './alerts/delivery/webhook.entity.ts';
 import { ArbiterTest } from './failover/arbiter-test.entity.ts';
 import { Restore } from './backups/restore.entity.ts';
@@ -57,7 +58,7 @@ export const ENTITIES = [
   ...[InstallationRow, SshCredential, HostKey, Arbiter, QnetdInstance, Cluster, Node],
   ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, Lease, Freeze],
   ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, NodeOutage, MaintenanceWindowRow],
-  ...[Webhook, ClearWebhookUrl, MailRecipient, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
+  ...[Webhook, ClearWebhookUrl, MailRecipient, MailUsage, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
   ...[Alert, PendingAlert, AlertRuleRow],
   ...[Campaign, CampaignMember, Rollover],
   ...[RenewalPolicyRow, RotationSchedule, Renewal],

@@ -36,7 +36,7 @@ import {
 import { newJob, type NewJob } from './job-requests.schema.ts';
 import { JobsStore } from './jobs.store.ts';
 import { NamesInterceptor } from '../inventory/names/names.interceptor.ts';
-import { sendEvents, type ServerEvent } from '../platform/http/event-stream.ts';
+import { EventStreams, type ServerEvent } from '../platform/http/event-stream.ts';
 
 @Controller('v1/jobs')
 export class JobsController {
@@ -49,6 +49,7 @@ export class JobsController {
     private readonly stream: JobStream,
     private readonly records: JobRecords,
     private readonly names: NamesInterceptor,
+    private readonly streams: EventStreams,
   ) {}
 
   @Post()
@@ -120,7 +121,7 @@ export class JobsController {
     @Res() response: Response,
   ) {
     await this.demand(caller, id);
-    await sendEvents(response, (signal) => this.eventsOf(caller, id, sequenceOf(lastEventId), signal));
+    await this.streams.send(caller, response, (signal) => this.eventsOf(caller, id, sequenceOf(lastEventId), signal));
   }
 
   @Get(':id/transcript')

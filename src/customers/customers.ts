@@ -41,7 +41,7 @@ export class Customers {
 
   /**
    * @throws a problem: 404, 412 and 428 as for every PATCH; 409 `approvals_required` for switching approvals off alone; 403 for a
-   *   customer's own token that would do so, or would change the notes or external references: a taken one would reveal another customer
+   *   customer's own token that would do so, or would change anything else
    */
   async change(
     caller: Caller,
@@ -49,15 +49,10 @@ export class Customers {
     ifMatch: string | undefined,
     change: CustomerChange,
   ): Promise<CustomerWithRefs> {
-    if (caller.scope.kind === 'customer' && change.externalRefs !== undefined)
-      throw forbidden('forbidden', 'A customer’s token cannot change references to other systems.');
-    if (caller.scope.kind === 'customer' && change.notes !== undefined)
-      throw forbidden('forbidden', 'A customer’s token cannot change the notes about the customer.');
-    if (caller.scope.kind === 'customer' && change.requiresApproval === false)
-      throw forbidden('forbidden', 'A customer’s token can switch approvals on, but not off.');
     const changing = this.database.write(async (tx) => {
       const before = await this.customers.find(tx, caller.scope, id);
       if (!before) throw notFound('customer');
+      if (caller.scope.kind === 'customer') requireAllowedForCustomer(before, change);
       demandMatch(ifMatch, before.version);
       if (change.requiresApproval === false) demandApprovalsWaived(before);
       const { name = before.name, requiresApproval = before.requiresApproval } = change;
@@ -120,6 +115,21 @@ export class Customers {
     throw conflict('external_ref_taken', message, [error('external_ref_taken', 'externalRefs', message, { ...taken })]);
   }
 }
+
+/**
+ * The provider finds a customer by its name or a reference, so only the provider assigns them. Refusing only those that are taken would
+ * let a customer find out who the others are, and would miss names that merely look alike.
+ */
+const requireAllowedForCustomer = (before: Customer, change: CustomerChange): void => {
+  if (change.name !== undefined && change.name !== before.name)
+    throw forbidden('forbidden', 'A customer’s token cannot rename the customer. Ask the provider.');
+  if (change.externalRefs !== undefined)
+    throw forbidden('forbidden', 'A customer’s token cannot change references to other systems.');
+  if (change.notes !== undefined)
+    throw forbidden('forbidden', 'A customer’s token cannot change the notes about the customer.');
+  if (change.requiresApproval === false)
+    throw forbidden('forbidden', 'A customer’s token can switch approvals on, but not off.');
+};
 
 /** On PostgreSQL, where writers run in parallel, another request can take a reference between the check and the insert. */
 const explainTakenRef = (thrown: unknown): never => {

@@ -1,4 +1,5 @@
 import { error, fail, succeed, type Result } from './finding.ts';
+import { inOneLine } from './one-line.ts';
 
 /**
  * A mailbox in the usual form: a `dot-atom` (RFC 5322, 3.2.3) at a DNS name with a dot. Quotes, comments, blanks and groups are not allowed,
@@ -22,11 +23,8 @@ export const mailAddress = (text: string): Result<string> =>
 /** RFC 5322, 2.1.1 allows 998 characters in a line, but that is too long to read. */
 const SUBJECT_CHARACTERS = 200;
 
-/** Characters that could end a line or be invisible in one: C0, C1, Unicode separators, direction marks. */
-const NOT_IN_A_LINE = /[\u0000-\u001f\u007f-\u009f\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
-
 /** Makes sure that a subject is a single line, whatever names it contains. */
 export const subjectLine = (text: string): string => {
-  const line = text.replace(NOT_IN_A_LINE, ' ').trim();
+  const line = inOneLine(text);
   return line.length <= SUBJECT_CHARACTERS ? line : `${line.slice(0, SUBJECT_CHARACTERS - 1)}…`;
 };

@@ -47,6 +47,9 @@ export const judgeMoments = ({ cron, timeZone }: Moments): readonly Finding[] =>
   ...(timeZone.length > 64 || !ZONE.test(timeZone) ? [badZone(timeZone)] : []),
 ];
 
+/** Whether a valid expression names one minute of one hour. */
+export const isAtMostDaily = (cron: string): boolean => /^\d+ \d+ /.test(cron);
+
 export const badCron = (cron: string): Finding =>
   error(
     'invalid_cron',

@@ -6,7 +6,7 @@ import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Streams } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
-import { sendEvents, type ServerEvent } from '../platform/http/event-stream.ts';
+import { EventStreams, type ServerEvent } from '../platform/http/event-stream.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { clusterPageSchema, clusterQuery, fieldSchema, type ClusterQuery } from './cluster-list.schema.ts';
 import { eventQuery, eventSchema, type EventQuery } from './events.schema.ts';
@@ -24,6 +24,7 @@ export class OverviewController {
     private readonly search: SearchStore,
     private readonly changes: FollowChanges,
     private readonly names: NamesInterceptor,
+    private readonly streams: EventStreams,
   ) {}
 
   @Get('clusters')
@@ -65,7 +66,9 @@ export class OverviewController {
     @Headers('last-event-id') lastEventId: string | undefined,
     @Res() response: Response,
   ) {
-    return sendEvents(response, (signal) => this.checked(caller, this.changes.run(caller, query, lastEventId, signal)));
+    return this.streams.send(caller, response, (signal) =>
+      this.checked(caller, this.changes.run(caller, query, lastEventId, signal)),
+    );
   }
 
   /** Does for each event what the interceptors do for an answer. */

@@ -4,6 +4,7 @@ import { CLOCK } from './clock/clock.ts';
 import { CONFIG, type Config } from './config/config.ts';
 import { Keyring } from './crypto/kek.ts';
 import { Database } from './database/database.ts';
+import { EventStreams } from './http/event-stream.ts';
 import { Mailer } from './mail/mailer.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { MeasuredSsh } from './ssh/measured-ssh.ts';
@@ -37,8 +38,9 @@ export class PlatformModule {
         { provide: Mailer, useValue: new Mailer(config.smtp) },
         { provide: SSH, useFactory: (metrics: Metrics) => new MeasuredSsh(ssh, metrics), inject: [Metrics] },
         Metrics,
+        EventStreams,
       ],
-      exports: [Database, CONFIG, CLOCK, Keyring, SSH, WebhookTargets, WebhookSender, Mailer, Metrics],
+      exports: [Database, CONFIG, CLOCK, Keyring, SSH, WebhookTargets, WebhookSender, Mailer, Metrics, EventStreams],
     };
   }
 }

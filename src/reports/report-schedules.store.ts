@@ -27,6 +27,10 @@ export class ReportSchedulesStore {
     return findPage(session.manager, ReportSchedule, ownedBy(visible), request);
   }
 
+  countOf(session: Session, customerId: string): Promise<number> {
+    return session.manager.countBy(ReportSchedule, { customerId });
+  }
+
   due(session: Session, now: Instant, limit: number): Promise<ReportSchedule[]> {
     const where = { nextAt: LessThanOrEqual(now) };
     return session.manager.find(ReportSchedule, { where, order: { nextAt: 'ASC', id: 'ASC' }, take: limit });

@@ -5,8 +5,8 @@ import { THE_SERVICE } from '../kernel/actor.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
 import type { Result } from '../kernel/finding.ts';
-import { invalid, notFound } from '../kernel/refusal.ts';
-import { opensWithinAYear, type Recurrence } from '../kernel/schedule.ts';
+import { conflict, invalid, notFound } from '../kernel/refusal.ts';
+import { isAtMostDaily, opensWithinAYear, type Recurrence } from '../kernel/schedule.ts';
 import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { readRecurrence } from '../platform/clock/cron.ts';
@@ -20,6 +20,8 @@ import { lastPeriod } from './rules/periods.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 
 const BATCH = 100;
+/** For a customer's token. Each schedule makes a file and mails it, also to the provider's recipients. */
+const MAX_PER_CUSTOMER = 20;
 
 @Injectable()
 export class ReportSchedules {
@@ -51,6 +53,7 @@ export class ReportSchedules {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.schedules.find(tx, scope, id));
       if (before) return before;
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
+      await this.requireWithinLimits(tx, caller, options.cron);
       const schedule: ReportSchedule = {
         id: caller.newResourceId ?? randomUUIDv7(),
         ...options,
@@ -66,6 +69,19 @@ export class ReportSchedules {
       await this.audit.record(tx, caller.actor, customerId, { kind: 'report-schedule.created', data });
       return schedule;
     });
+  }
+
+  private async requireWithinLimits(session: Session, { scope }: Caller, cron: string): Promise<void> {
+    if (scope.kind === 'all') return;
+    if (!isAtMostDaily(cron)) {
+      const message =
+        'A customer’s schedule can run at most once a day. Give one minute and one hour, as in "0 6 * * *".';
+      throw invalid('report_schedule_too_frequent', message);
+    }
+    if ((await this.schedules.countOf(session, scope.customerId)) >= MAX_PER_CUSTOMER) {
+      const message = `A customer can have at most ${MAX_PER_CUSTOMER} report schedules. Delete one first.`;
+      throw conflict('too_many_report_schedules', message);
+    }
   }
 
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {

@@ -5,12 +5,13 @@ import type { Caller } from '../../kernel/caller.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
 import { plus, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Database, type Session } from '../../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { DeliverNotices } from './deliver-notices.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Delivery, DeliveryAttempt } from './delivery.entity.ts';
 import { EnqueueNotice, type Target } from './enqueue-notice.ts';
+import { MailLimits } from './mail-limits.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
 import { MailRecipients } from './mail-recipients.ts';
 import type { Notice } from './rules/notice.ts';
@@ -33,6 +34,7 @@ export class Deliveries {
     private readonly deliveries: DeliveriesStore,
     private readonly webhooks: Webhooks,
     private readonly recipients: MailRecipients,
+    private readonly mailLimits: MailLimits,
     private readonly enqueue: EnqueueNotice,
     private readonly audit: AuditStore,
     private readonly deliverer: DeliverNotices,
@@ -70,6 +72,7 @@ export class Deliveries {
       if (!delivery) throw notFound('delivery');
       if (delivery.state === 'pending')
         throw conflict('delivery_pending', 'This delivery is still pending. nextAttemptAt says when it is retried.');
+      await this.countRequest(tx, caller, target);
       const now = this.clock.now();
       await this.deliveries.restart(tx, delivery, now, plus(now, TRIED_FOR_MS));
       const data = { deliveryId: id, targetId: target.id, event: delivery.event };
@@ -83,6 +86,7 @@ export class Deliveries {
   async sendTest(caller: Caller, target: Target): Promise<Delivery> {
     return this.database.write(async (tx) => {
       const subscriber = await this.subscriber(caller, target, tx);
+      await this.countRequest(tx, caller, target);
       const event: AuditEvent =
         'url' in subscriber
           ? { kind: 'webhook.test-requested', data: auditedWebhook(subscriber) }
@@ -95,6 +99,10 @@ export class Deliveries {
   /** @throws Refusal when there is no such target within the caller's scope */
   private subscriber(caller: Caller, { channel, id }: Target, session?: Session): Promise<Subscriber> {
     return (channel === 'webhook' ? this.webhooks : this.recipients).get(caller, id, session);
+  }
+
+  private async countRequest(tx: Transaction, caller: Caller, { channel }: Target): Promise<void> {
+    if (channel === 'mail') await this.mailLimits.countRequest(tx, caller, 'requests');
   }
 
   private testNotice(customerId: string | null): Notice {

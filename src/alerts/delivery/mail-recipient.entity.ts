@@ -1,9 +1,13 @@
 import { Column, Entity } from 'typeorm';
-import { word } from '../../platform/database/columns.ts';
+import { flag, word } from '../../platform/database/columns.ts';
 import { Subscriber } from './subscriber.entity.ts';
 
 @Entity('mail_recipients')
 export class MailRecipient extends Subscriber {
   @Column(word())
   address!: string;
+
+  /** A customer's token has added it, so all its mail counts against that customer's limit. */
+  @Column(flag({ name: 'by_customer', default: false }))
+  byCustomer!: boolean;
 }

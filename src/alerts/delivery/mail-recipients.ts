@@ -7,12 +7,14 @@ import { conflict, notFound } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
-import { Database, type Session } from '../../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { Mailer } from '../../platform/mail/mailer.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
+import { MailLimits } from './mail-limits.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
 import type { NewMailRecipient } from './mail-recipients.schema.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
+import { MAX_RECIPIENTS } from './rules/mail-limits.ts';
 
 @Injectable()
 export class MailRecipients {
@@ -22,6 +24,7 @@ export class MailRecipients {
     private readonly deliveries: DeliveriesStore,
     private readonly customers: CustomersStore,
     private readonly mailer: Mailer,
+    private readonly limits: MailLimits,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -33,7 +36,7 @@ export class MailRecipients {
     return recipient;
   }
 
-  /** @throws Refusal when no mail server is configured or the customer does not exist */
+  /** @throws Refusal when no mail server is configured, the customer does not exist, or it has reached a limit */
   async create(caller: Caller, { address, events, customerId: asked }: NewMailRecipient): Promise<MailRecipient> {
     const customerId = ownerFor(caller, asked);
     if (!this.mailer.isConfigured)
@@ -42,6 +45,7 @@ export class MailRecipients {
       id: randomUUIDv7(),
       address,
       customerId,
+      byCustomer: caller.scope.kind === 'customer',
       events: events ?? null,
       lastSequence: 0,
       version: 1,
@@ -49,6 +53,7 @@ export class MailRecipients {
     };
     await this.database.write(async (tx) => {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
+      await this.requireRoom(tx, caller);
       await this.recipients.insert(tx, recipient);
       const data = { recipientId: recipient.id, address };
       await this.audit.record(tx, caller.actor, customerId, { kind: 'mail-recipient.created', data });
@@ -66,5 +71,14 @@ export class MailRecipients {
       const data = { recipientId: id, address };
       await this.audit.record(tx, caller.actor, customerId, { kind: 'mail-recipient.deleted', data });
     });
+  }
+
+  private async requireRoom(tx: Transaction, caller: Caller): Promise<void> {
+    if (caller.scope.kind === 'all') return;
+    // First, because its lock keeps two requests from both taking the last place.
+    await this.limits.countRequest(tx, caller, 'recipients');
+    if ((await this.recipients.countOf(tx, caller.scope.customerId)) < MAX_RECIPIENTS) return;
+    const message = `A customer can have at most ${MAX_RECIPIENTS} mail recipients. Delete one, or use a mailing list.`;
+    throw conflict('too_many_recipients', message);
   }
 }

@@ -7,6 +7,8 @@ import { Deliveries } from './deliveries.ts';
 import { DeliveryMetrics } from './delivery-metrics.ts';
 import { EnqueueNotice } from './enqueue-notice.ts';
 import { MailDeliveriesController, WebhookDeliveriesController } from './deliveries.controller.ts';
+import { MailLimits } from './mail-limits.ts';
+import { MailUsageStore } from './mail-usage.store.ts';
 import { MailRecipientsController } from './mail-recipients.controller.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { MailRecipients } from './mail-recipients.ts';
@@ -30,6 +32,7 @@ import { CallWebhook } from './call-webhook.ts';
   controllers: [WebhooksController, WebhookDeliveriesController, MailRecipientsController, MailDeliveriesController],
   providers: [
     ...[WebhooksStore, WebhookSecrets, SealClearUrls, Webhooks, MailRecipientsStore, MailRecipients],
+    ...[MailUsageStore, MailLimits],
     ...[DeliveriesStore, Deliveries, EnqueueNotice],
     ...[DeliverNotices, AttemptDelivery, SendToWebhook, SendToMailbox, DeliveryMetrics, PruneNotices],
     ...[SendCheckpoints, NoticeAttachments, CallWebhook, TicketsStore, KeepTickets, AlertsStore],

@@ -6,23 +6,34 @@ import { Mailer } from '../../platform/mail/mailer.ts';
 import { NoticeAttachments } from './notice-attachments.ts';
 import { unanswered, type AttemptOutcome } from './attempt-outcome.ts';
 import type { Delivery, NoticeRow } from './delivery.entity.ts';
+import { MailLimits } from './mail-limits.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
+import { chargedCustomer } from './rules/mail-limits.ts';
 
-/** Makes one attempt to mail a notice. */
+/** Makes one attempt to mail a notice. Every mail passes here, so this is where a customer's limit applies. */
 @Injectable()
 export class SendToMailbox {
   constructor(
     private readonly database: Database,
     private readonly recipients: MailRecipientsStore,
     private readonly mailer: Mailer,
+    private readonly limits: MailLimits,
     private readonly attachments: NoticeAttachments,
   ) {}
 
   /** @returns null when the recipient was deleted */
-  async run({ id, targetId }: Delivery, notice: NoticeRow, signal: AbortSignal): Promise<AttemptOutcome | null> {
+  async run(
+    { id, targetId, attempts }: Delivery,
+    notice: NoticeRow,
+    signal: AbortSignal,
+  ): Promise<AttemptOutcome | null> {
     const recipient = await this.recipients.find(this.database.read, EVERYTHING, targetId);
     if (!recipient) return null;
     const { address: to } = recipient;
+    const customerId = attempts === 1 ? chargedCustomer(notice, recipient) : null;
+    const overLimit = customerId === null ? null : await this.limits.countMail(customerId, to);
+    // Not retried, because a backlog would use up the following days too.
+    if (overLimit) return { ...unanswered(overLimit), retry: 'never' };
     const attachments = await this.attachments.of(notice.event, notice.data);
     const answer = await this.mailer.send({ to, subject: notice.subject, text: notice.text, id, attachments }, signal);
     if (answer === null) return unanswered(error('mail_not_configured', to, 'UMPIRE_SMTP_URL is not set.'));

@@ -74,8 +74,17 @@ const ofMany = async (session: Session, { arbiter, customer }: Selection): Promi
   };
 };
 
-/** A bar would begin the performance data. */
-const plain = (text: string): string => oneLine(text).replaceAll('|', '/').trim();
+/**
+ * A bar would begin the performance data. Icinga Web draws output with a tag as HTML, `\n` as a line break, and `[OK]` as a coloured
+ * state. Checkmk does that for `(!)`.
+ */
+const plain = (text: string): string =>
+  oneLine(text)
+    .replace(/[|\\]/g, '/')
+    .replaceAll('<', '‹')
+    .replaceAll('>', '›')
+    .replace(/([[(])(OK|WARNING|CRITICAL|UNKNOWN|UP|DOWN|!!?|[?.])([\])])/g, '$1 $2 $3')
+    .trim();
 
 const report = ({ terminal }: Session, { state, summary, figures, details = [], json }: Checked): void => {
   const [exitCode, word] = VERDICTS[state];

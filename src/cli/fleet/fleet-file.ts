@@ -2,6 +2,7 @@ import { isNode, isScalar, LineCounter, parseDocument, visit, type Document } fr
 import { z } from 'zod';
 import { closestTo } from '../../kernel/closest.ts';
 import { usualAddress } from '../../kernel/names.ts';
+import { flawInName } from '../../kernel/one-line.ts';
 import { wrongUsage } from '../exit.ts';
 import { nameKey, referenceIn } from '../onboarding/records.ts';
 import { parseJson } from '../../kernel/json.ts';
@@ -9,6 +10,9 @@ import { parseJson } from '../../kernel/json.ts';
 /* Every value is read as text first, so that YAML cannot turn the reference 0123 into a number, or a customer "NO" into false. */
 
 const text = z.string().trim().min(1, 'is empty').max(500, 'is longer than 500 characters').normalize();
+const label = text.refine((name) => flawInName(name) === null, {
+  error: ({ input }) => flawInName(String(input)) ?? undefined,
+});
 const flag = z.stringbool({ error: 'must be true or false' });
 const time = z.iso.datetime({ offset: true, error: 'must be a time with its zone, such as 2026-12-26T20:00:00+01:00' });
 /** As text, because numbers and booleans in YAML would lose their type here. */
@@ -57,7 +61,7 @@ const host = {
 const node = z.preprocess((value) => (typeof value === 'string' ? { address: value } : value), entry(host));
 
 const cluster = entry({
-  name: text,
+  name: label,
   arbiter: text,
   kind: word(['pve', 'corosync']),
   onboarded: flag.optional(),
@@ -65,14 +69,19 @@ const cluster = entry({
 });
 
 const fleet = entry({
-  credentials: unique(entry({ name: text, user: text, customer: text.optional(), privateKeyFile: text.optional() })),
+  credentials: unique(entry({ name: label, user: text, customer: text.optional(), privateKeyFile: text.optional() })),
   arbiters: unique(
-    entry({ name: text, ...host, isolation: word(['shared', 'per-customer']).optional(), standbyFor: text.optional() }),
+    entry({
+      name: label,
+      ...host,
+      isolation: word(['shared', 'per-customer']).optional(),
+      standbyFor: text.optional(),
+    }),
   ),
   customers: unique(
     entry({
-      name: text,
-      refs: list(text.regex(/^[a-z0-9][a-z0-9-]*:./i, 'must look like psa:4711').transform(referenceIn)).optional(),
+      name: label,
+      refs: list(label.regex(/^[a-z0-9][a-z0-9-]*:./i, 'must look like psa:4711').transform(referenceIn)).optional(),
       requiresApproval: flag.optional(),
       clusters: unique(cluster),
     }),
@@ -92,7 +101,7 @@ const fleet = entry({
   ).default([]),
   webhooks: unique(
     entry({
-      name: text,
+      name: label,
       url: z.string().trim(),
       format: text.toLowerCase().optional(),
       credentialFile: text.optional(),

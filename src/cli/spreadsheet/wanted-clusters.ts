@@ -1,4 +1,5 @@
 import { userName } from '../../kernel/names.ts';
+import { flawInName } from '../../kernel/one-line.ts';
 import { Stop, wrongUsage } from '../exit.ts';
 import { fingerprintsIn } from '../hosts/fingerprints.ts';
 import { hostLabel, loginIn, type Login } from '../hosts/login.ts';
@@ -63,6 +64,8 @@ const wantedIn = ({ line, cells }: Row, { columns }: Sheet, defaults: Defaults):
     ['customer', 'user', 'port', 'reference'] as const
   ).map(one);
   if (!customer) throw wrongUsage('It has no customer. Fill in every row, including those of merged cells.');
+  const flaw = flawInName(customer);
+  if (flaw !== null) throw wrongUsage(`The customer ${flaw}. Type it again.`);
   if (/^#(N\/?[AV]|REF|NAME|NOM|WERT|VALUE|VALEUR|BEZUG)/i.test(customer))
     throw wrongUsage(`The customer is "${customer}", which is an error of the spreadsheet.`);
   if (user !== undefined && !userName(user).ok) throw wrongUsage(`"${user}" is not a user name.`);

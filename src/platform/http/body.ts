@@ -36,7 +36,7 @@ export const readJsonBodies = (app: INestApplication): void => {
   app.use(demandJson);
   app.use(json({ limit: MAX_BODY_BYTES, verify: inspectBytes }));
   app.use(explainUnreadable);
-  app.use(demandStorableText);
+  app.use(requireUsableValues);
 };
 
 const demandJson = (request: Request, _: Response, next: NextFunction): void => {
@@ -54,16 +54,26 @@ const inspectBytes = (request: WithSignedBody, _response: unknown, body: Buffer,
   if ('x-hub-signature' in request.headers) request.signedBody = body;
 };
 
-/** PostgreSQL cannot store U+0000, and neither database can store half of a surrogate pair. */
-const hasUnstorable = (body: unknown): boolean => {
-  // Not recursive, because a body can be nested deeper than the stack.
-  const values = [body];
-  for (const value of values) {
-    if (typeof value === 'string' && (value.includes('\0') || !value.isWellFormed())) return true;
-    if (typeof value === 'object' && value !== null) for (const inner of Object.values(value)) values.push(inner);
+/** Far more than any request needs: the deepest is the template of a webhook, with 20 levels. */
+const MAX_DEPTH = 64;
+
+const isContainer = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** Every value in a body, level by level, because it can be nested deeper than the stack. null if it is nested too deeply. */
+const valuesIn = (body: unknown): unknown[] | null => {
+  const levels: unknown[][] = [];
+  for (let level = [body]; level.length > 0; level = level.filter(isContainer).flatMap(Object.values)) {
+    if (levels.length > MAX_DEPTH) return null;
+    levels.push(level);
   }
-  return false;
+  return levels.flat();
 };
+
+/** PostgreSQL cannot store U+0000, and neither database can store half of a surrogate pair. */
+const isUnstorable = (value: unknown): boolean =>
+  typeof value === 'string' && (value.includes('\0') || !value.isWellFormed());
+
+const TOO_DEEP = new Problem(400, 'body_too_deep', `The body is nested more than ${MAX_DEPTH} levels deep.`);
 
 const UNSTORABLE = new Problem(
   400,
@@ -71,9 +81,14 @@ const UNSTORABLE = new Problem(
   'The request contains the character U+0000, or half of a surrogate pair. Remove it.',
 );
 
-const demandStorableText = (request: Request, _: Response, next: NextFunction): void =>
+/** Runs before anything that walks the body recursively. */
+const requireUsableValues = (request: Request, _: Response, next: NextFunction): void => {
+  const values = valuesIn(request.body);
+  if (values === null) return next(TOO_DEEP);
   // Agents pass on whatever their tools printed, and it is stored as JSON.
-  next(request.url.includes('%00') || (!isReport(request) && hasUnstorable(request.body)) ? UNSTORABLE : undefined);
+  const hasUnstorable = request.url.includes('%00') || (!isReport(request) && values.some(isUnstorable));
+  next(hasUnstorable ? UNSTORABLE : undefined);
+};
 
 // Express recognises an error handler by its four parameters.
 const explainUnreadable = (thrown: unknown, _request: Request, _response: Response, next: NextFunction): void => {

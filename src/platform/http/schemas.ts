@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { flawInName } from '../../kernel/one-line.ts';
 import { remedyFor } from './remedies.ts';
 
 /** Small schemas that the resources' schemas share. */
@@ -14,7 +15,13 @@ export const time = z.iso.datetime({
   offset: true,
   error: 'must be a date and a time with its zone, such as 2026-11-22T10:00:00Z or 2026-11-22T11:00:00+01:00',
 });
-export const label = z.string().trim().min(1).max(200);
+/** Every name that people choose freely. */
+export const label = z
+  .string()
+  .trim()
+  .min(1)
+  .max(200)
+  .refine((name) => flawInName(name) === null, { error: ({ input }) => flawInName(String(input)) ?? undefined });
 
 const remedy = z.string().nullable().default(null).describe('What to do about it.');
 const withRemedy = <T extends { code: string }>(found: T): T => ({ ...found, remedy: remedyFor(found.code) });

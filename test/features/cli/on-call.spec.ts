@@ -34,3 +34,11 @@ it('the umpire command takes an alert, links its ticket and mutes it', async () 
     items: expect.arrayContaining([expect.objectContaining({ mutedUntil: null, note: 'on my way' })]),
   });
 });
+
+it('the monitoring plugin prints a name as text, not as HTML, a state or performance data', async () => {
+  const name = '<a href=//x.example>Pay</a> | x=1 \\n[OK] (!)';
+  await app.admin.patch(`/v1/customers/${app.customerId}`).set('If-Match', '*').send({ name }).expect(200);
+  const { out } = await user.run('check', 'duo');
+  expect(out).toContain('‹a href=//x.example›Pay‹/a› / x=1 /n[ OK ] ( ! )');
+  expect(out.match(/[<>|]/g)).toEqual(['|']);
+});

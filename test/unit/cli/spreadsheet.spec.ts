@@ -113,6 +113,7 @@ describe('a list of clusters', () => {
     ['a shortened reference', 'Kunde;Kundennummer;IP\nA;4,711E+15;10.0.0.1', /as a number/],
     ['a reference with a thousands separator', 'Kunde;Kundennummer;IP\nA;4.711;10.0.0.1', /as a number/],
     ['colour codes', 'Kunde;IP\n\u001b[32mA;10.0.0.1', /control character/],
+    ['a direction mark in a name', 'Kunde;IP\nA\u202eB;10.0.0.1', /^line 2: .* U\+202E at position 2/],
     ['a merged cell', 'Titel\n\nKunde;IP\nA;10.0.0.1\n;10.0.1.1', /^line 5: It has no customer/],
     ['a failed lookup', 'Kunde;IP\n#NV;10.0.0.1', /an error of the spreadsheet/],
     ['a row without an address', 'Kunde;IP\nA;\nB;10.0.0.1', /^line 2: It has no address/],

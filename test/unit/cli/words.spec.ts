@@ -82,6 +82,7 @@ describe('a fleet file that was copied from elsewhere', () => {
   it.each([
     [clean.replace('  -', '\t-'), 'line 2: is indented with a tab'],
     [clean.replace('root', ''), 'line 3: credentials.0.user is empty'],
+    ['customers:\n  - name: "A\\nB"\n', 'line 2: customers.0.name must not contain line breaks'],
   ])('is refused with the cause', (broken, cause) => expect(() => readFleet(broken)).toThrow(cause));
 });
 

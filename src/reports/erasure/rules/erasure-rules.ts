@@ -58,6 +58,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'webhooks', action: 'delete', where: OWN },
   { table: 'clear_webhook_urls', action: 'already-deleted', because: 'the service empties it when it starts' },
   { table: 'mail_recipients', action: 'delete', where: OWN },
+  { table: 'mail_usage', action: 'delete', where: OWN },
   { table: 'alerts', action: 'delete', where: OWN },
   { table: 'alerts', action: 'keep', because: IN_FINDINGS },
   { table: 'alert_rules', action: 'delete', where: OWN },

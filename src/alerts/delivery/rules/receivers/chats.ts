@@ -1,6 +1,6 @@
 import { withQuery, type Format } from './format.ts';
 import { colorOf, factsOf, moodOf, OPEN_IN_UMPIRE, WHAT_TO_DO } from './message.ts';
-import { fitted, inHtml, inMarkdown } from './text.ts';
+import { fitted, inHtml, inMarkdown, withoutLinks } from './text.ts';
 
 /* Incoming webhooks of chats. Each update is a new message: an edit would notify nobody. */
 
@@ -58,20 +58,23 @@ export const teams: Format = {
   },
 };
 
+/** For the chats that read Markdown. */
+const literal = (text: string, bytes: number, ownLink?: string | null): string =>
+  fitted(withoutLinks(text, ownLink), bytes, inMarkdown);
+
 export const mattermost: Format = {
   call: (message, { url }) => {
     const { text, remedy, link } = message;
-    const title = message.title.replace(/[@<]/g, inMarkdown);
-    const field = (name: string, value: string, short = true) => ({
-      title: name,
-      value: fitted(value, 1_000, inMarkdown),
-      short,
-    });
+    // For notifications, which show it as it is.
+    const fallback = withoutLinks(message.title).replace(/[@<]|\](?=\()/g, '$&\u200b');
+    // A title is Markdown only if it has no link. With one, backslashes would be shown.
+    const title = link ? fallback : literal(message.title, 1_000);
+    const field = (name: string, value: string, short = true) => ({ title: name, value: literal(value, 1_000), short });
     const fields = [
       ...(remedy ? [field(WHAT_TO_DO, remedy, false)] : []),
       ...factsOf(message).map(([name, value]) => field(name, value)),
     ];
-    const attachment = { fallback: title, title, color: colorOf(message), text: fitted(text, 4_000, inMarkdown) };
+    const attachment = { fallback, title, color: colorOf(message), text: literal(text, 4_000, link) };
     return { url, body: { attachments: [{ ...attachment, title_link: link ?? undefined, fields }] } };
   },
 };
@@ -81,14 +84,14 @@ export const discord: Format = {
   call: (message, { url }) => {
     const { title, text, remedy, link, at } = message;
     const embed = {
-      title: fitted(title, 256, inMarkdown),
-      description: fitted(text, 3_000, inMarkdown),
+      title: literal(title, 256),
+      description: literal(text, 3_000, link),
       url: link ?? undefined,
       color: Number.parseInt(colorOf(message).slice(1), 16),
       timestamp: at,
       fields: [
-        ...(remedy ? [{ name: WHAT_TO_DO, value: fitted(remedy, 1_024, inMarkdown) }] : []),
-        ...factsOf(message).map(([name, value]) => ({ name, value: fitted(value, 400, inMarkdown), inline: true })),
+        ...(remedy ? [{ name: WHAT_TO_DO, value: literal(remedy, 1_024) }] : []),
+        ...factsOf(message).map(([name, value]) => ({ name, value: literal(value, 400), inline: true })),
       ],
     };
     return { url: withQuery(url, 'wait', 'true'), body: { embeds: [embed], allowed_mentions: { parse: [] } } };

@@ -20,6 +20,12 @@ export const inHtml = (letter: string): string => ENTITIES[letter] ?? letter;
 export const inMarkdown = (letter: string): string =>
   letter.replace(/[\\`*_~|[\]<>#&]/, '\\$&').replace(/[@<]/, '$&\u200b');
 
+/** Chats turn a bare address into a link, unless a space without width interrupts it. @param own Umpire's link, which stays one */
+export const withoutLinks = (text: string, own: string | null = null): string =>
+  (own === null ? [text] : text.split(own))
+    .map((part) => part.replace(/:(?=\/\/)|www(?=\d*\.)|mailto(?=:)/gi, '$&\u200b'))
+    .join(own ?? '');
+
 /** Everything in one text. If that is too long, the findings are cut, and not the remedy or the link. */
 export const wholeText = (message: Message, bytes: number, escape?: (letter: string) => string): string => {
   const { text, remedy, action, link } = message;
