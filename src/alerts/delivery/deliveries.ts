@@ -16,8 +16,8 @@ import type { MailRecipient } from './mail-recipient.entity.ts';
 import { MailRecipients } from './mail-recipients.ts';
 import type { Notice } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
-import { auditOwnerOf } from './webhook.entity.ts';
-import { auditedWebhook, Webhooks, type WebhookWithUrl } from './webhooks.ts';
+import { auditOwnerOf, type WebhookWithUrl } from './webhook.entity.ts';
+import { auditedWebhook, Webhooks } from './webhooks.ts';
 
 export type DeliveryWithLog = Delivery & { readonly log: readonly DeliveryAttempt[] };
 

@@ -53,6 +53,9 @@ export class Webhook extends Subscriber {
   updatedAt!: Instant;
 }
 
+/** The URL is empty if it cannot be decrypted, so that the webhook can still be listed, corrected and deleted. */
+export type WebhookWithUrl = Webhook & { readonly url: string };
+
 /** The URL of a webhook from a version that did not seal it. `SealClearUrls` empties this table. */
 @Entity('clear_webhook_urls')
 export class ClearWebhookUrl {

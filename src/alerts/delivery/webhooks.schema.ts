@@ -3,7 +3,7 @@ import { CHOSEN_EVENTS } from './rules/notice.ts';
 import { iso } from '../../kernel/time.ts';
 import { pageOf } from '../../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
-import type { WebhookWithUrl } from './webhooks.ts';
+import type { WebhookWithUrl } from './webhook.entity.ts';
 import { resource } from '../../platform/http/resource.ts';
 import { FORMAT_NAMES } from './rules/receivers/format.ts';
 import { isTemplate } from './rules/receivers/template.ts';

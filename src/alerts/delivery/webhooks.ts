@@ -15,16 +15,13 @@ import { Database, type Session, type Transaction } from '../../platform/databas
 import { mapPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { WebhookTargets } from '../../platform/webhook/webhook-target.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
-import { auditOwnerOf, type Webhook } from './webhook.entity.ts';
+import { auditOwnerOf, type Webhook, type WebhookWithUrl } from './webhook.entity.ts';
 import { WebhookSecrets } from './webhook-secrets.ts';
 import type { NewWebhook, WebhookChange } from './webhooks.schema.ts';
 import { WebhooksStore } from './webhooks.store.ts';
 import { TicketsStore } from '../tickets/tickets.store.ts';
 import { ALARMS } from './rules/notice.ts';
 import { flawIn, FORMATS } from './rules/receivers/formats.ts';
-
-/** The URL is empty if it cannot be decrypted, so that the webhook can still be listed, corrected and deleted. */
-export type WebhookWithUrl = Webhook & { readonly url: string };
 
 export interface WebhookWithSecret {
   readonly webhook: WebhookWithUrl;
