@@ -13,6 +13,10 @@ const CORRECTIONS: readonly Correction[] = [
       /^GET \/v1\/clusters\/01a2b31b-2399-7fac-88bb-690e97a4e8c6\/what-if\S*: body\.(quorate|outcomes|reasons)\b/,
     reason: 'Node 2 of this cluster is down, and the answer said that it would stay quorate.',
   },
+  {
+    difference: /^GET \/v1\/sealing: body\.keys\[\w+\]\.sealed was (11 and is 15|25 and is 34)$/,
+    reason: 'The URLs of webhooks are sealed too, so there is one more secret for each webhook.',
+  },
 ];
 
 export const withoutCorrections = (differences: readonly string[]): string[] =>

@@ -1,6 +1,7 @@
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
+import type { Webhook } from '../../client/umpire.ts';
 import { buildService, type Build } from '../features/built-service.ts';
 import { MIGRATED } from '../features/prepared-databases.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
@@ -36,8 +37,12 @@ describe.skipIf(isSkipped)('a program that reads data written by', () => {
       return withoutCorrections(answerDifferences(answers, today));
     };
 
-    it('gets the same answers from SQLite', async () => {
+    it('gets the same answers from SQLite, which then has no URL of a webhook in clear', async () => {
       expect(await differences(), 'programs that ask this get another answer').toEqual([]);
+      const { items } = recordingOf(release).answers['/v1/webhooks?limit=500']!.body as { items: Webhook[] };
+      const file = readFileSync(join(dataDirectory, 'umpire.sqlite'));
+      // The links to Zammad's tickets begin with its URL, which is no secret.
+      expect(items.filter(({ url, format }) => format !== 'zammad' && file.includes(url))).toEqual([]);
     });
 
     onPostgres(() => {
