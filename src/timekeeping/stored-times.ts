@@ -155,6 +155,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   tickets: { since: RECORD },
   webhooks: { created_at: RECORD, updated_at: RECORD, old_secret_until: GIVEN },
   mail_recipients: { created_at: RECORD },
+  mail_usage: { since: handled('alerts/delivery/rules/mail-limits.ts') },
   notices: { created_at: RECORD, occurred_at: RECORD },
   deliveries: {
     created_at: past(PENDING),

@@ -34,8 +34,7 @@ export class MailLimits {
   private async take(tx: Transaction, customerId: string, kind: UsageKind): Promise<Instant | null> {
     const now = this.clock.now();
     const stored = await this.usage.hold(tx, { customerId, kind, since: now, used: 0 });
-    // Read again, because the transaction that held the row may have begun the day meanwhile.
-    const { since, used } = currentUsage(stored, this.clock.now());
+    const { since, used } = currentUsage(stored, now);
     if (used >= DAILY_LIMITS[kind].limit) return plus(since, DAY_MS);
     await this.usage.update(tx, { customerId, kind, since, used: used + 1 });
     return null;

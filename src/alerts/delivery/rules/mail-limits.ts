@@ -1,3 +1,4 @@
+import { hasElapsed } from '../../../kernel/clock-change.ts';
 import { DAY_MS, type Instant } from '../../../kernel/time.ts';
 import type { NoticeEvent } from './notice.ts';
 
@@ -21,9 +22,8 @@ export interface Usage {
   readonly used: number;
 }
 
-/** A day that begins in the future was begun by a wrong clock, and must not hold back mail. */
 export const currentUsage = (stored: Usage, now: Instant): Usage =>
-  stored.since <= now && now - stored.since < DAY_MS ? stored : { since: now, used: 0 };
+  hasElapsed(stored.since, DAY_MS, now) ? { since: now, used: 0 } : stored;
 
 /**
  * The customer against whose limit a mail counts. A customer can cause tests and reports for the provider's recipients too, so these
