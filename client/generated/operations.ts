@@ -188,7 +188,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Delete a node from the record. For a node that has left the cluster. Takes the ETag of the cluster. Needs the scope `operate`. */
     deleteNode: (id: Ref, nodeId: Ref, options?: CallOptions) =>
       connection.json<T.Removal>('DELETE', '/v1/clusters/{id}/nodes/{nodeId}', { ...options, refs: [id, nodeId] }),
-    /** Discover a cluster from one node. Logs in to that node and reads the name, the kind and the other nodes. Needs the scope `operate`. */
+    /** Discover a cluster from one node. Logs in to that node and reads the name, the kind and the other nodes. A node has a host key here only if the first one vouches for it. Needs the scope `operate`. */
     discover: (body: T.NewDiscovery, options?: CallOptions) =>
       connection.json<T.Discovery>('POST', '/v1/clusters/discovery', { ...options, body }),
     /** Forget a cluster that no longer exists. For a cluster that cannot be off-boarded, for example because it was reinstalled. Needs the scope `operate`. */

@@ -736,9 +736,19 @@ export type NewCluster = {
      */
     address?: string;
     /**
-     * For all nodes; 22 by default.
+     * For all nodes but those in `otherNodes`; 22 by default.
      */
     sshPort?: number;
+    /**
+     * Nodes that the first one cannot vouch for, or that have addresses or ports which it does not know. Their keys must be confirmed, and they must prove to be in its cluster.
+     */
+    otherNodes?: Array<{
+        /**
+         * Where the service reaches the node by SSH.
+         */
+        address: string;
+        sshPort?: number;
+    }>;
     /**
      * Can be left out if only one credential fits.
      */
@@ -861,9 +871,19 @@ export type NewDiscovery = {
      */
     address: string;
     /**
-     * For all nodes; 22 by default.
+     * For all nodes but those in `otherNodes`; 22 by default.
      */
     sshPort?: number;
+    /**
+     * Nodes that the first one cannot vouch for, or that have addresses or ports which it does not know. Their keys must be confirmed, and they must prove to be in its cluster.
+     */
+    otherNodes?: Array<{
+        /**
+         * Where the service reaches the node by SSH.
+         */
+        address: string;
+        sshPort?: number;
+    }>;
     /**
      * Can be left out if only one credential fits.
      */
@@ -1752,7 +1772,7 @@ export type ReconcileJob = {
          */
         deadNodes?: Array<string | number>;
         /**
-         * SSH addresses of nodes, where these are neither on record nor in corosync.conf.
+         * SSH addresses of nodes, where these are not on record and the other nodes cannot vouch for them.
          */
         addresses?: Array<string>;
         /**

@@ -23,7 +23,12 @@ export class HostWork {
   ) {}
 
   /** Does nothing if another process has the lease. A freeze, a shutdown or the loss of the lease ends the work early. */
-  async run(kind: string, id: string, stop: AbortSignal, work: (visit: Visit) => Promise<void>): Promise<void> {
+  async run(
+    kind: string,
+    id: string,
+    stop: AbortSignal,
+    work: (visit: Visit, ended: AbortSignal) => Promise<void>,
+  ): Promise<void> {
     using freeze = this.freezes.guard();
     let signal = freeze.signal;
     try {
@@ -33,7 +38,7 @@ export class HostWork {
       if (!lease) return;
       await using keeper = new LeaseKeeper(this.leases, lease, askedAt);
       signal = AbortSignal.any([stop, freeze.signal, keeper.signal]);
-      await work(this.visitUnder(keeper, signal));
+      await work(this.visitUnder(keeper, signal), signal);
     } catch (thrown) {
       if (!signal.aborted) throw thrown;
     }

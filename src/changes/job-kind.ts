@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Plan } from './rules/jobs/plan.ts';
 import type { HostRef } from '../inventory/hosts/reach-hosts.ts';
@@ -45,6 +46,13 @@ export interface JobKind<Options = unknown> {
   /** If true, no other job may change the same target at the same time. */
   readonly changes: boolean;
   readonly options: z.ZodType<Options>;
+  /**
+   * The nodes that must prove to be one running cluster before a job may change a cluster: all recorded ones, unless the kind names
+   * others.
+   */
+  nodesToProve?(cluster: ClusterWithNodes, options: Options): readonly Node[];
+  /** Its steps only warn about a node that they cannot work on, so such a node need not prove anything. */
+  readonly skipsFailingNodes?: boolean;
   /** Gathers facts and decides, without changing anything. A plan with an error is a refusal. */
   plan(request: PlanRequest<Options>): Promise<Plan>;
 }

@@ -15,6 +15,7 @@ import { JobKinds } from './job-kinds.ts';
 import type { Job, JobStep } from './job.entity.ts';
 import type { NewJob } from './job-requests.schema.ts';
 import { planDigest } from './plan-digest.ts';
+import { planWithProof } from './plan-with-proof.ts';
 import { JobContext } from './job-context.ts';
 import { Transcriber } from './transcriber.ts';
 import { RUN_JOB } from './waking.ts';
@@ -175,7 +176,7 @@ const planOf = async (
     connections.add(host);
     return openHost(host.id, host.address);
   };
-  return kind.plan({ jobId: id, target, options, openHost, openOther, scope });
+  return planWithProof(kind, { jobId: id, target, options, openHost, openOther, scope });
 };
 
 const optionsOf = (kind: JobKind, asked: NewJob): unknown => {

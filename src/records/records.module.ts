@@ -20,6 +20,7 @@ import { ExchangeKeys } from './ssh-keys/exchange-keys.ts';
 import { KeyRotationController } from './ssh-keys/key-rotation.controller.ts';
 import { KeyRotations } from './ssh-keys/key-rotations.ts';
 import { KeyUsersStore } from './ssh-keys/key-users.store.ts';
+import { ProveGroup } from './ssh-keys/prove-group.ts';
 
 @Module({
   imports: [
@@ -28,7 +29,7 @@ import { KeyUsersStore } from './ssh-keys/key-users.store.ts';
   ],
   controllers: [ForgetController, KeyRotationController],
   providers: [
-    ...[KeyUsersStore, ExchangeKeys, KeyRotations],
+    ...[KeyUsersStore, ProveGroup, ExchangeKeys, KeyRotations],
     ...[ForgetStore, RefuseCertificates, Removals, Forget, DeleteNode],
   ],
 })

@@ -142,6 +142,18 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.fill(/^Customer/, MARKUP);
     await admin.fill('Address of any one node', nodes[0]?.address ?? '');
     await admin.click('Next: compare the host keys');
+    const [one, two, three] = nodes as [LabHost, LabHost, LabHost];
+    await three.run([
+      'nft',
+      `table ip ring { chain in { type filter hook input priority 0; ip saddr ${one.address} tcp dport 22 reject; }; }`,
+    ]);
+    await admin.fill('Paste what it printed', await printedBy(one));
+    // The first node cannot vouch for the third, so the page must not send the user there.
+    await admin.sees(`Run this on lager-1 (${one.address}), lager-2 (${two.address}), as root`);
+    await admin.sees('The service cannot tell which host is lager-3');
+    await admin.fill('SSH address of that node', three.address);
+    await admin.click('Add this node');
+    await admin.sees(`Run this on ${one.address}, ${three.address}, as root`);
     await admin.fill('Paste what it printed', await printedBy(...nodes));
     await admin.click('Next: see the plan');
     await admin.click('Start a qnetd');

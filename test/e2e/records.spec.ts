@@ -38,7 +38,7 @@ describeWorld('Records', {}, (world) => {
     await expectDone({ kind: 'onboard', clusterId: cluster.id });
   });
 
-  it('a node whose sshd moves to another address is found by its name, and its certificate is renewed again', async () => {
+  it('a node whose sshd moves to another address is found once it is named, and its certificate is renewed again', async () => {
     const { client, inventory, lab } = world();
     const [first, address] = [lab.host('pve-1'), '10.77.1.102'];
     await lab
@@ -51,10 +51,11 @@ describeWorld('Records', {}, (world) => {
       'ssh_connection_refused',
     );
     await first.run(`sed -i '1i ${address} pve-2' /etc/hosts`);
-    const found = await client.post('/v1/clusters/discovery', {
-      customerId: inventory.customerId,
-      address: first.address,
-    });
+    const asked = { customerId: inventory.customerId, address: first.address };
+    // sshd no longer listens at the ring address, so the first node cannot vouch for the host.
+    expect(codesOf((await client.post('/v1/clusters/discovery', asked))['findings'])).toContain('node_not_vouched');
+    const named = { otherNodes: [{ address }], hostKeys: [lab.host('pve-2').fingerprint] };
+    const found = await client.post('/v1/clusters/discovery', { ...asked, ...named });
     expect(found['nodes']).toMatchObject([{ address: first.address }, { address }]);
     const path = `/v1/clusters/${cluster.id}/nodes/${cluster.nodes[1]?.id ?? ''}`;
     expect((await client.ask('PATCH', path, { address }, ANY)).status).toBe(200);

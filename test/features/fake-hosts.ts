@@ -34,6 +34,7 @@ const LOOKS = [
   'gather-node.sh',
   'gather-arbiter.sh',
   'discover-cluster.sh',
+  'prove-membership.sh',
   'look-node.sh',
   'look-arbiter.sh',
   'config-state.sh',
@@ -73,6 +74,10 @@ export class FakeHosts {
   readonly cluster: FakeCluster;
   /** Additional or replacement output, by host address and section. */
   readonly printed = new Map<string, Readonly<Record<string, ToolOutput>>>();
+  /** Addresses that lead the service to the same node of another cluster from the same template. */
+  readonly twins = new Set<string>();
+  /** The SSH host key, in base64, that the other nodes see at the ring address of a node, by its id. */
+  readonly ringKeys = new Map<number, string>();
   /** Nodes lack the tools to test a certificate. */
   withoutMeans = false;
   private readonly clock: Clock;
@@ -148,6 +153,8 @@ export class FakeHosts {
     if (REMEMBERED.includes(script)) return told('');
     const isArbiter = address === ARBITER_ADDRESS;
     if (script === 'look-arbiter.sh') return told(report(this.ofInstances(args.slice(2)), args[0] ?? ''));
+    if (script === 'prove-membership.sh' && !isArbiter)
+      return told(report(this.ofProof(this.cluster.node(address), args.slice(4)), args[0] ?? ''));
     if (LOOKS.includes(script))
       return told(
         report(
@@ -219,9 +226,22 @@ export class FakeHosts {
       hash: told(`${sha256(bytes)}  -\n`),
       running: told(version),
       ...this.cluster.viewOf(node),
+      ring: this.ringOf(node),
+      peerKeys: told([...this.ringKeys].map(([id, key]) => `${id} ssh-ed25519 ${key}\n`).join('')),
       // Even if it is registered under another address, as behind the SSH servers of `ssh-hosts.ts`.
       ownAddresses: { exitCode: 0, stdout: `${node.address} \n`, stderr: '' },
     };
+  }
+
+  private ringOf({ id }: FakeNode): ToolOutput {
+    const members = this.cluster.nodes.filter((node) => !this.cluster.down.has(node.id));
+    return told(`self ${id}\n${members.map((node) => `${node.id} ${node.address} 5405\n`).join('')}`);
+  }
+
+  /** As measured: a twin reports the same ring as the real node, but hears nobody. */
+  private ofProof(node: FakeNode, otherPorts: readonly string[]): Record<string, ToolOutput> {
+    const heard = this.twins.has(node.address) ? [] : otherPorts;
+    return { ring: this.ringOf(node), heard: told(heard.map((port) => `${port}\n`).join('')) };
   }
 
   private get refuses(): boolean {

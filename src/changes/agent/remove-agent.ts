@@ -9,8 +9,8 @@ const options = z.strictObject({});
 type Options = z.output<typeof options>;
 
 /**
- * Revokes the access of a cluster's agents and removes them from its nodes. This is always allowed, even if nodes are unreachable or have
- * no agent, so nothing is checked first.
+ * Revokes the access of a cluster's agents and removes them from its nodes. This is allowed even if nodes are unreachable or have no
+ * agent.
  */
 @Injectable()
 export class RemoveAgentKind implements JobKind<Options> {
@@ -18,6 +18,7 @@ export class RemoveAgentKind implements JobKind<Options> {
   readonly about = 'cluster';
   readonly changes = true;
   readonly options = options;
+  readonly skipsFailingNodes = true;
 
   plan({ target }: PlanRequest<Options>): Promise<Plan> {
     const { id: clusterId, name, nodes } = clusterOf(target);

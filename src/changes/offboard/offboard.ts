@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { AgentTokensStore } from '../../access/agent-tokens.store.ts';
 import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
+import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { seenNodes, type SeenNode } from '../rules/gates/situation.ts';
 import { error, hasError } from '../../kernel/finding.ts';
@@ -70,6 +71,10 @@ export class Offboard implements JobKind<Options> {
     private readonly agents: AgentTokensStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  nodesToProve({ nodes }: ClusterWithNodes, { absentNodes }: Options): readonly Node[] {
+    return nodes.filter(({ id }) => !absentNodes.includes(id));
+  }
 
   async plan(request: PlanRequest<Options>): Promise<Plan> {
     const cluster = clusterOf(request.target);

@@ -4,7 +4,12 @@ import { nodeFacts, type NodeFacts } from '../../corosync/facts/node-facts.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { proveOneCluster } from '../../inventory/clusters/prove-one-cluster.ts';
+import { readCluster } from '../../inventory/clusters/read-cluster.ts';
+import type { ListedNode } from '../../inventory/clusters/rules/discovery.ts';
 import type { FoundNode } from '../../inventory/clusters/rules/found-cluster.ts';
+import { notVouched, standingOf, strangerAt } from '../../inventory/clusters/rules/vouching.ts';
+import type { HostKey } from '../../inventory/hosts/host-key.entity.ts';
 import { HostKeys } from '../../inventory/hosts/host-keys.ts';
 import type { HostSession } from '../../inventory/hosts/host-session.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
@@ -20,11 +25,10 @@ import { clusterOf, type PlanRequest } from '../job-kind.ts';
 import type { ReadConfig } from '../rules/gates/config-gates.ts';
 import { configOf } from '../rules/gates/node-config.ts';
 import { corosyncDown } from '../rules/gates/node-gates.ts';
+import { notOneCluster, notProven } from '../rules/gates/one-cluster.ts';
 import type { SeenNode } from '../rules/gates/situation.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { isNamed, membershipFindings, membershipOf, namesOf, type Membership } from './rules/membership.ts';
-import type { Sections } from '../../corosync/facts/sections.ts';
-import { listedCluster } from '../../inventory/clusters/rules/discovery.ts';
 
 /** A node that was reached, with what its record should say. */
 export interface Member extends SeenNode {
@@ -52,7 +56,7 @@ const isAboutKey = ({ code }: Finding): boolean => ['host_key_mismatch', 'host_k
 
 /**
  * Finds the nodes that a cluster has now: at their recorded addresses, at those in the request, and at those that its nodes know. It logs
- * in only where a person has confirmed the host key, earlier or in this request.
+ * in only where a person has confirmed the host key, earlier or in this request. The nodes must prove to be one running cluster.
  */
 @Injectable()
 export class FindNodes {
@@ -90,34 +94,47 @@ export class FindNodes {
       ...membershipFindings(membership, dead),
     ];
     if (findings.length > 0) return fail(...findings);
-    return succeed({ config, members: withRecords(members, cluster.nodes, keys), dead });
+    const obstacles = await obstaclesOfProof(members);
+    if (obstacles.length > 0) return fail(...obstacles);
+    const strangers = failures.filter(({ code }) => code === 'stranger_at_address');
+    return succeed({ config, members: withRecords(members, cluster.nodes, keys), dead }, strangers);
   }
 
   /** @returns the visits to addresses from the request first, because these replace recorded ones */
   private async search(request: Request, { name, nodes }: ClusterWithNodes, keys: KeysByNode): Promise<Visit[]> {
     const tried = new Set(nodes.map(({ address }) => address));
-    const follow = (addresses: readonly string[], like: HostRef | undefined): Promise<Visit[]> => {
+    const untried = (addresses: readonly string[]): string[] => {
       const fresh = new Set(addresses.map((address) => address.toLowerCase()).filter((address) => !tried.has(address)));
       for (const address of fresh) tried.add(address);
-      return Promise.all(like ? [...fresh].map((address) => this.visitOther(request, { ...like, address }, keys)) : []);
+      return [...fresh];
     };
-    const [given, recorded] = await Promise.all([
-      follow(request.options.addresses, nodes[0]),
-      Promise.all(nodes.map((node) => this.visitRecorded(request, node, keys))),
+    const [like] = nodes;
+    const named = like ? untried(request.options.addresses).map((address) => ({ ...like, address })) : [];
+    const visits = await Promise.all([
+      ...named.map((host) => this.visitOther(request, host, keys)),
+      ...nodes.map((node) => this.visitRecorded(request, node, keys)),
     ]);
-    const soFar = membershipOf([...given, ...recorded].filter(isReached), name);
-    const listed = soFar && soFar.unreached.length > 0 ? await this.addressesOfUnreached(soFar) : [];
-    return [...given, ...recorded, ...(await follow(listed, soFar?.witness.host))];
+    const soFar = membershipOf(visits.filter(isReached), name);
+    if (!soFar || soFar.unreached.length === 0) return visits;
+    const { witness } = soFar;
+    const listed = (await unreachedAsListed(soFar)).map((node) => ({ ...node, candidates: untried(node.candidates) }));
+    const found = await Promise.all(listed.map((node) => this.visitListed(request, node, witness.host, keys)));
+    return [...visits, ...found.flat()];
   }
 
-  /** Where the cluster itself believes them to be. */
-  private async addressesOfUnreached({ witness, unreached }: Membership<Reached>): Promise<string[]> {
-    const read = (sections: Sections) => listedCluster(sections, witness.address);
-    const found = await gatherFacts(witness.session, SCRIPTS.discoverCluster, this.clock, read);
-    const listed = 'facts' in found && found.facts.ok ? found.facts.value.nodes : [];
-    return listed.flatMap(({ nodeId, candidates }) =>
-      unreached.some((node) => node.nodeId === nodeId) ? candidates : [],
-    );
+  /** Looks for a node where its cluster believes it to be, but logs in only to a host that the witness vouches for. */
+  private async visitListed(request: Request, node: ListedNode, witness: HostRef, keys: KeysByNode): Promise<Visit[]> {
+    const visitAt = async (address: string): Promise<Visit> => {
+      const host = { ...witness, address };
+      const seen = await this.keyAt(request, host);
+      const standing = standingOf(node, seen.fingerprint);
+      if (standing === 'stranger') return strangerAt(address, node, witness.address);
+      // A key that is on record for this cluster needs nobody to vouch for it.
+      if (standing === 'unknown' && ![...keys.values()].includes(seen.fingerprint))
+        return notVouched(node, witness.address, 'repeat the request with it in "addresses"');
+      return this.visitWith(request, host, seen, keys);
+    };
+    return Promise.all(node.candidates.map(visitAt));
   }
 
   private async visitRecorded(request: Request, node: Node, keys: KeysByNode): Promise<Visit> {
@@ -126,13 +143,20 @@ export class FindNodes {
     return hasOtherKey ? this.visitOther(request, node, keys) : visit;
   }
 
-  private async visitOther(
+  private async visitOther(request: Request, host: HostRef, keys: KeysByNode): Promise<Visit> {
+    return this.visitWith(request, host, await this.keyAt(request, host), keys);
+  }
+
+  private keyAt({ scope, target }: Request, { address, sshPort, credentialId }: HostRef): Promise<HostKey> {
+    return this.hostKeys.prepare(scope, clusterOf(target).customerId, { address, sshPort, credentialId });
+  }
+
+  private async visitWith(
     request: Request,
     { address, sshPort, credentialId }: HostRef,
+    seen: HostKey,
     keys: KeysByNode,
   ): Promise<Visit> {
-    const { customerId } = clusterOf(request.target);
-    const seen = await this.hostKeys.prepare(request.scope, customerId, { address, sshPort, credentialId });
     const { fingerprint: key, status } = seen;
     if (key === null) return noAnswer(address, sshPort);
     const owner = [...keys].find(([, known]) => known === key)?.[0];
@@ -164,6 +188,18 @@ export class FindNodes {
 }
 
 type KeysByNode = ReadonlyMap<Node, string | null>;
+
+const obstaclesOfProof = async (members: readonly Reached[]): Promise<Finding[]> => {
+  const { conflicts, apart, failures } = await proveOneCluster(members.map((one) => ({ ...one, nodeId: null })));
+  if (conflicts.length > 0) return conflicts.map(notOneCluster);
+  return [...failures.map(({ finding }) => finding), ...apart.map(notProven)];
+};
+
+const unreachedAsListed = async ({ witness, unreached }: Membership<Reached>): Promise<ListedNode[]> => {
+  const listed = await readCluster(witness.session, witness.address, witness.host.sshPort);
+  const nodes = listed.ok ? listed.value.nodes : [];
+  return nodes.filter(({ nodeId }) => unreached.some((node) => node.nodeId === nodeId));
+};
 
 /** A node keeps its record if it has kept its host key or its address. */
 const withRecords = (members: readonly Reached[], nodes: readonly Node[], keys: KeysByNode): Member[] => {

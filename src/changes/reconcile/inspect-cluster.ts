@@ -80,7 +80,7 @@ export class InspectCluster {
     };
     const usesStockQnetd = before !== null && seenArbiter(before)?.database === 'database' && connected.length > 0;
     const found: FoundCluster = { name, kind, nodes: members.map(({ record }) => record) };
-    return succeed({ situation, found, members, certificates, usesStockQnetd });
+    return succeed({ situation, found, members, certificates, usesStockQnetd }, census.findings);
   }
 
   /** The qnetd on the recorded arbiter that the cluster is leaving; null if it stays where it is. Any unknown port may be the stock one. */

@@ -23,7 +23,7 @@ export const reconcileOptions = z.strictObject({
     .array(named(hostAddress, 'Where the service reaches a node by SSH.'))
     .max(MAX_NODES)
     .default([])
-    .describe('SSH addresses of nodes, where these are neither on record nor in corosync.conf.'),
+    .describe('SSH addresses of nodes, where these are not on record and the other nodes cannot vouch for them.'),
   hostKeys: z
     .array(named(hostKeyFingerprint, 'In OpenSSH’s format: SHA256: and unpadded base64.'))
     .max(MAX_NODES)

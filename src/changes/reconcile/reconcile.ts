@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
-import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
+import type { Cluster, Node } from '../../inventory/clusters/cluster.entity.ts';
 import { recordChanges, type FoundCluster } from '../../inventory/clusters/rules/found-cluster.ts';
 import { fail, hasError, succeed, type Result } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -44,6 +44,11 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     private readonly port: CheckArbiterPort,
   ) {}
 
+  /** The records may be out of date, so `FindNodes` has the nodes that it finds prove it instead. */
+  nodesToProve(): readonly Node[] {
+    return [];
+  }
+
   async plan(request: PlanRequest<ReconcileOptions>): Promise<Plan> {
     const to = await this.destination(request);
     if (!to.ok) return refusal(to.findings);
@@ -54,7 +59,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     const { decision, findings, quorum } = decideReconciliation(situation);
     if (!decision) return refusal(findings, quorum);
     const work = planWork(request, to.value, inspected.value, decision);
-    const plan = { ...work, findings: [...work.findings, ...findings], quorum };
+    const plan = { ...work, findings: [...work.findings, ...findings, ...inspected.findings], quorum };
     const nodes = inspected.value.members
       .filter(({ id }) => decision.start.some((node) => node.id === id))
       .map((member) => ({ ...member, name: member.record.name }));

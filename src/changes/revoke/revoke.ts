@@ -56,6 +56,11 @@ export class Revoke implements JobKind<Options> {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
+  /** Without `now`, only the arbiter is changed, and nothing about the nodes may hold that up. */
+  nodesToProve({ nodes }: ClusterWithNodes, { now }: Options): readonly Node[] {
+    return now ? nodes : [];
+  }
+
   async plan(request: PlanRequest<Options>): Promise<Plan> {
     const cluster = clusterOf(request.target);
     const certificate = await this.named(cluster, request.options);

@@ -37,11 +37,10 @@ const addArbiter = async (
   const host = await trust.scan(login);
   if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
   if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${host.user}@${hostLabel(host)}?`);
-  const arbiter = await new Registrar(session, records, trust).arbiter(host, {
-    name: flags.name,
-    isolation: flags.shared ? 'shared' : undefined,
-    standbyFor,
-  });
+  const registrar = new Registrar(session, records, trust);
+  const arbiter = await registrar
+    .arbiter(host, { name: flags.name, isolation: flags.shared ? 'shared' : undefined, standbyFor })
+    .finally(() => trust.takeBack((one) => registrar.isInUse(one)));
   await trust.openAll();
   session.terminal.done(`Added the arbiter ${arbiter.name}.`, arbiter);
 };

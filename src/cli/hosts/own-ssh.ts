@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { hostLabel, type Login } from './login.ts';
 
-/* The user's own `ssh`, with their keys and their configuration. It is used once, to let the service in. */
+/* The user's own `ssh`, with their keys and their configuration. It only adds the service's key to a host, or takes it back. */
 
 /** A host, with the key that it has presented to the service. */
 export interface PinnedHost extends Login {
@@ -20,16 +20,18 @@ export interface SshFlags {
   readonly ssh?: boolean;
 }
 
-/** The addresses of a cluster's nodes. Names are resolved on the node, because often only its /etc/hosts has them. */
-const LIST_NODES = `sed -nE 's/.*"ip": "([^"]+)".*/\\1/p' /etc/pve/.members 2>/dev/null
-sed -nE 's/^[[:space:]]*(name|ring[0-7]_addr)[[:space:]]*:[[:space:]]*([^[:space:]]+).*/\\2/p' /etc/corosync/corosync.conf |
-  while read -r host; do timeout 3 getent ahosts "$host" | awk '$2 == "STREAM" { print $1 }'; done`;
+const ADDED = 'umpire-key-added';
 
 /** Appends in place, because on Proxmox VE the file is a link into /etc/pve. */
 const ADD_KEY = `umask 077; read -r key; file=~/.ssh/authorized_keys; mkdir -p ~/.ssh
 grep -qsF "$(echo "$key" | cut -d' ' -f2)" "$file" && exit
 [ ! -s "$file" ] || [ -z "$(tail -c 1 "$file")" ] || echo >>"$file"
-printf '%s\\n' "$key" >>"$file"`;
+printf '%s\\n' "$key" >>"$file" && echo ${ADDED}`;
+
+/** Removes the line that `ADD_KEY` wrote. The file is replaced in one step, behind its link if it is one. */
+const REMOVE_KEY = `umask 077; read -r key; file=$(readlink -e ~/.ssh/authorized_keys) && new=$(mktemp "$file.XXXXXX") || exit
+grep -vxF -- "$key" "$file" >"$new"
+[ $? -le 1 ] && { chmod --reference="$file" "$new"; mv -f "$new" "$file"; } || { rm -f "$new"; exit 1; }`;
 
 /** Accepts only the pinned key, and offers the host nothing but the login. */
 const optionsFor = (knownHosts: string, mayAsk: boolean): string[] => [
@@ -80,13 +82,24 @@ const run = async (
   }
 };
 
-/** Lets one question cover the keys of all nodes. The service finds out later which of them are members. */
-export const otherNodesOf = async (host: PinnedHost, flags: SshFlags): Promise<string[]> =>
-  [...new Set((await run(host, LIST_NODES, '', flags, false))?.match(/^[\da-f.:]+$/gm) ?? [])].slice(0, 256);
+export const addKey = async (
+  host: PinnedHost,
+  publicKey: string,
+  flags: SshFlags,
+  mayAsk: boolean,
+): Promise<'added' | 'present' | 'failed'> => {
+  const output = await run(host, ADD_KEY, `${publicKey}\n`, flags, mayAsk);
+  if (output === null) return 'failed';
+  return output.includes(ADDED) ? 'added' : 'present';
+};
 
-/** @returns whether the key is there now */
-export const addKey = async (host: PinnedHost, publicKey: string, flags: SshFlags, mayAsk: boolean): Promise<boolean> =>
-  (await run(host, ADD_KEY, `${publicKey}\n`, flags, mayAsk)) !== null;
+/** @returns whether the key is gone */
+export const removeKey = async (
+  host: PinnedHost,
+  publicKey: string,
+  flags: SshFlags,
+  mayAsk: boolean,
+): Promise<boolean> => (await run(host, REMOVE_KEY, `${publicKey}\n`, flags, mayAsk)) !== null;
 
 /** What the user's `known_hosts` says about the key that a host presents. */
 export const inKnownHosts = async (host: Login & { publicKey: string }): Promise<'same' | 'differs' | 'unknown'> => {

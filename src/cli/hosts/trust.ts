@@ -4,7 +4,7 @@ import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
 import { fingerprintsIn, fingerprintsInFile, HOW_TO_COMPARE } from './fingerprints.ts';
 import { hostLabel, type Login } from './login.ts';
-import { addKey, inKnownHosts, type PinnedHost, type SshFlags } from './own-ssh.ts';
+import { addKey, inKnownHosts, removeKey, type PinnedHost, type SshFlags } from './own-ssh.ts';
 
 export interface TrustFlags extends SshFlags {
   readonly hostKeys?: string;
@@ -15,6 +15,8 @@ export class Trust {
   private readonly trusted: Set<string>;
   /** Hosts that the user's own keys do not open, each with the key that it lacks. */
   private readonly closed = new Map<PinnedHost, Credential>();
+  /** Hosts that got a key from this command, and those that had it already. */
+  private readonly keys = { added: new Map<PinnedHost, Credential>(), present: new Map<PinnedHost, Credential>() };
   private asking: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -79,8 +81,25 @@ export class Trust {
 
   /** Adds the service's key to a trusted host, if the user's own keys open it. The service may have access anyway. */
   async letIn(host: PinnedHost, credential: Credential): Promise<void> {
-    if (this.has(host) && !(await addKey(host, credential.publicKey, this.flags, false)))
-      this.closed.set(host, credential);
+    if (this.has(host) && !(await this.addKey(host, credential, false))) this.closed.set(host, credential);
+  }
+
+  /** Takes the service's key off the hosts that got it from this command but do not need it, and says so. */
+  async takeBack(isNeeded: (host: PinnedHost) => boolean): Promise<void> {
+    const { terminal } = this.session;
+    const needless = [...this.keys.added].filter(([host]) => !isNeeded(host));
+    if (needless.length === 0) return;
+    for (const [host, { publicKey }] of needless) {
+      this.keys.added.delete(host);
+      const login = `${host.user}@${hostLabel(host)}`;
+      terminal.say(
+        (await removeKey(host, publicKey, this.flags, terminal.canAsk))
+          ? `${login} was not registered, so Umpire's key was removed from it again.`
+          : `${login} was not registered, but still has Umpire's key. Remove this line from its ~/.ssh/authorized_keys:\n${publicKey}`,
+      );
+    }
+    // The nodes of Proxmox VE share the file, so a registered one may have had the key only through such a host.
+    for (const [host, credential] of [...this.keys.present]) if (isNeeded(host)) await this.letIn(host, credential);
   }
 
   /** Asks for the password of a host only once the service has turned out to need it. */
@@ -113,14 +132,21 @@ export class Trust {
   private async open(hosts: readonly (readonly [PinnedHost, Credential])[]): Promise<boolean> {
     const { terminal } = this.session;
     let isAnyOpen = false;
-    for (const [host, { publicKey }] of hosts) {
+    for (const [host, credential] of hosts) {
       this.closed.delete(host);
       const login = `${host.user}@${hostLabel(host)}`;
       const mayAsk = terminal.canAsk && this.flags.ssh !== false;
       if (mayAsk) terminal.say(`Logging in to ${login}, to add Umpire's key.`);
-      if (mayAsk && (await addKey(host, publicKey, this.flags, true))) isAnyOpen = true;
-      else terminal.say(`Add this line to ~/.ssh/authorized_keys of ${login}:\n${publicKey}`);
+      if (mayAsk && (await this.addKey(host, credential, true))) isAnyOpen = true;
+      else terminal.say(`Add this line to ~/.ssh/authorized_keys of ${login}:\n${credential.publicKey}`);
     }
     return isAnyOpen;
+  }
+
+  /** @returns whether the key is there now */
+  private async addKey(host: PinnedHost, credential: Credential, mayAsk: boolean): Promise<boolean> {
+    const outcome = await addKey(host, credential.publicKey, this.flags, mayAsk);
+    if (outcome !== 'failed') this.keys[outcome].set(host, credential);
+    return outcome !== 'failed';
   }
 }

@@ -82,20 +82,24 @@ export const enrol = async (
   terminal.say(table(surveyed, understood(surveyed, survey)));
   if (failures.length > 0) terminal.say(`${counted(failures.length, 'entry', 'entries')} above will be left out.`);
   terminal.say(
-    `\nUmpire will add its SSH key to these hosts${willOnboard ? ', and start a qnetd for the customer on the arbiter' : ''}. No cluster is changed yet.`,
+    `\nUmpire will add its SSH key to these hosts and the other nodes of their clusters${willOnboard ? ', and start a qnetd for the customer on the arbiter' : ''}. No cluster is changed yet.`,
   );
   const hosts = unknown.flatMap(({ arbiter, hosts: nodes }) => (isRecorded(arbiter) ? nodes : [arbiter, ...nodes]));
   if (!(await trust.confirm(hosts))) await session.confirm('Continue?');
 
-  const discovered = await each(unknown, (one) => registrar.discover(one));
-  await trust.confirm(discovered.flatMap(({ unforeseen }) => unforeseen)).catch((thrown: unknown) => {
-    throw thrown instanceof Stop
-      ? new Stop(thrown.exitCode, thrown.code, `${thrown.message} No cluster was registered.`)
-      : thrown;
-  });
-  const registered = await each(discovered, (one) => registrar.register(one));
-  const clusters = distinct([...known, ...registered.map(({ wanted: _, ...cluster }) => cluster)]);
-  return { clusters, mayPrepare: willOnboard, exitCode: worstOf(failures) };
+  try {
+    const discovered = await each(unknown, (one) => registrar.discover(one));
+    await trust.confirm(discovered.flatMap(({ peers }) => peers)).catch((thrown: unknown) => {
+      throw thrown instanceof Stop
+        ? new Stop(thrown.exitCode, thrown.code, `${thrown.message} No cluster was registered.`)
+        : thrown;
+    });
+    const registered = await each(discovered, (one) => registrar.register(one));
+    const clusters = distinct([...known, ...registered.map(({ wanted: _, ...cluster }) => cluster)]);
+    return { clusters, mayPrepare: willOnboard, exitCode: worstOf(failures) };
+  } finally {
+    await trust.takeBack((host) => registrar.isInUse(host));
+  }
 };
 
 const distinct = (clusters: readonly Cluster[]): Cluster[] => [

@@ -1,6 +1,14 @@
-import type { Arbiter, Cluster, Credential, Customer, Discovery, NewDiscovery } from '../../../client/umpire.ts';
+import type {
+  Arbiter,
+  Cluster,
+  Credential,
+  Customer,
+  Discovery,
+  Finding,
+  NewDiscovery,
+} from '../../../client/umpire.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { hostLabel } from '../hosts/login.ts';
+import { hostLabel, type Login } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
@@ -15,13 +23,18 @@ export interface Discovered {
   readonly credential: Credential;
   readonly discovery: Discovery;
   readonly hosts: readonly PinnedHost[];
-  /** The nodes whose addresses were not known before. */
-  readonly unforeseen: readonly PinnedHost[];
+  /** The nodes that the user did not name, and that the first one vouches for. */
+  readonly peers: readonly PinnedHost[];
 }
+
+const isAt = (one: Login, other: Login): boolean => hostLabel(one) === hostLabel(other);
 
 /** Puts clusters on record, together with whatever else they need there. Each thing is created only once. */
 export class Registrar {
   private readonly made = new Map<string, Promise<unknown>>();
+  /** The hosts of what was registered, by `hostLabel`. */
+  private readonly inUse = new Set<string>();
+  private readonly shown = new Set<string>();
 
   constructor(
     private readonly session: Session,
@@ -29,9 +42,9 @@ export class Registrar {
     private readonly trust: Trust,
   ) {}
 
-  /** Lets the service in to the nodes whose keys are trusted, and asks the first of them about the cluster. */
+  /** Lets the service in to the nodes that the user named, and asks the first of them about the cluster. */
   async discover({ wanted, hosts, ...surveyed }: Surveyed): Promise<Discovered> {
-    const [{ user, address, sshPort }] = hosts as [PinnedHost];
+    const [{ user, address, sshPort }, ...others] = hosts as [PinnedHost, ...PinnedHost[]];
     const customer = surveyed.customer ?? (await this.customer(wanted.customer, wanted.reference));
     await this.addReference(customer, wanted.reference);
     const credential = await this.credential(customer.id, user, wanted.credential);
@@ -41,6 +54,8 @@ export class Registrar {
       customerId: customer.id,
       address,
       sshPort,
+      otherNodes:
+        others.length > 0 ? others.map((host) => ({ address: host.address, sshPort: host.sshPort })) : undefined,
       credentialId: credential.id,
       hostKeys: hosts.map(({ fingerprint }) => fingerprint),
     };
@@ -49,46 +64,39 @@ export class Registrar {
       throw wrongUsage(
         `The cluster of ${address} is called "${discovery.name}", not "${wanted.name}". Correct the name or the address.`,
       );
-    const keys = discovery.nodes.map(({ hostKey }) => hostKey.fingerprint);
-    const stranger = hosts
-      .slice(0, wanted.nodes.length)
-      .find((host) => !keys.includes(host.fingerprint) && wanted.nodes.some((node) => node.address === host.address));
-    if (stranger)
-      throw wrongUsage(
-        `${hostLabel(stranger)} is not a node of the cluster "${discovery.name}", to which ${address} belongs.`,
-      );
-    const unknown = discovery.nodes.filter(({ hostKey }) => hostKey.status !== 'confirmed');
-    const unforeseen = (await Promise.all(unknown.map((node) => this.trust.scan({ ...node, user })))).flatMap(
-      (host) => host ?? [],
-    );
-    return { asked, arbiter, credential, discovery, hosts, unforeseen };
+    this.showStrangers(discovery.findings);
+    const obstacle = discovery.findings.find(({ severity }) => severity === 'error');
+    if (obstacle) throw new Stop(EXIT.no, obstacle.code, obstacle.message);
+    const unnamed = discovery.nodes.filter((node) => !hosts.some((host) => isAt(host, node)));
+    const peers = await Promise.all(unnamed.map((node) => this.pin(node, user)));
+    return { asked, arbiter, credential, discovery, hosts, peers: peers.flatMap((host) => host ?? []) };
   }
 
   /** Several rows can describe the same cluster, for example one for each node. */
-  register({ asked, arbiter, credential, discovery, hosts, unforeseen }: Discovered): Promise<Cluster> {
-    const { clusters } = this.session.umpire;
+  register(discovered: Discovered): Promise<Cluster> {
+    const { asked, discovery, hosts } = discovered;
     const keys = discovery.nodes.flatMap(({ hostKey }) => hostKey.fingerprint ?? []);
-    const registering = this.once(`cluster ${keys.toSorted().join()}`, async () => {
-      const twin = discovery.findings.find(({ code }) => code === 'node_in_two_clusters')?.params['clusterId'];
-      if (typeof twin === 'string') return clusters.get(twin);
-      await aFewAtOnce(unforeseen, (host) => this.trust.letIn(host, credential));
-      const hostKeys = [...hosts, ...unforeseen]
-        .filter((host) => this.trust.has(host))
-        .map(({ fingerprint }) => fingerprint);
-      return clusters.create({
-        ...asked,
-        arbiterId: arbiter.id,
-        hostKeys: hostKeys.filter((key) => keys.includes(key)),
-      });
-    });
+    const twin = discovery.findings.find(({ code }) => code === 'node_in_two_clusters')?.params['clusterId'];
+    const registering = this.once(`cluster ${keys.toSorted().join()}`, () =>
+      typeof twin === 'string' ? this.session.umpire.clusters.get(twin) : this.create(discovered),
+    );
     return registering.then((cluster) => {
-      if (cluster.customerId === asked.customerId) return cluster;
+      if (cluster.customerId === asked.customerId) {
+        // The user may have named a node by a second address.
+        this.use([...hosts, ...cluster.nodes]);
+        return cluster;
+      }
       throw new Stop(
         EXIT.no,
         'node_in_two_clusters',
         `${asked.address} is a node of ${cluster.name}, which belongs to "${cluster.customerName ?? ''}".`,
       );
     });
+  }
+
+  /** Whether a host belongs to something that this command has registered. */
+  isInUse(host: Login): boolean {
+    return this.inUse.has(hostLabel(host));
   }
 
   arbiter(
@@ -99,7 +107,7 @@ export class Registrar {
       const { address, sshPort, fingerprint: hostKeyFingerprint } = host;
       const credential = await this.credential(null, host.user);
       await this.trust.letIn(host, credential);
-      return this.session.umpire.arbiters.create({
+      const arbiter = await this.session.umpire.arbiters.create({
         name,
         address,
         sshPort,
@@ -107,7 +115,48 @@ export class Registrar {
         credentialId: credential.id,
         ...more,
       });
+      this.use([host]);
+      return arbiter;
     });
+  }
+
+  private async create({ asked, arbiter, credential, hosts, peers }: Discovered): Promise<Cluster> {
+    await aFewAtOnce(peers, (host) => this.trust.letIn(host, credential));
+    const hostKeys = [...hosts, ...peers].filter((host) => this.trust.has(host)).map(({ fingerprint }) => fingerprint);
+    const { clusters } = this.session.umpire;
+    const cluster = await clusters.create({ ...asked, arbiterId: arbiter.id, hostKeys: [...new Set(hostKeys)] });
+    this.showStrangers(cluster.findings);
+    // If a peer turned out to be a clone, the service has found the real node at another address, with the same host key.
+    const moved = cluster.nodes.filter((node) => ![...hosts, ...peers].some((host) => isAt(host, node)));
+    await aFewAtOnce(moved, async ({ address, sshPort }) => {
+      const host = await this.trust.scan({ user: credential.user, address, sshPort });
+      if (host && peers.some(({ fingerprint }) => fingerprint === host.fingerprint))
+        await this.trust.letIn(host, credential);
+    });
+    return cluster;
+  }
+
+  /** @returns null unless the node presents the key that was vouched for */
+  private async pin(
+    { address, sshPort, hostKey }: Discovery['nodes'][number],
+    user: string,
+  ): Promise<PinnedHost | null> {
+    if (hostKey.fingerprint === null) return null;
+    if (hostKey.status === 'confirmed') this.trust.add([hostKey.fingerprint]);
+    const host = await this.trust.scan({ user, address, sshPort });
+    return host?.fingerprint === hostKey.fingerprint ? host : null;
+  }
+
+  private showStrangers(findings: readonly Finding[]): void {
+    for (const { code, message } of findings) {
+      if (code !== 'stranger_at_address' || this.shown.has(message)) continue;
+      this.shown.add(message);
+      this.session.terminal.say(message);
+    }
+  }
+
+  private use(hosts: readonly Login[]): void {
+    for (const host of hosts) this.inUse.add(hostLabel(host));
   }
 
   private customer(name: string, reference: Surveyed['wanted']['reference']): Promise<Customer> {

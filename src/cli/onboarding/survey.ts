@@ -4,10 +4,9 @@ import { folded } from '../../kernel/folded.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { fullName } from '../find.ts';
 import { hostLabel, loginIn, type Login } from '../hosts/login.ts';
-import { otherNodesOf, type PinnedHost } from '../hosts/own-ssh.ts';
+import type { PinnedHost } from '../hosts/own-ssh.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
-import { aFewAtOnce } from './a-few-at-once.ts';
 import { nameKey, referencesOf, type Records } from './records.ts';
 
 /** A cluster as a person describes it: on the command line, or in a row of a spreadsheet. */
@@ -31,7 +30,7 @@ export interface Surveyed {
   readonly customer: Customer | undefined;
   readonly arbiter: Arbiter | PinnedHost;
   readonly registered: Cluster | undefined;
-  /** The nodes found so far, beginning with the one to discover the others from. Empty if it is registered. */
+  /** The nodes that the user named, beginning with the one to discover the others from. Empty if it is registered. */
   readonly hosts: readonly PinnedHost[];
 }
 
@@ -123,19 +122,8 @@ export class Survey {
     const credential = this.records.credentialFor(customer?.id ?? null, nodes[0]?.user, name);
     if (name !== undefined && !credential) throw wrongUsage(`No credential is called "${name}".`);
     const user = credential?.user ?? nodes[0]?.user;
-    const given = await Promise.all(
+    return Promise.all(
       nodes.map(async (node) => (await this.trust.scan({ ...node, user })) ?? Promise.reject(unreachable(node))),
     );
-    const [first] = given;
-    // Nobody logs in to a host before its key is confirmed. Until then, its other nodes stay unknown.
-    const addresses = first && this.trust.has(first) ? await otherNodesOf(first, this.trust.flags) : [];
-    const others = addresses.filter((address) => !given.some((host) => host.address === address));
-    const found = await aFewAtOnce(
-      others,
-      (address) => this.trust.scan({ user, address, sshPort: first?.sshPort ?? 22 }),
-      16,
-    );
-    const all = [...given, ...found.flatMap((host) => host ?? [])];
-    return all.filter((host, at) => all.findIndex(({ fingerprint }) => fingerprint === host.fingerprint) === at);
   }
 }

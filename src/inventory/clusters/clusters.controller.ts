@@ -108,7 +108,7 @@ export class ClustersController {
   @Operation(
     'clusters.discover',
     'Discover a cluster from one node',
-    'Logs in to that node and reads the name, the kind and the other nodes.',
+    'Logs in to that node and reads the name, the kind and the other nodes. A node has a host key here only if the first one vouches for it.',
   )
   @Requires('operate')
   @Answers(200, 'The cluster that this node belongs to. Nothing was changed or stored.', discoverySchema)

@@ -30,7 +30,14 @@ export const newDiscovery = z
   .strictObject({
     customerId: uuid,
     address: newNode.shape.address.describe('The SSH address of any one node. The rest is read from that node.'),
-    sshPort: hostChange.shape.sshPort.describe('For all nodes; 22 by default.'),
+    sshPort: hostChange.shape.sshPort.describe('For all nodes but those in `otherNodes`; 22 by default.'),
+    otherNodes: z
+      .array(newNode.pick({ address: true, sshPort: true }))
+      .max(MAX_NODES)
+      .optional()
+      .describe(
+        'Nodes that the first one cannot vouch for, or that have addresses or ports which it does not know. Their keys must be confirmed, and they must prove to be in its cluster.',
+      ),
     credentialId: newNode.shape.credentialId,
     hostKeys: z
       .array(fingerprintField)
@@ -42,7 +49,7 @@ export const newDiscovery = z
 export type NewDiscovery = z.output<typeof newDiscovery>;
 
 const LISTED = ['name', 'kind', 'nodes'] as const;
-const DISCOVERED = ['sshPort', 'credentialId', 'hostKeys'] as const;
+const DISCOVERED = ['sshPort', 'otherNodes', 'credentialId', 'hostKeys'] as const;
 
 export const newCluster = newDiscovery
   .extend({

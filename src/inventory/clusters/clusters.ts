@@ -4,9 +4,9 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
-import { error, type Finding } from '../../kernel/finding.ts';
+import { error, hasError, type Finding } from '../../kernel/finding.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
-import { conflict } from '../../kernel/refusal.ts';
+import { conflict, refused } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
@@ -47,6 +47,7 @@ export class Clusters {
     const { customerId, arbiterId } = asked;
     const arbiter = await this.references.check(caller, asked);
     const { name, kind, nodes: hosts, findings } = await this.draft(caller, asked);
+    if (hasError(findings)) throw refused(findings);
     const registering = this.database.write(async (tx) => {
       const instance = await this.references.instanceFor(tx, caller.actor, arbiter, customerId);
       const now = this.clock.now();

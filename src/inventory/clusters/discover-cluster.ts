@@ -1,24 +1,44 @@
 import { Injectable } from '@nestjs/common';
-import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { error, fail, warning, type Finding } from '../../kernel/finding.ts';
+import { error, warning, type Finding } from '../../kernel/finding.ts';
 import { refused } from '../../kernel/refusal.ts';
 import type { HostKey } from '../hosts/host-key.entity.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
-import { hostFailure, HostSession } from '../hosts/host-session.ts';
+import { HostSession } from '../hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../hosts/reach-hosts.ts';
 import { ClusterReferences } from './cluster-references.ts';
 import type { NewDiscovery } from './clusters.schema.ts';
 import type { NodeDraft } from './nodes.ts';
-import { listedCluster, type ListedCluster } from './rules/discovery.ts';
+import { proveOneCluster, type Claimant } from './prove-one-cluster.ts';
+import { readCluster } from './read-cluster.ts';
+import type { ListedCluster, ListedNode } from './rules/discovery.ts';
+import { cloneAt, notVouched, standingOf, strangerAt } from './rules/vouching.ts';
 
-/** A cluster that is not on record yet. */
-export interface ClusterDraft extends Omit<ListedCluster, 'nodes'> {
+/** A cluster that is not on record yet. It must not be registered if a finding is an error. */
+export interface ClusterDraft extends Pick<ListedCluster, 'name' | 'kind'> {
   readonly nodes: readonly NodeDraft[];
   readonly findings: readonly Finding[];
 }
 
-/** Finds a cluster from the address of one node. It logs in only to that node, and stores nothing. */
+/** A host whose key is confirmed, and the node that it is taken for. */
+interface Candidate extends Claimant {
+  readonly key: HostKey;
+}
+
+/** A node that the request does not name, with the keys at the addresses that its cluster has for it. */
+interface Peer {
+  readonly node: ListedNode;
+  readonly keys: readonly HostKey[];
+}
+
+type Open = (key: HostKey) => HostSession;
+
+const HOW_TO_NAME = 'give `umpire onboard` the addresses of all nodes, or send "otherNodes"';
+
+/**
+ * Finds a cluster from the address of one node, and stores nothing. It logs in only to hosts that the request names or that the first
+ * node vouches for, and only if their keys are confirmed.
+ */
 @Injectable()
 export class DiscoverCluster {
   constructor(
@@ -27,45 +47,140 @@ export class DiscoverCluster {
     private readonly reach: ReachHosts,
   ) {}
 
-  /** @throws a refusal: 409 with findings if the node's key is not confirmed, or it cannot be read */
+  /** @throws a refusal: 409 with findings if a named host's key is not confirmed, or it cannot be read, or it is not a node */
   async run(caller: Caller, asked: NewDiscovery): Promise<ClusterDraft> {
-    const { customerId, address, sshPort = 22, hostKeys: compared = [] } = asked;
+    const { customerId, address, sshPort = 22, otherNodes = [], hostKeys: compared = [] } = asked;
     await this.references.demandCustomer(caller, customerId);
     const credentialId = await this.references.credential(caller, customerId, asked.credentialId);
-    const keyAt = async (at: string): Promise<HostKey> => {
-      const key = await this.hostKeys.prepare(caller.scope, customerId, { address: at, sshPort, credentialId });
+    const keyAt = async (at: string, port: number = sshPort): Promise<HostKey> => {
+      const key = await this.hostKeys.prepare(caller.scope, customerId, { address: at, sshPort: port, credentialId });
       return compared.includes(key.fingerprint ?? '')
         ? this.hostKeys.requireTrust(caller.scope, key, credentialId)
         : key;
     };
-    const first = await keyAt(address);
-    if (first.fingerprint === null || first.status !== 'confirmed') throw refused([notLoggedIn(first)]);
-    const { id, fingerprint: confirmedKey } = first;
-    const listed = await this.read({ id, hostKeyId: id, address, sshPort, credentialId, confirmedKey });
-    const nodes = await Promise.all(
-      listed.nodes.map(async ({ nodeId, name, candidates }) => {
-        const keys = candidates.includes(address) ? [first] : await Promise.all(candidates.map(keyAt));
-        const hostKey = keys.reduce((best, key) => (rankOf(key) > rankOf(best) ? key : best));
-        return { nodeId, name, address: hostKey.address, sshPort, credentialId, hostKey };
-      }),
-    );
-    return { ...listed, nodes, findings: nodes.flatMap(leftToDo) };
-  }
+    const [first, ...others] = await Promise.all([
+      keyAt(address),
+      ...otherNodes.map((node) => keyAt(node.address, node.sshPort)),
+    ]);
+    const unconfirmed = [first, ...others].filter((key) => !isConfirmed(key));
+    if (unconfirmed.length > 0) throw refused(unconfirmed.map(notLoggedIn));
 
-  private async read(host: HostRef): Promise<ListedCluster> {
-    await using connections = this.reach.connections([host]);
-    const session = new HostSession(host.id, host.address, connections, null, new AbortController().signal);
-    const listed = await session.read(SCRIPTS.discoverCluster).then(
-      (sections) => listedCluster(sections, host.address),
-      (thrown: unknown) => fail(hostFailure(thrown)),
+    const hosts: HostRef[] = [];
+    await using connections = this.reach.connections(hosts);
+    const open: Open = ({ id, address: at, port, fingerprint }) => {
+      hosts.push({ id, hostKeyId: id, address: at, sshPort: port, credentialId, confirmedKey: fingerprint ?? '' });
+      return new HostSession(id, at, connections, null, new AbortController().signal);
+    };
+    const { cluster, named } = await readNamed(first, others, open);
+    const peers = await Promise.all(
+      cluster.nodes
+        .filter((node) => !named.some(({ nodeId }) => nodeId === node.nodeId))
+        .map(async (node) => ({ node, keys: await Promise.all(node.candidates.map((at) => keyAt(at))) })),
     );
-    if (!listed.ok) throw refused(listed.findings);
-    return listed.value;
+    const setbacks = await tryHosts(peers, named, cluster, open);
+    const located = cluster.nodes.map((node) => {
+      const keys = peers.find((peer) => peer.node === node)?.keys ?? [];
+      const own = named.find(({ nodeId }) => nodeId === node.nodeId);
+      const { hostKey, findings } = own ? { hostKey: own.key, findings: [] } : locate({ node, keys }, setbacks, first);
+      const { nodeId, name } = node;
+      return {
+        draft: { nodeId, name, address: hostKey.address, sshPort: hostKey.port, credentialId, hostKey },
+        findings,
+      };
+    });
+    const { name, kind } = cluster;
+    return { name, kind, nodes: located.map(({ draft }) => draft), findings: located.flatMap((one) => one.findings) };
   }
 }
 
-const rankOf = ({ status, fingerprint }: HostKey): number =>
-  Number(fingerprint !== null) + Number(status === 'confirmed');
+const isConfirmed = ({ status, fingerprint }: HostKey): boolean => fingerprint !== null && status === 'confirmed';
+
+/** Asks the first host about its cluster, and each of the others which node it is. */
+const readNamed = async (
+  first: HostKey,
+  others: readonly HostKey[],
+  open: Open,
+): Promise<{ cluster: ListedCluster; named: Candidate[] }> => {
+  const read = async (key: HostKey) => {
+    const session = open(key);
+    return { key, session, listed: await readCluster(session, key.address, key === first ? key.port : null) };
+  };
+  const all = await Promise.all([read(first), ...others.map(read)]);
+  const [{ listed: cluster }] = all;
+  if (!cluster.ok || all.some(({ listed }) => !listed.ok))
+    throw refused(all.flatMap(({ listed }) => (listed.ok ? [] : listed.findings)));
+  const named = all.map(({ key, session, listed }) => {
+    const own = listed.ok && listed.value.name === cluster.value.name ? listed.value.self : null;
+    if (!cluster.value.nodes.some(({ nodeId }) => nodeId === own))
+      throw refused([notAMember(key, first, cluster.value)]);
+    return { key, session, address: key.address, nodeId: own };
+  });
+  return { cluster: cluster.value, named };
+};
+
+/** What came of logging in with vouched keys: the host is a `clone` in another cluster, or `closed` to the service. */
+type Setbacks = ReadonlyMap<HostKey, 'clone' | 'closed'>;
+
+/** The keys that the first node vouches for, best first. */
+const vouchedKeys = ({ node, keys }: Peer, setbacks: Setbacks): HostKey[] => {
+  const rankOf = (key: HostKey): number => 2 * Number(isConfirmed(key)) + Number(!setbacks.has(key));
+  return keys
+    .filter((key) => standingOf(node, key.fingerprint) === 'vouched' && setbacks.get(key) !== 'clone')
+    .toSorted((a, b) => rankOf(b) - rankOf(a));
+};
+
+/**
+ * Hosts from one template may share their host keys, so those that let the service in also have to prove that they are one cluster. The
+ * others do that before any job changes them.
+ * @throws a refusal if a named host is in another cluster
+ */
+const tryHosts = async (
+  peers: readonly Peer[],
+  named: readonly Candidate[],
+  cluster: ListedCluster,
+  open: Open,
+): Promise<Setbacks> => {
+  const setbacks = new Map<HostKey, 'clone' | 'closed'>();
+  const nextKeyOf = (peer: Peer) => vouchedKeys(peer, setbacks).find((key) => isConfirmed(key) && !setbacks.has(key));
+  for (;;) {
+    const vouched = peers.flatMap((peer): Candidate[] => {
+      const key = nextKeyOf(peer);
+      return key ? [{ key, session: open(key), address: key.address, nodeId: peer.node.nodeId }] : [];
+    });
+    const { conflicts, failures } = await proveOneCluster([...named, ...vouched], cluster.nodes.length);
+    for (const { host } of failures) setbacks.set(host.key, 'closed');
+    for (const { member, other } of conflicts) {
+      const clone = [other, member].find((host) => vouched.includes(host));
+      if (!clone) throw refused([notAMember(other.key, member.key, cluster)]);
+      setbacks.set(clone.key, 'clone');
+    }
+    const hasUntried = peers.map(nextKeyOf).some((key) => key && !vouched.some((host) => host.key === key));
+    if (conflicts.length === 0 && !hasUntried) return setbacks;
+  }
+};
+
+/** The key of a host that nobody vouches for is left out, so that nobody is asked to confirm it. */
+const locate = (peer: Peer, setbacks: Setbacks, first: HostKey): { hostKey: HostKey; findings: Finding[] } => {
+  const { node, keys } = peer;
+  const member = labelOf(first);
+  const strangers = keys.flatMap((key) => {
+    if (setbacks.get(key) === 'clone') return [cloneAt(labelOf(key), node, member)];
+    return standingOf(node, key.fingerprint) === 'stranger' ? [strangerAt(labelOf(key), node, member)] : [];
+  });
+  const [vouched] = vouchedKeys(peer, setbacks);
+  if (vouched)
+    return { hostKey: vouched, findings: isConfirmed(vouched) ? strangers : [...strangers, toConfirm(node, vouched)] };
+  const [likeliest] = keys;
+  if (!likeliest) throw refused([noAddress(node, member)]);
+  if (keys.every(({ fingerprint }) => fingerprint === null))
+    return { hostKey: likeliest, findings: [notReached(node, likeliest)] };
+  return {
+    hostKey: { ...likeliest, fingerprint: null, status: 'unconfirmed' },
+    findings: [...strangers, notVouched(node, member, HOW_TO_NAME)],
+  };
+};
+
+const labelOf = ({ address, port }: HostKey): string => (port === 22 ? address : `[${address}]:${port}`);
 
 const notLoggedIn = ({ address, port, fingerprint }: HostKey): Finding => {
   if (fingerprint === null)
@@ -78,11 +193,22 @@ const notLoggedIn = ({ address, port, fingerprint }: HostKey): Finding => {
   return error('host_key_unconfirmed', address, message, { fingerprint });
 };
 
-const leftToDo = ({ address, nodeId, hostKey: { status, fingerprint } }: NodeDraft): Finding[] => {
-  if (fingerprint === null) {
-    const message = `Node ${nodeId ?? ''} answers at none of the addresses that its cluster knows. If ${address} is not its SSH address, correct it with PATCH /v1/clusters/{id}/nodes/{nodeId}.`;
-    return [warning('node_not_reached', address, message)];
-  }
-  const message = `Compare ${fingerprint} on node ${nodeId ?? ''} (${address}). Then send it in "hostKeys" or, once the cluster is registered, POST /v1/host-keys/{id}/confirm.`;
-  return status === 'confirmed' ? [] : [warning('host_key_unconfirmed', address, message, { fingerprint })];
+const notAMember = (host: HostKey, member: HostKey, { name }: ListedCluster): Finding => {
+  const message = `${labelOf(host)} is not a node of the cluster "${name}" that runs on ${labelOf(member)}. It may belong to another customer. Correct the address.`;
+  return error('not_a_member', host.address, message);
+};
+
+const noAddress = ({ nodeId }: ListedNode, member: string): Finding => {
+  const message = `${member} knows no usable address of node ${nodeId}. Name its SSH address yourself: ${HOW_TO_NAME}.`;
+  return error('cluster_not_discovered', member, message);
+};
+
+const notReached = ({ nodeId }: ListedNode, { address }: HostKey): Finding => {
+  const message = `Node ${nodeId} answers at none of the addresses that its cluster knows. If ${address} is not its SSH address, correct it with PATCH /v1/clusters/{id}/nodes/{nodeId}.`;
+  return warning('node_not_reached', address, message);
+};
+
+const toConfirm = ({ nodeId }: ListedNode, { address, fingerprint }: HostKey): Finding => {
+  const message = `Compare ${fingerprint ?? ''} on node ${nodeId} (${address}). Then send it in "hostKeys" or, once the cluster is registered, POST /v1/host-keys/{id}/confirm.`;
+  return warning('host_key_unconfirmed', address, message, { fingerprint: fingerprint ?? '' });
 };

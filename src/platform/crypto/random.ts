@@ -71,5 +71,12 @@ export const randomNonceText = (): string => randomBytes(16).toString('hex');
 /** A number from 0 to 1 (exclusive), for pauses that should not all end at once. */
 export const randomFraction = (): number => randomBytes(4).readUInt32BE() / 2 ** 32;
 
+/** Different whole numbers from `min` up to, but not including, `max`. */
+export const distinctRandomInts = (count: number, min: number, max: number): number[] => {
+  const drawn = new Set<number>();
+  while (drawn.size < count) drawn.add(randomInt(min, max));
+  return [...drawn];
+};
+
 /** A key that signs webhooks, as Standard Webhooks writes it: `whsec_` and 256 random bits in base64. */
 export const randomWebhookSecret = (): Secret => new Secret(`whsec_${randomBytes(32).toString('base64')}`);

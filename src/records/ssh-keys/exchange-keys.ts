@@ -10,6 +10,7 @@ import { error, type Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Visit } from '../../changes/host-work.ts';
 import { KeyUsersStore, type KeyUser } from './key-users.store.ts';
+import { ProveGroup } from './prove-group.ts';
 
 export type Rotating = SshCredential & { readonly rotation: KeyRotation };
 
@@ -21,11 +22,12 @@ export class ExchangeKeys {
   constructor(
     private readonly database: Database,
     private readonly users: KeyUsersStore,
+    private readonly proof: ProveGroup,
     private readonly audit: AuditStore,
   ) {}
 
   /** @returns a finding for each host that is not done */
-  async run(visit: Visit, credential: Rotating, hosts: readonly KeyUser[]): Promise<Finding[]> {
+  async run(visit: Visit, credential: Rotating, hosts: readonly KeyUser[], ended: AbortSignal): Promise<Finding[]> {
     const { rotation, user } = credential;
     const needed = await this.users.groupsNeeding(this.database.read, rotation.fingerprint, user);
     const exchange = async (host: KeyUser): Promise<Finding | null> => {
@@ -33,14 +35,17 @@ export class ExchangeKeys {
       return needed.has(host.groupId) ? stillNeeded(host) : this.remove(visit, credential, host);
     };
     const findings: Finding[] = [];
-    const groups = Map.groupBy(hosts, ({ groupId }) => groupId).values();
+    const groups = Map.groupBy(hosts, ({ groupId }) => groupId).entries();
     const takeGroups = async () => {
-      // The hosts of a group take turns, because they may write to the same file.
-      for (const group of groups)
+      for (const [groupId, group] of groups) {
+        // A cancellation only takes the new key away again.
+        const obstacle = rotation.phase === 'withdrawing' ? null : await this.proof.obstacle(groupId, ended);
+        // The hosts of a group take turns, because they may write to the same file.
         for (const host of group) {
-          const finding = await exchange(host).catch(hostFailure);
+          const finding = obstacle ?? (await exchange(host).catch(hostFailure));
           if (finding) findings.push({ ...finding, params: { ...finding.params, hostId: host.id } });
         }
+      }
     };
     await Promise.all(Array.from({ length: GROUPS_AT_ONCE }, takeGroups));
     return findings;

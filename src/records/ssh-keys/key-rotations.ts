@@ -110,8 +110,8 @@ export class KeyRotations implements OnApplicationBootstrap, BeforeApplicationSh
     const rotating = await this.hosts.credentialsInRotation(this.database.read);
     const due = rotating.filter((credential) => this.isDue(credential));
     await this.repeat.each(due, AT_ONCE, ({ id }) =>
-      this.work.run('credential', id, stop, async (visit) => {
-        while (await this.attempt(visit, id));
+      this.work.run('credential', id, stop, async (visit, ended) => {
+        while (await this.attempt(visit, id, ended));
       }),
     );
   }
@@ -126,14 +126,14 @@ export class KeyRotations implements OnApplicationBootstrap, BeforeApplicationSh
    * may no longer hold.
    * @returns false if nothing was due
    */
-  private async attempt(visit: Visit, id: string): Promise<boolean> {
+  private async attempt(visit: Visit, id: string, ended: AbortSignal): Promise<boolean> {
     const credential = await this.hosts.findCredential(this.database.read, EVERYTHING, id);
     if (!this.isDue(credential)) return false;
     const { rotation } = credential;
     const all = await this.users.of(this.database.read, id);
     const failed = all.filter((host) => rotation.findings.some(({ params }) => params['hostId'] === host.id));
     const tried = failed.length > 0 ? failed : all;
-    const findings = (await this.exchange.run(visit, credential, tried)).slice(0, MAX_FINDINGS);
+    const findings = (await this.exchange.run(visit, credential, tried, ended)).slice(0, MAX_FINDINGS);
     await this.database.write(async (tx) => {
       const held = await this.hosts.holdCredential(tx, EVERYTHING, id);
       if (held?.rotation?.phase !== rotation.phase || held.rotation.fingerprint !== rotation.fingerprint) return;

@@ -1,11 +1,13 @@
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from './jobs-app.ts';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
+import { fingerprintOfKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf } from '../../unit/votes/rules/worlds.ts';
 import { onEachDatabase } from '../each-database.ts';
 
-const OTHER_KEY = `SHA256:${'B'.repeat(42)}A`;
+const OTHER_BLOB = btoa('another host key');
+const OTHER_KEY = fingerprintOfKey(OTHER_BLOB);
 const SECOND = addressOf(2);
 
 let app: JobsApp;
@@ -28,6 +30,7 @@ const loseSecond = async (shownKey: string): Promise<void> => {
   await app.database.write((tx) => tx.manager.update(Node, { address: SECOND }, { address: lost }));
   app.hosts.before('gather-node.sh', () => Promise.reject(new SshFailure('ssh_connect_timeout', lost as never)), lost);
   app.ssh.shown.set(SECOND, shownKey);
+  if (shownKey === OTHER_KEY) app.hosts.ringKeys.set(2, OTHER_BLOB);
 };
 
 onEachDatabase('the records of a cluster that is reconciled', (start) => {
@@ -42,6 +45,15 @@ onEachDatabase('the records of a cluster that is reconciled', (start) => {
     const after = await nodes();
     expect(after.map(({ id, address }) => [id, address])).toEqual(before.map(({ id, address }) => [id, address]));
     await app.admin.get(`/v1/host-keys/${before[1]?.hostKeyId}`).expect(404);
+  });
+
+  it('get no node that the others cannot vouch for, unless the request names it (invariant 33)', async () => {
+    await loseSecond(OTHER_KEY);
+    app.hosts.ringKeys.clear();
+    const { body } = await ask({ hostKeys: [OTHER_KEY] }).expect(409);
+    expect(body.findings).toContainEqual(expect.objectContaining({ code: 'node_not_vouched' }));
+    expect(app.hosts.logins).not.toContain(SECOND);
+    expect(await reconcile({ hostKeys: [OTHER_KEY], addresses: [SECOND] })).toMatchObject({ state: 'done' });
   });
 
   it('get a new node only once its key is confirmed, and never in a dry run', async () => {

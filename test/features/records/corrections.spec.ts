@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
+import { fingerprintOfKey, generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { report } from '../../unit/corosync/facts/frames.ts';
 import type { Agent } from '../app.ts';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
@@ -130,6 +130,7 @@ onEachDatabase('correcting records', (start) => {
         config: told(btoa(config)),
         ownAddresses: told('198.51.100.2 \n'),
         resolved: told('n1 127.0.1.1\nn1 203.0.113.1\nring1 198.51.100.1\nring2 198.51.100.2\n'),
+        peerKeys: told(`1 ssh-ed25519 ${btoa('n1')}\n`),
         ...more,
       };
       app.hosts.before('discover-cluster.sh', ({ args }) => told(report(sections, args[0] ?? '')));
@@ -138,7 +139,8 @@ onEachDatabase('correcting records', (start) => {
     const discover = (more: object) =>
       admin.post('/v1/clusters/discovery').send({ customerId: app.customerId, address, ...more });
     beforeAll(() => {
-      for (const at of [address, '198.51.100.1', '127.0.1.1']) app.ssh.shown.set(at, keyOf(at));
+      for (const at of [address, '127.0.1.1']) app.ssh.shown.set(at, keyOf(at));
+      app.ssh.shown.set('198.51.100.1', fingerprintOfKey(btoa('n1')));
     });
 
     it('does not log in before the key is confirmed', async () => {

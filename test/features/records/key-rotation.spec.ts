@@ -62,6 +62,14 @@ onEachDatabase('rotating an SSH key', (start) => {
     expect(keysOnHosts()).toEqual(ADDRESSES.map(() => [publicKey]));
   };
 
+  it('gives no key to nodes that are not one cluster, until their record is corrected (invariant 33)', async () => {
+    app.hosts.twins.add(SECOND);
+    expect(codesIn((await rotate()).rotation)).toEqual(['not_one_cluster', 'not_one_cluster']);
+    expect(keysOnHosts().slice(1)).toEqual([[old], [old]]);
+    app.hosts.twins.clear();
+    expectRotated(await rotate());
+  });
+
   it('keeps the old key while a host is down, and continues by itself', async () => {
     down.add(SECOND);
     expect(await rotate()).toMatchObject({

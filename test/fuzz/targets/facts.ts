@@ -1,6 +1,7 @@
 import { arbiterFacts, type ArbiterFacts } from '../../../src/corosync/facts/arbiter-facts.ts';
 import type { HostFacts } from '../../../src/corosync/facts/host-facts.ts';
 import { nodeFacts, type NodeFacts } from '../../../src/corosync/facts/node-facts.ts';
+import { heardPortsOf, peerKeysOf, ringOf, type Ring } from '../../../src/corosync/facts/ring.ts';
 import { readSections, section, type Sections } from '../../../src/corosync/facts/sections.ts';
 import * as printed from '../../unit/corosync/tools/printed-tools.ts';
 import { framed, NONCE } from '../../unit/corosync/facts/frames.ts';
@@ -121,4 +122,32 @@ const look: Target<string, Look> = {
   judge,
 };
 
-export const factTargets: readonly Target[] = [look];
+interface RingLook {
+  readonly ring: Ring | null;
+  readonly heard: readonly number[];
+  readonly keys: readonly string[];
+}
+
+const ringSeeds = textSeeds(
+  ['self 1\n2 fd00::2 5406\n2 10.77.2.2 6000\n1 10.77.2.1 6000\n', '20001\n31000\n', '2 ssh-ed25519 AAAAC3Nz+/8=\n'],
+  ['self ', ' 5405', '=='],
+);
+
+const ringLook: Target<string, RingLook> = {
+  name: 'ring-look',
+  weight: 0.2,
+  draw: (chance) => mutatedText(pick(ringSeeds.texts, chance), chance, ringSeeds),
+  read: (stdout) => {
+    const sections = new Map(['ring', 'heard', 'peerKeys'].map((name) => [name, { exitCode: 0, stdout, stderr: '' }]));
+    return { ring: ringOf(sections), heard: heardPortsOf(sections), keys: peerKeysOf(sections, 2) };
+  },
+  takes: ({ ring, heard, keys }) => ring !== null || heard.length + keys.length > 0,
+  judge: (text, { ring, heard, keys }) =>
+    firstViolation(
+      ['a member that is not there', () => isEmptyOrEvery(ring?.members ?? [], (id) => text.includes(String(id)))],
+      ['a port that is not there', () => isEmptyOrEvery(heard, (port) => text.includes(String(port)))],
+      ['a key that is not there', () => isEmptyOrEvery(keys, (key) => text.includes(` ${key}`))],
+    ),
+};
+
+export const factTargets: readonly Target[] = [look, ringLook];

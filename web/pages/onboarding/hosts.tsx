@@ -1,15 +1,16 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { go, link } from '../../frame/address.ts';
+import { go, link, query, setQuery } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
-import { Waiting } from '../../parts/findings.tsx';
+import { Findings, Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { readAgain } from '../../service/changes.ts';
 import { useLive } from '../../service/live.ts';
-import { umpire } from '../../service/umpire.ts';
+import { umpire, type Discovery } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
-import { printedKeysIn, verdictOn } from './fingerprints.ts';
+import { printedKeysIn, verdictOn, type PrintedKey } from './fingerprints.ts';
+import { hostIn } from './host-in.ts';
 import { ComparedHosts, credentialFor, PasteKeys, type ComparedHost } from './host-keys.tsx';
 
 interface HostsProps {
@@ -27,31 +28,80 @@ const usePasted = (key: string): [string, (text: string) => void] => {
   return [text, setText];
 };
 
+interface Place {
+  readonly address: string;
+  readonly sshPort: number;
+}
+
+/** The further nodes that the user has named, as `address port,address port`. */
+const placesIn = (text: string): Place[] =>
+  [...text.matchAll(/([^\s,]+) (\d+)/g)].map(([, address = '', port]) => ({ address, sshPort: Number(port) }));
+
+/** For a node that the first one cannot vouch for. */
+const NameNode = ({ others }: { others: string }) => (
+  <Form<Place>
+    fields={[
+      { name: 'address', label: t('SSH address of that node') },
+      { name: 'sshPort', label: t('SSH port'), type: 'number', value: 22 },
+    ]}
+    button={t('Add this node')}
+    submit={({ address, sshPort }) =>
+      setQuery({ others: [others, `${hostIn(address)} ${sshPort}`].filter(Boolean).join(',') })
+    }
+  />
+);
+
+/** Leaves out the nodes that nobody vouches for: their addresses may lead to another customer. */
+const hostsIn = ({ nodes, findings }: Discovery, pasted: readonly PrintedKey[]): ComparedHost[] =>
+  nodes
+    .filter(({ nodeId }) => !findings.some((one) => one.code === 'node_not_vouched' && one.params['nodeId'] === nodeId))
+    .map(({ name, address, hostKey: { fingerprint, status } }) => ({
+      name: name ? `${name} (${address})` : address,
+      presented: fingerprint,
+      verdict: status === 'confirmed' ? { is: 'matches' } : verdictOn(fingerprint ?? '', name ?? '', pasted),
+    }));
+
 /** The first node tells Umpire about the others, but only once its own key matches. */
 export const HostsStep = ({ customerId, arbiterId, address: host, sshPort, way }: HostsProps) => {
   const [text, setText] = usePasted(`keys ${customerId} ${host}`);
   const pasted = printedKeysIn(text);
+  const { others = '' } = query();
+  const otherNodes = placesIn(others);
   const { value: first, error } = useLive(async () => {
-    const [credential, { fingerprint }] = await Promise.all([
+    const scan = async (place: Place) => ({ ...place, ...(await umpire.hostKeys.scan(place)) });
+    const [credential, scans] = await Promise.all([
       credentialFor(customerId),
-      umpire.hostKeys.scan({ address: host, sshPort }),
+      Promise.all([{ address: host, sshPort }, ...otherNodes].map(scan)),
     ]);
-    return { credential, fingerprint };
-  }, [host]);
-  const verdict = verdictOn(first?.fingerprint ?? '', null, pasted);
-  const request = { customerId, address: host, sshPort, credentialId: first?.credential.id };
-  const found = useLive(
-    async () =>
-      verdict.is === 'matches' ? umpire.clusters.discover({ ...request, hostKeys: [first?.fingerprint ?? ''] }) : null,
-    [verdict.is],
-  );
-  const discovery = verdict.is === 'matches' ? found.value : null;
-  const hosts: ComparedHost[] = discovery?.nodes.map(({ name, address: at, hostKey: { fingerprint, status } }) => ({
-    name: name ? `${name} (${at})` : at,
+    return { credential, scans };
+  }, [host, others]);
+  const named: ComparedHost[] = (first?.scans ?? []).map(({ address, fingerprint }, at) => ({
+    name: address,
     presented: fingerprint,
-    verdict: status === 'confirmed' ? { is: 'matches' } : verdictOn(fingerprint ?? '', name ?? '', pasted),
-  })) ?? [{ name: host, presented: first?.fingerprint ?? null, verdict }];
-  const allMatch = Boolean(discovery) && hosts.every((one) => one.verdict.is === 'matches');
+    verdict: verdictOn(fingerprint ?? '', at === 0 ? null : address, pasted),
+  }));
+  const mayAsk = named.length > otherNodes.length && named.every(({ verdict }) => verdict.is === 'matches');
+  const request = { customerId, address: host, sshPort, otherNodes, credentialId: first?.credential.id };
+  const discover = async (): Promise<Discovery> => {
+    const hostKeys = named.flatMap(({ presented }) => presented ?? []);
+    const listed = await umpire.clusters.discover({ ...request, hostKeys });
+    const more = listed.nodes.flatMap(({ hostKey: { fingerprint, status } }) =>
+      status !== 'confirmed' && fingerprint && pasted.some((key) => key.fingerprint === fingerprint)
+        ? [fingerprint]
+        : [],
+    );
+    // With their keys confirmed, the service can also tell the other nodes from their clones.
+    return more.length > 0 ? umpire.clusters.discover({ ...request, hostKeys: [...hostKeys, ...more] }) : listed;
+  };
+  const found = useLive(async () => (mayAsk ? discover() : null), [mayAsk, others, pasted.length]);
+  const discovery = mayAsk ? found.value : null;
+  const hosts = discovery ? hostsIn(discovery, pasted) : named;
+  const aboutHosts = (discovery?.findings ?? []).filter(({ code }) =>
+    ['stranger_at_address', 'node_not_vouched'].includes(code),
+  );
+  const lacksNode = aboutHosts.some(({ severity }) => severity === 'error');
+  const allMatch = Boolean(discovery) && !lacksNode && hosts.every((one) => one.verdict.is === 'matches');
+  const runOn = (discovery ? hosts.filter(({ presented }) => presented !== null) : named).map(({ name }) => name);
 
   const register = async (): Promise<void> => {
     const known = discovery?.findings.find(({ code }) => code === 'node_in_two_clusters')?.params['clusterId'];
@@ -79,12 +129,16 @@ export const HostsStep = ({ customerId, arbiterId, address: host, sshPort, way }
           <>
             <PasteKeys
               credential={first.credential}
-              label={t('Run this on every node, as {user}', { user: first.credential.user })}
+              label={t('Run this on {hosts}, as {user}', { hosts: runOn.join(', '), user: first.credential.user })}
               text={text}
               onInput={setText}
             />
-            {(pasted.length > 0 || first.fingerprint === null) && <ComparedHosts hosts={hosts} />}
-            {verdict.is === 'matches' && !discovery && <Waiting error={found.error} />}
+            {(pasted.length > 0 || named.some(({ presented }) => presented === null)) && (
+              <ComparedHosts hosts={hosts} />
+            )}
+            {mayAsk && !discovery && <Waiting error={found.error} />}
+            <Findings of={aboutHosts} />
+            {lacksNode && <NameNode others={others} />}
           </>
         )}
         {allMatch ? (

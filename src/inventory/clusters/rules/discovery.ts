@@ -1,6 +1,7 @@
 import { parse } from '../../../corosync/conf/parse.ts';
 import type { ConfNode } from '../../../corosync/conf/read-nodes.ts';
 import { readConf } from '../../../corosync/conf/read.ts';
+import { peerKeysOf, ringOf } from '../../../corosync/facts/ring.ts';
 import { answer, listing, type Sections } from '../../../corosync/facts/sections.ts';
 import { error, fail, succeed, type Result } from '../../../kernel/finding.ts';
 import { hostAddress } from '../../../kernel/names.ts';
@@ -15,18 +16,28 @@ const LOCAL = /^(localhost$|(::ffff:)?(127|0|169\.254)\.|::1?$|fe80:)/;
 export interface ListedNode {
   readonly nodeId: number;
   readonly name: string | null;
-  /** Where its sshd may be, most likely first. */
+  /** Where its sshd may be, most likely first. From the service, any of them may lead to another host. */
   readonly candidates: readonly string[];
+  /** Whether the running corosync of the node that was asked has it as a member. */
+  readonly isMember: boolean;
+  /** The fingerprints of the SSH host keys that the node that was asked sees at its ring addresses. */
+  readonly hostKeys: readonly string[];
 }
 
 export interface ListedCluster {
   readonly name: string;
   readonly kind: 'pve' | 'corosync';
+  /** The id of the node that was asked. */
+  readonly self: number;
   readonly nodes: readonly ListedNode[];
 }
 
 /** Reads the output of `discover-cluster.sh` on the node at this address. */
-export const listedCluster = (sections: Sections, address: string): Result<ListedCluster> => {
+export const listedCluster = (
+  sections: Sections,
+  address: string,
+  fingerprintOf: (base64: string) => string,
+): Result<ListedCluster> => {
   const notFound = (why: string) => fail(error('cluster_not_discovered', address, `${address} ${why}`));
   const config = answer(sections, 'config') ?? '';
   if (config.length % 4 !== 0 || !/^[A-Za-z0-9+/]+={0,2}$/.test(config))
@@ -43,14 +54,16 @@ export const listedCluster = (sections: Sections, address: string): Result<Liste
     .map((line) => line.split(' '));
   const resolve = (host: string | null) => pairs.flatMap(([from, to]) => (from === host && to ? [to] : []));
   const own = [address, ...listing(sections, 'ownAddresses').trim().split(' ')];
+  const ring = ringOf(sections);
   const found = listed.map((node) => ({
     nodeId: node.nodeId,
     name: node.name,
     candidates: candidatesOf(node, resolve),
+    isMember: ring?.members.includes(node.nodeId) ?? false,
+    hostKeys: peerKeysOf(sections, node.nodeId).map(fingerprintOf),
   }));
-  const runningId = Number(/= (\d+)$/.exec(answer(sections, 'self') ?? '')?.[1]);
   const self =
-    found.find(({ nodeId }) => nodeId === runningId) ??
+    found.find(({ nodeId }) => nodeId === ring?.self) ??
     found.find(({ candidates }) => candidates.some((one) => own.includes(one)));
   if (!self) return notFound('is not in the nodelist of its own corosync.conf. Give the address of another node.');
 
@@ -61,10 +74,7 @@ export const listedCluster = (sections: Sections, address: string): Result<Liste
     ...node,
     candidates: node === self ? [address] : node.candidates.filter(isUnique),
   }));
-  const lost = nodes.find(({ candidates }) => candidates.length === 0);
-  if (lost)
-    return notFound(`knows no usable address of node ${lost.nodeId}. Register the cluster with name, kind and nodes.`);
-  return succeed({ name, kind: sections.has('members') ? 'pve' : 'corosync', nodes });
+  return succeed({ name, kind: sections.has('members') ? 'pve' : 'corosync', self: self.nodeId, nodes });
 };
 
 /** A node's name usually resolves to its management address, while the rings may be networks of their own. */
