@@ -6,9 +6,10 @@ import { startApp, type Agent } from '../app.ts';
 import { ROUTES } from './route-table.ts';
 import type { Things } from './world.ts';
 
-const OF_ONE_WEBHOOK = Object.entries(ROUTES).filter(
-  ([route, { needs }]) => route.includes(' /v1/webhooks/{id}') && needs !== 'open',
-);
+/** A deletion comes last: if it succeeded, the routes after it would answer 404 for the wrong reason. */
+const OF_ONE_WEBHOOK = Object.entries(ROUTES)
+  .filter(([route, { needs }]) => route.includes(' /v1/webhooks/{id}') && needs !== 'open')
+  .toSorted(([a], [b]) => Number(a.startsWith('delete')) - Number(b.startsWith('delete')));
 
 describe('a webhook that the provider has created for one customer', () => {
   let app: AlertsApp;
