@@ -45,6 +45,11 @@ export class CustomersStore {
     return plainRows(session, `SELECT id, name FROM customers WHERE LOWER(name) IN (${lowered}) ORDER BY id`, names);
   }
 
+  async namesOfOthers(session: Session, id: string): Promise<string[]> {
+    const rows = await plainRows<{ name: string }>(session, 'SELECT name FROM customers WHERE id <> ?', [id]);
+    return rows.map(({ name }) => name);
+  }
+
   /** The first of these references that another customer already has, or null. */
   async refTaken(
     session: Session,

@@ -13,6 +13,7 @@ import type { Customer } from './customer.entity.ts';
 import type { CustomerChange, NewCustomer } from './customers.schema.ts';
 import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
 import { demandApprovalsWaived } from './requires-approval.ts';
+import { isMistakable } from './rules/mistakable-name.ts';
 
 @Injectable()
 export class Customers {
@@ -41,7 +42,7 @@ export class Customers {
 
   /**
    * @throws a problem: 404, 412 and 428 as for every PATCH; 409 `approvals_required` for switching approvals off alone; 403 for a
-   *   customer's own token that would do so, or would change anything else
+   *   customer's own token that would do so, change its notes or references, or take a name that could be another customer's
    */
   async change(
     caller: Caller,
@@ -52,7 +53,7 @@ export class Customers {
     const changing = this.database.write(async (tx) => {
       const before = await this.customers.find(tx, caller.scope, id);
       if (!before) throw notFound('customer');
-      if (caller.scope.kind === 'customer') requireAllowedForCustomer(before, change);
+      if (caller.scope.kind === 'customer') await this.requireAllowedForCustomer(tx, before, change);
       demandMatch(ifMatch, before.version);
       if (change.requiresApproval === false) demandApprovalsWaived(before);
       const { name = before.name, requiresApproval = before.requiresApproval } = change;
@@ -104,6 +105,19 @@ export class Customers {
     };
   }
 
+  /** The provider finds a customer by its name or a reference, so a customer must not get those of another. */
+  private async requireAllowedForCustomer(tx: Transaction, before: Customer, change: CustomerChange): Promise<void> {
+    if (change.externalRefs !== undefined)
+      throw forbidden('forbidden', 'A customer’s token cannot change references to other systems.');
+    if (change.notes !== undefined)
+      throw forbidden('forbidden', 'A customer’s token cannot change the notes about the customer.');
+    if (change.requiresApproval === false)
+      throw forbidden('forbidden', 'A customer’s token can switch approvals on, but not off.');
+    const { name = before.name } = change;
+    if (name !== before.name && isMistakable(name, await this.customers.namesOfOthers(tx, before.id)))
+      throw forbidden('forbidden', 'A customer’s token cannot choose this name. Choose another, or ask the provider.');
+  }
+
   private async demandFreeRefs(
     tx: Transaction,
     refs: readonly ExternalRef[],
@@ -115,21 +129,6 @@ export class Customers {
     throw conflict('external_ref_taken', message, [error('external_ref_taken', 'externalRefs', message, { ...taken })]);
   }
 }
-
-/**
- * The provider finds a customer by its name or a reference, so only the provider assigns them. Refusing only those that are taken would
- * let a customer find out who the others are, and would miss names that merely look alike.
- */
-const requireAllowedForCustomer = (before: Customer, change: CustomerChange): void => {
-  if (change.name !== undefined && change.name !== before.name)
-    throw forbidden('forbidden', 'A customer’s token cannot rename the customer. Ask the provider.');
-  if (change.externalRefs !== undefined)
-    throw forbidden('forbidden', 'A customer’s token cannot change references to other systems.');
-  if (change.notes !== undefined)
-    throw forbidden('forbidden', 'A customer’s token cannot change the notes about the customer.');
-  if (change.requiresApproval === false)
-    throw forbidden('forbidden', 'A customer’s token can switch approvals on, but not off.');
-};
 
 /** On PostgreSQL, where writers run in parallel, another request can take a reference between the check and the insert. */
 const explainTakenRef = (thrown: unknown): never => {

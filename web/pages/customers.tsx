@@ -32,9 +32,9 @@ interface CustomerValues {
 
 const referencesOf = ({ externalRefs }: Customer): string[] => externalRefs.map(({ system, id }) => `${system}:${id}`);
 
-const fieldsOf = (customer?: Customer): Field[] => [
+const fieldsOf = (customer?: Customer): (Field | false)[] => [
   { name: 'name', label: t('Name'), value: customer?.name },
-  {
+  isMsp() && {
     name: 'references',
     label: t('References in other systems'),
     type: 'words',
@@ -42,7 +42,7 @@ const fieldsOf = (customer?: Customer): Field[] => [
     hint: 'psa:4711, crm:A-17',
     isOptional: true,
   },
-  {
+  isMsp() && {
     name: 'notes',
     label: t('Notes'),
     type: 'lines',
@@ -105,7 +105,7 @@ const erase = (customer: Customer): void =>
 const edit = (customer: Customer): void =>
   ask<CustomerValues>(customer.name, {
     fields: fieldsOf(customer),
-    submit: (values) => umpire.customers.update(customer, recordOf(values)),
+    submit: (values) => umpire.customers.update(customer, isMsp() ? recordOf(values) : { name: values.name }),
   });
 
 const chooseCustomerChange = (customer: Customer): void => {
@@ -155,11 +155,9 @@ export const CustomerPage = ({ id: customerId }: { id: string }) => {
           {t('Onboard a cluster')}
         </Action>
         <Action to={link('/audit', { customerId })}>{t('Audit')}</Action>
-        {isMsp() && (
-          <Action needs="admin" opens={() => edit(customer)}>
-            {t('Edit')}
-          </Action>
-        )}
+        <Action needs="admin" opens={() => edit(customer)}>
+          {t('Edit')}
+        </Action>
         <Action needs="operate" opens={() => chooseCustomerChange(customer)}>
           {t('Plan a change…')}
         </Action>

@@ -62,15 +62,16 @@ describe('a name', () => {
     await world.customer('نرم\u200cافزار');
   });
 
-  it('of a customer is changed only by the provider, so the answer does not tell which names are taken', async () => {
+  it('of a customer can be changed by its own token, but not into one that could be taken for another customer', async () => {
     const { ours, theirs } = world;
     const path = `/v1/customers/${ours.customerId}`;
     const variants = [theirs.name, ' BOREALIS ', 'Ｂorealis', 'Вorealis', `psa:${theirs.ref}`, theirs.customerId];
     const answers = new Set<string>();
-    for (const name of [...variants, 'Nobody has this name'])
+    for (const name of [...variants, 'Boré-a\u200blis', 'psa:nobody'])
       answers.add((await patch(world.customers.admin, path, { name }).expect(403)).body.detail);
     expect(answers.size).toBe(1);
-    await patch(world.customers.admin, path, { name: ours.name }).expect(200);
+    for (const name of ['Nobody has this name', 'ООО Ромашка IT', 'Praxis: Nord', ours.name])
+      await patch(world.customers.admin, path, { name }).expect(200);
   });
 });
 

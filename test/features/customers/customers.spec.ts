@@ -41,7 +41,7 @@ onEachDatabase('customers', (start) => {
     for (const path of ['/v1/customers', `/v1/customers/${id}`, '/v1/audit/events'])
       expect((await own.get(path).expect(200)).text).not.toContain('Hansen');
     await change({ notes: 'mine' }, own).expect(403);
-    expect((await change({ requiresApproval: true }, own).expect(200)).body.notes).toBeNull();
+    expect((await change({ name: 'Renamed' }, own).expect(200)).body.notes).toBeNull();
     expect((await app.admin.get(`/v1/customers/${id}`)).body.notes).toBe(notes);
     expect((await change({ notes: null }).expect(200)).body.notes).toBeNull();
   });

@@ -77,7 +77,9 @@ describe('a fleet file that was copied from elsewhere', () => {
   it.each([
     ['in a code fence', `\`\`\`yaml\n${clean}\`\`\`\n`],
     ['with no-break spaces', clean.replaceAll('  ', '\u00A0\u00A0').replaceAll(': ', ':\u00A0')],
-  ])('is read the same %s', (_, copied) => expect(readFleet(copied)).toEqual(readFleet(clean)));
+  ])('is read the same %s', (_, copied) =>
+    expect(readFleet(copied)).toEqual({ ...readFleet(clean), lineOf: expect.any(Function) }),
+  );
 
   it.each([
     [clean.replace('  -', '\t-'), 'line 2: is indented with a tab'],
