@@ -59,7 +59,7 @@ const MORE_STORIES: Stories = {
   trio: [
     [
       { split: [1], survives: 2 },
-      // Node 1 would win the tie, so the partition that runs now would stop.
+      // Node 3 loses the tie, and qnetd does not decide again for node 1.
       { off: 2, survives: 0 },
       { arbiter: 'cut', survives: 0 },
     ],

@@ -24,6 +24,17 @@ export interface Prediction extends WhatIf {
   readonly after: Situation;
 }
 
+/**
+ * ffsplit decides again for all nodes after every change, lms only for a node whose own membership changes (measured on Debian 12). Even
+ * then it may still count dead clients, so no prediction relies on a refused node getting the votes.
+ */
+const refusedIn = (situation: Situation): readonly NodeId[] =>
+  situation.device?.algorithm === 'lms' && situation.partitions.length > 1
+    ? whatIf(situation)
+        .outcomes.filter(({ votes, partition }) => votes === partition.length)
+        .map(({ nodeId }) => nodeId)
+    : situation.refused;
+
 const after = (situation: Situation, { down = [], isArbiterDown = false, sides }: Failure): Situation => {
   const isUp = (id: NodeId): boolean => !down.includes(id);
   const partitions = situation.partitions.flatMap((partition) =>
@@ -36,6 +47,7 @@ const after = (situation: Situation, { down = [], isArbiterDown = false, sides }
     partitions: partitions.filter((partition) => partition.length > 0),
     arbiter,
     disconnected: situation.disconnected.filter(isUp),
+    refused: refusedIn(situation),
     unconfirmed: arbiter === 'down' ? [] : situation.unconfirmed.filter(isUp),
   };
 };

@@ -83,6 +83,7 @@ export const presentSituation = (world: World): Situation | Unknown => {
     partitions,
     arbiter: world.clusters.kind === 'down' ? 'down' : 'up',
     disconnected: running.filter(({ connection }) => connection === 'disconnected').map(({ id }) => id),
+    refused: [],
     unconfirmed: [],
   };
   // A calculation that does not even reproduce the present cannot predict anything.

@@ -52,6 +52,7 @@ const situationToWarnAbout = (world: World): Situation | Unknown => {
     partitions: [members],
     arbiter: 'up',
     disconnected: reference.members.filter(lacksVote).map(({ nodeId }) => nodeId),
+    refused: [],
     unconfirmed: [],
   };
 };

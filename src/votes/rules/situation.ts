@@ -67,6 +67,7 @@ export const healthySituation = (evidence: VoteEvidence): Situation => {
     partitions: [nodes],
     arbiter: 'up',
     disconnected: [],
+    refused: [],
     unconfirmed: [],
   };
 };

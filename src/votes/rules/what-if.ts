@@ -27,6 +27,8 @@ export interface WhatIfQuestion {
   readonly twoNode?: boolean;
   /** Running nodes whose device is stopped or cannot reach qnetd. None by default. */
   readonly disconnected?: readonly NodeId[];
+  /** Connected nodes to which qnetd has refused the vote, and for which it does not decide again. None by default. */
+  readonly refused?: readonly NodeId[];
   /** The votes that the nodes require. By default those that fit the cluster; somebody may have lowered them. */
   readonly quorum?: number;
   readonly names?: NodeNames;
@@ -94,7 +96,22 @@ const grantIn = (question: WhatIfQuestion, partitions: readonly Partition[]): Gr
     const source = `corosync-qdevice qdevice-net-algo-${device.algorithm}.c:qdevice_net_algo_${device.algorithm}_disconnected`;
     return grant([], 'The arbiter is unavailable, so no node counts the votes of the device.', source);
   }
-  return deviceVote({ device, configured: nodes, partitions, disconnected, tieBreaker, activePartition, names });
+  const granted = deviceVote({
+    device,
+    configured: nodes,
+    partitions,
+    disconnected,
+    tieBreaker,
+    activePartition,
+    names,
+  });
+  const refused = granted.holders.filter((id) => question.refused?.includes(id));
+  if (refused.length === 0) return granted;
+  return grant(
+    granted.holders.filter((id) => !refused.includes(id)),
+    `lms: the arbiter has already refused its votes to ${nodesInWords(refused, names)}, and does not decide again when nodes of another partition fail.`,
+    'corosync-qdevice qnetd-algo-lms.c:qnetd_algo_lms_client_disconnect',
+  );
 };
 
 const countInWords = (

@@ -37,6 +37,13 @@ const ask = (evidence: VoteEvidence, failure: Failure, from: StartingPoint = 'no
 
 describe('a failure on top of what is broken (invariant 35)', () => {
   it.each<[string, Condition, Failure, WhatIfAnswer['verdict'], number[]]>([
+    [
+      'lms has refused the node that would win the tie',
+      { nodeCount: 3, partitions: [[1], [2, 3]] },
+      { down: ids(2) },
+      'loses-quorum',
+      [],
+    ],
     ['the other node is off', { nodeCount: 2, down: [2] }, { down: ids(1) }, 'loses-quorum', []],
     ['a node is off, and the arbiter fails', { nodeCount: 2, down: [2] }, { isArbiterDown: true }, 'loses-quorum', []],
     ['the node is off already', { nodeCount: 2, down: [2] }, { down: ids(2) }, 'keeps-quorum', [1]],
@@ -169,8 +176,10 @@ describe('for any condition and any failure (invariant 35)', () => {
       .filter((partition) => partition.length > 0);
     const ballot = { device, configured: upTo(nodeCount), disconnected, tieBreaker: 'lowest' } as const;
     const activePartition = walkQnetd({ ...ballot, partitions: condition.partitions, activePartition: null });
-    const holders =
+    const granted =
       isArbiterDown || condition.arbiter === 'down' ? [] : walkQnetd({ ...ballot, partitions, activePartition });
+    // lms does not decide again for a node that it has refused.
+    const holders = granted.filter((id) => device.algorithm !== 'lms' || activePartition.includes(id));
     const quorum = quorumNeeded({ nodeCount, device, twoNode: false });
     return partitions
       .flatMap((partition) =>
