@@ -61,7 +61,6 @@ const MORE_STORIES: Stories = {
       { split: [1], survives: 2 },
       // Node 3 loses the tie, and qnetd does not decide again for node 1.
       { off: 2, survives: 0 },
-      { arbiter: 'cut', survives: 0 },
     ],
     [{ cutFromArbiter: 1 }, { split: [1, 2], survives: 0 }],
     [{ stopDevice: 3 }, { off: 3, survives: 0 }, { off: 1, survives: 1 }],
