@@ -26,6 +26,8 @@ interface Echo {
   readonly credential: string;
   readonly before: string;
   readonly quoted: string;
+  /** False if the answer quotes a similar text instead, which must stay as it is. */
+  readonly isEcho: boolean;
 }
 
 const echo: Target<Echo, string> = {
@@ -35,12 +37,17 @@ const echo: Target<Echo, string> = {
     const middle = Array.from({ length: below(6, chance) }, () => pick(SPECIAL, chance));
     const credential = [MARK, ...middle, MARK].join('');
     const before = mutatedText(pick(ANSWERS.texts, chance), chance, ANSWERS).slice(0, 65_536);
-    return { credential, before, quoted: pick(QUOTINGS, chance)(credential) };
+    const isEcho = chance() < 0.7;
+    const quoted = pick(QUOTINGS, chance)(isEcho ? credential : credential.replaceAll(MARK, 'Wy3k'));
+    return { credential, before, quoted, isEcho };
   },
   read: ({ credential, before, quoted }) => withoutCredential(`${before} ${quoted} end`, credential),
   takes: (masked) => masked.includes('[credential]'),
-  judge: ({ before }, masked) =>
-    firstViolation(['not exactly the credential is masked', () => masked === `${before} [credential] end`]),
+  judge: ({ before, quoted, isEcho }, masked) =>
+    firstViolation([
+      'not exactly the credential is masked',
+      () => masked === `${before} ${isEcho ? '[credential]' : quoted} end`,
+    ]),
 };
 
 export const echoTargets: readonly Target[] = [echo];

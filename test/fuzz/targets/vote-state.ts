@@ -52,9 +52,10 @@ const count = (text: string, part: string): number => text.split(part).length - 
  */
 const vote: Target<Evidence, VoteState> = {
   name: 'vote-state',
-  weight: 1,
+  weight: 3,
   draw: (chance) => {
-    const world = [...pick(WORLDS, chance)];
+    // Only the first two worlds are healthy, and few damaged inputs leave them `ok`.
+    const world = [...pick(chance() < 0.5 ? WORLDS.slice(0, 2) : WORLDS, chance)];
     do {
       const at = below(world.length, chance);
       const output = chance() < 0.2 ? pick(WORLDS, chance)[at] : world[at];
