@@ -144,7 +144,8 @@ describe('a runner whose lease was taken over', () => {
     app.clock.advance(LEASE_MS + 1);
     await app.umpire.app.get(WorkQueue, { strict: false }).wake(RUN_JOB, id);
     expect(await app.ended(id)).toMatchObject({ state: 'done' });
-    const later = app.hosts.calls.slice(before).filter(({ script }) => !script.startsWith('look-'));
+    const onlyReads = (script: string): boolean => script.startsWith('look-') || script === 'prove-membership.sh';
+    const later = app.hosts.calls.slice(before).filter(({ script }) => !onlyReads(script));
     const { fence } = await app.database.read.manager.findOneByOrFail(Lease, { subject: `cluster-${app.clusterId}` });
     const first = later.slice(0, 2).map(({ address, script, args }) => `${address} ${script} ${args[1] ?? ''}`);
     expect(first.toSorted()).toEqual([`10.77.1.1 raise-fence.sh ${fence}`, `10.77.1.2 raise-fence.sh ${fence}`]);

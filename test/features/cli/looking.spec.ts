@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { Customer } from '../../../src/customers/customer.entity.ts';
 import { VERSION } from '../../../src/platform/version.ts';
 import { COMMAND, User } from '../../cli/user.ts';
 import { ADMIN_TOKEN, TestClock } from '../app.ts';
@@ -99,9 +100,12 @@ describe('the umpire command on a small fleet', () => {
   });
 
   it('add registers a customer and a login; their text stays text in a terminal and a spreadsheet', async () => {
-    const name = '=HYPERLINK("x")\u001b[2J';
+    const name = '=HYPERLINK("x")';
+    expect((await user.run('add', 'customer', `${name}\u001b[2J`)).exitCode).not.toBe(0);
     expect((await user.run('add', 'customer', name, '--ref', 'psa:9')).exitCode).toBe(0);
     expect((await user.run('add', 'customer', name)).exitCode).toBe(1);
+    // An older service may still answer with such a name.
+    await app.database.write((tx) => tx.manager.update(Customer, { name }, { name: `${name}\u001b[2J` }));
     expect((await user.run('customers', '--csv')).out).toContain(`"'=HYPERLINK(""x"")\ufffd[2J",psa:9`);
     expect((await user.run('customers')).out).toContain('("x")\ufffd[2J');
     expect((await user.run('add', 'login', 'own', '--customer', 'psa:9', '--user', 'ops')).out).toMatch(
