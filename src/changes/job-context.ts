@@ -7,7 +7,9 @@ import { error, type Finding } from '../kernel/finding.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { FreezeStore } from './freeze/freeze.store.ts';
 import { refusedByFreeze } from './freeze/service-frozen.ts';
-import { EVERYTHING, type Scope } from '../kernel/scope.ts';
+import { covers, EVERYTHING, type Scope } from '../kernel/scope.ts';
+import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
+import { nodeOfAnother } from './rules/gates/one-cluster.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { invalid, conflict, notFound } from '../kernel/refusal.ts';
 import type { JobKind, JobTarget } from './job-kind.ts';
@@ -26,6 +28,7 @@ export class JobContext {
     private readonly arbiters: ArbitersStore,
     private readonly instances: InstanceOfJob,
     private readonly clusters: ClustersStore,
+    private readonly duplicates: DuplicatesStore,
     private readonly audit: AuditStore,
     private readonly freezes: FreezeStore,
   ) {}
@@ -66,6 +69,13 @@ export class JobContext {
     // A job about an arbiter belongs to no customer, so customers do not get to see its id.
     const isSeen = scope.kind === 'all' || jobId === cluster?.jobId;
     return changeInProgress(isSeen ? jobId : null, cluster?.name ?? arbiter.name);
+  }
+
+  /** Why a record that is not onboarded must not change its hosts: they have their vote through another record (invariant 33). */
+  async hostsOfOthers(scope: Scope, { cluster }: JobTarget): Promise<Finding[]> {
+    if (!cluster || cluster.state === 'onboarded') return [];
+    const shared = await this.duplicates.onboardedElsewhere(this.database.read, cluster.id);
+    return shared.map((host) => nodeOfAnother(host.address, covers(scope, host.customerId) ? host : null));
   }
 
   /** It locks nothing, but its host may just have been promoted, and it would stop the qnetd there. */

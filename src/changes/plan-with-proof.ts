@@ -5,7 +5,7 @@ import {
   type Failure,
 } from '../inventory/clusters/prove-one-cluster.ts';
 import type { JobKind, PlanRequest } from './job-kind.ts';
-import { assumesOneCluster, notOneCluster, notProven } from './rules/gates/one-cluster.ts';
+import { notOneCluster, notProven } from './rules/gates/one-cluster.ts';
 import { isAllowed, refusal, type Plan } from './rules/jobs/plan.ts';
 
 interface Host extends Claimant {
@@ -40,8 +40,8 @@ export const planWithProof = async (kind: JobKind, request: PlanRequest<unknown>
   const unreachable = await (logins ?? failuresToOpen(hosts));
   const reached = hosts.filter((host) => !unreachable.some((failure) => failure.host === host));
   const { conflicts, apart, failures } = await proveOneCluster(reached, cluster.nodes.length);
-  const otherErrors = plan.findings.filter((finding) => finding.severity === 'error' && !assumesOneCluster(finding));
-  if (conflicts.length > 0) return refusal([...conflicts.map(notOneCluster), ...otherErrors]);
+  // The plan's other findings assume one cluster, so their advice would change a host of somebody else.
+  if (conflicts.length > 0) return refusal(conflicts.map(notOneCluster));
   if (!isAllowed(plan) || kind.skipsFailingNodes) return plan;
   // The jobs that forecast the quorum are those that need a whole cluster.
   if (plan.quorum !== null && apart.length > 0) return refusal(apart.map(notProven));

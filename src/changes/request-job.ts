@@ -93,6 +93,8 @@ export class RequestJob {
     const busy = draft.kind.changes ? await this.stores.busy(caller.scope, kind, draft.target) : null;
     if (busy && !asked.dryRun) throw conflict('change_in_progress', busy.message, [busy]);
     if (busy) return { kind: 'plan', plan: refusal([busy]) };
+    const taken = kind.changes ? await this.stores.hostsOfOthers(caller.scope, draft.target) : [];
+    if (taken.length > 0) return refusedFor(asked, refusal(taken));
     const transcript = this.transcriber.held(draft.id);
     const connections = this.shelf.open(hostsOf(draft.target), transcript.observe);
     let handedOn = false;

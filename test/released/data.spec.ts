@@ -5,6 +5,7 @@ import type { Webhook } from '../../client/umpire.ts';
 import { buildService, type Build } from '../features/built-service.ts';
 import { MIGRATED } from '../features/prepared-databases.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
+import type { Answer } from './answer.ts';
 import { answerDifferences } from './answer-differences.ts';
 import { copyToPostgres } from '../../src/platform/database/postgres-copies.ts';
 import { withoutCorrections } from './corrections.ts';
@@ -32,8 +33,9 @@ describe.skipIf(isSkipped)('a program that reads data written by', () => {
     const differences = async (databaseUrl?: string): Promise<string[]> => {
       const { time, answers } = recordingOf(release);
       await using service = await startOffline({ main: build.main, dataDirectory, time, databaseUrl });
-      const ask = async (path: string) => [path, await service.ask(path)] as const;
-      const today = Object.fromEntries(await Promise.all(Object.keys(answers).map(ask)));
+      // One after another, so that the time limit of a question does not include waiting for the others.
+      const today: Record<string, Answer> = {};
+      for (const path of Object.keys(answers)) today[path] = await service.ask(path);
       return withoutCorrections(answerDifferences(answers, today));
     };
 

@@ -138,14 +138,13 @@ const restartSafe = async (session: Session, name: string): Promise<ExitCode> =>
     customer: (row: Row) => row.customerName,
     why: (row: Row) => row.why,
   };
-  const staying = counted(
-    impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0),
-    'cluster',
-  );
+  const staying = impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0);
+  const why =
+    staying === 0
+      ? `no cluster that has quorum now depends on ${arbiter.name}`
+      : `${counted(staying, 'cluster')} would keep quorum without ${arbiter.name}`;
   const [word, exitCode] = RESTART_ANSWERS[impact.verdict];
-  const text = impact.safe
-    ? `${word}: ${staying} would keep quorum without ${arbiter.name}.`
-    : `${word}: do not stop ${arbiter.name} now.\n${table(rows, columns)}`;
+  const text = impact.safe ? `${word}: ${why}.` : `${word}: do not stop ${arbiter.name} now.\n${table(rows, columns)}`;
   session.terminal.show({ json: impact, rows, columns, text });
   return exitCode;
 };

@@ -8,14 +8,16 @@ import { compareCluster } from './compare-clusters.ts';
 import { differences, type Comparison } from './comparison.ts';
 import type { Fleet } from './fleet-file.ts';
 import { clustersByCustomer, type FleetState } from './fleet-state.ts';
-import { matchCustomers, requireDistinctArbiters } from './match-records.ts';
+import { matchCustomers, requireDistinctArbiters, requireDistinctNodes } from './match-records.ts';
 
 /** Notes the changes for a whole file, each after those that it depends on. */
 export const compareFleet = (fleet: Comparison, file: Fleet): Comparison => {
   const clusters = clustersByCustomer(fleet.state);
   const standbysLast = file.arbiters.toSorted((a, b) => Number(Boolean(a.standbyFor)) - Number(Boolean(b.standbyFor)));
+  const matches = matchCustomers(file, fleet.state);
   requireDistinctArbiters(file, fleet.state);
-  for (const [customer, present] of matchCustomers(file, fleet.state)) compareCustomer(fleet, customer, present);
+  requireDistinctNodes(file, matches, fleet.state);
+  for (const [customer, present] of matches) compareCustomer(fleet, customer, present);
   for (const credential of file.credentials) compareCredential(fleet, credential);
   for (const arbiter of standbysLast) compareArbiter(fleet, arbiter);
   for (const { name, clusters: wanted } of file.customers)

@@ -1,12 +1,14 @@
 import type { Customer } from '../../../client/umpire.ts';
 import { wrongUsage } from '../exit.ts';
+import { pathOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
 import type { Fleet } from './fleet-file.ts';
-import type { FleetState } from './fleet-state.ts';
+import { clustersByCustomer, confirmedKey, type FleetState } from './fleet-state.ts';
 
 /* People add an entry by copying another one. These checks catch what they forgot to change, so that two things never become one. */
 
 type FleetCustomer = Fleet['customers'][number];
+type Matches = readonly (readonly [FleetCustomer, Customer | undefined])[];
 
 /** A function that returns the position at which it has seen a key first. */
 const firstPositions = (): ((key: string, at: number) => number) => {
@@ -53,7 +55,7 @@ const recordOf = (customer: FleetCustomer, line: number, { records, clusters }: 
 };
 
 /** Each customer of the file with its record, if it has one. @throws Stop if that is not one to one */
-export const matchCustomers = (file: Fleet, state: FleetState): [FleetCustomer, Customer | undefined][] => {
+export const matchCustomers = (file: Fleet, state: FleetState): Matches => {
   requireDistinctReferences(file);
   const { customers, lineOf } = file;
   const firstWith = firstPositions();
@@ -85,4 +87,34 @@ export const requireDistinctArbiters = ({ arbiters, lineOf }: Fleet, { records }
           `both have the address ${address}.`,
       );
   }
+};
+
+/** @throws Stop if a new cluster has a host of another one. Without its key, an address may mean another host behind each router. */
+export const requireDistinctNodes = ({ customers, lineOf }: Fleet, matches: Matches, state: FleetState): void => {
+  const hostOf = (address: string, sshPort: number, hostKey: string | undefined): string =>
+    `${address} ${sshPort} ${hostKey ?? ''}`;
+  const owners = new Map(
+    state.clusters.flatMap((cluster) =>
+      cluster.nodes.map(
+        (node) => [hostOf(node.address, node.sshPort, confirmedKey(state, node)), pathOf(cluster)] as const,
+      ),
+    ),
+  );
+  const recorded = clustersByCustomer(state);
+  for (const [at, { name: customerName, clusters }] of customers.entries())
+    for (const [index, { name, nodes }] of clusters.entries()) {
+      const present = recorded.get(matches[at]?.[1]?.id ?? '') ?? [];
+      if (present.some((one) => nameKey(one.name) === nameKey(name))) continue;
+      for (const [position, { address, sshPort = 22, hostKey }] of nodes.entries()) {
+        if (hostKey === undefined) continue;
+        const host = hostOf(address, sshPort, hostKey);
+        const owner = owners.get(host);
+        if (owner !== undefined)
+          throw wrongUsage(
+            `line ${lineOf('customers', at, 'clusters', index, 'nodes', position)}: ${address} with this host key is a node of ${owner}. ` +
+              `Give ${name} the addresses and keys of its own nodes.`,
+          );
+        owners.set(host, pathOf({ name, customerName }));
+      }
+    }
 };

@@ -9,6 +9,9 @@ type Sighting = { readonly address: string; readonly fingerprint: string | null;
 
 type Pair = Readonly<Record<'fingerprint' | 'cluster_id', string>>;
 
+/** A host that is also a node of another cluster. */
+type SharedHost = Readonly<Record<'address' | 'clusterId' | 'clusterName' | 'customerId' | 'customerName', string>>;
+
 const SPARE_ROWS = 20;
 const NODE_KEYS = 'nodes n JOIN host_keys k ON k.id = n.host_key_id';
 
@@ -27,6 +30,18 @@ export class DuplicatesStore {
   async ofHosts(session: Session, scope: Scope, keys: readonly Omit<Sighting, 'cluster_id'>[]): Promise<Finding[]> {
     const nodes = keys.map((key) => ({ ...key, cluster_id: null }));
     return nodes.flatMap(await this.lookUp(session, scope, nodes));
+  }
+
+  /** The hosts of this cluster that an onboarded one of any customer has too. The address counts as well, because clones share keys. */
+  onboardedElsewhere(session: Session, clusterId: string): Promise<SharedHost[]> {
+    const sql = `SELECT n.address, c.id AS "clusterId", c.name AS "clusterName", u.id AS "customerId", u.name AS "customerName"
+      FROM ${NODE_KEYS}
+      JOIN host_keys ok ON ok.fingerprint = k.fingerprint AND ok.address = k.address AND ok.port = k.port
+      JOIN nodes o ON o.host_key_id = ok.id AND o.cluster_id <> n.cluster_id
+      JOIN clusters c ON c.id = o.cluster_id AND c.state = 'onboarded'
+      JOIN customers u ON u.id = c.customer_id
+      WHERE n.cluster_id = ? ORDER BY n.position`;
+    return plainRows<SharedHost>(session, sql, [clusterId]);
   }
 
   /** At least two clusters for each key that several share, but not all: thousands of cloned hosts may share one. */

@@ -109,9 +109,13 @@ const ffsplit = (ballot: Ballot): Grant => {
   if (halves.length > 1) return ffsplitBetweenHalves(halves, ballot);
   const half = 2 * only.length === ballot.configured.length ? 'half' : 'more than half';
   const holders = clientsIn(only, ballot);
+  const result =
+    holders.length > 0
+      ? `, so the vote goes to ${nodesInWords(holders, ballot.names)}`
+      : '. But no device there is connected to the arbiter, so no node gets the vote';
   return grant(
     holders,
-    `ffsplit: ${nodesInWords(only, ballot.names)} ${is(only)} ${half} of the ${ballot.configured.length} configured nodes and no other partition is as large, so the vote goes to ${nodesInWords(holders, ballot.names)}.`,
+    `ffsplit: ${nodesInWords(only, ballot.names)} ${is(only)} ${half} of the ${ballot.configured.length} configured nodes and no other partition is as large${result}.`,
     FFSPLIT,
   );
 };

@@ -43,7 +43,7 @@ const damageIn = ({ down, partitions, arbiter, disconnected, device, names }: Si
     device &&
       arbiter === 'up' &&
       disconnected.length > 0 &&
-      `The quorum device on ${nodesInWords(disconnected, names)} is not connected to the arbiter, so the vote does not count there.`,
+      `The quorum ${disconnected.length > 1 ? 'devices' : 'device'} on ${nodesInWords(disconnected, names)} ${disconnected.length > 1 ? 'are' : 'is'} not connected to the arbiter, so the vote does not count there.`,
   ];
   return texts.flatMap((text) => (text ? [{ text, source: READ }] : []));
 };

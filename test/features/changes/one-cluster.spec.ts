@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { report } from '../../unit/corosync/facts/frames.ts';
 import { addressOf, told } from '../fake-cluster.ts';
 import { codesIn } from '../records/requests.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
 import { takeOwnForPrepared } from './own-instance.ts';
 
 const SECOND = addressOf(2);
@@ -67,6 +67,32 @@ describe('a node whose address leads to a twin of another customer (invariant 33
       app.hosts.twins.add(SECOND);
       const before = app.hosts.changes.length;
       expect(codesIn((await ask(kind, options).expect(409)).body)[0]).toBe('not_one_cluster');
+      expect(app.hosts.changes).toHaveLength(before);
+    });
+
+    it('refuses to take it over through a second record, and tells only the provider whose it is', async () => {
+      const customerId = await created(app.admin, '/v1/customers', { name: 'Copy' });
+      const { body: first } = await app.admin.get(`/v1/clusters/${app.clusterId}`);
+      const { body: key } = await app.admin.get(`/v1/host-keys/${first.nodes[0].hostKeyId}`);
+      const nodes = [addressOf(1), addressOf(9)].map((address) => ({
+        address,
+        credentialId: app.credentialId,
+        hostKeyFingerprint: key.fingerprint,
+      }));
+      const copy = { customerId, arbiterId: app.arbiterId, name: 'copy', kind: 'corosync', nodes };
+      const clusterId = await created(app.admin, '/v1/clusters', copy);
+      const own = await app.tokenFor({ scopes: ['operate'], customerId });
+      const before = app.hosts.changes.length;
+
+      for (const kind of ['onboard', 'reconcile', 'offboard']) {
+        const { body } = await app.admin.post('/v1/jobs').send({ kind, clusterId }).expect(409);
+        expect(body.findings).toMatchObject([
+          { code: 'node_in_two_clusters', message: expect.stringContaining(`${first.name} (The customer)`) },
+        ]);
+      }
+      const { text } = await own.agent.post('/v1/jobs').send({ kind: 'reconcile', clusterId }).expect(409);
+      expect(text).toContain('is a node of another cluster');
+      expect(text).not.toMatch(new RegExp(`The customer|${app.clusterId}`));
       expect(app.hosts.changes).toHaveLength(before);
     });
 

@@ -124,13 +124,14 @@ describe('the fleet as a file', () => {
   });
 
   describe('with a block that was copied and not fully changed', () => {
+    const NODE = `{ address: 10.0.0.2, hostKey: ${key('D')} }`;
     const BAKER = `credentials: [{ name: all hosts, user: root }]
 arbiters:
   - { name: north, address: 192.0.2.2 }
 customers:
   - name: Baker Ltd
     refs: [psa:4711]
-    clusters: [{ name: bakery, arbiter: north, kind: pve, nodes: [10.0.0.1, 10.0.0.2] }]
+    clusters: [{ name: bakery, arbiter: north, kind: pve, nodes: [10.0.0.1, ${NODE}] }]
   - { name: Smith, refs: [psa:1] }
 `;
     let operator: User;
@@ -166,6 +167,11 @@ customers:
         'a known reference with another name and other clusters',
         'customers:\n  - { name: Miller, refs: [psa:4711], clusters: [{ name: mill, arbiter: north, kind: pve, nodes: [a, b] }] }',
         'line 2: "Miller" has the reference of "Baker Ltd", but none of its clusters',
+      ],
+      [
+        'a new cluster with a node of another customer',
+        `${BAKER}  - { name: Miller, clusters: [{ name: mill, arbiter: north, kind: pve, nodes: [10.0.0.3, ${NODE}] }] }`,
+        'line 9: 10.0.0.2 with this host key is a node of Baker Ltd/bakery',
       ],
       [
         'two new arbiters at one address',

@@ -24,7 +24,7 @@ export const nothingToDo = (cluster: string): Finding =>
   info('nothing_to_do', cluster, `"${cluster}" has the device that it should have, and its records are right.`);
 
 export const nodeLeft = (address: string): Finding => {
-  const message = `${address} is no longer a node, and nothing was done on it. It must not start corosync with its old file. If you keep the machine, run there: systemctl disable --now corosync-qdevice corosync && rm -rf /etc/corosync/qdevice`;
+  const message = `${address} is no longer a node, and nothing was done on it. If it belongs to another cluster, leave it as it is. Otherwise it must not start corosync with its old file: if you keep the machine, run there: systemctl disable --now corosync-qdevice corosync && rm -rf /etc/corosync/qdevice`;
   return warning('node_left', address, message);
 };
 

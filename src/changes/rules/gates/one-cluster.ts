@@ -16,3 +16,13 @@ export const notProven = ({ address }: { readonly address: string }): Finding =>
   const message = `${address} could not show that it is in one cluster with the other nodes, because corosync did not list them as members. Check "corosync-cmapctl runtime.members." on each node.`;
   return error('membership_not_tested', address, message);
 };
+
+/** @param other null if the caller may not know whose it is */
+export const nodeOfAnother = (
+  address: string,
+  other: { readonly clusterId: string; readonly clusterName: string; readonly customerName: string } | null,
+): Finding => {
+  const whose = other ? `${other.clusterName} (${other.customerName})` : 'another cluster';
+  const message = `${address} is a node of ${whose}, which already has its vote. Leave that host as it is. If it is listed here by mistake, correct or delete this record. If it has really moved, off-board or reconcile the other cluster first.`;
+  return error('node_in_two_clusters', address, message, other ? { clusterId: other.clusterId } : {});
+};

@@ -88,7 +88,7 @@ export const explainDrop = (firewall: PortFirewall, nodes: readonly TracedNode[]
   if (confirmed || addresses.length === 1) {
     const command = admitCommand(firewall, addresses);
     const found = confirmed
-      ? `drops ${names}, whose connections to port ${port} come from ${listed}. To admit that address, run`
+      ? `drops ${names}, whose connections to port ${port} come from ${listed}. To admit ${addresses.length > 1 ? 'these addresses' : 'that address'}, run`
       : `drops ${listed}, which keeps trying port ${port} while ${names} cannot connect. That is probably the site's new address, but no test from a node has confirmed it. If it is, run`;
     return {
       message: `Umpire's own firewall on the arbiter ${found} \`${command}\`. ${orOff}`,
