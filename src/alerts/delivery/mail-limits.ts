@@ -30,7 +30,7 @@ export class MailLimits {
     return until === null ? null : error('mail_limit_reached', address, limitText('mails', until));
   }
 
-  /** @returns when the limit begins anew, if it is used up; otherwise null */
+  /** @returns when the limit is reset, if it is used up; otherwise null */
   private async take(tx: Transaction, customerId: string, kind: UsageKind): Promise<Instant | null> {
     const now = this.clock.now();
     const stored = await this.usage.hold(tx, { customerId, kind, since: now, used: 0 });
