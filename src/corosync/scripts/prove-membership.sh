@@ -18,7 +18,7 @@ use Socket qw(:DEFAULT IPPROTO_UDP AI_NUMERICHOST MSG_DONTWAIT getaddrinfo);
 my ($ring, $seconds, $own_port, @other_ports) = @ARGV;
 my %awaited = map { $_ => 1 } @other_ports;
 
-# Listen first, so that whoever hears this host knows that it listens. A kernel may lack one of the two families.
+# Listen before sending, so that a host that receives a datagram can rely on its reply being heard. A kernel may lack one of the two families.
 my %listeners;
 for my $family (AF_INET, AF_INET6) {
     socket(my $listener, $family, SOCK_RAW, IPPROTO_UDP) or next;

@@ -159,7 +159,7 @@ const tryHosts = async (
   }
 };
 
-/** The key of a host that nobody vouches for is left out, so that nobody is asked to confirm it. */
+/** Leaves out the key of a host that no member vouches for, so that the user is not asked to confirm it. */
 const locate = (peer: Peer, setbacks: Setbacks, first: HostKey): { hostKey: HostKey; findings: Finding[] } => {
   const { node, keys } = peer;
   const member = labelOf(first);

@@ -27,7 +27,7 @@ export const currentUsage = (stored: Usage, now: Instant): Usage =>
 
 /**
  * The customer against whose limit a mail counts. A customer can cause tests and reports for the provider's recipients too, so these
- * count whoever gets them. Alerts for a recipient that the provider has added never count.
+ * count for any recipient. Alerts for a recipient that the provider has added never count.
  */
 export const chargedCustomer = (
   notice: { readonly event: NoticeEvent; readonly customerId: string | null },
