@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { untilFormed } from '../lab/formation.ts';
 import { expectAdvice } from './advice.ts';
 import { untilVoted } from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
@@ -69,16 +70,14 @@ describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, 
 
   it('are not changed while /etc/pve is read-only', async () => {
     const { lab, client } = world();
-    // The real pmxcfs shows this state only in the mode, which the imitation would correct.
-    const { nodes: proxmox } = lab.cluster('new');
-    for (const node of proxmox) await node.pause('pve-cluster');
-    await lab.host('new-1').run('chmod a-w /etc/pve/corosync.conf');
+    await lab.host('new-1').run('systemctl stop corosync');
     const { findings } = await client.post<{ findings: Finding[] }>('/v1/jobs', {
       kind: 'onboard',
       clusterId: ids[1],
       dryRun: true,
     });
-    for (const node of proxmox) await node.resume('pve-cluster');
+    await lab.host('new-1').run('systemctl start corosync');
+    await untilFormed(lab.cluster('new').nodes);
     expectAdvice(findings, { pve_not_in_step: /read-only/ });
   });
 
@@ -90,11 +89,14 @@ describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, 
       const [node, locks, clusterId = ''] = [lab.host('new-1'), '/etc/pve/priv/lock', ids[1]];
       await node.run(`mkdir ${locks}/file-corosync_conf`);
       const refusal = await client.ask<{ findings: Finding[] }>('POST', '/v1/jobs', { kind: 'onboard', clusterId });
-      await node.run(`rmdir ${locks}/file-corosync_conf && touch -d @0 ${locks}`);
+      await node.run(`rmdir ${locks}/file-corosync_conf`);
       expectAdvice(refusal.body.findings, { config_being_edited: /file-corosync_conf/ });
-      done(await inventory.onboard(clusterId));
-      // Taking and releasing the lock leaves only a new time on its directory.
-      expect((await node.run(`find ${locks} -newermt @1`)).stdout).toBe(`${locks}\n`);
+      // The lock is held until the rename returns, a second after the local file has changed.
+      const onboarding = inventory.onboard(clusterId);
+      const isLocked = async () => (await node.run(`ls ${locks}`)).stdout;
+      await expect.poll(isLocked, { timeout: 60_000, interval: 50 }).toBe('file-corosync_conf\n');
+      done(await onboarding);
+      await expect.poll(isLocked).toBe('');
       done(await inventory.offboard(clusterId));
     },
   );

@@ -1,5 +1,5 @@
-import { readFile } from 'node:fs/promises';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { haStateOn, startHa } from '../lab/ha.ts';
 import { cancelledAt, runWith } from './job-moments.ts';
 import { codesOf, describeWorld, stepsOf } from './world.ts';
 
@@ -19,14 +19,15 @@ describeWorld('Proxmox VE with an imitation of its HA manager', {}, (world) => {
   };
 
   beforeAll(async () => {
-    const imitation = await readFile(new URL('../lab/host/ha-manager.sh', import.meta.url));
-    for (const node of nodes()) await node.writeFile('/usr/sbin/ha-manager', imitation, 0o755);
+    await startHa(nodes());
     await world().inventory.prepareArbiter();
     clusterId = await world().inventory.register('pve');
   });
 
   beforeEach(async () => {
-    version = Number(await onFirst("rm -rf /etc/pve/ha; corosync-cmapctl -g totem.config_version | sed 's/.* = //'"));
+    version = Number(
+      await onFirst("rm -f /etc/pve/ha/log; corosync-cmapctl -g totem.config_version | sed 's/.* = //'"),
+    );
   });
 
   it('arms HA again after a cancelled job has restored corosync.conf', async () => {
@@ -49,12 +50,14 @@ describeWorld('Proxmox VE with an imitation of its HA manager', {}, (world) => {
     expect(job.state, stepsOf(job)).toBe('done');
     expect(stepsOf(job)).toContain(' arm-ha pve done');
     expect(await onFirst('ha-manager status')).toContain('fencing disarmed');
+    await onFirst('ha-manager crm-command arm-ha');
+    await expect.poll(() => haStateOn(world().lab.host('pve-1')), { timeout: 30_000 }).toBe('armed');
   });
 
   it('has a timer on the nodes that arms HA without the service', async () => {
     const { client, service } = world();
     const { id } = await client.post<{ id: string }>('/v1/jobs', { kind: 'offboard', clusterId });
-    const state = () => expect.poll(() => onFirst('cat /etc/pve/ha/state'), { timeout: 30_000 });
+    const state = () => expect.poll(() => haStateOn(world().lab.host('pve-1')), { timeout: 30_000 });
     await state().toMatch(/^disarm/);
     await service.stop();
     expect(await onAll(`systemctl is-active umpire-arm-ha-${id}.timer`)).toEqual(['active', 'active']);

@@ -69,9 +69,7 @@ describeWorld('Records', {}, (world) => {
     const credential = () => client.get<Credential>(path);
     const { publicKey: old } = await credential();
     const fileWith = (key: string) => `# ${old}\n${OPTIONS} ${key}\nssh-ed25519 AAAAother root@pve-1\n`;
-    await lab.host('pve-1').run('mkdir -p /etc/pve/priv');
     await lab.host('pve-1').writeFile(SHARED, fileWith(old), 0o600);
-    for (const node of nodes) await node.run(`ln -sf ${SHARED} ${KEYS}`);
     await lab.arbiter.run('mount --bind -o ro /root/.ssh /root/.ssh');
     await watched(world(), ['pve'], async () => {
       await client.post(`${path}/rotation`);

@@ -4,6 +4,7 @@ import { hostsOf } from './plan.ts';
 /**
  * The corosync.conf of a cluster without a device, in the layout in which Proxmox VE writes it (sections sorted, two-space indent).
  * A plain cluster of two has `two_node: 1` as votequorum(5) recommends; Proxmox VE does not set it.
+ * `pvecm create` writes `token_coefficient`.
  */
 export function corosyncConf(cluster: PlannedCluster): string {
   const nodes = hostsOf(cluster).map(
@@ -16,6 +17,7 @@ export function corosyncConf(cluster: PlannedCluster): string {
 `,
   );
   const twoNode = cluster.nodes === 2 && !cluster.pve ? '  two_node: 1\n' : '';
+  const coefficient = cluster.pve ? '  token_coefficient: 125\n' : '';
   return `logging {
   debug: off
   to_syslog: yes
@@ -37,7 +39,7 @@ totem {
   ip_version: ipv4-6
   link_mode: passive
   secauth: on
-  version: 2
+${coefficient}  version: 2
 }
 
 `;

@@ -1,7 +1,7 @@
 import type { LabHost } from './host.ts';
 import { until } from './waiting.ts';
 
-/** Waits until every node of a cluster sees all of them and is quorate. */
+/** Waits until every node of a cluster sees all of them and is quorate. On Proxmox VE, /etc/pve must know that too. */
 export async function untilFormed(nodes: readonly LabHost[], withinMs = 60_000): Promise<void> {
   const cluster = nodes[0]?.cluster ?? 'the cluster';
   for (const node of nodes) {
@@ -9,6 +9,8 @@ export async function untilFormed(nodes: readonly LabHost[], withinMs = 60_000):
       withinMs,
       everyMs: 500,
     });
+    if (node.pve)
+      await until(`${node.name} can write to /etc/pve`, () => sharesFiles(node, nodes.length), { withinMs });
   }
 }
 
@@ -16,4 +18,9 @@ export async function untilFormed(nodes: readonly LabHost[], withinMs = 60_000):
 async function isWhole(node: LabHost, nodes: number): Promise<boolean> {
   const { stdout } = await node.run(['corosync-quorumtool', '-s'], { allowFailure: true });
   return new RegExp(`^Nodes:\\s+${nodes}$`, 'm').test(stdout) && /^Quorate:\s+Yes$/m.test(stdout);
+}
+
+async function sharesFiles(node: LabHost, nodes: number): Promise<boolean> {
+  const { stdout } = await node.run(['cat', '/etc/pve/.members'], { allowFailure: true });
+  return stdout.includes('"quorate": 1') && stdout.match(/"online": 1/g)?.length === nodes;
 }

@@ -34,6 +34,8 @@ export class LabHost {
   readonly address: string;
   readonly cluster: string | undefined;
   readonly nodeId: number | undefined;
+  /** Whether it is shaped like Proxmox VE. */
+  readonly pve: boolean;
   readonly fingerprint: string;
   private readonly planned: PlannedHost;
   private readonly wiring: HostWiring;
@@ -43,6 +45,7 @@ export class LabHost {
     this.address = planned.address;
     this.cluster = planned.cluster?.name;
     this.nodeId = planned.nodeId;
+    this.pve = planned.cluster?.pve ?? false;
     this.fingerprint = wiring.fingerprint;
     this.planned = planned;
     this.wiring = wiring;
@@ -125,12 +128,9 @@ export class LabHost {
   /** Writes a file of the host, and the directories above it, as root with mode 644 unless told otherwise. */
   async writeFile(path: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
     await this.run(['mkdir', '-p', dirname(path)]);
-    await this.run(
-      ['sh', '-c', 'cat >"$1.lab" && chmod "$2" "$1.lab" && mv "$1.lab" "$1"', 'sh', path, mode.toString(8)],
-      {
-        input: content,
-      },
-    );
+    // /etc/pve has its own modes, and refuses others.
+    const chmod = this.pve && path.startsWith('/etc/pve/') ? '' : `chmod ${mode.toString(8)} "$1.lab" &&`;
+    await this.run(['sh', '-c', `cat >"$1.lab" && ${chmod} mv "$1.lab" "$1"`, 'sh', path], { input: content });
   }
 
   /** A digest of the host's files that changes exactly when what the host sees changes; see `FileTree`. */

@@ -14,7 +14,7 @@ import type { Progress } from './progress.ts';
 import { silentProgress } from './progress.ts';
 import { startRepository } from './repository.ts';
 import { Sampler } from './sampler.ts';
-import { emptyHost, fingerprintOf, makeLabKey, seedCluster, seedHost, seedPve } from './seed.ts';
+import { emptyHost, fingerprintOf, makeLabKey, seedCluster, seedHost } from './seed.ts';
 import { writeSshFiles } from './ssh-files.ts';
 import type { LabState } from './state.ts';
 import { allHosts, arbitersOf, readState, writeState } from './state.ts';
@@ -189,7 +189,6 @@ export class Lab {
     const cluster = arbiter === undefined ? this.planned(name) : undefined;
     const planned = [arbiter ?? [], cluster === undefined ? [] : hostsOf(cluster)].flat();
     await eachOf(planned, HOSTS_AT_ONCE, (host) => this.host(host.name).powerOff());
-    if (cluster?.pve) await seedPve(this.paths, cluster);
     for (const host of planned) await emptyHost(this.paths, host);
     await this.boot(planned);
     if (cluster !== undefined) await untilFormed(this.cluster(name).nodes);

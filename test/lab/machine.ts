@@ -29,7 +29,7 @@ export function machineObstacle(): string | null {
 }
 
 function missingKernelFeature(): string | null {
-  const absent = ['overlay', 'cgroup2', 'tmpfs', 'mqueue'].find((name) => !hasFileSystem(name));
+  const absent = ['overlay', 'cgroup2', 'tmpfs', 'mqueue', 'fuse'].find((name) => !hasFileSystem(name));
   if (absent !== undefined) return absent;
   const namespaces = ['net', 'mnt', 'uts', 'ipc', 'pid', 'cgroup'];
   const closed = namespaces.find((name) => !existsSync(`/proc/self/ns/${name}`));

@@ -66,11 +66,6 @@ export class LabPaths {
     return join(this.run, 'hosts', name);
   }
 
-  /** The /etc/pve that the nodes of a Proxmox-shaped cluster share. */
-  pve(cluster: string): string {
-    return join(this.run, 'pve', cluster);
-  }
-
   networkNamespace(name: string): string {
     return `${this.lab}-${name}`;
   }

@@ -1,98 +1,214 @@
 import { expect, it } from 'vitest';
 
+import { withoutDevice } from './corosync-conf.ts';
+import { untilFormed } from './formation.ts';
+import { haStateOn, startHa } from './ha.ts';
+import type { LabHost } from './host.ts';
 import { describeInOwnLab } from './own-lab.ts';
-import { until } from './waiting.ts';
+import { SshSession } from './ssh-session.ts';
+import { prepareStockArbiter, removeByStockFlow, setUpByStockFlow } from './stock-flow.ts';
 
 const MASTER = '/etc/pve/corosync.conf';
 const LOCAL = '/etc/corosync/corosync.conf';
+const LOCK = '/etc/pve/priv/lock/file-corosync_conf';
+const RUNNING = "corosync-cmapctl -g totem.config_version | sed 's/.*= //'";
+const SLOW = { tags: 'thorough' };
 
-describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] }, (lab) => {
+/** What a command prints, also if it fails. */
+const on = async (host: LabHost, line: string): Promise<string> =>
+  (await host.run(`{ ${line}; } 2>&1`, { allowFailure: true })).stdout.trim();
+const eventually = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 60_000, interval: 200 });
+const edit = (host: LabHost, script: string): Promise<string> =>
+  on(host, `sed '${script}' ${MASTER} >${MASTER}.new && mv ${MASTER}.new ${MASTER}`);
+const toVersion = (version: number): string => `s/config_version: .*/config_version: ${version}/`;
+const membersOn = async (host: LabHost): Promise<unknown> => JSON.parse(await host.readFile('/etc/pve/.members'));
+const reloadsOn = async (host: LabHost): Promise<number> =>
+  Number(await on(host, "journalctl --sync; journalctl -u corosync | grep -c 'Config reload requested'"));
+
+describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'], quick: true }, (lab) => {
   const one = () => lab().host('pve-1');
   const two = () => lab().host('pve-2');
-  const write = (edit: string): Promise<unknown> =>
-    one().run(`sed '${edit}' ${MASTER} >${MASTER}.new && mv ${MASTER}.new ${MASTER}`);
-  const onBoth = async (line: string): Promise<string[]> =>
-    Promise.all([one(), two()].map(async (host) => (await host.run(line, { allowFailure: true })).stdout.trim()));
-  const untilOnBoth = (line: string, wanted: string, withinMs = 5000): Promise<void> =>
-    until(`both nodes say "${wanted}" to ${line}`, async () => (await onBoth(line)).every((said) => said === wanted), {
-      withinMs,
-    });
-  const version = `grep -o 'config_version: .*' ${LOCAL}`;
-  const live = "corosync-cmapctl -g totem.config_version | sed 's/.*= //'";
+  const onBoth = (line: string): Promise<string[]> => Promise.all([on(one(), line), on(two(), line)]);
+  const formed = () => untilFormed([one(), two()]);
+  const logIn = async ({ name }: LabHost): Promise<boolean> => {
+    const session = new SshSession(lab());
+    const opened = await Promise.allSettled([session.open([name])]);
+    await session.close();
+    return opened[0].status === 'fulfilled';
+  };
 
-  it('answers pveversion and pvecm status, and says so where it is only an imitation', async () => {
-    expect((await one().run('pveversion')).stdout).toMatch(/^pve-manager\/8/);
-    expect((await one().run('pvecm status')).stdout).toMatch(
-      /^Cluster information\n[\s\S]*Name: +pve\n[\s\S]*Quorate: +Yes/,
-    );
-    expect(await one().run('pvecm qdevice setup 10.0.0.1', { allowFailure: true })).toMatchObject({
-      exitCode: 255,
-      stdout: '',
-    });
+  it('has the file that pvecm creates, and answers pveversion and pvecm status', async () => {
+    expect(await one().readFile(MASTER)).toContain('token_coefficient: 125');
+    expect(await one().readFile(MASTER)).not.toContain('two_node');
+    expect(await on(one(), 'pveversion')).toMatch(/^pve-manager\/8/);
+    expect(await on(one(), 'pvecm status')).toMatch(/^Cluster information\n[^]*Name: +pve\n[^]*Quorate: +Yes/);
+    expect(await on(one(), 'pvecm updatecerts; echo $?')).toMatch(/does not exist in this imitation\n255/);
   });
 
-  it('has no two_node, and a separate .members on every node', async () => {
-    expect(await one().readFile(MASTER)).not.toContain('two_node');
-    const members = async (host: ReturnType<typeof one>): Promise<unknown> =>
-      JSON.parse(await host.readFile('/etc/pve/.members'));
-    expect(await members(two())).toMatchObject({
+  it('returns from a change of corosync.conf only after its writer has reloaded corosync', async () => {
+    const begin = performance.now();
+    await edit(two(), toVersion(3));
+    expect(performance.now() - begin).toBeGreaterThan(1000);
+    expect(await on(two(), RUNNING)).toBe('3');
+    expect(await onBoth(`cmp ${MASTER} ${LOCAL}; stat -c %a ${LOCAL}`)).toEqual(['644', '644']);
+    await eventually(() => on(one(), 'journalctl -u corosync')).toContain('Config reload requested by node 2');
+  });
+
+  it('copies and reloads other content with the same version', async () => {
+    const before = await reloadsOn(one());
+    await edit(one(), '$a# a comment');
+    expect(await onBoth(`tail -n 1 ${LOCAL}`)).toEqual(['# a comment', '# a comment']);
+    await eventually(() => reloadsOn(one())).toBe(before + 1);
+  });
+
+  it.each([
+    ['lower', toVersion(1)],
+    ['zero', toVersion(0)],
+    ['missing', '/config_version/d'],
+    ['lower in a comment that comes first', '1i# config_version: 1'],
+  ])('copies nothing if the version is %s', async (_, script) => {
+    const before = await onBoth(`cat ${LOCAL}`);
+    expect(await edit(one(), script)).toBe('');
+    expect(await onBoth(`cat ${LOCAL}`)).toEqual(before);
+    await one().run(`cp ${LOCAL} ${MASTER}`);
+  });
+
+  it('has fixed owners and modes, no links, and no file over 1 MiB', async () => {
+    const inPve = (line: string) => on(one(), `cd /etc/pve && ${line}`);
+    expect((await inPve("touch a priv/a && stat -c '%U:%G %a' a nodes priv/a priv .members")).split('\n')).toEqual(
+      ['640', '755', '600', '700', '440'].map((mode) => `root:www-data ${mode}`),
+    );
+    expect(await inPve('chmod 640 a && chmod 600 priv/a && chown root:www-data a && sync a && flock a true')).toBe('');
+    for (const line of ['chmod 644 a', 'chown root:root a', 'ln a b'])
+      expect(await inPve(line)).toContain('not permitted');
+    expect(await inPve('ln -s a b')).toContain('not implemented');
+    expect(await inPve('truncate -s 1M a && printf x | cat >>a')).toContain('File too large');
+    await inPve('rm a priv/a');
+  });
+
+  it('removes a lock only on request, and only after two minutes', async () => {
+    const request = `touch -c -d @0 ${LOCK}; ls ${LOCK}/..`;
+    await one().run(`mkdir ${LOCK}`);
+    expect(await on(two(), `mkdir ${LOCK}`)).toContain('File exists');
+    expect(await on(two(), request)).toMatch(/Permission denied\nfile-corosync_conf$/);
+    expect(await on(two(), `echo 121 >/etc/pve/.age-locks; ls ${LOCK}/..`)).toBe('file-corosync_conf');
+    expect(await on(two(), request)).toContain('Permission denied');
+    await eventually(() => onBoth('ls /etc/pve/priv/lock')).toEqual(['', '']);
+  });
+
+  it("has one authorized_keys for all nodes, and counts /etc/pve as part of each host's files", async () => {
+    const before = await two().treeHash();
+    await one().run('echo "# shared" >>/root/.ssh/authorized_keys');
+    await eventually(() => on(two(), 'tail -n 1 /root/.ssh/authorized_keys')).toBe('# shared');
+    expect(await two().treeHash()).not.toBe(before);
+  });
+
+  it('tells in .members what the running corosync knows, and what host names resolve to', async () => {
+    await edit(one(), `${toVersion(1)}; s/name: pve-2/name: other/`);
+    expect(await membersOn(two())).toMatchObject({
       nodename: 'pve-2',
-      cluster: { name: 'pve', nodes: 2, quorate: 1 },
+      cluster: { name: 'pve', version: 3, nodes: 2, quorate: 1 },
       nodelist: { 'pve-1': { id: 1, online: 1, ip: '10.77.1.1' }, 'pve-2': { id: 2, online: 1 } },
     });
-    expect(await members(one())).toMatchObject({ nodename: 'pve-1' });
+    await one().run(`cp ${LOCAL} ${MASTER}`);
+    await two().run('sed -i s/10.77.1.2/10.77.1.102/ /etc/hosts && systemctl restart pve-cluster');
+    await eventually(() => membersOn(one())).toMatchObject({ nodelist: { 'pve-2': { ip: '10.77.1.102' } } });
   });
 
-  it('copies a higher config_version to every node and reloads about a second later', async () => {
-    const begin = performance.now();
-    await write('s/config_version: 2/config_version: 3/');
-    await untilOnBoth(version, 'config_version: 3', 1500);
-    await untilOnBoth(live, '3');
-    const seconds = (performance.now() - begin) / 1000;
-    expect(seconds).toBeGreaterThan(0.9);
-    expect(seconds).toBeLessThan(3);
-    expect(await onBoth(`stat -c '%U:%G %a' ${MASTER}`)).toEqual(['root:www-data 640', 'root:www-data 640']);
+  it('has an empty /etc/pve without pve-cluster, so root cannot log in, and catches up without a reload', async () => {
+    await two().run('systemctl stop pve-cluster');
+    expect(await on(two(), 'stat -c %a /etc/pve; ls -A /etc/pve')).toBe('750');
+    expect([await logIn(one()), await logIn(two())]).toEqual([true, false]);
+    await one().run('systemctl restart pve-cluster');
+    await eventually(() => on(one(), 'cat /etc/pve/.members')).toContain('"pve-2": { "id": 2, "online": 0}');
+    const before = await reloadsOn(one());
+    await edit(one(), toVersion(4));
+    expect(await on(two(), `grep config_version ${LOCAL}`)).toBe('config_version: 3');
+    await two().run('systemctl start pve-cluster');
+    await formed();
+    expect(await on(two(), `grep config_version ${LOCAL}`)).toBe('config_version: 4');
+    expect(await reloadsOn(one())).toBe(before + 1);
+    await edit(one(), toVersion(5));
   });
 
-  it('copies different content with the same version, but does not reload', async () => {
-    await write('s/debug: off/debug: on/');
-    await untilOnBoth(`grep -c 'debug: on' ${LOCAL}`, '1', 1500);
-    await new Promise((resolve) => setTimeout(resolve, 1500));
-    expect(await onBoth("corosync-cmapctl -g logging.debug | sed 's/.*= //'")).toEqual(['off', 'off']);
+  it('lets a write wait for the new membership, and refuses writes without quorum', async () => {
+    await lab().partition(['pve-1'], ['pve-2']);
+    expect(await on(one(), `mkdir ${LOCK}`)).toContain('not permitted');
+    expect(await on(one(), 'corosync-quorumtool -s')).toMatch(/Quorate: +No/);
+    expect(await on(one(), 'touch /etc/pve/a')).toContain('Permission denied');
+    expect(await on(one(), `test -w ${MASTER} && stat -c %a ${MASTER} /etc/pve/priv/authorized_keys`)).toBe('440\n400');
+    expect(await logIn(one())).toBe(true);
+    await lab().heal();
+    await formed();
   });
 
-  it('keeps the local files if the version is lower or cannot be read', async () => {
-    await write('s/config_version: 3/config_version: 1/');
-    await new Promise((resolve) => setTimeout(resolve, 700));
-    expect(await onBoth(version)).toEqual(['config_version: 3', 'config_version: 3']);
-    await write('s/config_version: 1/config_version: many/');
-    await new Promise((resolve) => setTimeout(resolve, 700));
-    expect(await onBoth(version)).toEqual(['config_version: 3', 'config_version: 3']);
+  it("keeps a copy on each node, and loses one side's writes when two quorate halves merge", SLOW, async () => {
+    await lab().partition(['pve-1'], ['pve-2']);
+    for (const node of [one(), two()]) {
+      await eventually(() => on(node, 'corosync-quorumtool -s')).toMatch(/Quorate: +No/);
+      await node.run('corosync-quorumtool -e 1');
+      await eventually(() => on(node, `echo >/etc/pve/from-${node.name}`)).toBe('');
+    }
+    expect(await onBoth('cd /etc/pve; ls from-*')).toEqual(['from-pve-1', 'from-pve-2']);
+    await lab().heal();
+    await formed();
+    expect((await onBoth('cd /etc/pve; ls from-*')).join()).toMatch(/^(from-pve-\d),\1$/);
   });
 
-  it('counts /etc/pve as part of the file tree of its hosts', async () => {
-    const before = await one().treeHash();
-    await one().run('echo >/etc/pve/priv/x');
-    expect(await one().treeHash()).not.toBe(before);
-    expect(Object.keys((await two().tree()).entries)).toContain('/etc/pve/priv/x');
-  });
-
-  it('makes /etc/pve read-only on a node without quorum, and writable again with it', async () => {
+  it('completes a waiting write on the node that keeps quorum, and the other cannot rejoin', SLOW, async () => {
+    await prepareStockArbiter(lab());
+    await setUpByStockFlow(lab(), 'pve');
+    expect(await one().readFile(MASTER)).toMatch(/host: 10.77.0.2\n +tls: on\n/);
     await two().powerOff();
-    const touch = async (): Promise<number> => (await one().run('touch /etc/pve/y', { allowFailure: true })).exitCode;
-    await until('/etc/pve is read-only', async () => (await touch()) !== 0, { everyMs: 300 });
-    expect((await one().run('corosync-quorumtool -s', { allowFailure: true })).stdout).toMatch(/Quorate: +No/);
-    const nodes = async (): Promise<string> => await one().readFile('/etc/pve/.members');
-    await until('.members tells it', async () => /"pve-2": \{ "id": 2, "online": 0/.test(await nodes()), {
-      withinMs: 3000,
-    });
+    expect(await edit(one(), toVersion(9))).toBe('');
+    expect(await on(one(), 'corosync-quorumtool -s')).toMatch(/Nodes: +1\n[^]*Quorate: +Yes/);
     await two().powerOn();
-    await until('/etc/pve is writable', async () => (await touch()) === 0, { everyMs: 300 });
+    await eventually(() => on(two(), 'journalctl -u corosync')).toContain('Received config version (9) is different');
+    expect(await on(two(), `grep -h config_version ${MASTER}`)).toBe('config_version: 6');
+    await two().writeFile(LOCAL, await one().readFile(LOCAL));
+    await two().run('systemctl reset-failed; systemctl restart corosync corosync-qdevice');
+    await formed();
   });
 
-  it('has its initial /etc/pve back after a reset', async () => {
+  it('changes nodes as pvecm does: keys sorted, comments dropped, the device left alone', SLOW, async () => {
+    const before = await one().readFile(MASTER);
+    await one().run('pvecm addnode pve-3 --nodeid 3 --link0 10.77.1.3 && pvecm delnode pve-3');
+    const expected = before.replace('# a comment\n', '').replace('config_version: 9', 'config_version: 11');
+    expect(await one().readFile(MASTER)).toBe(expected);
+    expect(await on(one(), 'ls /etc/pve/nodes')).toContain('pve-3');
+  });
+
+  it('has a failed unit and a row without votes once the device is removed', SLOW, async () => {
+    await one().writeFile(MASTER, withoutDevice(await one().readFile(MASTER)));
+    await eventually(() => on(one(), 'systemctl is-active corosync-qdevice')).toBe('failed');
+    await removeByStockFlow(lab(), 'pve');
+    expect(await on(one(), 'systemctl is-active corosync-qdevice')).toBe('failed');
+    expect(await on(one(), 'pvecm status')).toMatch(/0x00000000 +0 +Qdevice \(votes 0\)/);
+    expect(await on(one(), 'ls /etc/corosync')).not.toContain('qdevice');
+  });
+
+  it('stores the state of HA as JSON, and keeps HA disarmed over a power cut', SLOW, async () => {
+    await startHa([one(), two()]);
+    expect(await on(two(), 'ha-manager status')).toMatch(/fencing armed.*\nlrm pve-1 .*\nlrm pve-2 /);
+    await two().run('ha-manager crm-command disarm-ha freeze');
+    await eventually(() => haStateOn(two())).toBe('disarmed');
+    await Promise.all([one().powerOff(), two().powerOff()]);
+    await Promise.all([one().powerOn(), two().powerOn()]);
+    await formed();
+    expect(JSON.parse(await two().readFile('/etc/pve/ha/manager_status'))).toMatchObject({
+      master_node: 'pve-1',
+      disarm: { mode: 'freeze', state: 'disarmed' },
+      service_status: { 'vm:100': { state: 'freeze' } },
+    });
+    await one().run(': >/etc/pve/ha/resources.cfg; ha-manager crm-command arm-ha');
+    await eventually(() => on(one(), 'ha-manager status')).toContain('fencing standby');
+  });
+
+  it('has no node list without a cluster, and its initial /etc/pve after a reset', SLOW, async () => {
+    await two().run(`systemctl stop corosync pve-cluster; rm ${LOCAL} /var/lib/pve-cluster/config.db`);
+    await two().run('systemctl start pve-cluster');
+    expect(await membersOn(two())).toEqual({ nodename: 'pve-2', version: 0 });
     await lab().reset('pve');
-    expect(await one().readFile(MASTER)).toContain('config_version: 2\n');
-    expect(await onBoth('ls /etc/pve/priv')).toEqual(['', '']);
+    expect(await onBoth(`grep config_version ${MASTER}`)).toEqual(['config_version: 2', 'config_version: 2']);
   });
 });

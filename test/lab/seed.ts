@@ -1,5 +1,4 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { chmod, cp, mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 
@@ -9,6 +8,8 @@ import type { LabPaths } from './paths.ts';
 import { SCRIPTS } from './paths.ts';
 import type { PlannedCluster, PlannedHost } from './plan.ts';
 import { ARBITER_ADDRESS, hostsOf } from './plan.ts';
+import type { PveFiles } from './pve-database.ts';
+import { PVE_DATABASE, pveDatabase } from './pve-database.ts';
 
 const LOGINS = { root: '/root', umpire: '/home/umpire', nosudo: '/home/nosudo' };
 
@@ -17,23 +18,10 @@ export async function makeLabKey(paths: LabPaths): Promise<void> {
   await command(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-C', `lab ${paths.lab}`, '-f', paths.privateKey]);
 }
 
-/** Makes what the nodes of a cluster share: the authkey of corosync and, in Proxmox's shape, /etc/pve. */
+/** Makes what the nodes of a cluster share: the authkey of corosync. */
 export async function seedCluster(paths: LabPaths, cluster: PlannedCluster): Promise<void> {
   // corosync-keygen(8): 256 random bytes.
   await put(join(paths.run, 'authkeys', cluster.name), randomBytes(256), 0o400);
-  if (cluster.pve) await seedPve(paths, cluster);
-}
-
-/** Resets a Proxmox-shaped cluster's /etc/pve to its initial state. */
-export async function seedPve(paths: LabPaths, cluster: PlannedCluster): Promise<void> {
-  const directory = paths.pve(cluster.name);
-  await mkdir(directory, { recursive: true });
-  await command(['find', directory, '-mindepth', '1', '-delete']);
-  await mkdir(join(directory, 'priv/lock'), { recursive: true });
-  for (const host of hostsOf(cluster)) await mkdir(join(directory, 'nodes', host.name), { recursive: true });
-  await put(join(directory, 'corosync.conf'), corosyncConf(cluster), 0o640);
-  await put(join(directory, '.members'), '', 0o440);
-  await command(['chgrp', '-R', 'www-data', directory]);
 }
 
 /**
@@ -44,8 +32,8 @@ export async function seedHost(paths: LabPaths, host: PlannedHost): Promise<void
   const directory = paths.host(host.name);
   const seed = join(directory, 'seed');
   for (const part of ['seed', 'root', 'shared/lib']) await mkdir(join(directory, part), { recursive: true });
-  for (const script of ['clock.sh', 'sampler.py', 'votequorum.py', 'pmxcfs.py']) {
-    await cp(join(SCRIPTS, script), join(directory, 'shared/lib', script));
+  for (const script of ['clock.sh', 'sampler.py', 'votequorum.py', 'pve']) {
+    await cp(join(SCRIPTS, script), join(directory, 'shared/lib', script), { recursive: true });
   }
   await put(join(seed, 'etc/hostname'), `${host.name}\n`);
   await put(join(seed, 'etc/hosts'), hostsFile(host));
@@ -53,6 +41,13 @@ export async function seedHost(paths: LabPaths, host: PlannedHost): Promise<void
   await seedSsh(paths, seed, host);
   if (host.cluster !== undefined) await seedNode(paths, seed, host.cluster);
   await emptyHost(paths, host);
+}
+
+/** Makes a node come up in no cluster after `emptyHost`, like a new installation. */
+export async function seedStandalone(paths: LabPaths, host: { name: string; pve: boolean }): Promise<void> {
+  const seed = join(paths.host(host.name), 'seed');
+  await rm(join(seed, 'etc/corosync/corosync.conf'), { force: true });
+  if (host.pve) await put(join(seed, PVE_DATABASE), pveDatabase(await privateFiles(paths)));
 }
 
 /** Discards all changes to a host since it was created. It must be powered off. */
@@ -86,8 +81,20 @@ async function seedSsh(paths: LabPaths, seed: string, host: PlannedHost): Promis
 async function seedNode(paths: LabPaths, seed: string, cluster: PlannedCluster): Promise<void> {
   await put(join(seed, 'etc/corosync/corosync.conf'), corosyncConf(cluster));
   await put(join(seed, 'etc/corosync/authkey'), await readFile(join(paths.run, 'authkeys', cluster.name)), 0o400);
-  const link = join(seed, '..', 'pve');
-  if (cluster.pve && !existsSync(link)) await symlink(paths.pve(cluster.name), link);
+  if (cluster.pve) await seedPve(paths, seed, cluster);
+}
+
+async function seedPve(paths: LabPaths, seed: string, cluster: PlannedCluster): Promise<void> {
+  const nodes = Object.fromEntries(hostsOf(cluster).map(({ name }) => [`nodes/${name}`, null]));
+  const files = { ...(await privateFiles(paths)), nodes: null, ...nodes, 'corosync.conf': corosyncConf(cluster) };
+  await put(join(seed, PVE_DATABASE), pveDatabase(files));
+  const keys = join(seed, 'root/.ssh/authorized_keys');
+  await rm(keys);
+  await symlink('/etc/pve/priv/authorized_keys', keys);
+}
+
+async function privateFiles(paths: LabPaths): Promise<PveFiles> {
+  return { priv: null, 'priv/lock': null, 'priv/authorized_keys': await readFile(`${paths.privateKey}.pub`, 'utf8') };
 }
 
 function hostsFile(host: PlannedHost): string {

@@ -1,6 +1,4 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import { command } from './command.ts';
@@ -8,6 +6,7 @@ import { layerDirectories } from './layers.ts';
 import type { LabPaths } from './paths.ts';
 import { SCRIPTS } from './paths.ts';
 import type { Layer } from './plan.ts';
+import { PVE_DATABASE, pveTreeLines } from './pve-database.ts';
 
 /**
  * A host's file tree: what the host has at each path where it differs from the layers it was made of.
@@ -32,12 +31,7 @@ export async function readTree(
 ): Promise<FileTree> {
   const directory = paths.host(host);
   const lines = await differences(join(directory, 'upper'), layerDirectories(paths, layers).join(':'), below);
-  const pve = join(directory, 'pve');
-  if (existsSync(pve) && below.includes('/etc')) {
-    // Proxmox's /etc/pve is not on the host's disk; `.members` is the imitation's own view.
-    const shared = await differences(await realpath(pve), join(directory, 'root'), ['/']);
-    lines.push(...shared.filter((line) => !line.startsWith('/.members\t')).map((line) => `/etc/pve${line}`));
-  }
+  if (below.includes('/etc')) lines.push(...(await pveTreeLines(join(directory, 'upper', PVE_DATABASE))));
   const entries = Object.fromEntries(lines.map((line) => line.split('\t') as [string, string]));
   return { digest: createHash('sha256').update(lines.join('\n')).digest('hex'), entries };
 }

@@ -1,22 +1,16 @@
-import { readFile } from 'node:fs/promises';
+import { startHa } from '../../lab/ha.ts';
 import type { Chapter } from './describe-advice.ts';
 import { RECONCILE } from '../advice.ts';
-import { CONF } from '../hand-edits.ts';
 import { onAll } from '../life/living-cluster.ts';
-import { inTurn, nodeRuns, onNode, onNodes, shadowed, type Action, type Fault } from './faults.ts';
+import { inTurn, nodeRuns, onNodes, shadowed, type Action, type Fault } from './faults.ts';
 import { arbiterJob, call, clusterJob, offboard, planOf, reconcile, succeeds } from './requests.ts';
-
-const MASTER = '/etc/pve/corosync.conf';
 
 const written = (right: string, wrong: string): Fault => ({
   cause: ({ cluster }) => cluster.edit((text) => text.replace(right, wrong)),
   follow: ({ cluster }) => cluster.edit((text) => text.replace(wrong, right)),
 });
 
-const withHa: Action = async ({ cluster }) => {
-  const imitation = await readFile(new URL('../../lab/host/ha-manager.sh', import.meta.url));
-  for (const host of cluster.hosts) await host.writeFile('/usr/sbin/ha-manager', imitation, 0o755);
-};
+const withHa: Action = ({ cluster }) => startHa(cluster.hosts);
 const brokenHa = onNodes(shadowed('ha-manager'));
 
 export const PROXMOX: readonly Chapter[] = [
@@ -41,11 +35,9 @@ export const PROXMOX: readonly Chapter[] = [
         advice: { pve_section_repeated: /Merge the sections/ },
       },
       {
-        name: 'pmxcfs hangs',
-        ...onNode([
-          `systemctl kill -s STOP pve-cluster; echo '# new' >>${MASTER}`,
-          `systemctl kill -s CONT pve-cluster; until cmp -s ${MASTER} ${CONF}; do sleep 0.2; done`,
-        ]),
+        name: 'pmxcfs has lost corosync',
+        cause: nodeRuns('systemctl stop corosync'),
+        follow: inTurn(nodeRuns('systemctl start corosync'), ({ cluster }) => cluster.formed()),
         advice: { pve_not_in_step: /Wait until pmxcfs/ },
       },
       {
@@ -64,7 +56,9 @@ export const PROXMOX: readonly Chapter[] = [
         cause: brokenHa.cause,
         follow: inTurn(
           brokenHa.follow,
-          nodeRuns('ha-manager crm-command arm-ha && ha-manager status | grep "fencing armed"'),
+          nodeRuns(
+            'ha-manager crm-command arm-ha && until ha-manager status | grep "fencing armed"; do sleep 0.5; done',
+          ),
           offboard,
         ),
         advice: { ha_not_armed: /run "ha-manager crm-command arm-ha"/ },

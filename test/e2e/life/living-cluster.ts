@@ -1,7 +1,6 @@
-import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { untilFormed } from '../../lab/formation.ts';
-import { emptyHost } from '../../lab/seed.ts';
+import { PVE_DATABASE } from '../../lab/pve-database.ts';
+import { emptyHost, seedStandalone } from '../../lab/seed.ts';
 import { until } from '../../lab/waiting.ts';
 import type { LabHost } from '../../lab/host.ts';
 import type { Lab, LabCluster } from '../../lab/lab.ts';
@@ -62,11 +61,12 @@ export class LivingCluster {
     // A dead node is noticed sooner than by default.
     const quick = listed
       .replace('totem {', `${WITHOUT_REAL_TIME}$&`)
+      .replace(/^ *token_coefficient:.*\n/m, '')
       .replace('  version: 2\n', '  token: 2000\n  token_coefficient: 0\n$&');
     const text = this.name === 'pcs' ? quick.replaceAll(/^ *(config_version|quorum_votes):.*\n/gm, '') : quick;
     if (this.labCluster.pve) await this.first.run(`cat >${MASTER}.new && mv ${MASTER}.new ${MASTER}`, { input: text });
     await onAll(all, 'systemctl stop corosync');
-    for (const host of all) await rm(join(this.lab.paths.host(host.name), 'seed', LOCAL), { force: true });
+    for (const host of all) await seedStandalone(this.lab.paths, host);
     for (const host of this.hosts) await host.writeFile(LOCAL, text);
     await onAll(this.hosts, 'systemctl start corosync');
     await this.formed();
@@ -78,7 +78,7 @@ export class LivingCluster {
 
   async formed(): Promise<void> {
     await untilFormed(this.hosts);
-    if (this.labCluster.pve) await onAll(this.hosts, waitFor(`test -w ${MASTER} && cmp -s ${MASTER} ${LOCAL}`));
+    if (this.labCluster.pve) await onAll(this.hosts, waitFor(`cmp -s ${MASTER} ${LOCAL}`));
   }
 
   /** Changes corosync.conf on all nodes, and reloads it. Like pcs, that cluster's administrator leaves the version alone. */
@@ -106,8 +106,10 @@ export class LivingCluster {
 
   /** Starts a machine that is on the list. */
   async start(machine: Machine): Promise<void> {
+    // A node that joins Proxmox VE gives up its own /etc/pve.
+    if (machine.host.pve) await machine.host.run(`systemctl stop pve-cluster; rm /${PVE_DATABASE}`);
     await machine.host.writeFile(LOCAL, await this.config());
-    await machine.host.run('systemctl reset-failed; systemctl start corosync');
+    await machine.host.run(`systemctl reset-failed; systemctl start ${machine.host.pve ? 'pve-cluster ' : ''}corosync`);
     this.nodes.push(machine);
     await this.formed();
   }

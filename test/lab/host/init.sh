@@ -40,6 +40,7 @@ for device in null:3 zero:5 full:7 random:8 urandom:9; do
 done
 mknod -m 666 "$root/dev/tty" c 5 0
 mknod -m 600 "$root/dev/console" c 1 3
+mknod -m 600 "$root/dev/fuse" c 10 229
 ln -s pts/ptmx "$root/dev/ptmx"
 ln -s /proc/self/fd "$root/dev/fd"
 ln -s /proc/self/fd/0 "$root/dev/stdin"
@@ -52,10 +53,6 @@ for path in sysrq-trigger sys/kernel/sysrq; do
 done
 
 mount --bind "$directory/shared" "$root/run/umpire-lab"
-if [ -e "$directory/pve" ]; then
-  mkdir -p "$root/etc/pve"
-  mount --bind "$directory/pve/" "$root/etc/pve"
-fi
 echo "$name" >/proc/sys/kernel/hostname
 
 mkdir "$root/tmp/.machine"

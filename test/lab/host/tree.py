@@ -14,7 +14,7 @@ import sys
 VOLATILE = (
     "/dev", "/proc", "/run", "/sys", "/tmp", "/var/cache", "/var/lib/apt", "/var/lib/private", "/var/lib/systemd",
     "/var/log", "/var/tmp", "/etc/.pwd.lock", "/etc/.updated", "/etc/ld.so.cache", "/var/.updated",
-    "/var/lib/dpkg/lock", "/var/lib/dpkg/lock-frontend",
+    "/var/lib/dpkg/lock", "/var/lib/dpkg/lock-frontend", "/var/lib/pve-cluster",
 )  # fmt: skip
 
 

@@ -1,46 +1,56 @@
 #!/bin/sh
-# On top of a node: the shape of a Proxmox VE node as far as corosync's configuration is concerned.
+# On top of a node: the imitation of Proxmox VE. Its programs are in ../pve.
 set -eu
 
-mkdir /etc/pve
-cat >/usr/lib/systemd/system/pve-cluster.service <<'UNIT'
-[Unit]
-Description=Lab: imitation of the Proxmox VE cluster filesystem
-Before=corosync.service
-
-[Service]
-ExecStart=/usr/bin/python3 -I /run/umpire-lab/lib/pmxcfs.py
-ExecStopPost=-/bin/umount /etc/pve/.members
-Restart=on-failure
-
-[Install]
-WantedBy=multi-user.target
-UNIT
-ln -s /lib/systemd/system/pve-cluster.service /etc/systemd/system/multi-user.target.wants/
-
+install -d -m 750 /etc/pve /var/lib/pve-cluster
+cat >/usr/lib/pve-lab <<'SCRIPT'
+#!/bin/sh
+program=$1
+shift
+PYTHONPATH=/run/umpire-lab/lib exec /usr/bin/python3 -S -u "/run/umpire-lab/lib/pve/$program.py" "$@"
+SCRIPT
+cat >/usr/bin/pvecm <<'SCRIPT'
+#!/bin/sh
+exec /usr/lib/pve-lab pvecm "$@"
+SCRIPT
 cat >/usr/bin/pveversion <<'SCRIPT'
 #!/bin/sh
 echo 'pve-manager/8.2.4/faa83925c9641325 (running kernel: 6.8.12-1-pve)'
 SCRIPT
+chmod 755 /usr/lib/pve-lab /usr/bin/pveversion /usr/bin/pvecm
 
-cat >/usr/bin/pvecm <<'SCRIPT'
-#!/bin/sh
-# Imitation: `pvecm status` as Proxmox VE prints it; nothing else is offered.
-if [ "$*" != status ]; then
-  echo "pvecm: only 'status' exists on this imitation of a Proxmox VE node" >&2
-  exit 255
-fi
-conf=/etc/pve/corosync.conf
-value() { sed -n "s/^[[:space:]]*$1[[:space:]]*:[[:space:]]*//p" "$conf" | head -n 1; }
-cat <<HEADER
-Cluster information
--------------------
-Name:             $(value cluster_name)
-Config Version:   $(value config_version)
-Transport:        knet
-Secure auth:      $(value secauth)
+cd /usr/lib/systemd/system
+cat >pve-cluster.service <<'UNIT'
+[Unit]
+Description=Lab: imitation of the Proxmox VE cluster filesystem
+Wants=corosync.service
+After=network.target
+Before=corosync.service
 
-HEADER
-exec corosync-quorumtool -siH
-SCRIPT
-chmod 755 /usr/bin/pveversion /usr/bin/pvecm
+[Service]
+Type=notify
+ExecStart=/usr/lib/pve-lab pmxcfs
+ExecStopPost=-/bin/umount --lazy --no-canonicalize /etc/pve
+Restart=on-failure
+TimeoutStopSec=10
+
+[Install]
+WantedBy=multi-user.target
+UNIT
+cat >pve-ha.path <<'UNIT'
+[Path]
+PathExists=/usr/sbin/ha-manager
+UNIT
+cat >pve-ha.service <<'UNIT'
+[Unit]
+Description=Lab: imitation of the Proxmox VE HA managers
+After=pve-cluster.service corosync.service
+
+[Service]
+# The real managers take 10 seconds.
+Environment=ROUND_SECONDS=1
+ExecStart=/usr/lib/pve-lab ha daemon
+UNIT
+for unit in pve-cluster.service pve-ha.path; do
+  ln -s "/lib/systemd/system/$unit" /etc/systemd/system/multi-user.target.wants/
+done
