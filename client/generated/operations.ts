@@ -339,6 +339,9 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.Scan>('POST', '/v1/host-keys/scan', { ...options, body }),
   },
   jobs: {
+    /** Give up a frozen job. Touches no host, and frees the cluster or qnetd for other jobs. Use it if the job can be neither continued nor undone. Needs the scope `operate`. */
+    abandon: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Job>('POST', '/v1/jobs/{id}/abandon', { ...options, refs: [id] }),
     /** Stop a job. Refused once the job has begun a step that cannot be undone. Needs the scope `operate`. */
     cancel: (id: Ref, options?: CallOptions) =>
       connection.json<T.Job>('POST', '/v1/jobs/{id}/cancel', { ...options, refs: [id] }),

@@ -57,7 +57,7 @@ export class CertificateAuthority {
 }
 
 /**
- * `reserved`: the serial is recorded, but nothing is signed yet. `issued`: signed. `installed`: in a live NSS database. `superseded`: a
+ * `reserved`: the serial is recorded, but nothing is signed yet. `issued`: signed; if its job was given up, it may be in use. `installed`: in a live NSS database. `superseded`: a
  * rotation replaced it and deleted its key. `discarded`: issued for a change that was undone, and removed from the host. `revoked`: its
  * arbiter refuses it, even if it has not expired.
  */

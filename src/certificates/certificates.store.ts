@@ -60,6 +60,11 @@ export class CertificatesStore {
     return oldestFirst(session, { clusterId, purpose: 'client', state: 'installed', ...ownedBy(scope) });
   }
 
+  /** The certificates that the nodes of a cluster may have received from a job that was given up. */
+  unrecordedOf(session: Session, scope: Scope, clusterId: string): Promise<Certificate[]> {
+    return oldestFirst(session, { clusterId, purpose: 'client', state: 'issued', ...ownedBy(scope) });
+  }
+
   /** The newest certificate of each node of these clusters, by node id. An older one may not be marked as replaced. */
   async shownOf(
     session: Session,

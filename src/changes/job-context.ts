@@ -9,6 +9,7 @@ import { FreezeStore } from './freeze/freeze.store.ts';
 import { refusedByFreeze } from './freeze/service-frozen.ts';
 import { covers, EVERYTHING, type Scope } from '../kernel/scope.ts';
 import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
+import { jobInTheWay } from './rules/jobs/actions.ts';
 import { nodeOfAnother } from './rules/gates/one-cluster.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { invalid, conflict, notFound } from '../kernel/refusal.ts';
@@ -68,7 +69,20 @@ export class JobContext {
     if (jobId === null) return null;
     // A job about an arbiter belongs to no customer, so customers do not get to see its id.
     const isSeen = scope.kind === 'all' || jobId === cluster?.jobId;
-    return changeInProgress(isSeen ? jobId : null, cluster?.name ?? arbiter.name);
+    return this.inTheWay(this.database.read, isSeen ? jobId : ANOTHER, cluster?.name ?? arbiter.name);
+  }
+
+  private async inTheWay(session: Session, jobId: string | typeof ANOTHER, subject: string): Promise<Finding> {
+    const job = jobId === ANOTHER ? null : await this.jobs.find(session, EVERYTHING, jobId);
+    if (job) return jobInTheWay({ ...job, steps: await this.jobs.stepsOf(session, job.id) }, subject);
+    const message = `Another job is changing ${subject} or its arbiter. Try again when it has ended.`;
+    return error('change_in_progress', subject, message);
+  }
+
+  private async requireFree(tx: Transaction, jobId: string | typeof ANOTHER | null, subject: string): Promise<void> {
+    if (jobId === null) return;
+    const finding = await this.inTheWay(tx, jobId, subject);
+    throw conflict(finding.code, finding.message, [finding]);
   }
 
   /** Why a record that is not onboarded must not change its hosts: they have their vote through another record (invariant 33). */
@@ -134,22 +148,22 @@ export class JobContext {
   private async occupy(tx: Transaction, scope: Scope, job: Job, { cluster }: JobTarget): Promise<void> {
     const instanceId = job.instanceId ?? '';
     if (!cluster) {
-      if (!(await this.arbiters.occupy(tx, instanceId, job.id))) demandFree(ANOTHER, 'this qnetd');
+      if (!(await this.arbiters.occupy(tx, instanceId, job.id))) await this.requireFree(tx, ANOTHER, 'this qnetd');
       // This check comes last. A job that takes a cluster locks the row of its instance first, so it is visible by the time this job has
       // that row.
       const others = await this.jobs.holdingClusters(tx);
       // A job that froze because its arbiter was lost must not keep that arbiter from being rebuilt.
       const yields = ({ state }: Job): boolean => state === 'frozen' && job.kind === 'prepare-arbiter';
       const needing = others.find((other) => instancesOf(other).includes(instanceId) && !yields(other));
-      demandFree(needing?.id ?? null, 'a cluster of this qnetd');
+      await this.requireFree(tx, needing?.id ?? null, 'a cluster of this qnetd');
       return;
     }
     for (const id of instancesOf(job)) {
       const instance = await this.arbiters.findForUse(tx, id);
       const inTheWay = instance ? instance.jobId : ANOTHER;
-      demandFree(inTheWay !== null && scope.kind === 'customer' ? ANOTHER : inTheWay, 'its qnetd');
+      await this.requireFree(tx, inTheWay !== null && scope.kind === 'customer' ? ANOTHER : inTheWay, 'its qnetd');
     }
-    if (!(await this.clusters.occupy(tx, cluster, job.id))) demandFree(ANOTHER, 'this cluster');
+    if (!(await this.clusters.occupy(tx, cluster, job.id))) await this.requireFree(tx, ANOTHER, 'this cluster');
   }
 
   async release(tx: Transaction, job: Job): Promise<void> {
@@ -167,20 +181,3 @@ const instancesOf = ({ instanceId, plan: { toInstanceId } }: Job): string[] =>
 
 /** The id of the other job is unknown, or the caller may not see it. */
 const ANOTHER = Symbol('another job');
-
-const changeInProgress = (jobId: string | null, subject: string): Finding =>
-  jobId === null
-    ? error(
-        'change_in_progress',
-        subject,
-        `Another job is changing ${subject} or its arbiter. Try again when it has ended.`,
-      )
-    : error('change_in_progress', subject, `Job ${jobId} is changing ${subject}: wait for its end, or cancel it.`, {
-        jobId,
-      });
-
-const demandFree = (jobId: string | typeof ANOTHER | null, subject: string): void => {
-  if (jobId === null) return;
-  const finding = changeInProgress(jobId === ANOTHER ? null : jobId, subject);
-  throw conflict(finding.code, finding.message, [finding]);
-};

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import type { Job } from './job.entity.ts';
 import type { Plan } from './rules/jobs/plan.ts';
 import type { HostRef } from '../inventory/hosts/reach-hosts.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
@@ -68,3 +69,7 @@ export const hostsOf = (
   { arbiter, nextArbiter, cluster, served }: JobTarget,
   nodes: readonly HostRef[] = cluster?.nodes ?? [],
 ): HostRef[] => [arbiter, ...(nextArbiter ? [nextArbiter] : []), ...nodes, ...served.flatMap((other) => other.nodes)];
+
+/** The ids of the nodes that the request declared dead (offboard/offboard.ts). */
+export const absentNodesOf = ({ options: { absentNodes } }: Pick<Job, 'options'>): readonly unknown[] =>
+  Array.isArray(absentNodes) ? absentNodes : [];

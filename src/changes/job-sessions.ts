@@ -78,5 +78,5 @@ export class JobSessions {
 }
 
 /** Once the job has recorded a node that its plan found, the record counts, because a person may have corrected it since. */
-const nodesOf = ({ nodes: found }: Plan, recorded: readonly HostRef[]): readonly HostRef[] =>
+export const nodesOf = ({ nodes: found }: Plan, recorded: readonly HostRef[]): readonly HostRef[] =>
   found?.map((node) => recorded.find(({ hostKeyId }) => hostKeyId === node.hostKeyId) ?? node) ?? recorded;

@@ -57,6 +57,10 @@ export class Job {
   @Column(flag({ name: 'cancel_requested' }))
   cancelRequested!: boolean;
 
+  /** How often the service has retried the job by itself; null for never. */
+  @Column(count({ name: 'automatic_retries', nullable: true }))
+  automaticRetries?: number | null;
+
   @Column(count())
   version!: number;
 

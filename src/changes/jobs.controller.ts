@@ -192,6 +192,23 @@ export class JobsController {
     return presentJob(job, steps);
   }
 
+  @Post(':id/abandon')
+  @Operation(
+    'jobs.abandon',
+    'Give up a frozen job',
+    'Touches no host, and frees the cluster or qnetd for other jobs. Use it if the job can be neither continued nor undone.',
+  )
+  @Requires('operate')
+  @Answers(
+    200,
+    'The job has ended `cancelled`. Its `finding` says what may be left, and which job repairs that.',
+    jobSchema,
+  )
+  async abandon(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    const { job, steps } = await this.control.abandon(caller, id);
+    return presentJob(job, steps);
+  }
+
   private async *eventsOf(caller: Caller, id: string, after: number, signal: AbortSignal): AsyncGenerator<ServerEvent> {
     for await (const { sequence, kind, data } of this.stream.of(id, after, signal, () => caller.isStillValid())) {
       // Events that older versions stored lack some fields, and are sent as they are.

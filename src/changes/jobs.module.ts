@@ -14,6 +14,7 @@ import { ConnectedClients } from './connected-clients.ts';
 import { ConnectionShelf } from './connection-shelf.ts';
 import { JobBell } from './job-bell.ts';
 import { JobEnds } from './job-ends.ts';
+import { JobLeftovers } from './give-up/job-leftovers.ts';
 import { JobControl } from './job-control.ts';
 import { JobRecords } from './job-records.ts';
 import { JobKinds, KIND_PROVIDERS } from './job-kinds.ts';
@@ -30,6 +31,7 @@ import { PlanServerRotation } from './rotate/rotate-server.ts';
 import { Leases } from './leases.ts';
 import { RequestJob } from './request-job.ts';
 import { RevokeCertificateController } from './revoke-certificate.controller.ts';
+import { ResumeJobs } from './resume-jobs.ts';
 import { RunJob } from './run-job.ts';
 import type { Step } from './step.ts';
 import { StepWatch } from './step-watch.ts';
@@ -66,6 +68,7 @@ import { NamesModule } from '../inventory/names/names.module.ts';
     RequestJob,
     SubmitJob,
     JobControl,
+    JobLeftovers,
     JobRecords,
     JobStream,
     ...KIND_PROVIDERS,
@@ -82,6 +85,7 @@ import { NamesModule } from '../inventory/names/names.module.ts';
     StepWatch,
     RunJob,
     SweepJobs,
+    ResumeJobs,
   ],
   exports: [JobEnds, JobsStore, Leases, RequestJob, InstanceContents, AbandonJob, HostWork],
 })

@@ -7,6 +7,7 @@ import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
 import { kind } from './job-requests.schema.ts';
 import { configChangesIn } from './steps/config-diff.ts';
+import { actionsOf, JOB_ACTIONS } from './rules/jobs/actions.ts';
 import { wordsFor } from './rules/jobs/step-words.ts';
 import { actorSchema } from '../audit/audit.schema.ts';
 import { resource } from '../platform/http/resource.ts';
@@ -77,13 +78,14 @@ export const jobSchema = resource('Job', {
   quorum: planSchema.shape.quorum,
   cancelRequested: z.boolean(),
   askedBy: actorSchema.nullable().describe('null for jobs from before this was recorded.'),
+  actions: z.array(z.enum(JOB_ACTIONS)).describe('What the job accepts now, as `POST /v1/jobs/{id}/{action}`.'),
   steps: z.array(stepSchema),
   changes,
   createdAt: time,
   startedAt: time.nullable(),
   endedAt: time.nullable(),
 });
-const jobSummary = jobSchema.omit({ steps: true, changes: true }).meta({ id: 'JobSummary' });
+const jobSummary = jobSchema.omit({ actions: true, steps: true, changes: true }).meta({ id: 'JobSummary' });
 export const jobPageSchema = pageOf(jobSummary);
 
 export const jobEventSchema = z
@@ -154,6 +156,7 @@ export const presentJobHead = ({ id, kind: name, customerId, clusterId, arbiterI
 
 export const presentJob = (job: Job, steps: readonly JobStep[]) => ({
   ...presentJobHead(job),
+  actions: actionsOf({ ...job, steps }),
   steps: steps.map(presentStep),
   changes: configChangesIn(steps),
 });

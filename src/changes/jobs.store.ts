@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In, MoreThan } from 'typeorm';
+import { In, MoreThan, Raw } from 'typeorm';
 import type { CommandEvidence } from './rules/jobs/evidence.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/entity-rows.ts';
@@ -29,6 +29,17 @@ export class JobsStore {
 
   stepsOf(session: Session, jobId: string): Promise<JobStep[]> {
     return session.manager.find(JobStep, { where: { jobId }, order: { position: 'ASC' } });
+  }
+
+  /** The steps with these names in all jobs of a cluster. */
+  async stepsOfCluster(session: Session, clusterId: string, names: readonly string[]): Promise<JobStep[]> {
+    const jobId = Raw((column) => `${column} IN (SELECT id FROM jobs WHERE cluster_id = :clusterId)`, { clusterId });
+    return session.manager.find(JobStep, { where: { jobId, name: In([...names]) }, order: { position: 'ASC' } });
+  }
+
+  async cancelledIdsOf(session: Session, clusterId: string): Promise<string[]> {
+    const where = { clusterId, state: 'cancelled' as const };
+    return (await session.manager.find(Job, { select: { id: true }, where, order: { id: 'ASC' } })).map(({ id }) => id);
   }
 
   /** The oldest jobs that have not ended. */
@@ -63,6 +74,10 @@ export class JobsStore {
     const changes = { state, direction, finding, cancelRequested, startedAt, endedAt, version };
     const changed = await tx.manager.update(Job, { id, version: version - 1 }, changes);
     if (changed.affected !== 1) throw new Error(`job ${id} was changed in the meantime`);
+  }
+
+  async countAutomaticRetry(tx: Transaction, { id, automaticRetries }: Job): Promise<void> {
+    await tx.manager.update(Job, { id }, { automaticRetries: (automaticRetries ?? 0) + 1 });
   }
 
   async requestCancel(tx: Transaction, id: string): Promise<void> {

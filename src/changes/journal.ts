@@ -47,6 +47,10 @@ export class Journal {
     return { state, direction, cancelRequested, steps: this.currentSteps };
   }
 
+  get status(): Job & { readonly steps: readonly JobStep[] } {
+    return { ...this.currentJob, steps: this.currentSteps };
+  }
+
   /** Steps that run in parallel have the same name. */
   get currentStep(): string | null {
     return this.currentSteps.find((step) => step.state === 'running' || step.state === 'undoing')?.name ?? null;

@@ -11,6 +11,7 @@ import { invalid, conflict, refused } from '../kernel/refusal.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
 import { hostsOf, type JobKind, type JobTarget } from './job-kind.ts';
 import { ConnectionShelf, type JobConnections } from './connection-shelf.ts';
+import { JobLeftovers } from './give-up/job-leftovers.ts';
 import { JobKinds } from './job-kinds.ts';
 import type { Job, JobStep } from './job.entity.ts';
 import type { NewJob } from './job-requests.schema.ts';
@@ -50,6 +51,7 @@ export class RequestJob {
     private readonly transcriber: Transcriber,
     private readonly queue: WorkQueue,
     private readonly installation: Installation,
+    private readonly leftovers: JobLeftovers,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -100,7 +102,7 @@ export class RequestJob {
     let handedOn = false;
     try {
       const plannedAt = this.clock.now();
-      const plan = await planOf(draft, caller, connections, await this.installation.id());
+      const plan = await this.plan(draft, caller, connections);
       if (asked.dryRun || !isAllowed(plan)) return refusedFor(asked, plan);
       if (approved !== null && planDigest(asked, plan) !== approved) throw planChanged();
       const { job, steps } = this.rowsOf(draft, { plan, plannedAt, askedBy: caller.actor });
@@ -114,6 +116,14 @@ export class RequestJob {
     } finally {
       if (!handedOn) void connections.hosts.closeAll();
     }
+  }
+
+  private async plan(draft: Draft, caller: Caller, connections: JobConnections): Promise<Plan> {
+    const plan = await planOf(draft, caller, connections, await this.installation.id());
+    const { cluster } = draft.target;
+    if (!cluster) return plan;
+    const reachedIds = cluster.nodes.map(({ id }) => id).filter((id) => connections.hosts.has(id));
+    return this.leftovers.cancelTimersFirst(plan, draft.kind.name, cluster.id, reachedIds);
   }
 
   private rowsOf(

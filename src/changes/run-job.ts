@@ -3,9 +3,11 @@ import { nextMove, type Move } from './rules/jobs/progress.ts';
 import { ServiceFrozen } from './freeze/service-frozen.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { WorkQueue, type WorkContext, type WorkOutcome } from '../platform/queue/queue.ts';
-import { stoppedByFreeze, targetGone, undoFailed } from './rules/jobs/frozen.ts';
+import { stoppedByFreeze, stuck, targetGone } from './rules/jobs/frozen.ts';
 import { CutOff } from './interruption.ts';
+import { JobLeftovers } from './give-up/job-leftovers.ts';
 import { JobEnds } from './job-ends.ts';
+import { absentNodesOf } from './job-kind.ts';
 import type { Job, JobStep } from './job.entity.ts';
 import { Journal } from './journal.ts';
 import { LeaseKeeper } from './lease-keeper.ts';
@@ -43,6 +45,7 @@ export class RunJob implements OnModuleInit {
     private readonly sessions: JobSessions,
     private readonly steps: Steps,
     private readonly ends: JobEnds,
+    private readonly leftovers: JobLeftovers,
   ) {}
 
   onModuleInit(): void {
@@ -80,7 +83,7 @@ export class RunJob implements OnModuleInit {
     const steps = await this.tools.jobs.stepsOf(this.tools.database.read, job.id);
     const journal = new Journal(this.tools, keeper.lease, job, steps);
     const target = await this.context.targetOf(job);
-    if (!target) return giveUp(journal);
+    if (!target) return haltWithoutTarget(journal);
     await using sessions = await this.sessions.open(journal, target, keeper, stop);
     try {
       await this.begin(journal, sessions);
@@ -125,9 +128,11 @@ export class RunJob implements OnModuleInit {
       case 'turn-back':
         return journal.turn({ kind: 'turned-back' }, firstFinding(journal.steps, 'failed'));
       case 'end':
-        if (move.as === 'frozen')
-          return journal.turn({ kind: 'ended' }, undoFailed(journal.steps, journal.job.finding));
-        await journal.turn({ kind: 'ended' }, null, (tx) => this.context.release(tx, journal.job));
+        if (move.as === 'frozen') return journal.turn({ kind: 'ended' }, stuck(journal.status));
+        await journal.turn({ kind: 'ended' }, null, async (tx) => {
+          if (move.as === 'done') await this.leftovers.supersedeCertificates(tx, journal.job);
+          await this.context.release(tx, journal.job);
+        });
         this.ends.notify(journal.job);
         return runner.leave();
     }
@@ -139,15 +144,11 @@ const firstFinding = (steps: readonly JobStep[], state: JobStep['state']) =>
 
 /** A running job now waits for a person. A job that had not begun just waits for the freeze to be released. */
 const halt = async (journal: Journal, { reason }: ServiceFrozen): Promise<void> => {
-  if (journal.job.state === 'running') await journal.turn({ kind: 'halted' }, stoppedByFreeze(journal.steps, reason));
+  if (journal.job.state === 'running') await journal.turn({ kind: 'halted' }, stoppedByFreeze(journal.status, reason));
 };
 
 /** Without its target, the job can neither continue nor be undone. */
-const giveUp = async (journal: Journal): Promise<void> => {
+const haltWithoutTarget = async (journal: Journal): Promise<void> => {
   if (journal.job.state === 'queued') await journal.turn({ kind: 'taken' });
-  await journal.turn({ kind: 'halted' }, targetGone(journal.steps));
+  await journal.turn({ kind: 'halted' }, targetGone(journal.status));
 };
-
-/** The ids of the nodes that the request declared dead (offboard/offboard.ts). */
-const absentNodesOf = ({ options: { absentNodes } }: Job): readonly unknown[] =>
-  Array.isArray(absentNodes) ? absentNodes : [];

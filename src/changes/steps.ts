@@ -29,6 +29,7 @@ import { RecordRotation } from './steps/record-rotation.ts';
 import { RecordRevocation } from './revoke/record-revocation.ts';
 import { ReplaceServerCertificate } from './rotate/replace-server-certificate.ts';
 import { DeleteInstance, RecordRetirement, StopInstance } from './retire-instance/instance-retirement.ts';
+import { CancelTimer } from './give-up/cancel-timer.ts';
 import { RevokeAgents } from './steps/revoke-agents.ts';
 import { SetAsideDatabase } from './offboard/set-aside-database.ts';
 import { StartQnetd } from './steps/run-qnetd.ts';
@@ -57,6 +58,7 @@ export const STEP_PROVIDERS = [
   AwaitConfig,
   StartQdevice,
   KeepConfig,
+  CancelTimer,
   StartQnetd,
   ProbeQnetd,
   ConfirmVote,

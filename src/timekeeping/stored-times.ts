@@ -109,7 +109,12 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   vote_transitions: { at: BY_NEXT_STATE },
   node_outages: { from_at: RECORD, to_at: RECORD },
 
-  jobs: { created_at: RECORD, planned_at: RECORD, started_at: RECORD, ended_at: RECORD },
+  jobs: {
+    created_at: RECORD,
+    planned_at: RECORD,
+    started_at: RECORD,
+    ended_at: handled('changes/rules/jobs/resumption.ts'),
+  },
   job_steps: { started_at: RECORD, ended_at: RECORD },
   job_events: { at: RECORD },
   transcript_entries: { started_at: RECORD },

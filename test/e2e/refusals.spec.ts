@@ -293,7 +293,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
       const { id } = await client.post<{ id: string }>('/v1/jobs', asked);
       const second = await client.ask<Answered>('POST', '/v1/jobs', asked);
       expect(second).toMatchObject({ status: 409, body: { code: 'change_in_progress' } });
-      expect(second.body.detail).toMatch(/wait for its end, or cancel it/);
+      expect(second.body.detail).toMatch(/wait for it to end, or cancel it/);
       await client.post(`/v1/jobs/${id}/cancel`);
       const first = await client.jobEnd(id);
       expect(['undone', 'cancelled'], stepsOf(first)).toContain(first.state);

@@ -135,6 +135,8 @@ const launch = (
       UMPIRE_RATE_LIMIT_PER_MINUTE: '1000000',
       // The time of day must not decide a test.
       UMPIRE_ARBITER_TESTS_CRON: 'off',
+      // A frozen job waits for the test, which may want to look at it first.
+      UMPIRE_RESUME_JOBS: 'no',
       ...env,
     },
   });

@@ -103,6 +103,7 @@ export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {
     qnetdPorts: [5410, 5909],
     rotations: { perArbiter: 4, perCustomer: 2 },
     arbiterTestsCron: null,
+    resumesJobs: false,
     startFrozen: 'no',
     backups: null,
     readingsDays: 7,

@@ -104,7 +104,7 @@ const EVENTS = [
       evidence?: { commands: number; sha256: string };
     }
   >(),
-  events('job.cancelled', 'job.retried', 'job.undo-requested').with<Job>(),
+  events('job.cancelled', 'job.retried', 'job.undo-requested', 'job.abandoned').with<Job>(),
   events('job.taken-over').with<Job & { fence: number }>(),
   events('step.started', 'step.undo-started').with<{ jobId: string; step: string; subject: string; attempt: number }>(),
   events('maintenance.planned').with<Maintenance & { from: string; to: string }>(),

@@ -52,6 +52,8 @@ interface Decided {
   readonly decision: OffboardingDecision | null;
   readonly present: readonly SeenNode[];
   readonly certificates: readonly Certificate[];
+  /** Of jobs that were given up. */
+  readonly unrecorded: readonly Certificate[];
   /** The ids of the nodes that have an agent. */
   readonly withAgent: readonly string[];
   readonly watchdogs: ReturnType<typeof watchdogsWithoutDevice>;
@@ -95,9 +97,10 @@ export class Offboard implements JobKind<Options> {
     );
     if (hasError(watchdogs.findings)) return refusal(watchdogs.findings, quorum);
     const certificates = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
+    const unrecorded = await this.certificates.unrecordedOf(this.database.read, EVERYTHING, cluster.id);
     const agents = await this.agents.ofCluster(this.database.read, EVERYTHING, cluster.id);
     const withAgent = agents.map(({ nodeId }) => nodeId);
-    const decided = { decision, present, certificates, withAgent, watchdogs };
+    const decided = { decision, present, certificates, unrecorded, withAgent, watchdogs };
     return { steps: stepsFor(request, cluster, decided), findings: [...findings, ...watchdogs.findings], quorum };
   }
 
@@ -126,7 +129,7 @@ const stepsFor = (
     options: { removePackages, arbiterGone: isGone, restoreAfterSeconds: afterSeconds },
   }: PlanRequest<Options>,
   cluster: ClusterWithNodes,
-  { decision, present, certificates, withAgent, watchdogs }: Decided,
+  { decision, present, certificates, unrecorded, withAgent, watchdogs }: Decided,
 ): PlannedStep[] => {
   const { arbiter } = target;
   const restore = restoreTimer(jobId, present.length, { afterSeconds, device: 'starts' });
@@ -141,7 +144,7 @@ const stepsFor = (
     ...(change ? removal(cluster.name, change, present, isGone) : []),
     ...watchdogs.after,
     asked.map((node) => proveAcceptance(node.address, node.id, trial)),
-    isGone ? [] : [distrustCertificates(arbiter.name, arbiter.id, certificates)],
+    isGone ? [] : [distrustCertificates(arbiter.name, arbiter.id, [...certificates, ...unrecorded])],
     asked.map((node) => proveRefusal(node.address, node.id, trial)),
     change ? present.map((node) => setAsideDatabase(node.address, node.id, { aside })) : [],
     [
@@ -150,6 +153,7 @@ const stepsFor = (
         device: cluster.device ?? { algorithm: 'ffsplit', votes: 1 },
         setAside: cluster.setAside,
         certificateIds: certificates.map(({ id }) => id),
+        unrecordedIds: unrecorded.map(({ id }) => id),
         nodes: left,
       }),
     ],

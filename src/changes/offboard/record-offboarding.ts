@@ -22,6 +22,8 @@ interface Input {
   readonly device: Device;
   readonly setAside: SetAside | null;
   readonly certificateIds: readonly string[];
+  /** The certificates of jobs that were given up. Missing in old jobs. */
+  readonly unrecordedIds?: readonly string[];
   /** What still has to be removed from each node. `clear-leftovers` removes it from those that are online. */
   readonly nodes: readonly { readonly id: string; readonly leftovers: Leftovers }[];
 }
@@ -47,7 +49,8 @@ export class RecordOffboarding implements Step<Input> {
       const changed = await recordDevice(tx, this.clusters, input.clusterId, NO_DEVICE, this.clock.now());
       if (!changed) return;
       for (const { id, leftovers } of input.nodes) await this.clusters.updateNodeCleanup(tx, id, { leftovers });
-      await this.turn(tx, input, job.id, { state: 'revoked', revokedAt: this.clock.now() });
+      const ids = [...input.certificateIds, ...(input.unrecordedIds ?? [])];
+      await this.turn(tx, ids, job.id, { state: 'revoked', revokedAt: this.clock.now() });
       await this.votes.forget(tx, [input.clusterId]);
       await this.audit.record(tx, theJob(job.id), job.customerId, {
         kind: 'cluster.offboarded',
@@ -63,7 +66,9 @@ export class RecordOffboarding implements Step<Input> {
       const changed = await recordDevice(tx, this.clusters, clusterId, { state: 'onboarded', device, setAside }, now);
       if (!changed) return;
       for (const { id } of input.nodes) await this.clusters.updateNodeCleanup(tx, id, { leftovers: null });
-      await this.turn(tx, input, job.id, { state: 'installed', revokedAt: null });
+      await this.turn(tx, input.certificateIds, job.id, { state: 'installed', revokedAt: null });
+      for (const id of input.unrecordedIds ?? [])
+        await this.certificates.change(tx, id, { state: 'issued', revokedAt: null });
       await this.audit.record(tx, theJob(job.id), job.customerId, {
         kind: 'cluster.device-restored',
         data: { clusterId: changed.id, name: changed.name },
@@ -73,7 +78,7 @@ export class RecordOffboarding implements Step<Input> {
 
   private async turn(
     tx: Transaction,
-    { certificateIds }: Input,
+    certificateIds: readonly string[],
     jobId: string,
     to: Pick<Certificate, 'revokedAt'> & { readonly state: 'revoked' | 'installed' },
   ): Promise<void> {

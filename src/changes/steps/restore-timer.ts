@@ -48,6 +48,15 @@ const arming = (change: ConfigChange, node: ConfigNode): ChangeOptions => {
 export const disarm = (session: HostSession, change: ConfigChange): Promise<string> =>
   session.change(SCRIPTS.disarmRestore, { args: [change.restore.name, configPathOf(change), '-', '-', '-'] });
 
+/** Removes the timer, and puts the new file back if the timer has already replaced it. */
+export const keep = (session: HostSession, change: ConfigChange): Promise<string> => {
+  const { after, restored, restore } = change;
+  return session.change(SCRIPTS.disarmRestore, {
+    args: [restore.name, configPathOf(change), after.sha256, after.version, restored.sha256],
+    payload: { PAYLOAD_KEPT: after.base64 },
+  });
+};
+
 interface Input {
   readonly change: ConfigChange;
 }
@@ -71,10 +80,6 @@ export class KeepConfig implements Step<Input> {
   readonly undo = null;
 
   async do({ host, input: { change } }: StepWork<Input>): Promise<void> {
-    const { after, restored, restore } = change;
-    await host().change(SCRIPTS.disarmRestore, {
-      args: [restore.name, configPathOf(change), after.sha256, after.version, restored.sha256],
-      payload: { PAYLOAD_KEPT: after.base64 },
-    });
+    await keep(host(), change);
   }
 }

@@ -28,7 +28,7 @@ export const addFreeze = (program: Command): void => {
         }
         await umpire.freeze.release();
         terminal.done(
-          'Changes are allowed again. Frozen jobs wait for "umpire retry" or "umpire undo".',
+          'Changes are allowed again. Frozen jobs wait for you: "umpire jobs --state frozen" says how to end each.',
           await umpire.freeze.get(),
         );
       }),

@@ -69,7 +69,7 @@ const log = async (session: Session, name: string, { follow }: { follow?: boolea
 
 const steer = (verb: 'cancel' | 'retry' | 'undo') =>
   action(async (session, name: string, flags: JobFlags) => {
-    const job = await jobOf(session, name);
+    const job = await jobOf(session, name, verb === 'cancel' ? 'running' : 'frozen');
     session.terminal.say(outcomeOf(job));
     await session.confirm(
       `${{ cancel: 'Stop it, and undo what it did', retry: 'Continue it', undo: 'Undo it' }[verb]}?`,
@@ -79,6 +79,14 @@ const steer = (verb: 'cancel' | 'retry' | 'undo') =>
     // Here a job that was undone is the success, and one that got done after all is not.
     return exitCode === EXIT.no ? EXIT.yes : EXIT.no;
   });
+
+const abandon = async (session: Session, name: string): Promise<void> => {
+  const job = await jobOf(session, name, 'frozen');
+  session.terminal.say(outcomeOf(job));
+  await session.confirm('Give it up, and leave its hosts as they are?');
+  const ended = await session.umpire.jobs.abandon(job);
+  session.terminal.done(outcomeOf(ended), ended);
+};
 
 export const addJobs = (program: Command): void => {
   program
@@ -115,4 +123,8 @@ export const addJobs = (program: Command): void => {
       .description(description)
       .option('--detach', 'do not wait for the job')
       .action(steer(verb));
+  program
+    .command('abandon <name>')
+    .description('give up a frozen job, without touching any host')
+    .action(action(abandon));
 };

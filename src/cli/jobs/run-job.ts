@@ -1,5 +1,12 @@
 import { Option, type Command } from 'commander';
-import type { Job, JobEvent, JobSummary, NewJob, Plan } from '../../../client/umpire.ts';
+import {
+  UmpireError,
+  type Job,
+  type JobEvent,
+  type JobSummary,
+  type NewJob,
+  type Plan,
+} from '../../../client/umpire.ts';
 import { parseJson } from '../../kernel/json.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
 import { find, fullName, pathOf, quoted, subjectOf } from '../find.ts';
@@ -79,6 +86,9 @@ export const followJob = async ({ umpire, terminal }: Session, job: JobSummary, 
 export const exitCodeOfJob = ({ state }: JobSummary): ExitCode =>
   state === 'done' ? EXIT.yes : state === 'frozen' ? EXIT.person : EXIT.no;
 
+const isGivenUp = ({ finding }: JobSummary): boolean =>
+  finding?.code === 'job_abandoned' || finding?.code === 'job_from_backup';
+
 export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string => {
   const name = quoted(pathOf(targetOf(job)));
   const words = {
@@ -86,8 +96,8 @@ export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string
     running: `is running. Follow it with "umpire watch ${name}"`,
     done: 'is done',
     undone: 'failed, and everything was restored',
-    cancelled: 'was stopped, and everything was restored',
-    frozen: `is frozen and needs you. Fix the cause, then run "umpire retry ${name}" or "umpire undo ${name}"`,
+    cancelled: isGivenUp(job) ? 'was given up' : 'was stopped, and everything was restored',
+    frozen: 'is frozen',
   }[job.state];
   const warnings = (job.steps ?? []).flatMap(({ finding }) => (job.state === 'done' && finding ? [finding] : []));
   return [`${fullName(targetOf(job))}: ${job.kind} ${words}.`, findingsText(job.finding ? [job.finding] : warnings)]
@@ -95,10 +105,31 @@ export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string
     .trimEnd();
 };
 
-/** The job of a cluster or an arbiter that is under way or frozen; otherwise its latest one. */
-export const jobOf = async (session: Session, name: string): Promise<JobSummary> => {
+const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+
+const jobWithId = async ({ umpire }: Session, id: string): Promise<Job | null> => {
+  try {
+    return await umpire.jobs.get(id);
+  } catch (thrown) {
+    // It may be the id of a cluster or an arbiter.
+    if (thrown instanceof UmpireError && thrown.status === 404) return null;
+    throw thrown;
+  }
+};
+
+/**
+ * The job with this id. Or the job of a cluster or an arbiter that is under way or frozen; otherwise its latest one.
+ * @param first the state to look for first
+ */
+export const jobOf = async (
+  session: Session,
+  name: string,
+  first: 'running' | 'frozen' = 'running',
+): Promise<JobSummary> => {
+  const named = UUID.test(name) ? await jobWithId(session, name) : null;
+  if (named) return named;
   const hit = await find(session, name, 'cluster', 'arbiter');
-  for (const state of ['running', 'frozen', 'queued', undefined] as const) {
+  for (const state of new Set([first, 'running', 'frozen', 'queued', undefined] as const)) {
     const { items } = await session.umpire.jobs.list({ ...subjectOf(hit), state, limit: 200 });
     // The jobs of an arbiter's clusters have its id too.
     const job = items.find(({ clusterId }) => hit.type === 'cluster' || clusterId === null);

@@ -81,6 +81,12 @@ export class ReachHosts {
     return { target, login: { user: credential.user, credential: credential.fingerprint, hostKey: target.hostKey } };
   }
 
+  /** The fingerprint that the host has to show; null if none is confirmed. */
+  async confirmedKeyOf({ hostKeyId }: HostRef): Promise<string | null> {
+    const hostKey = await this.hosts.findHostKey(this.database.read, EVERYTHING, hostKeyId);
+    return hostKey?.status === 'confirmed' ? hostKey.fingerprint : null;
+  }
+
   private async recordedKey(host: HostRef): Promise<string> {
     const hostKey = await this.hosts.findHostKey(this.database.read, EVERYTHING, host.hostKeyId);
     if (hostKey?.status === 'confirmed' && hostKey.fingerprint !== null) return hostKey.fingerprint;

@@ -45,6 +45,8 @@ export interface Config {
   readonly rotations: { readonly perArbiter: number; readonly perCustomer: number };
   /** When arbiters and their standbys are tested, as a cron expression; null for never. */
   readonly arbiterTestsCron: string | null;
+  /** Whether a job that froze because a host was away is retried once its hosts answer. */
+  readonly resumesJobs: boolean;
   /** `auto`: only if the arbiters know of later events than the database. */
   readonly startFrozen: 'auto' | 'yes' | 'no';
   /** Where regular backups go, how often, and how long they are kept; null for none. */
@@ -124,6 +126,7 @@ const environment = z.object({
     .string()
     .default('17 3 * * *')
     .refine(isCronOrOff, 'must be a cron expression with five fields, or "off"'),
+  UMPIRE_RESUME_JOBS: z.enum(['yes', 'no']).default('yes'),
   UMPIRE_START_FROZEN: z.enum(['auto', 'yes', 'no']).default('auto'),
   UMPIRE_BACKUP_DIR: z.string().min(1).optional(),
   UMPIRE_BACKUP_EVERY_HOURS: z.string().default('24').pipe(whole(1, 744)),
@@ -209,6 +212,7 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
         perCustomer: values.UMPIRE_ROTATIONS_PER_CUSTOMER,
       },
       arbiterTestsCron: values.UMPIRE_ARBITER_TESTS_CRON === 'off' ? null : values.UMPIRE_ARBITER_TESTS_CRON,
+      resumesJobs: values.UMPIRE_RESUME_JOBS === 'yes',
       startFrozen: values.UMPIRE_START_FROZEN,
       backups: values.UMPIRE_BACKUP_DIR
         ? {

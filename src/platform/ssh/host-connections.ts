@@ -25,6 +25,11 @@ export class HostConnections<HostId> implements AsyncDisposable {
     return this.connections.get(host) ?? this.open(host);
   }
 
+  /** Whether the host was dialled, and the dial has not failed. */
+  has(host: HostId): boolean {
+    return this.connections.has(host);
+  }
+
   /** Closes open connections, aborts pending ones, and waits for both. */
   async closeAll(): Promise<void> {
     this.closing.abort();

@@ -76,7 +76,7 @@ export const overcome = async (obstacle: Obstacle, course: Course, operator: Ope
   const ended = await runInto(obstacle, obstacle.job ?? course.job, operator);
   await obstacle.follow?.(operator);
   if (ended.state === 'frozen') {
-    expectAdvice(findingsIn(ended), { job_frozen: /Fix this, then POST …\/retry/ });
+    expectAdvice(findingsIn(ended), { job_frozen: /frozen until this is fixed.*umpire retry/ });
     await operator.world.client.post(`/v1/jobs/${ended.id}/retry`);
     const retried = await endOf(ended.id, operator);
     expect(retried.state, stepsOf(retried)).toMatch(/^(undone|cancelled)$/);

@@ -213,6 +213,7 @@ const REST: Readonly<Record<string, Row>> = {
   'get /v1/jobs/{id}/evidence': read(({ jobId }) => `/v1/jobs/${jobId}/evidence`),
   'post /v1/jobs/{id}/cancel': operate(({ jobId }) => `/v1/jobs/${jobId}/cancel`, { own: 409 }),
   'post /v1/jobs/{id}/retry': operate(({ jobId }) => `/v1/jobs/${jobId}/retry`, { own: 409 }),
+  'post /v1/jobs/{id}/abandon': operate(({ jobId }) => `/v1/jobs/${jobId}/abandon`, { own: 409 }),
   'post /v1/jobs/{id}/undo': operate(({ jobId }) => `/v1/jobs/${jobId}/undo`, { own: 409 }),
 
   'post /v1/campaigns': operate('/v1/campaigns', {

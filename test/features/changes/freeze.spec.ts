@@ -62,7 +62,7 @@ describe('a freeze', () => {
     expect(tookMs).toBeLessThan(1_000);
     expect(job).toMatchObject({ state: 'frozen', finding: { code: 'service_frozen' } });
     expect(job.finding?.message).toContain('"start-qdevice" on 10.77.1.2');
-    expect(job.finding?.message).toMatch(/DELETE \/v1\/freeze.*\/retry.*\/undo/);
+    expect(job.finding?.message).toMatch(/umpire unfreeze.*umpire retry.*umpire undo.*umpire abandon/);
     const step = job.steps.find(({ name, subject }) => name === 'start-qdevice' && subject === SECOND);
     expect(step).toMatchObject({ state: 'running', attempts: 1 });
   });

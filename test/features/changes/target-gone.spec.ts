@@ -24,4 +24,7 @@ it('a job whose cluster is no longer registered ends frozen, and says so, instea
   await app.database.write((tx) => tx.manager.update(Job, { id }, { state: 'running' }));
   await app.umpire.app.get(WorkQueue, { strict: false }).wake(RUN_JOB, id);
   expect(await app.ended(id)).toMatchObject({ state: 'frozen', finding: { code: 'job_target_gone' } });
+  expect(await app.job(id)).toMatchObject({ actions: ['abandon'] });
+  await app.admin.post(`/v1/jobs/${id}/retry`).expect(409);
+  await app.admin.post(`/v1/jobs/${id}/abandon`).expect(200);
 });

@@ -32,7 +32,7 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     release();
     expect(await onboarding.ended()).toMatchObject({
       exitCode: 4,
-      out: expect.stringContaining(`umpire retry 'The customer/${DUO}'`),
+      out: expect.stringMatching(/umpire\s+retry\s+[\da-f-]{36}/),
     });
     expect((await user.run('retry', DUO, '--yes')).exitCode).toBe(4);
     await user.run('unfreeze');
@@ -67,6 +67,16 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
       exitCode: 1,
       out: expect.stringContaining('was stopped, and everything was restored'),
     });
+  });
+
+  it('gives up a frozen job by the command that it prints, and says what repairs the rest', async () => {
+    await frozenJob();
+    const [, id = ''] = /umpire\s+abandon\s+([\da-f-]{36})/.exec((await user.run('watch', DUO)).out) ?? [];
+    expect(await user.run('abandon', id, '--yes')).toMatchObject({
+      exitCode: 0,
+      out: expect.stringMatching(/onboard was given up[^]*umpire\s+reconcile/),
+    });
+    expect(await user.run('abandon', DUO, '--yes')).toMatchObject({ exitCode: 1 });
   });
 
   it('undoes a frozen job', async () => {

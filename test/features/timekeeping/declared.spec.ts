@@ -28,6 +28,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'certificates/watch-certificates.ts': STORED,
   'changes/freeze/freeze-watch.ts': INTERVAL,
   'changes/lease-keeper.ts': INTERVAL,
+  'changes/resume-jobs.ts': INTERVAL,
   'changes/run-job.ts': QUEUE,
   'changes/sweep-jobs.ts': INTERVAL,
   'conformance/watch-conformance.ts': STORED,

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { Action } from '../../parts/action.tsx';
 import { pathOf, Terminal } from '../../parts/command.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
+import { ask } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { SubjectLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
@@ -18,35 +19,49 @@ import { Transcript } from './transcript.tsx';
 
 const isOpen = (job: Job | undefined): boolean => job?.state === 'queued' || job?.state === 'running';
 
-const titleOfJob = ({ state, steps, kind, quorum, clusterName: name }: Job): string => {
+const titleOfJob = ({ state, finding, steps, kind, quorum, clusterName: name }: Job): string => {
   const rows = rowsOf(steps);
   const at = rows.findIndex((row) => row.some(isUnderWay));
   if (state === 'running' && steps.some((step) => step.state.startsWith('undo'))) return t('restoring everything');
   if (state === 'running' && at >= 0)
     return t('step {at} of {n}, {title}', { at: at + 1, n: rows.length, title: say(rows[at]?.[0]?.title ?? '') });
+  if (finding?.code === 'job_abandoned' || finding?.code === 'job_from_backup')
+    return t('given up, nothing was undone');
   if (state === 'undone' || state === 'cancelled') return t('everything was restored');
-  if (state === 'frozen') return t('fix the cause, then continue or undo');
+  if (state === 'frozen') return t('fix the cause, or give the job up');
   return state === 'done' && kind === 'onboard' && quorum
     ? `${name} ${survives(quorum.after.nodeLossesSurvived)}`
     : JOB_KINDS[kind];
 };
 
+const askToGiveUp = (job: Job): void =>
+  ask(t('Give up this job'), {
+    intro: t('No host is touched, and nothing is undone. The job then says what may be left, and how to repair it.'),
+    button: t('Give up'),
+    submit: () => umpire.jobs.abandon(job),
+  });
+
 const JobActions = ({ job }: { job: Job }) => (
   <>
-    {isOpen(job) && !job.cancelRequested && (
+    {job.actions.includes('cancel') && !job.cancelRequested && (
       <Action needs="operate" run={() => umpire.jobs.cancel(job)}>
         {t('Stop and undo')}
       </Action>
     )}
-    {job.state === 'frozen' && (
-      <>
-        <Action needs="operate" class="primary" run={() => umpire.jobs.retry(job)}>
-          {t('Continue')}
-        </Action>
-        <Action needs="operate" run={() => umpire.jobs.undo(job)}>
-          {t('Undo')}
-        </Action>
-      </>
+    {job.actions.includes('retry') && (
+      <Action needs="operate" class="primary" run={() => umpire.jobs.retry(job)}>
+        {t('Continue')}
+      </Action>
+    )}
+    {job.actions.includes('undo') && (
+      <Action needs="operate" run={() => umpire.jobs.undo(job)}>
+        {t('Undo')}
+      </Action>
+    )}
+    {job.actions.includes('abandon') && (
+      <Action needs="operate" opens={() => askToGiveUp(job)}>
+        {t('Give up')}
+      </Action>
     )}
   </>
 );

@@ -40,6 +40,7 @@ export const MINOR_EVENTS = {
   'job.ended': 'Job ended',
   'job.cancelled': 'Job told to stop',
   'job.retried': 'Job continued',
+  'job.abandoned': 'Job given up',
   'job.undo-requested': 'Job told to undo its changes',
   'job.taken-over': 'Job taken over by another process',
   'step.started': 'Step started',

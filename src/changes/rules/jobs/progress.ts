@@ -3,8 +3,8 @@ import { error, fail, succeed, type Result } from '../../../kernel/finding.ts';
 /**
  * A job's progress as a state machine. A job ends `done`, `undone`, `cancelled` or `frozen`, and in no other state (invariant 15). It moves
  * forward stage by stage; after the first failure it moves backward and undoes everything that was begun. Once a lasting step has begun
- * there is no way back: a failure then freezes the job, and a retry continues forward. A `frozen` job waits for a person, who has it
- * continue (`retried`) or undo its changes (`undo-requested`).
+ * there is no way back: a failure then freezes the job, and a retry continues forward. A `frozen` job waits until it is
+ * continued (`retried`), undone (`undo-requested`) or given up (`abandoned`), which is always possible.
  */
 export type JobState = 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
 export type StepState = 'pending' | 'running' | 'done' | 'failed' | 'undoing' | 'undone' | 'undo-failed';
@@ -36,7 +36,8 @@ export type ProgressEvent =
   | { readonly kind: 'cancel-requested' }
   | { readonly kind: 'halted' }
   | { readonly kind: 'retried' }
-  | { readonly kind: 'undo-requested' };
+  | { readonly kind: 'undo-requested' }
+  | { readonly kind: 'abandoned' };
 
 export type Move =
   | { readonly kind: 'do'; readonly positions: readonly number[] }
@@ -73,7 +74,7 @@ export const nextMove = (progress: Progress): Move | null => {
 };
 
 /** Whether a step has begun that cannot be undone. */
-const isPastReturn = (steps: readonly StepProgress[]): boolean =>
+export const isPastReturn = (steps: readonly StepProgress[]): boolean =>
   steps.some((step) => step.lasting === true && step.state !== 'pending');
 
 const forward = ({ steps, cancelRequested }: Progress): Move => {
@@ -131,6 +132,8 @@ export const advance = (progress: Progress, event: ProgressEvent): Result<Progre
       return progress.state === 'frozen' && !isPastReturn(progress.steps)
         ? succeed(thawed(progress, 'backward'))
         : illegal(progress, event);
+    case 'abandoned':
+      return progress.state === 'frozen' ? succeed({ ...progress, state: 'cancelled' }) : illegal(progress, event);
     default:
       return moveStep(progress, event.kind, event.position, event);
   }

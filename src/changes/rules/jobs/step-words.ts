@@ -17,6 +17,7 @@ export const STEP_WORDS: Readonly<Record<string, readonly [title: string, undo?:
   reload: ['Reload corosync.conf', 'Reload the previous text'],
   'await-config': ['Wait until corosync runs the new file'],
   'keep-config': ['Confirm the new corosync.conf'],
+  'cancel-timer': ['Remove the restore timer of a job that was given up'],
   'start-qdevice': ['Start corosync-qdevice', 'Stop it, if the cluster has quorum without it'],
   'hold-qdevice': ['Keep corosync-qdevice from restarting', 'Start it again'],
   'stop-qdevice': ['Stop corosync-qdevice', 'Start it again'],

@@ -79,7 +79,9 @@ const hasClusters = (name: string, clusters: readonly GoneCluster[]): Finding =>
 };
 
 const underWay = (name: string, jobId: string): Finding =>
-  error('change_in_progress', name, `Job ${jobId} is under way. Wait for it to end, or cancel it.`, { jobId });
+  error('change_in_progress', name, `Job ${jobId} is under way. Wait for it to end: "umpire watch ${jobId}".`, {
+    jobId,
+  });
 
 const unusedInstance = (name: string): Finding =>
   info(

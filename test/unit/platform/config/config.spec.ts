@@ -38,6 +38,7 @@ describe('the configuration', () => {
       publicUrl: null,
       referenceLinks: {},
       arbiterTestsCron: '17 3 * * *',
+      resumesJobs: true,
       startFrozen: 'auto',
       backups: null,
       adminToken: null,

@@ -1,0 +1,35 @@
+import { hasElapsed } from '../../../kernel/clock-change.ts';
+import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
+import { stuckSteps, type ReportedJob } from './frozen.ts';
+
+/** What a step reports if its own host is away, or if it sees that another node is. */
+const HOST_AWAY: ReadonlySet<string> = new Set([
+  'ssh_connect_timeout',
+  'ssh_connection_refused',
+  'ssh_connection_lost',
+  'ssh_unreachable',
+  'ssh_turned_away',
+  'ssh_command_timeout',
+  'node_absent',
+  'votes_missing',
+]);
+
+/** How long a job stays frozen before each automatic retry. A host may answer before its corosync has joined the others. */
+export const PAUSES_MS: readonly number[] = [0, 0.5, 2, 10, 60].map((minutes) => minutes * MINUTE_MS);
+
+export interface FrozenJob extends ReportedJob {
+  readonly endedAt: Instant | null;
+  readonly automaticRetries?: number | null;
+}
+
+/** Whether the job froze only because a host was away, and has an automatic retry left. */
+export const waitsForHosts = (job: FrozenJob): boolean => {
+  if (job.state !== 'frozen' || job.finding?.code !== 'job_frozen') return false;
+  const causes = stuckSteps(job).map(({ finding }) => finding?.code ?? '');
+  const hasRetryLeft = (job.automaticRetries ?? 0) < PAUSES_MS.length;
+  return hasRetryLeft && causes.length > 0 && causes.every((code) => HOST_AWAY.has(code));
+};
+
+/** Whether to retry the job now, provided that its hosts answer. */
+export const isRetryDue = (job: FrozenJob, now: Instant): boolean =>
+  waitsForHosts(job) && hasElapsed(job.endedAt ?? now, PAUSES_MS[job.automaticRetries ?? 0] ?? 0, now);

@@ -1,0 +1,166 @@
+import { X509Certificate } from 'node:crypto';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Authorities } from '../../../src/certificates/authorities.ts';
+import { CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
+import { JOB_KINDS, type JobKindName } from '../../../src/changes/job-requests.schema.ts';
+import { StepWatch } from '../../../src/changes/step-watch.ts';
+import { theJob } from '../../../src/kernel/actor.ts';
+import type { HostAddress } from '../../../src/kernel/names.ts';
+import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
+import { created, startJobsApp, type JobsApp, type ShownJob } from './jobs-app.ts';
+import { takeOwnForPrepared } from './own-instance.ts';
+
+let app: JobsApp;
+beforeEach(async () => {
+  app = await startJobsApp();
+});
+afterEach(() => app.close());
+
+const unfreeze = () => app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
+const ofCluster = (kind: JobKindName, options: object = {}) => ({ kind, clusterId: app.clusterId, options });
+const ofArbiter = (kind: JobKindName, options: object = {}) => ({ kind, arbiterId: app.arbiterId, options });
+const run = async (request: object) => app.ended(await created(app.admin, '/v1/jobs', request, 202));
+const onboard = async () => expect(await run(ofCluster('onboard'))).toMatchObject({ state: 'done' });
+
+/** Starts a job, and freezes the service when this step is about to run, or the first one. */
+const frozenAt = async (request: object, name?: string): Promise<ShownJob> => {
+  const watch = app.umpire.app.get(StepWatch, { strict: false });
+  let freezing: Promise<unknown> | undefined;
+  watch.observe(async (moment, step) => {
+    if (moment !== 'intended' || (name ?? step.name) !== step.name) return;
+    await (freezing ??= app.admin.post('/v1/freeze').send({ reason: 'a test' }).then(String));
+  });
+  const job = await run(request);
+  watch.observe(() => Promise.resolve());
+  expect(job).toMatchObject({ state: 'frozen' });
+  return job;
+};
+
+const abandon = async ({ id }: ShownJob): Promise<ShownJob> => {
+  const ran = app.hosts.changes.length;
+  const job = (await app.admin.post(`/v1/jobs/${id}/abandon`).expect(200)).body as ShownJob;
+  expect(job).toMatchObject({ state: 'cancelled', finding: { code: 'job_abandoned' }, actions: [] });
+  expect(app.hosts.changes).toHaveLength(ran);
+  await unfreeze();
+  return job;
+};
+
+const certificateStates = async (): Promise<string[]> => {
+  const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/certificates`).expect(200);
+  return (body as { items: { state: string }[] }).items.map(({ state }) => state).toSorted();
+};
+
+const nextCa = async (): Promise<CertificateAuthority> => {
+  const first = await app.database.read.manager.findOneByOrFail(CertificateAuthority, { generation: 1 });
+  return app.umpire.app.get(Authorities, { strict: false }).next(first, theJob(randomUUIDv7()));
+};
+
+const ownInstance = async (customerId: string): Promise<{ customerId: string }> => {
+  await takeOwnForPrepared(app, app.arbiterId, customerId);
+  return { customerId };
+};
+
+/** For each kind, a request that is allowed once the cluster is onboarded. */
+const REQUESTS: Readonly<Record<Exclude<JobKindName, 'onboard'>, () => object | Promise<object>>> = {
+  'prepare-arbiter': () => {
+    app.hosts.printed.set(ARBITER_ADDRESS, { database: told('absent\n') });
+    return ofArbiter('prepare-arbiter', { customerId: app.customerId });
+  },
+  'retire-instance': async () => ofArbiter('retire-instance', await ownInstance(await app.customer('Going'))),
+  firewall: () => ofArbiter('firewall'),
+  'prove-arbiter': () => ofArbiter('prove-arbiter'),
+  'sync-standby': async () => {
+    const { credentialId, arbiterId: standbyFor } = app;
+    const host = { address: '192.0.2.201', credentialId, hostKeyFingerprint: `SHA256:${'1'.repeat(42)}A` };
+    await created(app.admin, '/v1/arbiters', { name: 'standby', standbyFor, ...host });
+    // The standby is another host that looks like the arbiter, without a running qnetd.
+    app.ssh.answer = (target, options) =>
+      app.hosts.connect(
+        target.address === host.address ? { ...target, address: ARBITER_ADDRESS as HostAddress } : target,
+        options,
+      );
+    app.hosts.printed.set(ARBITER_ADDRESS, { status: { exitCode: 1, stdout: '', stderr: '' }, addresses: told('') });
+    return ofArbiter('sync-standby');
+  },
+  reconcile: () => {
+    app.hosts.cluster.node(addressOf(2)).runsDevice = false;
+    return ofCluster('reconcile');
+  },
+  offboard: () => ofCluster('offboard'),
+  move: async () => (await ownInstance(app.customerId), ofCluster('move', { to: 'own' })),
+  rotate: () => ofCluster('rotate'),
+  verify: () => ofCluster('verify'),
+  'install-agent': () => ofCluster('install-agent', { reportTo: 'https://umpire.example' }),
+  'remove-agent': () => ofCluster('remove-agent'),
+  revoke: () => ofCluster('revoke', { nodeId: 1 }),
+  'trust-ca': async () => ofCluster('trust-ca', { caId: (await nextCa()).id }),
+  'distrust-ca': async () => {
+    const { id, pem } = await nextCa();
+    const line = `${Buffer.from('QNet CA 2').toString('base64')} C,, ${new X509Certificate(pem).raw.toString('base64')}\n`;
+    for (const node of [1, 2]) app.hosts.cluster.databases.set(addressOf(node), line);
+    return ofCluster('distrust-ca', { caId: id });
+  },
+};
+
+describe('a frozen job that is given up', () => {
+  it.each(JOB_KINDS)('touches no host, and lets the same request through again: %s', async (kind) => {
+    if (kind !== 'onboard') await onboard();
+    const request = kind === 'onboard' ? ofCluster(kind) : await REQUESTS[kind]();
+    const { id } = await abandon(await frozenAt(request));
+    const { body } = await app.admin.post('/v1/jobs').send({ ...request, dryRun: true });
+    expect(body).toMatchObject({ allowed: true });
+    const { items } = (await app.admin.get('/v1/audit/events?kind=job.abandoned').expect(200)).body;
+    expect(items).toMatchObject([{ data: { jobId: id, jobKind: kind } }]);
+  });
+
+  it('was offered as a way out by every refusal, which offers nothing that is refused in turn', async () => {
+    await onboard();
+    const frozen = await frozenAt(ofCluster('rotate'), 'delete-old-databases');
+    expect(frozen).toMatchObject({ actions: ['retry', 'abandon'] });
+    await unfreeze();
+    const refusals = [
+      await app.admin.post('/v1/jobs').send(ofCluster('reconcile')).expect(409),
+      await app.admin.post(`/v1/jobs/${frozen.id}/cancel`).expect(409),
+      await app.admin.post(`/v1/jobs/${frozen.id}/undo`).expect(409),
+    ];
+    const ways = `You can continue it with "umpire retry ${frozen.id}", or give it up with "umpire abandon ${frozen.id}".`;
+    for (const text of [frozen.finding?.message, ...refusals.map(({ body }) => body.detail)])
+      expect(text).toContain(ways);
+  });
+
+  it('discards the certificates that no host can be using', async () => {
+    await abandon(await frozenAt(ofCluster('onboard'), 'build-database'));
+    expect(await certificateStates()).toEqual(['discarded', 'discarded']);
+  });
+
+  it('leaves a certificate valid that a node may be using, until the job that it names has replaced it', async () => {
+    await onboard();
+    const { finding } = await abandon(await frozenAt(ofCluster('rotate'), 'prove-certificate'));
+    expect(finding?.message).toContain(`Switch to the new certificate (${addressOf(1)})`);
+    expect(finding?.message).toContain(`"umpire rotate ${app.clusterId}"`);
+    expect(await certificateStates()).toEqual(['installed', 'installed', 'issued', 'issued']);
+    expect(app.hosts.cluster.distrusted.size).toBe(0);
+    expect(await run(ofCluster('rotate'))).toMatchObject({ state: 'done' });
+    expect(await certificateStates()).toEqual(['installed', 'installed', ...Array(4).fill('superseded')]);
+  });
+
+  it('leaves no certificate that outlives an off-boarding (invariant 27)', async () => {
+    await onboard();
+    await abandon(await frozenAt(ofCluster('rotate'), 'prove-certificate'));
+    expect(await run(ofCluster('offboard'))).toMatchObject({ state: 'done' });
+    expect(await certificateStates()).toEqual(Array(4).fill('revoked'));
+    expect(app.hosts.cluster.distrusted.size).toBe(4);
+  });
+
+  it('has its restore timers removed by the next job, before that changes anything', async () => {
+    const { id, finding } = await abandon(await frozenAt(ofCluster('onboard'), 'keep-config'));
+    expect(finding?.message).toContain(`"umpire reconcile ${app.clusterId}"`);
+    const ran = app.hosts.changes.length;
+    expect(await run(ofCluster('reconcile'))).toMatchObject({ state: 'done' });
+    const first = app.hosts.changes.slice(ran, ran + 2).map(({ address, script, args }) => [address, script, args[3]]);
+    expect(first).toEqual([1, 2].map((node) => [addressOf(node), 'disarm-restore.sh', `umpire-restore-${id}`]));
+    const next = await run(ofCluster('offboard'));
+    expect(next.steps.map(({ name }) => name)).not.toContain('cancel-timer');
+  });
+});

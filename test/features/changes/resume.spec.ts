@@ -1,0 +1,35 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { ResumeJobs } from '../../../src/changes/resume-jobs.ts';
+import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
+import { addressOf } from '../fake-cluster.ts';
+import { startJobsApp, type JobsApp } from './jobs-app.ts';
+
+let app: JobsApp;
+beforeAll(async () => {
+  app = await startJobsApp();
+});
+afterAll(() => app.close());
+
+it('a job that froze because a node was away ends by itself when the node is back, but not during a freeze', async () => {
+  const { down } = app.hosts.cluster;
+  app.ssh.answer = (target, options) =>
+    down.has(2) && target.address === addressOf(2)
+      ? Promise.reject(new SshFailure('ssh_connect_timeout', target.address))
+      : app.hosts.connect(target, options);
+  app.hosts.before('complete-database.sh', () => void down.add(2), addressOf(2));
+  const id = await app.onboard();
+  expect(await app.ended(id)).toMatchObject({ state: 'frozen', finding: { code: 'job_frozen' } });
+  const retries = async (): Promise<unknown[]> => {
+    await app.umpire.app.get(ResumeJobs, { strict: false }).now();
+    return (await app.admin.get('/v1/audit/events?kind=job.retried').expect(200)).body.items;
+  };
+  expect(await retries()).toEqual([]);
+
+  await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
+  down.clear();
+  expect(await retries()).toEqual([]);
+
+  await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
+  expect(await retries()).toMatchObject([{ actor: { kind: 'service' }, data: { jobId: id } }]);
+  expect(await app.ended(id)).toMatchObject({ state: 'undone' });
+});
