@@ -22,7 +22,11 @@ export default defineConfig({
           // Only meant to end tests that hang. Speed is measured in test/bench.
           testTimeout: 60_000,
           hookTimeout: 60_000,
-          include: ['test/unit/**/*.spec.ts', 'test/*.spec.ts', 'test/{runner,demo,machine,faults,fuzz}/**/*.spec.ts'],
+          include: [
+            'test/unit/**/*.spec.ts',
+            'test/*.spec.ts',
+            'test/{runner,demo,machine,faults,chaos,fuzz}/**/*.spec.ts',
+          ],
         },
       },
       {

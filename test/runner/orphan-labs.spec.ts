@@ -6,7 +6,7 @@ const LIVING = 4711;
 const lives = (pid: number): boolean => pid === LIVING;
 
 describe('The lab of a killed suite', () => {
-  it.each(['spec12', 'e2e12l3', 'e2e12li', 'once12', 'faults12'])('is found by its name: %s', (lab) => {
+  it.each(['spec12', 'e2e12l3', 'e2e12li', 'once12', 'faults12', 'chaos12l0'])('is found by its name: %s', (lab) => {
     expect(orphansAmong([lab], lives)).toEqual([lab]);
   });
 

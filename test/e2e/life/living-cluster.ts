@@ -54,7 +54,7 @@ export class LivingCluster {
   }
 
   /** Starts over as a smaller cluster. One named `pcs` has no config_version and no quorum_votes, as pcs writes its files. */
-  async begin(size: number): Promise<void> {
+  async begin(size: number, change = (text: string): string => text): Promise<void> {
     this.nodes = this.machines.slice(0, size);
     const all = this.labCluster.nodes;
     const listed = this.machines.slice(size).reduce(withoutNode, await this.config());
@@ -63,7 +63,7 @@ export class LivingCluster {
       .replace('totem {', `${WITHOUT_REAL_TIME}$&`)
       .replace(/^ *token_coefficient:.*\n/m, '')
       .replace('  version: 2\n', '  token: 2000\n  token_coefficient: 0\n$&');
-    const text = this.name === 'pcs' ? quick.replaceAll(/^ *(config_version|quorum_votes):.*\n/gm, '') : quick;
+    const text = change(this.name === 'pcs' ? quick.replaceAll(/^ *(config_version|quorum_votes):.*\n/gm, '') : quick);
     if (this.labCluster.pve) await this.first.run(`cat >${MASTER}.new && mv ${MASTER}.new ${MASTER}`, { input: text });
     await onAll(all, 'systemctl stop corosync');
     for (const host of all) await seedStandalone(this.lab.paths, host);

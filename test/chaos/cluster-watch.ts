@@ -1,0 +1,63 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import type { LabHost } from '../lab/host.ts';
+import { until } from '../lab/waiting.ts';
+import { viewOf, violationsIn, type NodeView } from './node-view.ts';
+
+const EVERY_MS = 1_000;
+
+/** Reads all nodes of a cluster every second, and collects what must never be seen. */
+export class ClusterWatch implements AsyncDisposable {
+  readonly violations = new Set<string>();
+  /** The views each time that they changed. */
+  readonly history: { readonly at: number; readonly views: readonly NodeView[] }[] = [];
+  readonly #nodes: readonly LabHost[];
+  readonly #running: Promise<void>;
+  #lastReadAt = 0;
+  #isStopped = false;
+
+  constructor(nodes: readonly LabHost[]) {
+    this.#nodes = nodes;
+    this.#running = this.#run();
+  }
+
+  /**
+   * Waits until corosync has settled on both sides of a split, and nothing has changed for a while.
+   * @param quietMs longer than a device takes to connect
+   */
+  async untilSplit(half: readonly LabHost[], quietMs: number): Promise<readonly NodeView[]> {
+    const begun = Date.now();
+    const ids = half.map(({ nodeId }) => nodeId);
+    const isOnOneSide = ({ members }: NodeView): boolean => new Set(members.map((id) => ids.includes(id))).size < 2;
+    const hasSettled = (): boolean => {
+      const { at = Infinity, views = [] } = this.history.at(-1) ?? {};
+      const isQuiet = this.#lastReadAt - Math.max(at, begun) >= quietMs;
+      return isQuiet && views.every((view) => view.isSettled && isOnOneSide(view));
+    };
+    await until('corosync has settled on both sides of the split', hasSettled, { withinMs: 150_000 });
+    return this.history.at(-1)?.views ?? [];
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#isStopped = true;
+    await this.#running;
+  }
+
+  /**
+   * A violation counts if the next reading has it too. The nodes are not read at exactly the same time, and a node that has just lost
+   * its peers keeps its previous vote until the device polls, for up to half a second (`votequorum_sync_init`).
+   */
+  async #run(): Promise<void> {
+    let previous: string[] = [];
+    while (!this.#isStopped) {
+      const at = Date.now();
+      const views = await Promise.all(this.#nodes.map(viewOf));
+      const current = violationsIn(views);
+      for (const violation of current) if (previous.includes(violation)) this.violations.add(violation);
+      previous = current;
+      if (!isDeepStrictEqual(views, this.history.at(-1)?.views)) this.history.push({ at, views });
+      this.#lastReadAt = at;
+      await pause(EVERY_MS);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import type { LabHost } from '../lab/host.ts';
+
+/** What the daemons of one node say. */
+export interface NodeView {
+  readonly node: string;
+  /** The node ids of its current membership; empty if corosync does not run. */
+  readonly members: readonly number[];
+  /** While corosync waits for the device, corosync-quorumtool still shows the previous membership and its quorum. */
+  readonly isSettled: boolean;
+  readonly isQuorate: boolean;
+  /** The address and port of the qnetd to which its device is connected. */
+  readonly qnetd: string | null;
+  readonly hasVote: boolean;
+}
+
+/** The tools wait for a daemon that hangs or was stopped by a signal. The membership is read before and after the quorum. */
+const READ = `members() { timeout 3 corosync-cmapctl runtime.members. || [ $? != 124 ] || echo hangs; }
+members; echo ===; timeout 3 corosync-quorumtool -s; echo ===; members; echo ===; timeout 1 corosync-qdevice-tool -s -v`;
+
+/** A node without power has an empty view. */
+export const viewOf = async (host: LabHost): Promise<NodeView> => {
+  const { stdout } = await host.run(READ, { allowFailure: true }).catch(() => ({ stdout: '' }));
+  return parseView(host.name, stdout);
+};
+
+export const parseView = (node: string, printed: string): NodeView => {
+  const [before = '', quorum = '', after = '', device = ''] = printed.split('===\n');
+  const members = idsIn(after, JOINED);
+  const isSame = (ids: readonly number[]): boolean => ids.join() === members.join();
+  return {
+    node,
+    members,
+    isSettled: !printed.includes('hangs\n') && isSame(idsIn(before, JOINED)) && isSame(idsIn(quorum, LISTED)),
+    isQuorate: /^Quorate:\s+Yes$/m.test(quorum),
+    qnetd: /^State:\s+Connected$/m.test(device) ? (/^QNetd host:\s+(\S+)$/m.exec(device)?.[1] ?? null) : null,
+    hasVote: device.includes('(cast vote)'),
+  };
+};
+
+const JOINED = /^runtime\.members\.(\d+)\.status \(str\) = joined$/gm;
+/** The device's row has the id 0. */
+const LISTED = /^ +([1-9]\d*) +\d+ /gm;
+
+const idsIn = (text: string, pattern: RegExp): number[] =>
+  [...text.matchAll(pattern)].map(([, id]) => Number(id)).toSorted((one, other) => one - other);
+
+/** What must never be seen, in views that were read at the same time. */
+export const violationsIn = (views: readonly NodeView[]): string[] => {
+  const quorate = views.filter(({ isSettled, isQuorate }) => isSettled && isQuorate);
+  const apart = quorate.filter((view) =>
+    quorate.some(({ members }) => !members.some((id) => view.members.includes(id))),
+  );
+  const halves = new Set(apart.map(({ members }) => `{${members.join(', ')}}`));
+  const connected = views.filter(({ qnetd }) => qnetd !== null);
+  const connections = connected.map(({ node, qnetd }) => `${node} at ${qnetd}`);
+  return [
+    ...(halves.size > 1 ? [`two quorate halves: ${[...halves].join(' and ')}`] : []),
+    ...(new Set(connected.map(({ qnetd }) => qnetd)).size > 1 ? [`two qnetds: ${connections.join(', ')}`] : []),
+  ];
+};
