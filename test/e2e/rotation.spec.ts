@@ -273,7 +273,7 @@ describeWorld('Rotation', {}, (world) => {
 });
 
 describeWorld('A rotation that fails', {}, (world) => {
-  // Each leaves something different to undo. The fault matrix kills and undoes every step at every point.
+  // Each leaves something different to undo. The fault matrix covers all steps.
   const FAILING = [
     'build-database *',
     'adopt-certificate 10.77.1.1',

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { FAULTS } from './catalogue.ts';
 import { cellsOf, idOf, partOf, subjectOf, type FaultKind, type KindPlan } from './cell.ts';
 
 const plan = (changes: Partial<KindPlan> = {}): KindPlan => ({
   kind: 'onboard',
   shape: 'duo',
-  onCluster: true,
   rows: [
     { step: 'write', part: 'node-1' },
     { step: 'confirm', part: 'cluster' },
@@ -13,49 +13,41 @@ const plan = (changes: Partial<KindPlan> = {}): KindPlan => ({
 });
 const fault = (changes: Partial<FaultKind> = {}): FaultKind => ({
   name: 'kill-9',
-  ways: ['do'],
-  moments: ['intended', 'effected', 'recorded'],
-  needsCluster: false,
+  moments: { do: ['intended', 'effected', 'recorded'], undo: [] },
   ...changes,
 });
 
 describe('The cells', () => {
-  it('are every fault at every one of its moments of every step that the service plans', () => {
+  it('are each fault at each step that the service plans, and after the last one', () => {
     expect(cellsOf([plan()], [fault()]).map(idOf)).toEqual([
       'onboard/duo/do/write@node-1/intended/kill-9',
       'onboard/duo/do/write@node-1/effected/kill-9',
-      'onboard/duo/do/write@node-1/recorded/kill-9',
       'onboard/duo/do/confirm@cluster/intended/kill-9',
       'onboard/duo/do/confirm@cluster/effected/kill-9',
       'onboard/duo/do/confirm@cluster/recorded/kill-9',
     ]);
   });
 
-  it('grow automatically when a step, kind, shape or fault is added', () => {
+  it('grow automatically when a step, kind or fault is added', () => {
     const rows = [...plan().rows, { step: 'new', part: 'node-2' }];
     const count = (plans: KindPlan[], faults: FaultKind[]) => cellsOf(plans, faults).length;
-    expect(count([plan({ rows })], [fault()])).toBe(9);
-    expect(count([plan(), plan({ kind: 'offboard' })], [fault()])).toBe(12);
-    expect(count([plan(), plan({ shape: 'trio' })], [fault()])).toBe(12);
-    expect(count([plan()], [fault(), fault({ name: 'reset' })])).toBe(12);
+    expect(count([plan({ rows })], [fault()])).toBe(7);
+    expect(count([plan(), plan({ kind: 'offboard' })], [fault()])).toBe(10);
+    expect(count([plan()], [fault(), fault({ name: 'run-twice' })])).toBe(10);
   });
 
   it('cover both directions if a fault also strikes an undo', () => {
-    const ways = cellsOf([plan()], [fault({ ways: ['do', 'undo'], moments: ['effected'] })]).map(({ way }) => way);
-    expect(ways).toEqual(['do', 'do', 'undo', 'undo']);
+    const cells = cellsOf([plan()], [fault({ moments: { do: ['effected'], undo: ['effected'] } })]);
+    expect(cells.map(({ way }) => way)).toEqual(['do', 'do', 'undo', 'undo']);
   });
 
-  it('omit node faults for a job that only concerns the arbiter', () => {
-    const faults = [fault({ needsCluster: true })];
-    expect(cellsOf([plan({ onCluster: false })], faults)).toEqual([]);
-    expect(cellsOf([plan()], faults)).not.toEqual([]);
+  it('try a step that runs on both nodes on each of them by turns', () => {
+    const rows = ['node-1', 'node-2'].map((part) => ({ step: 'write', part }));
+    expect(cellsOf([plan({ rows })], [fault()]).map(({ part }) => part)).toEqual(['node-1', 'node-2', 'node-1']);
   });
 
   it('have unique names', () => {
-    const cells = cellsOf(
-      [plan(), plan({ shape: 'trio' })],
-      [fault({ ways: ['do', 'undo'] }), fault({ name: 'reset' })],
-    );
+    const cells = cellsOf([plan(), plan({ kind: 'offboard' })], FAULTS);
     expect(new Set(cells.map(idOf)).size).toBe(cells.length);
   });
 });

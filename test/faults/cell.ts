@@ -1,6 +1,5 @@
 /** The moments of a step at which a fault strikes; see src/changes/step-watch.ts. */
 export type Moment = 'intended' | 'effected' | 'recorded';
-export const MOMENTS: readonly Moment[] = ['intended', 'effected', 'recorded'];
 
 /** Whether the step is being done or undone when the fault strikes. */
 export type Way = 'do' | 'undo';
@@ -17,18 +16,13 @@ export interface PlannedRow {
 export interface KindPlan {
   readonly kind: string;
   readonly shape: string;
-  /** Whether the job works on nodes of a cluster; a preparation works on the arbiter alone. */
-  readonly onCluster: boolean;
   readonly rows: readonly PlannedRow[];
 }
 
 /** What the generator needs to know about a fault. */
 export interface FaultKind {
   readonly name: string;
-  readonly ways: readonly Way[];
-  readonly moments: readonly Moment[];
-  /** Whether it needs nodes of a cluster to strike at. */
-  readonly needsCluster: boolean;
+  readonly moments: Readonly<Record<Way, readonly Moment[]>>;
 }
 
 /** One experiment: this fault at this moment of this step of a job of this kind. */
@@ -47,23 +41,23 @@ export const idOf = ({ kind, shape, way, step, part, moment, fault }: Cell): str
   [kind, shape, way, `${step}@${part}`, moment, fault].join('/');
 
 /**
- * Generates all cells, so a new step or kind is covered automatically.
+ * Generates all cells, so a new step or kind is covered automatically. A step that runs on both nodes is tried on one of them, by turns.
  * @param plans the results of the service's dry runs
  */
-export const cellsOf = (plans: readonly KindPlan[], faults: readonly FaultKind[]): Cell[] =>
-  plans.flatMap(({ kind, shape, onCluster, rows }) =>
-    faults
-      .filter(({ needsCluster }) => onCluster || !needsCluster)
-      .flatMap(({ name, ways, moments }) =>
-        ways.flatMap((way) =>
-          rows
-            .filter((row) => way === 'do' || row.lasting !== true)
-            .flatMap(({ step, part }) =>
-              moments.map((moment) => ({ kind, shape, way, step, part, moment, fault: name })),
-            ),
-        ),
-      ),
-  );
+export const cellsOf = (plans: readonly KindPlan[], faults: readonly FaultKind[]): Cell[] => {
+  const all = plans.flatMap((plan) => faults.flatMap((fault) => WAYS.flatMap((way) => cellsOn(plan, fault, way))));
+  const experiments = Map.groupBy(all, (cell) => idOf({ ...cell, part: '' }));
+  return [...experiments.values()].flatMap((parts, index) => parts.slice(index % parts.length).slice(0, 1));
+};
+
+const WAYS: readonly Way[] = ['do', 'undo'];
+
+const cellsOn = ({ kind, shape, rows }: KindPlan, { name: fault, moments }: FaultKind, way: Way): Cell[] =>
+  rows
+    .filter((row) => way === 'do' || row.lasting !== true)
+    .flatMap(({ step, part }) => moments[way].map((moment) => ({ kind, shape, way, step, part, moment, fault })))
+    // Once its outcome is recorded, a step leaves the same hosts as the next one at its intent.
+    .filter(({ moment, step }) => moment !== 'recorded' || step === rows.at(-1)?.step);
 
 /**
  * The role of a step's subject, so that a cell has the same name on every cluster.

@@ -1,7 +1,6 @@
-import type { Lab } from '../lab/lab.ts';
 import { idOf, type Cell } from './cell.ts';
-import { faultNamed } from './catalogue/catalogue.ts';
-import { ARBITER, kindNamed } from './kinds.ts';
+import { faultNamed } from './catalogue.ts';
+import { kindNamed } from './kinds.ts';
 import type { Lane } from './lane.ts';
 import { Passage } from './passage.ts';
 import { runCell, type CellResult } from './run-cell.ts';
@@ -16,30 +15,21 @@ export interface CrewOptions {
 
 /** Runs cells on concurrent lanes until none is left or the run is stopped between cells. */
 export const runCells = async (
-  lab: Lab,
   lanes: readonly Lane[],
   cells: readonly Cell[],
   { stop, told }: CrewOptions,
 ): Promise<void> => {
   const open = [...cells];
-  const passage = new Passage();
   const revocations = new Passage();
   await Promise.all(
     lanes.map(async (lane) => {
       for (let cell = takeFor(lane, open); cell && !stop.aborted; cell = takeFor(lane, open)) {
         const next = cell;
-        const work = (): Promise<CellResult> => seenClearly(lab, lane, next);
-        const inTurn = (): Promise<CellResult> => (strikesAll(next) ? passage.alone(work) : passage.together(work));
-        told(await (writesRevocationList(next) ? revocations.alone(inTurn) : inTurn()));
+        const work = (): Promise<CellResult> => seenClearly(lane, next);
+        told(await (writesRevocationList(next) ? revocations.alone(work) : work()));
       }
     }),
   );
-};
-
-/** A fault on the arbiter affects every cluster, since they all share it. No cluster uses the spare one. */
-export const strikesAll = ({ fault, part, shape }: Cell): boolean => {
-  const { everywhere = false, sparesHosts = false } = faultNamed(fault);
-  return everywhere || (part === 'arbiter' && shape !== ARBITER.name && !sparesHosts);
 };
 
 /**
@@ -48,9 +38,9 @@ export const strikesAll = ({ fault, part, shape }: Cell): boolean => {
  */
 const writesRevocationList = ({ kind }: Cell): boolean => kind === 'revoke';
 
-const seenClearly = async (lab: Lab, lane: Lane, cell: Cell): Promise<CellResult> => {
+const seenClearly = async (lane: Lane, cell: Cell): Promise<CellResult> => {
   for (let tries = 1; ; tries += 1) {
-    const result = await runCell(lab, lane, cell).catch((thrown: unknown) => broken(lane, cell, thrown));
+    const result = await runCell(lane, cell).catch((thrown: unknown) => broken(lane, cell, thrown));
     if (result.outcome === 'FAILED') await lane.keepLog(result.id);
     if (!result.blind || tries === TRIES) return result;
   }

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { command } from '../lab/command.ts';
 
-/** Room for a service's database many times over, and quickly filled. */
+/** Room for a service's database many times over. */
 const SIZE = '96m';
 
-/** A data directory on its own file system, so that it can fill up without affecting anything else. */
+/** A data directory in memory, so that no cell waits for the disk. */
 export class DataDirectory implements AsyncDisposable {
   readonly path: string;
 

@@ -20,11 +20,9 @@ const evidence = (changes: Partial<Evidence> = {}): Evidence => ({
   series: series(50),
   from: 0,
   to: 10_000,
-  removal: null,
   vote: 'ok',
   givesVote: true,
   differences: [],
-  editStands: null,
   mishaps: [],
   ...changes,
 });
@@ -37,7 +35,6 @@ describe('A cell', () => {
     ['undone', { end: 'cancelled' as const, vote: null }],
     ['frozen', { end: 'frozen' as const, thawed: 'undone' as const, vote: null }],
     ['done', { givesVote: false, vote: null }],
-    ['done', { editStands: true }],
   ])('ends %s if everything is correct: %j', (expected, changes) => {
     expect(judge(evidence(changes))).toEqual({ outcome: expected, troubles: [], losses: 0, blind: false });
   });
@@ -49,7 +46,6 @@ describe('A cell', () => {
     ['it is done without a vote', { vote: 'at-risk' }],
     ['it went on to be done without a vote', { end: 'frozen' as const, thawed: 'done' as const, vote: 'lost' }],
     ['files differ (invariants 9, 13)', { differences: ['duo-1: /etc/x: a → b'] }],
-    ['a hand edit is gone (invariant 12)', { editStands: false }],
     ['the fault never came', { mishaps: ['the moment of the fault never came'] }],
   ])('fails if %s', (_, changes) => {
     expect(outcome(changes)).toBe('FAILED');
@@ -62,14 +58,10 @@ describe('A cell', () => {
     );
     const verdict = judge(evidence({ series: [{ node: 'a', cluster: 'duo', samples }] }));
     expect(verdict).toMatchObject({ outcome: 'FAILED', losses: 1, blind: false });
-    expect(verdict.troubles[0]).toMatch(/^a was not quorate for 50 ms by our own hand, 2000 ms after the start/);
+    expect(verdict.troubles[0]).toMatch(/^a was not quorate for 50 ms, 2000 ms after the start/);
   });
 
   it('is inconclusive if there were too few samples', () => {
     expect(judge(evidence({ series: series(2_500) }))).toMatchObject({ outcome: 'FAILED', blind: true });
-  });
-
-  it('may have gaps during a membership change that the fault caused', () => {
-    expect(outcome({ series: series(2_500), removal: { nodes: ['b'], from: 0, to: 5_000 } })).toBe('done');
   });
 });

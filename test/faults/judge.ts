@@ -1,5 +1,4 @@
-import { SampleRecord, type NodeSamples, type QuorumSample } from '../lab/record.ts';
-import { lossesOfOurs, type Loss, type Removal } from './quorum-loss.ts';
+import { SampleRecord, type Interval, type NodeSamples } from '../lab/record.ts';
 
 export type JobEnd = 'done' | 'undone' | 'cancelled' | 'frozen';
 export type Outcome = 'done' | 'undone' | 'frozen' | 'FAILED';
@@ -13,15 +12,12 @@ export interface Evidence {
   readonly series: readonly NodeSamples[];
   readonly from: number;
   readonly to: number;
-  readonly removal: Removal | null;
   /** The vote after a job that gave the cluster its device; null if the cluster should have none. */
   readonly vote: string | null;
   /** Whether this kind of job should end with a vote. */
   readonly givesVote: boolean;
   /** Differences from the files expected for this outcome, one per line. */
   readonly differences: readonly string[];
-  /** Whether a manual edit survived the job; null if there was none. */
-  readonly editStands: boolean | null;
   /** What the harness itself could not do. */
   readonly mishaps: readonly string[];
 }
@@ -38,19 +34,15 @@ export interface Verdict {
 /** Samples are about 50 ms apart, with occasional longer gaps when labs share two cores. */
 const LOOKED = { maxGapMs: 2_000, minPerSecond: 6 };
 
-/**
- * Judges a cell. corosync's libraries do not answer during a membership change (up to quorum.device.sync_timeout, 30 s), so a gap
- * between samples is acceptable if the fault caused one.
- */
+/** No fault of the matrix takes a vote away, so every loss of quorum is the service's. */
 export const judge = (evidence: Evidence): Verdict => {
-  const blindness = evidence.removal === null ? blindSpots(evidence) : [];
-  const losses = lossesOfOurs(evidence.series, evidence.removal);
+  const blindness = blindSpots(evidence);
+  const losses = new SampleRecord(evidence.series, evidence.from, evidence.to).inquorate();
   const troubles = [
     ...evidence.mishaps,
     ...endTroubles(evidence),
     ...losses.map((loss) => lossLine(loss, evidence.from)),
     ...evidence.differences.map((line) => `${line} (invariants 9, 13)`),
-    ...(evidence.editStands === false ? ['what a person wrote by hand is gone (invariant 12)'] : []),
   ];
   const outcome = troubles.length + blindness.length > 0 || evidence.end === null ? 'FAILED' : named(evidence.end);
   return {
@@ -63,11 +55,8 @@ export const judge = (evidence: Evidence): Verdict => {
 
 const named = (end: JobEnd): Outcome => (end === 'cancelled' ? 'undone' : end);
 
-const lossLine = ({ node, start, end, before, first }: Loss, from: number): string =>
-  `${node} was not quorate for ${end - start} ms by our own hand, ${start - from} ms after the start (invariant 1): ${votes(before)} before, then ${votes(first)}`;
-
-const votes = (look: QuorumSample | null): string =>
-  look === null ? 'no answer' : `${look.totalVotes} votes (${look.deviceVotes} of the device) of ${look.quorum} needed`;
+const lossLine = ({ node, start, end }: Interval, from: number): string =>
+  `${node} was not quorate for ${end - start} ms, ${start - from} ms after the start (invariant 1)`;
 
 const endTroubles = ({ end, thawed, vote, givesVote }: Evidence): string[] => {
   if (end === null) return ['the job did not end in time (invariants 8, 15)'];

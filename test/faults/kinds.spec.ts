@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { JOB_KINDS } from '../../src/changes/job-requests.schema.ts';
-import { KINDS, shapeNamed, wayBetween, type Stage } from './kinds.ts';
+import { KINDS, wayBetween, type Stage } from './kinds.ts';
 
 const kindsBetween = (from: Stage, to: Stage) => wayBetween(from, to)?.map(({ kind }) => kind) ?? null;
 
@@ -23,12 +23,9 @@ describe('The kinds of the matrix', () => {
   it('request options that fit their target', () => {
     const reportTo = 'http://10.77.0.1:8751';
     const place = { reportTo, nextCaId: 'ca-2', customerId: 'customer-1' };
-    const optionsOn = (shape: string) =>
-      Object.assign({}, ...KINDS.map(({ options }) => options({ shape: shapeNamed(shape), ...place }))) as object;
-    expect(optionsOn('duo')).toEqual({
+    expect(Object.assign({}, ...KINDS.map(({ options }) => options(place)))).toEqual({
       reportTo,
       removePackages: true,
-      proof: 'auto',
       nodeId: 1,
       now: true,
       caId: 'ca-2',
@@ -36,7 +33,6 @@ describe('The kinds of the matrix', () => {
       on: false,
       to: 'shared',
     });
-    expect(optionsOn('trio')).toMatchObject({ acceptOddNodeRisk: true, proof: 'restart' });
   });
 });
 

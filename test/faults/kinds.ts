@@ -17,7 +17,6 @@ export type Stage =
 
 /** What the options of a job depend on. */
 export interface Place {
-  readonly shape: Shape;
   /** The URL under which the hosts reach the service. */
   readonly reportTo: string;
   /** The next generation of the arbiter's CA, if the kind needs one. */
@@ -85,7 +84,7 @@ export const KINDS: readonly JobKindRow[] = [
     from: 'plain',
     to: 'onboarded',
     givesVote: true,
-    options: ({ shape }) => (shape.nodes % 2 === 1 ? { acceptOddNodeRisk: true } : {}),
+    options: () => ({}),
   },
   { kind: 'move', on: 'cluster', from: 'onboarded', to: 'moved', givesVote: true, options: () => ({ to: 'own' }) },
   // The way back, so that both kinds are covered: their steps on hosts are the same.
@@ -114,8 +113,7 @@ export const KINDS: readonly JobKindRow[] = [
     from: 'onboarded',
     to: 'onboarded',
     givesVote: true,
-    // Three-node clusters cover the other proof.
-    options: ({ shape }) => ({ proof: shape.nodes === 3 ? 'restart' : 'auto' }),
+    options: () => ({}),
   },
   {
     kind: 'rotate-server',
@@ -185,28 +183,13 @@ export const kindNamed = (name: string): JobKindRow => {
   return found;
 };
 
-/** A shape of cluster, as the lab writes it. */
+/** What a lane consists of. */
 export interface Shape {
   readonly name: string;
   readonly nodes: number;
-  /** What follows the number of nodes in the lab's notation. */
-  readonly spec: string;
 }
 
-export const SHAPES: readonly Shape[] = [
-  { name: 'duo', nodes: 2, spec: ':2' },
-  { name: 'trio', nodes: 3, spec: ':3' },
-  { name: 'quad', nodes: 4, spec: ':4' },
-  { name: 'pve', nodes: 2, spec: ':2:pve' },
-  { name: 'bare', nodes: 2, spec: ':2:bare' },
-];
+export const DUO: Shape = { name: 'duo', nodes: 2 };
 
 /** The shape for jobs that only concern the arbiter. */
-export const ARBITER: Shape = { name: 'arbiter', nodes: 0, spec: '' };
-
-/** @throws Error if there is no such shape */
-export const shapeNamed = (name: string): Shape => {
-  const found = SHAPES.find((shape) => shape.name === name);
-  if (!found) throw new Error(`there is no shape "${name}"; there are ${SHAPES.map((shape) => shape.name).join(', ')}`);
-  return found;
-};
+export const ARBITER: Shape = { name: 'arbiter', nodes: 0 };

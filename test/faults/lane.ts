@@ -112,24 +112,12 @@ export class Lane {
     return {
       kind: asks,
       ...target,
-      options: options({ shape: this.shape, reportTo, nextCaId, customerId: this.#base.customerId }),
+      options: options({ reportTo, nextCaId, customerId: this.#base.customerId }),
     };
   }
 
   subjectOf(part: string): string {
     return subjectOf(part, this.name, this.nodeAddresses);
-  }
-
-  /** The cluster's arbiter, or the lane's own if it has no cluster. */
-  get arbiter(): LabHost {
-    return this.shape.nodes === 0 ? this.#lab.host(this.name) : this.#lab.arbiter;
-  }
-
-  hostOf(part: string): LabHost {
-    if (part === 'arbiter') return this.arbiter;
-    const host = this.hosts.find(({ address }) => address === this.subjectOf(part)) ?? this.hosts[0];
-    if (!host) throw new Error(`no host of ${this.name} is ${part}`);
-    return host;
   }
 
   get nodeAddresses(): string[] {

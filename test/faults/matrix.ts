@@ -1,38 +1,29 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { Lab } from '../lab/lab.ts';
-import { PROJECT } from '../machine/build.ts';
 import { makeBase, makeSpareBase } from './base.ts';
-import { FAULTS } from './catalogue/catalogue.ts';
+import { FAULTS } from './catalogue.ts';
 import { cellsOf, idOf, type Cell, type KindPlan } from './cell.ts';
 import { runCells } from './crew.ts';
 import { formatDuration, timeLeft } from './estimate.ts';
-import { ARBITER, shapeNamed } from './kinds.ts';
+import { ARBITER, DUO } from './kinds.ts';
 import { Lane } from './lane.ts';
 import { plansOf } from './plans.ts';
 import { appendResult, readResults } from './results.ts';
-import { matrixTable, withTable } from './table.ts';
-
-const SAFETY = join(PROJECT, 'docs', 'safety.md');
 
 export interface MatrixOptions {
   /** Selects the cells to run. */
-  readonly choose: (cells: readonly Cell[]) => Cell[];
+  readonly isChosen: (cell: Cell) => boolean;
   /** The kinds of jobs that are planned; all of them if undefined. */
   readonly kinds: readonly string[] | undefined;
-  /** A shape for each lane; lanes of one shape share its cells. */
-  readonly lanes: readonly string[];
   readonly results: string;
   /** Whether to skip cells that already have a result. */
   readonly goOn: boolean;
-  readonly writeTable: boolean;
   readonly stop: AbortSignal;
   readonly say: (line: string) => void;
 }
 
 /** The clusters that the lanes need, in the lab's notation. */
-export const clustersFor = (lanes: readonly string[]): string[] =>
-  lanes.map((shape, index) => `lane${index + 1}${shapeNamed(shape).spec}`);
+export const clustersFor = (lanes: number): string[] =>
+  Array.from({ length: lanes }, (_, index) => `lane${index + 1}:${DUO.nodes}`);
 
 /**
  * Runs the matrix, or a part of it, in a lab whose clusters are `clustersFor` the lanes, and which has a spare arbiter.
@@ -46,14 +37,12 @@ export const runMatrix = async (options: MatrixOptions): Promise<boolean> => {
   try {
     const base = bases.use(await makeBase(lab));
     const spareBase = bases.use(await makeSpareBase(lab));
-    const opening = options.lanes.map((shape, index) => Lane.open(lab, base, `lane${index + 1}`, shapeNamed(shape)));
+    const opening = lab.clusters.map(({ name }) => Lane.open(lab, base, name, DUO));
     // These run concurrently with the clusters' cells, since no cluster uses the arbiter that they change.
     opening.push(Lane.open(lab, spareBase, lab.spareArbiter.name, ARBITER));
     lanes.push(...(await Promise.all(opening)));
     const plans = await plansOf(lanes, say, options.kinds);
-    const passed = await runSome(options, lab, lanes, chosenOf(options, plans));
-    tell(options, plans);
-    return passed;
+    return await runSome(options, lanes, chosenOf(options, plans));
   } finally {
     for (const lane of lanes)
       await lane.close().catch((thrown: unknown) => say(`closing ${lane.name}: ${String(thrown)}`));
@@ -61,18 +50,18 @@ export const runMatrix = async (options: MatrixOptions): Promise<boolean> => {
 };
 
 /** The selected cells that have no result yet. */
-const chosenOf = ({ choose, goOn, results }: MatrixOptions, plans: readonly KindPlan[]): Cell[] => {
+const chosenOf = ({ isChosen, goOn, results }: MatrixOptions, plans: readonly KindPlan[]): Cell[] => {
   const ran = new Set(goOn ? readResults(results).map(({ id }) => id) : []);
-  return choose(cellsOf(plans, FAULTS)).filter((cell) => !ran.has(idOf(cell)));
+  return cellsOf(plans, FAULTS).filter((cell) => isChosen(cell) && !ran.has(idOf(cell)));
 };
 
-const runSome = async (options: MatrixOptions, lab: Lab, lanes: readonly Lane[], cells: readonly Cell[]) => {
+const runSome = async (options: MatrixOptions, lanes: readonly Lane[], cells: readonly Cell[]) => {
   const { results, say, stop } = options;
   const left = cells.map(({ fault }) => fault);
   const seen = readResults(results).map(({ cell, ms }) => ({ fault: cell.fault, ms }));
   let failed = 0;
   say(`${cells.length} cells on ${lanes.length} lanes, about ${formatDuration(timeLeft(left, seen, lanes.length))}`);
-  await runCells(lab, lanes, cells, {
+  await runCells(lanes, cells, {
     stop,
     told: (result) => {
       appendResult(results, result);
@@ -87,11 +76,4 @@ const runSome = async (options: MatrixOptions, lab: Lab, lanes: readonly Lane[],
     },
   });
   return failed === 0;
-};
-
-const tell = ({ results, writeTable, say }: MatrixOptions, plans: readonly KindPlan[]): void => {
-  const cells = cellsOf(plans, FAULTS).map((cell) => ({ ...cell, id: idOf(cell) }));
-  const table = matrixTable(cells, readResults(results));
-  say(table);
-  if (writeTable && existsSync(SAFETY)) writeFileSync(SAFETY, withTable(readFileSync(SAFETY, 'utf8'), table));
 };

@@ -37,5 +37,5 @@ const planOf = async (lane: Lane, row: JobKindRow): Promise<KindPlan> => {
     part: partOf(subject, lane.name, lane.nodeAddresses),
     lasting,
   }));
-  return { kind: row.kind, shape: lane.shape.name, onCluster: row.on === 'cluster', rows };
+  return { kind: row.kind, shape: lane.shape.name, rows };
 };

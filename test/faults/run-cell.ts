@@ -1,17 +1,12 @@
 import type { JobView } from '../e2e/client.ts';
-import { untilFormed } from '../lab/formation.ts';
-import type { LabHost } from '../lab/host.ts';
-import type { Lab } from '../lab/lab.ts';
 import { until } from '../lab/waiting.ts';
 import { idOf, type Cell } from './cell.ts';
-import { faultNamed } from './catalogue/catalogue.ts';
-import type { Fault, Scene } from './catalogue/fault.ts';
+import { faultNamed, type Fault } from './catalogue.ts';
 import type { FaultyService } from './faulty.ts';
 import { judge, type Evidence, type JobEnd, type Verdict } from './judge.ts';
 import { kindNamed, type JobKindRow } from './kinds.ts';
 import { clearLeftovers } from './leftovers.ts';
 import type { Lane } from './lane.ts';
-import type { Removal } from './quorum-loss.ts';
 import { differencesOf } from './snapshot.ts';
 
 /** From the end of the fault; an undo alone is tried for 16 s, and a command may wait for its deadline (docs/jobs.md). */
@@ -32,7 +27,7 @@ export interface CellResult extends Verdict {
 }
 
 /** Runs one cell on a lane: its job, the fault at its moment, and the judgement of what is left. */
-export const runCell = async (lab: Lab, lane: Lane, cell: Cell): Promise<CellResult> => {
+export const runCell = async (lane: Lane, cell: Cell): Promise<CellResult> => {
   const fault = faultNamed(cell.fault);
   const kind = kindNamed(cell.kind);
   await lane.beginCell();
@@ -41,7 +36,7 @@ export const runCell = async (lab: Lab, lane: Lane, cell: Cell): Promise<CellRes
   const service = await lane.service({ redis: fault.redis ?? false });
   const before = await lane.look();
   const from = Date.now();
-  const run = await carried(lab, lane, service, cell, fault, kind);
+  const run = await carried(lane, service, cell, fault, kind);
   const last = run.thawed ?? run.end;
   const vote = last === 'done' && kind.givesVote ? await voteOf(lane) : null;
   const left = last === 'done' ? await clearLeftovers(lane, kind, await lane.client.job(run.jobId)) : null;
@@ -64,14 +59,13 @@ export const runCell = async (lab: Lab, lane: Lane, cell: Cell): Promise<CellRes
   return { id: idOf(cell), cell, ...verdict, ms: Date.now() - from, end, thawed, finding, jobId };
 };
 
-type Run = Pick<Evidence, 'end' | 'thawed' | 'removal' | 'editStands' | 'mishaps'> & {
+type Run = Pick<Evidence, 'end' | 'thawed' | 'mishaps'> & {
   readonly finding: string | null;
   readonly jobId: string;
 };
 
 /** The job from its request to its end, with the fault injected along the way. */
 const carried = async (
-  lab: Lab,
   lane: Lane,
   service: FaultyService,
   cell: Cell,
@@ -86,39 +80,14 @@ const carried = async (
   if (fault.stop !== 'none') await service.order({ kind: 'stop-at', point, then: fault.stop });
   const reachedBefore = service.timesReached;
   const { id: jobId } = await lane.ask(kind);
-  const host = lane.hostOf(cell.part);
-  const scene: Scene = {
-    lab,
-    cell,
-    service,
-    redis: lane.redis,
-    jobId,
-    host,
-    arbiter: lane.arbiter,
-    other: () => otherThan(host, lane.hosts),
-    goOn: () => service.goOn(),
-  };
   const mishaps: string[] = [];
-  let removal: Removal | null = null;
-  if (await reached(service, fault, reachedBefore, lane, jobId)) {
-    const struckAt = Date.now();
-    await fault.strike(scene);
-    if (fault.takes)
-      removal = { nodes: [fault.takes === 'host' ? host.name : scene.other().name], from: struckAt, to: Date.now() };
-  } else mishaps.push('the moment of the fault never came');
+  if (await reached(service, fault, reachedBefore, lane, jobId))
+    await fault.strike?.({ service, redis: lane.redis, jobId });
+  else mishaps.push('the moment of the fault never came');
   const ended = await endOf(lane, jobId);
-  const editStands = (await fault.leaves?.stands(scene)) ?? null;
-  await fault.leaves?.takeBack(scene);
-  if (fault.takes && kind.on === 'cluster') await untilFormed(lane.hosts);
   const thawed = ended?.state === 'frozen' ? await thaw(lane, jobId) : null;
   const end = ended === null ? null : (ended.state as JobEnd);
-  return { end, thawed, removal, editStands, mishaps, finding: causeOf(ended), jobId };
-};
-
-const otherThan = (host: LabHost, hosts: readonly LabHost[]): LabHost => {
-  const other = hosts.find(({ name }) => name !== host.name);
-  if (!other) throw new Error(`there is no other host than ${host.name}`);
-  return other;
+  return { end, thawed, mishaps, finding: causeOf(ended), jobId };
 };
 
 /** Whether the service reached the moment of the fault. A job that has already ended never will. */
@@ -161,7 +130,7 @@ const causeOf = (job: JobView | null): string | null =>
     ? (job.steps.find(({ state }) => state === 'undo-failed')?.finding?.code ?? 'job_frozen')
     : (job?.finding?.code ?? null);
 
-/** The vote once it is ok, or its last state on timeout: after a power cut a node comes back late. */
+/** The vote once it is ok, or its last state on timeout. */
 const voteOf = async (lane: Lane): Promise<string> => {
   let state = 'unknown';
   const { clusterId } = lane;
