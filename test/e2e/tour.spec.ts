@@ -1,5 +1,7 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { until } from '../lab/waiting.ts';
+import { untilVoted } from './arbiter-life.ts';
 import { campaignOnce } from './campaign.ts';
 import type { JobView } from './client.ts';
 import { addLine, CONF, firstOf, removeLine, rewrite } from './hand-edits.ts';
@@ -197,5 +199,15 @@ describeWorld('The lifecycle of clusters', options, (world) => {
     for (const node of lab.cluster('duo').nodes) expect(await node.readFile(CONF)).not.toMatch(/device \{/);
     const { items } = await client.get<{ items: { state: string }[] }>(`/v1/clusters/${ids['duo']}/certificates`);
     expect(items.filter(({ state }) => state === 'installed')).toEqual([]);
+  });
+
+  it('keeps its votes while the service is dead, and a restarted device gets its vote back (invariant 30)', async () => {
+    const { lab, service } = world();
+    const { nodes } = lab.cluster('pve');
+    await service.kill();
+    const { record } = await watched(world(), ['pve'], () => pause(3_000));
+    expect(record.withoutDeviceVote()).toEqual([]);
+    await firstOf(nodes).run('systemctl restart corosync-qdevice');
+    await untilVoted(nodes);
   });
 });

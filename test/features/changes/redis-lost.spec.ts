@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { SweepJobs } from '../../../src/changes/sweep-jobs.ts';
 import { findRedis, RedisServer } from '../../unit/platform/queue/redis-server.ts';
 import { created, expectOnce, jobsOnRecord, startJobsApp, type JobsApp } from './jobs-app.ts';
@@ -9,17 +9,18 @@ const MISSING = 'redis-server is not installed (Debian: apt install redis-server
 /** Longer than a worker of the queue needs to notice that its lock is gone (half of the lock's 30 s). */
 const LOCK_NOTICED_MS = 17_000;
 
-const guarantees = (): void => {
+describe('when Redis (invariant 23)', () => {
   let redis: RedisServer;
   let app: JobsApp;
 
-  beforeEach(async () => {
+  beforeEach(async ({ skip }) => {
+    skip(findRedis() === null && process.env['CI'] === undefined, MISSING);
     redis = await RedisServer.start();
-  });
-  afterEach(async () => {
-    await app.close();
-    await redis.stop();
-    vi.useRealTimers();
+    return async () => {
+      await app.close();
+      await redis.stop();
+      vi.useRealTimers();
+    };
   });
 
   const start = async () => (app = await startJobsApp({ app: { config: { redisUrl: redis.url } } }));
@@ -107,14 +108,4 @@ const guarantees = (): void => {
     expect(await app.ended(id)).toMatchObject({ state: 'done' });
     expectOnce(app.hosts);
   });
-};
-
-describe('when Redis (invariant 23)', () => {
-  if (findRedis() !== null) guarantees();
-  else if (process.env['CI'] === undefined) it.skip(`skipped: ${MISSING}`, () => undefined);
-  else {
-    it('is tested with a real server', () => {
-      expect.fail(MISSING);
-    });
-  }
 });
