@@ -26,7 +26,7 @@ const IN_SUITES = Object.entries({
     standby_in_use standby_has_address room_left runs_steadily split_decided standby_ready`,
   'firewall.spec.ts': `firewall_drops_node firewall_may_drop_node firewall_behind_nat firewall_addresses_fixed
     firewall_list_full`,
-  'hand-over.spec.ts': 'stock_qnetd_kept',
+  'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',
   'life/events.ts': 'rename_pending',
   'named-arbiter.spec.ts': 'arbiter_address_loopback',
   'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',
@@ -36,6 +36,7 @@ const IN_SUITES = Object.entries({
   'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
   'regained-trust.spec.ts': 'trust_restorable',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
+  'stranded.spec.ts': 'previous_qnetd_away',
   'strangers.spec.ts': 'not_one_cluster membership_not_tested stranger_at_address node_not_vouched not_a_member',
 });
 

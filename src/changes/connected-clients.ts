@@ -19,7 +19,8 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { StepWork } from './step.ts';
-import type { GapNode } from './steps/device-gap.ts';
+import type { HandedNode } from './hand-over/node-orders.ts';
+import type { HeldClients } from './rotate/restart-in-hand-over.ts';
 import { trialOf, tryIfReached } from './steps/try-certificate.ts';
 
 type SessionOf = (hostId: string, subject: string) => HostSession;
@@ -106,29 +107,32 @@ export class ConnectedClients {
     return probeClients({ id: hostId ?? '', name: subject, instance }, served, hostOf, this.clock);
   }
 
-  /** The nodes of these clusters, if the certificate of each would be accepted from a new device; otherwise none. */
+  /** The nodes of these clusters, if the certificate of each would be accepted from a new device; otherwise null. */
   async readyForHandOver(
     { job, hostOf }: Pick<StepWork<unknown>, 'job' | 'hostOf'>,
     instanceId: string,
     connected: readonly ConnectedCluster[],
-  ): Promise<GapNode[]> {
+  ): Promise<HeldClients | null> {
     const session = this.database.read;
     const arbiter = await this.arbiters.find(session, EVERYTHING, job.arbiterId);
     const instance = await this.arbiters.findInstance(session, instanceId);
-    if (!arbiter || !instance || !allowsHandOver(connected)) return [];
+    if (!arbiter || !instance || !allowsHandOver(connected)) return null;
     const served = await this.clusters.ofInstance(session, EVERYTHING, instanceId);
     const tried = served
       .filter((cluster) => connected.some(({ name }) => name === cluster.name))
       .flatMap((cluster) =>
-        cluster.nodes.map(async ({ id: hostId }): Promise<GapNode | null> => {
+        cluster.nodes.map(async ({ id: hostId, address: subject }): Promise<HandedNode | null> => {
           const input = trialOf({ arbiter, instance, cluster, served });
           const { verdict } = await tryIfReached({ host: () => hostOf(hostId), input });
           const members = cluster.nodes.length;
-          return verdict === 'accepted' ? { hostId, members, votes: members, was: 'voting' } : null;
+          return verdict === 'accepted'
+            ? { hostId, subject, members, votes: members, stage: null, was: 'voting' }
+            : null;
         }),
       );
     const nodes = await Promise.all(tried);
-    return nodes.every((node) => node !== null) ? nodes : [];
+    const qnetd = { host: arbiter.address, port: instance.port, tls: 'required' } as const;
+    return nodes.length > 0 && nodes.every((node) => node !== null) ? { nodes, qnetd } : null;
   }
 
   /** The nodes that the instance will refuse at their next handshake. */

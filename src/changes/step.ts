@@ -34,7 +34,7 @@ type Undo<Input, Output> = { undo(work: StepWork<Input, Output>): Promise<void> 
 export interface Step<Input = never, Output = unknown> {
   readonly name: string;
   /** If true, the gates are checked again right before the step takes effect (step-gates.ts). Steps without it cannot affect quorum. */
-  touchesQuorum?(direction: 'do' | 'undo', input: Input): boolean;
+  touchesQuorum?(direction: 'do' | 'undo', input: Input, output: Output | null): boolean;
   /** If true, the step takes dead nodes off the list. Its command counts the votes against the quorum that follows from that. */
   lowersQuorum?(input: Input): boolean;
   /** Turns a failure into a warning, for a step that is not worth undoing the job for. The job continues. */

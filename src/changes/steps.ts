@@ -40,7 +40,9 @@ import { TrustAuthority } from './steps/trust-authority.ts';
 import { RecordNodes } from './reconcile/record-nodes.ts';
 import { RecordReconciliation } from './reconcile/record-reconciliation.ts';
 import { RetireStockQnetd } from './reconcile/retire-stock-qnetd.ts';
-import { HandOver } from './steps/hand-over.ts';
+import { EarlierHandOver } from './hand-over/earlier-hand-over.ts';
+import { HandOverDevices } from './hand-over/hand-over-devices.ts';
+import { ClearHandOver, FinishDevice, PrepareDevice } from './hand-over/prepare-device.ts';
 import { WATCHDOG_STEPS } from './watchdogs/watchdogs.ts';
 import { RenewSettings } from './prove-arbiter/prove-arbiter.ts';
 import { ProveVote } from './prove-arbiter/prove-vote.ts';
@@ -95,7 +97,11 @@ export const STEP_PROVIDERS = [
   GuardDevices,
   JoinInstance,
   RecordMove,
-  HandOver,
+  PrepareDevice,
+  HandOverDevices,
+  FinishDevice,
+  ClearHandOver,
+  EarlierHandOver,
   RecordNodes,
   RecordReconciliation,
   RetireStockQnetd,

@@ -41,6 +41,9 @@ const MAX_DATABASE_BYTES = 64 * 2 ** 20;
 /** A node runs this by itself if a change is not confirmed in time. It is sent as a payload of `writeConfig`. */
 export const RESTORE = composed('restore', 'pve-lock', 'restore');
 
+/** The part of a hand-over that stays on a node. It is sent as a payload of `prepareDevice`. */
+export const UMPIRE_DEVICE = composed('umpire-device', 'kill-qdevice', 'swap-link', 'umpire-device');
+
 /** The agent that reports from a node. It is sent as a payload of `installAgent`. */
 export const AGENT = load('agent');
 
@@ -81,23 +84,24 @@ export const SCRIPTS = {
   deleteOldDatabases: changing('delete-old-databases'),
   removeCertificates: changing('remove-certificates'),
   writeConfig: composed('write-config', 'change', 'arm-restore', 'pve-lock', 'swap-config'),
-  armRestore: changing('arm-restore'),
   swapConfig: changing('swap-config', 'pve-lock'),
   disarmRestore: changing('disarm-restore'),
   reload: changing('reload'),
   startQdevice: composed('start-qdevice', 'change', 'start-qdevice', 'await-cast'),
-  prepareHandOver: changing('prepare-hand-over', 'hold-qdevice'),
-  endQdevice: changing('end-qdevice', 'kill-qdevice'),
-  resumeQdevice: composed('resume-qdevice', 'change', 'kill-qdevice', 'swap-link', 'resume-qdevice', 'start-qdevice'),
-  reviveQdevice: composed('revive-qdevice', 'change', 'start-qdevice'),
-  finishHandOver: composed('finish-hand-over', 'change', 'finish-hand-over', 'release-qdevice'),
+  prepareDevice: changing('prepare-device'),
+  claimDevice: composed('claim-device', 'change', 'order-device'),
+  holdDevice: composed('hold-device', 'change', 'hold-device', 'order-device'),
+  releaseDevice: composed('release-device', 'change', 'order-device'),
+  finishDevice: changing('finish-device'),
+  removeDeviceControl: changing('remove-device-control'),
+  stopStandby: composed('stop-standby', 'change', 'stop-standby', 'release-qdevice'),
   restartQdevice: composed('restart-qdevice', 'change', 'kill-qdevice', 'restart-qdevice', 'await-cast'),
   stopQdevice: changing('stop-qdevice'),
   holdQdevice: changing('hold-qdevice'),
   releaseQdevice: changing('release-qdevice'),
   setAsideDatabase: changing('set-aside-database'),
   putBackDatabase: changing('put-back-database'),
-  deleteDatabase: changing('delete-database'),
+  deleteDatabase: changing('delete-database', 'remove-device-control'),
   purgePackages: changing('purge-packages'),
   distrustCertificate: changingQnetd('distrust-certificate', 'qnetd-settings'),
   trustCertificate: changing('trust-certificate'),

@@ -1,4 +1,3 @@
-import { until } from '../lab/waiting.ts';
 import { setUpStockDevice } from './life/events.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { beforeAll, expect, it } from 'vitest';
@@ -6,10 +5,10 @@ import { untilFormed } from '../lab/formation.ts';
 import { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import type { JobView } from './client.ts';
-import { holdReload } from './held-command.ts';
+import { holdDatabaseSwap, holdEndOfHold } from './held-command.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { Operator } from './life/operator.ts';
-import { configsAt, describeWorld, differencesSince, stepsOf, treesAt } from './world.ts';
+import { apartFromDeviceControl, configsAt, describeWorld, differencesSince, stepsOf, treesAt } from './world.ts';
 
 const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
 
@@ -19,7 +18,7 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
   let operator: Operator;
   let neighbour: Sampler;
   let adoption: JobView;
-  const adopt = (options = {}): Promise<JobView> => operator.begin('reconcile', options);
+  const adopt = (): Promise<JobView> => operator.begin('reconcile');
   const clients = async (port: number): Promise<number> =>
     (await clientsOf(world().lab.arbiter, port)).filter((address) =>
       cluster.nodes.some((node) => node.address === address),
@@ -27,15 +26,7 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
   const expectClients = (port: number, count: number, timeout = 60_000): Promise<void> =>
     expect.poll(() => clients(port), { timeout, interval: 500 }).toBe(count);
 
-  /** Holds the reload, which happens while no device runs, until `meanwhile` is done. Then it fails. */
-  const inTheGap = async (meanwhile: () => Promise<unknown>): Promise<string> => {
-    const reload = await holdReload(cluster.first);
-    const { id } = await adopt();
-    await reload.reached();
-    await meanwhile();
-    await reload.fail();
-    return id;
-  };
+  const onEachNode = (line: string) => Promise.all(cluster.hosts.map((host) => host.run(line, { allowFailure: true })));
 
   beforeAll(async () => {
     cluster = new LivingCluster(world().lab, 'duo');
@@ -56,7 +47,7 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     const { gaps } = await operator.watch(() => operator.run('reconcile'), 'undone');
     await service.restart();
     expect(gaps).toEqual([]);
-    expect(await differencesSince(lab, 'duo', trees)).toEqual([]);
+    expect(apartFromDeviceControl(await differencesSince(lab, 'duo', trees))).toEqual([]);
     expect(await configsAt(lab, 'duo')).toEqual(configs);
     expect(await clients(SHARED)).toBe(2);
   });
@@ -65,48 +56,87 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     const { client } = world();
     const sampler = new Sampler([{ ...cluster.labCluster, nodes: [cluster.first] }]);
     await sampler.start();
-    const id = await inTheGap(() => cluster.last.host.powerOff());
+    const swap = await holdDatabaseSwap(cluster.last.host);
+    const { id } = await adopt();
+    await swap.reached();
+    await cluster.last.host.powerOff();
     await untilFormed([cluster.first]);
+    await expectClients(OWN, 1);
     await cluster.last.host.powerOn();
+    await swap.fail();
     await cluster.formed();
     expect((await sampler.stop()).inquorate()).toEqual([]);
-    if ((await client.jobEnd(id)).state === 'frozen') await client.post(`/v1/jobs/${id}/retry`);
+    if ((await client.jobEnd(id)).state === 'frozen') await client.ask('POST', `/v1/jobs/${id}/retry`);
     const job = await client.jobEnd(id);
     expect(job.state, stepsOf(job)).toBe('undone');
     await expectClients(SHARED, 2);
   });
 
-  it('is taken back by the nodes if the service never confirms it, and two qnetds never vote at once (invariants 1, 14)', async () => {
-    const { client, service } = world();
-    await service.restart({ DIE_AT: 'effected hand-over *' });
-    await operator.watch(async () => {
-      const { id } = await adopt({ restoreAfterSeconds: 60 });
-      await service.died();
-      expect(await clients(OWN)).toBe(2);
-      await until('the first device is back', async () => (await clients(SHARED)) > 0, {
-        withinMs: 240_000,
-        everyMs: 500,
-      });
-      expect(await clients(OWN)).toBe(0);
+  it(
+    'is given up if a node is too slow, and the old qnetd goes on voting: hand_over_too_slow',
+    { tags: 'thorough' },
+    async () => {
+      const { host } = cluster.last;
+      // Only the hold asks for the time in this form.
+      await host.run('mv /usr/bin/date /root/date');
+      await host.writeFile('/usr/bin/date', '#!/bin/sh\n[ "$*" != +%s ] || sleep 13\nexec /root/date "$@"\n', 0o755);
+      const { job } = await operator.watch(() => operator.run('reconcile'), 'undone');
+      await host.run('mv /root/date /usr/bin/date');
+      expect(job.finding?.code).toBe('hand_over_too_slow');
       await expectClients(SHARED, 2);
-      await service.restart();
-      return client.jobEnd(id);
-    }, 'undone');
-    await expectClients(SHARED, 2);
+    },
+  );
+
+  let interrupted = '';
+
+  it('lets no device start, whatever is restarted, if the service dies while all are held (invariant 32)', async () => {
+    const holds = await Promise.all(cluster.hosts.map(holdEndOfHold));
+    ({ id: interrupted } = await adopt());
+    await Promise.all(holds.map((hold) => hold.reached()));
+    await world().service.kill();
+    await Promise.all(holds.map((hold) => hold.fail()));
+    await cluster.last.host.powerOff();
+    await cluster.last.host.powerOn();
+    await cluster.first.run('systemctl restart corosync');
+    await cluster.formed();
+    await onEachNode('systemctl start corosync-qdevice');
+    expect((await onEachNode('pgrep -x corosync-qdevic')).map(({ stdout }) => stdout)).toEqual(['', '']);
+    await expectClients(SHARED, 0);
   });
 
-  it('has each node start its device again if the service dies while none runs, and is finished later (invariants 1, 8)', async () => {
+  it('is finished by a person who follows the note on the nodes, also across a reboot (invariant 32)', async () => {
+    const notes = (await onEachNode('umpire-device status')).map(({ stdout }) => stdout);
+    const number = Math.max(...notes.map((note) => Number(/^number (\d+)$/m.exec(note)?.[1]))) + 1000;
+    const follow = (line: RegExp) =>
+      Promise.all(
+        cluster.hosts.map((host, index) => {
+          const command = line.exec(notes[index] ?? '')?.[1] ?? 'false';
+          return host.run(command.replace(' N ', ` ${number} `).replace(' M ', ` ${number + 1} `));
+        }),
+      );
+    await follow(/^ +(umpire-device hold .*)$/m);
+    await follow(/To finish: +(.*)$/m);
+    await expectClients(OWN, 2);
+    // corosync.conf still names the old qnetd.
+    await cluster.last.host.powerOff();
+    await expectClients(OWN, 1);
+    await cluster.last.host.powerOn();
+    await cluster.formed();
+    await expectClients(OWN, 2);
+    expect(await clients(SHARED)).toBe(0);
+  });
+
+  it('is completed by the service when that returns after all, without losing the vote (invariants 1, 8)', async () => {
     const { client, service } = world();
     const { job, gaps } = await operator.watch(async () => {
-      const id = await inTheGap(() => service.kill());
-      await expectClients(SHARED, 0);
-      await expectClients(SHARED, 2);
       await service.restart();
-      return client.jobEnd(id);
+      return client.jobEnd(interrupted);
     });
     adoption = job;
-    console.log(`without the vote for ${gaps.map(({ start, end }) => end - start).join(', ')} ms`);
-    expect(gaps).toHaveLength(2);
+    expect(gaps).toEqual([]);
+    expect((await onEachNode('ls /etc/corosync/qdevice')).map(({ stdout }) => stdout)).toEqual(
+      Array(2).fill('net\numpire-number\n'),
+    );
     await operator.expectHealthy();
   });
 

@@ -20,10 +20,13 @@ const hold = async (host: LabHost, program: string, pattern: string): Promise<He
   await host.writeFile(program, script.join('\n'), 0o755);
   return {
     reached: () => host.run('until [ -e /run/held ]; do sleep 0.05; done'),
-    fail: () => host.run(`rm /run/held && mv /root/held-program ${program}`),
+    fail: () => host.run(`rm -f /run/held && mv /root/held-program ${program}`),
   };
 };
 
-/* In a hand-over, both of these happen while no device runs. */
 export const holdReload = (node: LabHost): Promise<HeldCommand> => hold(node, '/usr/sbin/corosync-cfgtool', '*');
+
+/* In a hand-over, both of these happen while the node's device is held: before the new side is stored, and after that. */
+export const holdEndOfHold = (node: LabHost): Promise<HeldCommand> =>
+  hold(node, '/usr/bin/systemctl', "'stop corosync-qdevice.service'");
 export const holdDatabaseSwap = (node: LabHost): Promise<HeldCommand> => hold(node, '/usr/bin/ln', '*/net/nssdb*');

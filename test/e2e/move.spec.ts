@@ -4,10 +4,18 @@ import type { JobView } from './client.ts';
 import { Door, JUDGED } from './qnetd-verdicts.ts';
 import { Intruder } from './intruder.ts';
 import { clientsOf, movable, OWN, SHARED } from './two-qnetds.ts';
-import { configsAt, describeWorld, differencesSince, stepsOf, treesAt, watched } from './world.ts';
+import {
+  apartFromDeviceControl,
+  configsAt,
+  describeWorld,
+  differencesSince,
+  stepsOf,
+  treesAt,
+  watched,
+} from './world.ts';
 
 /** Steps of a move whose failures each leave something different to undo. The fault matrix covers all steps. */
-const FAILING = ['write-config', 'hand-over', 'record-rotation'];
+const FAILING = ['hand-over-devices', 'write-config', 'record-rotation'];
 
 describeWorld('A move to a dedicated qnetd', {}, (world) => {
   const ids = new Map<string, string>();
@@ -87,7 +95,7 @@ describeWorld('A move to a dedicated qnetd', {}, (world) => {
           service.client.run({ kind: 'move', clusterId: id }),
         );
         expect(job.state, stepsOf(job)).toBe('undone');
-        expect(await differencesSince(lab, 'duo', before), `after ${step} failed`).toEqual([]);
+        expect(apartFromDeviceControl(await differencesSince(lab, 'duo', before)), `after ${step} failed`).toEqual([]);
         expect(await configsAt(lab, 'duo'), `after ${step} failed`).toEqual(configs);
         expect(await clientsOf(lab.arbiter, SHARED)).toHaveLength(2);
       }

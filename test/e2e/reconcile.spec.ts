@@ -105,7 +105,7 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
       await cluster.first.run(`ip addr del ${management}/16 dev eth0`);
       const job = await world().client.run({ kind: 'reconcile', clusterId: operator.id });
       expect(job.state, stepsOf(job)).toBe('done');
-      expect(namesOf(job)).not.toContain('hand-over');
+      expect(namesOf(job)).not.toContain('hand-over-devices');
       expect((await operator.watch(() => operator.run('rotate', { proof: 'restart' }))).gaps).toEqual([]);
     },
   );

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
 import type { JobView } from './client.ts';
-import { holdDatabaseSwap, holdReload, type HeldCommand } from './held-command.ts';
+import { holdDatabaseSwap, holdEndOfHold, type HeldCommand } from './held-command.ts';
 import type { Service } from './service.ts';
 import { clientsOf, movable, OWN, SHARED } from './two-qnetds.ts';
 import { describeWorld, stepsOf } from './world.ts';
@@ -34,10 +34,10 @@ const killedDuring =
 
 describeWorld('A move that is interrupted on both sides at once', {}, (world) => {
   it.each([
-    ['old', 'before the hand-over', dyingAt('intended hand-over *'), SHARED],
-    ['old', 'in the gap, before the reload', killedDuring(holdReload), SHARED],
-    ['new', 'in the gap, after the reload', killedDuring(holdDatabaseSwap), OWN],
-    ['new', 'after the hand-over', dyingAt('recorded hand-over *'), OWN],
+    ['old', 'before the hand-over', dyingAt('intended hand-over-devices *'), SHARED],
+    ['old', 'in the gap, before the decision', killedDuring(holdEndOfHold), SHARED],
+    ['new', 'in the gap, after the decision', killedDuring(holdDatabaseSwap), OWN],
+    ['new', 'after the hand-over', dyingAt('recorded hand-over-devices *'), OWN],
   ])(
     'gives one node the vote of the %s qnetd when the other loses power %s, and is undone when it returns',
     async (_qnetd, _moment, interrupt, port) => {
@@ -70,4 +70,26 @@ describeWorld('A move that is interrupted on both sides at once', {}, (world) =>
     },
     600_000,
   );
+
+  it('keeps the new qnetd if the old one is away when the job is undone: previous_qnetd_away', async () => {
+    const { lab } = world();
+    const { service, id, onboard } = await movable(lab);
+    try {
+      await onboard();
+      await service.restart({ DIE_AT: 'recorded hand-over-devices *' });
+      const job = await service.client.post<JobView>('/v1/jobs', { kind: 'move', clusterId: id });
+      await service.died();
+      await lab.arbiter.run('systemctl stop corosync-qnetd');
+      await service.restart({ FAIL_AT: 'write-config *' });
+      const frozen = await service.client.jobEnd(job.id);
+      expect(frozen.finding, stepsOf(frozen)).toMatchObject({ params: { cause: 'previous_qnetd_away' } });
+      expect(await clientsOf(lab.arbiter, OWN)).toHaveLength(2);
+      await lab.arbiter.run('systemctl start corosync-qnetd');
+      await service.client.post(`/v1/jobs/${job.id}/retry`, {});
+      expect((await service.client.jobEnd(job.id)).state).toBe('undone');
+      expect(await clientsOf(lab.arbiter, SHARED)).toHaveLength(2);
+    } finally {
+      await service.stop();
+    }
+  });
 });

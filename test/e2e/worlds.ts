@@ -93,6 +93,7 @@ export const QUICK: readonly string[] = [
   'tour',
   'reconcile',
   'failover',
+  'hand-over',
   'what-if',
   'situations',
   'command-line',

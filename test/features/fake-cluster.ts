@@ -42,6 +42,8 @@ export interface FakeNode {
   named: string;
   /** systemd would not start the device again. */
   held: boolean;
+  /** The files of `umpire-device`. The side is `HOST PORT TLS`. */
+  readonly handOver: { number: number; claim: string; isHeld: boolean; side: string | null };
   /** What its agent was installed with; null without one. */
   agent: { readonly url: string; readonly token: string } | null;
   /** PKCS#10 of the key that it made, in base64. */
@@ -102,6 +104,7 @@ export class FakeCluster {
       instance: STOCK_INSTANCE.key,
       named: STOCK_INSTANCE.key,
       held: false,
+      handOver: { number: 0, claim: '-', isHeld: false, side: null },
       agent: null,
       request: certificateRequest(),
     }));

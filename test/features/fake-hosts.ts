@@ -18,6 +18,7 @@ import type {
 import { report } from '../unit/corosync/facts/frames.ts';
 import { certificateDatabaseWith } from '../unit/certificates/x509/nss-database.ts';
 import { ARBITER_ADDRESS, FakeCluster, instanceIn, sha256, told, versionIn, type FakeNode } from './fake-cluster.ts';
+import { handOverFiles, obey, startDevice } from './fake-device.ts';
 
 /** One script that was run on one host. */
 export interface Call {
@@ -219,7 +220,9 @@ export class FakeHosts {
       ),
       config: told(bytes.toString('base64')),
       runningVersion: told(version),
-      files: told(node.hasCertificates ? '/etc/corosync/qdevice/net/nssdb\n' : ''),
+      files: told(
+        [...(node.hasCertificates ? ['/etc/corosync/qdevice/net/nssdb\n'] : []), ...handOverFiles(node)].join(''),
+      ),
       database: told(node.hasCertificates ? `link ${node.database ?? ''}\n` : 'absent\n'),
       means: this.withoutMeans ? { exitCode: 127, stdout: '', stderr: '' } : told('/usr/bin/tstclnt\n/usr/bin/perl\n'),
       file: told(`${sha256(bytes)}\n`),
@@ -369,26 +372,32 @@ export class FakeHosts {
       case 'await-config.sh':
         return has === first && node.runningVersion === second ? told('') : refusing('config_not_running');
       case 'start-qdevice.sh':
-      case 'revive-qdevice.sh':
-        if (!node.runsDevice) node.instance = node.named;
-        node.runsDevice = true;
+        startDevice(node);
         return told('');
-      case 'end-qdevice.sh':
-        if (this.cluster.online < Number(second)) return refusing('votes_missing');
-        return this.change(node, 'stop-qdevice.sh', [], {});
       case 'stop-qdevice.sh':
         node.runsDevice = false;
         return told('');
-      case 'resume-qdevice.sh':
-        if (first !== 'same')
-          this.change(node, first === 'next' ? 'swap-database.sh' : 'give-back-database.sh', [second], {});
-        return this.change(node, 'start-qdevice.sh', [], {});
+      case 'prepare-device.sh':
+        if (args.length > 0) node.handOver.side ??= args.join(' ');
+        return told('');
+      case 'hold-device.sh':
+        return this.cluster.online < Number(first)
+          ? refusing('votes_missing')
+          : obey(this.cluster, node, args.slice(1));
+      case 'claim-device.sh':
+      case 'release-device.sh':
+        return obey(this.cluster, node, args);
+      case 'finish-device.sh':
+        if (first !== 'keep-side') node.handOver.side = null;
+        return told('');
+      case 'remove-device-control.sh':
+        Object.assign(node.handOver, { number: 0, claim: '-', isHeld: false, side: null });
+        return told('');
       case 'hold-qdevice.sh':
-      case 'prepare-hand-over.sh':
         node.held = true;
         return told('');
       case 'release-qdevice.sh':
-      case 'finish-hand-over.sh':
+      case 'stop-standby.sh':
         node.held = false;
         return told('');
       case 'try-port.sh':

@@ -17,8 +17,8 @@ export class GuardDevices implements Step<ConfigChange, Guarded> {
 
   constructor(private readonly config: GuardConfig) {}
 
-  do(): Promise<Guarded> {
-    return this.config.do();
+  do(work: StepWork<ConfigChange, Guarded>): Promise<Guarded> {
+    return this.config.do(work);
   }
 
   async undo(work: StepWork<ConfigChange, Guarded>): Promise<void> {

@@ -96,7 +96,7 @@ const stepsFor = (
   { decision, nodes, to, certificates, watchdogs }: Decided,
 ): PlannedStep[] => {
   const { arbiter } = request.target;
-  const { votes } = decision;
+  const { votes, sides } = decision;
   const device = cluster.device ?? deviceFor(nodes.length);
   return inStages(
     ...deviceStages(
@@ -104,10 +104,11 @@ const stepsFor = (
       {
         device,
         votes,
-        edit: { ...decision, how: 'hand-over', votesRestored: votes },
+        edit: { ...decision, how: 'follow', votesRestored: votes },
         certify: nodes,
         start: nodes,
         stop: [],
+        sides,
       },
       [distrustCertificates(arbiter.name, arbiter.id, certificates)],
       [recordRotation(cluster.name, { replacedIds: certificates.map(({ id }) => id), instanceId: null })],

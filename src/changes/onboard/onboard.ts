@@ -75,7 +75,7 @@ const stepsFor = (
     hasNewIds ? [recordNodes({ name, kind, nodes: found })] : [],
     ...deviceStages(
       { ...request, cluster, nodes, watchdogs, to: request.target },
-      { device, votes, edit: { ...decision, how: 'add' }, certify: nodes, start: nodes, stop: [] },
+      { device, votes, edit: { ...decision, how: 'add' }, certify: nodes, start: nodes, stop: [], sides: null },
       [recordOnboarding(name, { clusterId, device, setAside, nodes: found })],
     ),
   );

@@ -1,4 +1,7 @@
 import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
+import { handOverStages } from '../hand-over/hand-over-stages.ts';
+import { clearHandOver } from '../hand-over/prepare-device.ts';
+import { isInHandOver, type Sides } from '../hand-over/rules/sides.ts';
 import type { Destination, PlanRequest } from '../job-kind.ts';
 import { recordMove } from '../move/record-move.ts';
 import { nodePlace } from '../nss-places.ts';
@@ -9,7 +12,6 @@ import { confirmVote } from '../steps/confirm-vote.ts';
 import { awaitConfig, guardConfig, reloadConfig, writeConfig } from '../steps/corosync-config.ts';
 import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
 import { admitNodes } from '../steps/firewall.ts';
-import { handOver, type HandedNode } from '../steps/hand-over.ts';
 import {
   buildDatabase,
   installCertificate,
@@ -21,7 +23,7 @@ import { forgetPackages, installPackages } from '../steps/install-packages.ts';
 import { holdQdevice, startQdevice, stopQdevice } from '../steps/qdevice.ts';
 import { keepConfig } from '../steps/restore-timer.ts';
 import { proveHandshake } from '../steps/prove-handshake.ts';
-import { deviceStateOf, type ConfigEdit, type DeviceWork } from './rules/situation.ts';
+import type { ConfigEdit, DeviceWork } from './rules/situation.ts';
 import type { WatchdogPlan } from '../watchdogs/watchdogs.ts';
 
 /** The cluster and the instance that is to serve it. */
@@ -52,7 +54,7 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
     commonName: cluster.name,
   } as const;
   const trial = { address: arbiter.address, port: instance.port, clusterName: cluster.name };
-  const change = edit && changeOf(scene, edit, work.votes);
+  const addition = edit?.how === 'add' ? changeOf(scene, edit, work.votes) : null;
   // In the middle of a rename, one node has no device.
   const isComplete = nodes.every(({ facts }) => (facts.runningName ?? cluster.name) === cluster.name);
   return [
@@ -65,9 +67,10 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
       proveHandshake(node.address, node.id, { ...trial, database: certify.includes(node) ? place.stage : place.live }),
     ),
     ...scene.watchdogs.before,
-    ...(change && edit.how === 'add' ? adding(scene, work, change, place) : replacing(scene, work, change, place)),
+    ...(addition ? adding(scene, work, addition, place) : []),
+    ...(work.sides ? replacing(scene, work, work.sides, place) : []),
     isComplete ? [confirmVote(cluster.name, { clusterId: cluster.id, device })] : [],
-    ...(change ? keepConfig(change) : []),
+    ...(addition ? keepConfig(addition) : []),
     ...scene.watchdogs.after,
     lacking.map(({ address, id }) => forgetPackages(address, id, { record })),
     ...records,
@@ -86,6 +89,7 @@ const adding = (
 ): Stage[] => [
   // These devices outlived their section in corosync.conf.
   ...stop.map(({ address, id }) => [stopQdevice(address, id, { votes: change.votesRestored })]),
+  start.filter(isInHandOver).map(({ address, id }) => clearHandOver(address, id)),
   certify.map((node) => installCertificate(node.address, node.id, { ...place, replaces: hasDatabase(node) })),
   [guardConfig(scene.cluster.name, change)],
   writeConfig(change),
@@ -98,34 +102,25 @@ const adding = (
 
 const replacing = (
   scene: Scene,
-  { certify, start, stop, votes }: DeviceWork,
-  change: ConfigChange | null,
-  place: NssPlace,
-): Stage[] => {
-  const { cluster } = scene;
-  const { stage, live } = place;
-  const nodes = start.map((node): HandedNode => ({
-    hostId: node.id,
-    subject: node.address,
-    members: scene.nodes.length,
-    votes,
-    swaps: certify.includes(node),
-    // A device goes on voting when its database is deleted, but would not start again.
-    was: hasDatabase(node) ? deviceStateOf(node) : 'stopped',
-  }));
-  return [
-    ...stop.flatMap(({ address, id }) => [[holdQdevice(address, id, {})], [stopQdevice(address, id, { votes })]]),
-    ...(change ? [[guardConfig(cluster.name, change)], ...beforeHandOver(change)] : []),
-    moving(scene),
-    nodes.length > 0 ? [handOver(cluster.name, { nodes, change, stage, live })] : [],
-  ];
-};
-
-/** With dead nodes on the list, quorum may depend on the devices, so the shorter list is reloaded while they run. */
-const beforeHandOver = (change: ConfigChange): Stage[] => {
-  if (change.dropsNodes) return [writeConfig(change), reloadConfig(change), awaitConfig(change)];
-  return change.master ? [] : [writeConfig(change)];
-};
+  { certify, start, stop, votes, edit }: DeviceWork,
+  sides: Sides,
+  { stage }: NssPlace,
+): Stage[] => [
+  ...stop.flatMap(({ address, id }) => [[holdQdevice(address, id, {})], [stopQdevice(address, id, { votes })]]),
+  ...(start.length === 0
+    ? [moving(scene)]
+    : handOverStages({
+        cluster: scene.cluster.name,
+        members: scene.nodes.length,
+        votes,
+        nodes: start,
+        certified: certify,
+        stage,
+        sides,
+        config: edit && { change: changeOf(scene, edit, votes), how: edit.how },
+        beforeRelease: moving(scene),
+      })),
+];
 
 /** This must happen before the first device connects, or the cluster would be reported as an imposter. */
 const moving = ({ cluster, target, to: { instance } }: Scene): Stage =>
@@ -140,10 +135,8 @@ const moving = ({ cluster, target, to: { instance } }: Scene): Stage =>
       ];
 
 const changeOf = ({ jobId, cluster, nodes, options }: Scene, edit: ConfigEdit, votesAfter: number): ConfigChange => {
-  const restore = restoreTimer(jobId, nodes.length, {
-    afterSeconds: options.restoreAfterSeconds,
-    device: edit.how === 'add' ? 'stops' : 'returns',
-  });
+  const afterSeconds = options.restoreAfterSeconds;
+  const restore = edit.how === 'add' ? restoreTimer(jobId, nodes.length, { afterSeconds, device: 'stops' }) : null;
   return { ...configChange(cluster.kind, { ...edit, votesAfter }, nodes, restore), dropsNodes: edit.how === 'shorten' };
 };
 

@@ -8,9 +8,7 @@ import type { Script } from '../../platform/ssh/script.ts';
 import { ConnectedClients } from '../connected-clients.ts';
 import { planned, StepFailure, type Step, type StepWork } from '../step.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
-import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
-import { closeGap, onEach, openGap } from '../steps/device-gap.ts';
-import { startDevice } from '../steps/qdevice.ts';
+import { releaseHeldClients, restartInHandOver, type RestartProgress } from './restart-in-hand-over.ts';
 
 interface Input {
   readonly instanceId: string;
@@ -19,7 +17,7 @@ interface Input {
   readonly live: string;
 }
 
-type Work = StepWork<Input>;
+type Work = StepWork<Input, RestartProgress>;
 
 /** A check may show a passing state while a membership forms or a client connects. */
 const TRIES = 3;
@@ -37,13 +35,14 @@ export const replaceServerCertificate = (subject: string, hostId: string, input:
  * proceeds only if qnetd still has exactly these clients, which see exactly these nodes (invariants 4 and 5).
  */
 @Injectable()
-export class ReplaceServerCertificate implements Step<Input> {
+export class ReplaceServerCertificate implements Step<Input, RestartProgress> {
   readonly name = 'replace-server-certificate';
 
   constructor(private readonly clients: ConnectedClients) {}
 
-  async do(work: Work): Promise<void> {
+  async do(work: Work): Promise<RestartProgress> {
     await this.change(work, SCRIPTS.replaceQnetdDatabase);
+    return {};
   }
 
   async undo(work: Work): Promise<void> {
@@ -52,6 +51,7 @@ export class ReplaceServerCertificate implements Step<Input> {
 
   /** If qnetd has no clients or needs no restart, as in a second run, the clusters do not have to be checked. */
   private async change(work: Work, script: Script): Promise<void> {
+    await releaseHeldClients(work);
     try {
       await send(work, script, NOBODY_ASKED);
     } catch (thrown) {
@@ -64,16 +64,9 @@ export class ReplaceServerCertificate implements Step<Input> {
   private async byHandOver(work: Work, script: Script): Promise<boolean> {
     const { instanceId } = work.input;
     const reading = await this.clients.read(work, instanceId);
-    const nodes =
-      reading.kind === 'known' ? await this.clients.readyForHandOver(work, instanceId, reading.value.connected) : [];
-    if (nodes.length === 0) return false;
-    const isDone = await succeeds(openGap(work, nodes, () => send(work, script, NO_CLIENTS)));
-    // `confirm-clients` decides what it means if a node does not come back.
-    if (isDone) await succeeds(closeGap(work, nodes));
-    // Only clusters that are connected again are checked before an ordinary restart.
-    else await succeeds(onEach(work, nodes, startDevice));
-    await succeeds(onEach(work, nodes, (host) => host.change(SCRIPTS.leave)));
-    return isDone;
+    if (reading.kind !== 'known') return false;
+    const clients = await this.clients.readyForHandOver(work, instanceId, reading.value.connected);
+    return clients !== null && restartInHandOver(work, clients, () => send(work, script, NO_CLIENTS));
   }
 
   private async whileAffordable(work: Work, script: Script): Promise<void> {
@@ -101,16 +94,6 @@ export class ReplaceServerCertificate implements Step<Input> {
     return { shut: first ? together(first, others) : null, digest: reading.value.digest };
   }
 }
-
-const succeeds = async (work: Promise<unknown>): Promise<boolean> => {
-  try {
-    await work;
-    return true;
-  } catch (thrown) {
-    if (thrown instanceof HostRefusal || thrown instanceof SshFailure) return false;
-    throw thrown;
-  }
-};
 
 /** qnetd has other clients than those that were checked, or does not list them. */
 const hasClientsToLose = (thrown: unknown): boolean =>

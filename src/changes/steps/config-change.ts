@@ -3,6 +3,7 @@ import type { ClusterKind } from '../../inventory/clusters/cluster.entity.ts';
 import { bytesOf } from '../../corosync/conf/bytes.ts';
 import type { ConfigVersion, ConfTexts } from '../../corosync/conf/change.ts';
 import type { SeenNode } from '../rules/gates/situation.ts';
+import { error, type Finding } from '../../kernel/finding.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
 
 /** A corosync.conf, in base64 so that every byte is preserved. */
@@ -23,7 +24,7 @@ export interface RestoreTimer {
   /** The name of the systemd unit, and of its directory on the node. */
   readonly name: string;
   readonly afterSeconds: number;
-  /** What the timer does with the device: stop one that the change added, start one that it removed, or return one that it handed over. */
+  /** What the timer does with the device: stop one that the change added, or start one that it removed. Only old jobs have `returns`. */
   readonly device: 'stops' | 'starts' | 'returns';
 }
 
@@ -38,7 +39,8 @@ export interface ConfigChange {
   /** Node votes that must be online so that `after`, or `restored`, is quorate without the device's votes. */
   readonly votesAfter: number;
   readonly votesRestored: number;
-  readonly restore: RestoreTimer;
+  /** null in a hand-over, where no node may act by itself (invariant 32). */
+  readonly restore: RestoreTimer | null;
   /** `after` and `restored` lack nodes that are dead, so they need fewer votes than `before`. */
   readonly dropsNodes?: boolean;
 }
@@ -46,6 +48,14 @@ export interface ConfigChange {
 /** The argument of `demand_votes` in the command that makes corosync run `after`. */
 export const votesToReload = ({ votesAfter, dropsNodes }: ConfigChange): string =>
   `${dropsNodes ? '=' : ''}${votesAfter}`;
+
+/** Versions up to 0.3 changed the file before a hand-over, under a timer that could start a device at the wrong qnetd. */
+export const isFromEarlierHandOver = ({ restore }: ConfigChange): boolean => restore?.device === 'returns';
+
+export const plannedEarlier = (subject: string): Finding => {
+  const message = `An earlier version of Umpire planned this job, with a hand-over that is not safe to continue. It is undone instead. Request it again.`;
+  return error('planned_by_earlier_version', subject, message);
+};
 
 const LOCAL = '/etc/corosync/corosync.conf';
 const MASTER = '/etc/pve/corosync.conf';
@@ -84,7 +94,7 @@ export const configChange = (
     votesRestored,
   }: ConfTexts & Pick<ConfigChange, 'votesAfter' | 'votesRestored'>,
   nodes: readonly SeenNode[],
-  restore: RestoreTimer,
+  restore: RestoreTimer | null,
 ): ConfigChange => ({
   nodes: nodes.map((node) => ({ hostId: node.id, subject: node.address })),
   master: kind === 'pve',

@@ -3,27 +3,37 @@ import { error } from '../../kernel/finding.ts';
 import { answer, section } from '../../corosync/facts/sections.ts';
 import { HostRefusal, type HostSession } from '../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../step.ts';
-import { configPathOf, votesToReload, type ConfigChange, type ConfigNode, type ConfigText } from './config-change.ts';
+import { planned, StepFailure, type Step, type StepWork } from '../step.ts';
+import {
+  configPathOf,
+  isFromEarlierHandOver,
+  plannedEarlier,
+  votesToReload,
+  type ConfigChange,
+  type ConfigNode,
+  type ConfigText,
+} from './config-change.ts';
 import { armAndWrite, disarm } from './restore-timer.ts';
 
 /** pmxcfs writes the local files and reloads within about 1.2 s (measured). A busy node may take longer. */
 const SETTLE_S = 20;
 
 /** The nodes on which a file is written: all of them, or only the first one if there is a master copy. */
-const writtenOn = (change: ConfigChange): readonly ConfigNode[] =>
+export const writtenOn = (change: ConfigChange): readonly ConfigNode[] =>
   change.master ? change.nodes.slice(0, 1) : change.nodes;
 
-const swap = (
+export const swap = (
   session: HostSession,
   change: ConfigChange,
   from: string,
   to: ConfigText,
-  votes: number,
+  votes: string,
+  timeoutMs?: number,
 ): Promise<string> =>
   session.change(SCRIPTS.swapConfig, {
-    args: [configPathOf(change), from, to.sha256, String(votes)],
+    args: [configPathOf(change), from, to.sha256, votes],
     payload: { PAYLOAD_CONFIG: to.base64 },
+    timeoutMs,
   });
 
 export const awaitRunning = (
@@ -38,8 +48,6 @@ export interface ConfigState {
   readonly file: string | null;
   readonly running: string | null;
   readonly master: string | null;
-  /** What is at the path of the device's NSS database. */
-  readonly database: string | null;
 }
 
 export const configStateOf = async (session: HostSession): Promise<ConfigState> => {
@@ -50,7 +58,6 @@ export const configStateOf = async (session: HostSession): Promise<ConfigState> 
     // A file without a version counts as 0.
     running: running.exitCode === 0 ? (running.stdout.trim().split(' = ')[1] ?? '0') : null,
     master: answer(sections, 'master'),
-    database: answer(sections, 'database'),
   };
 };
 
@@ -84,7 +91,8 @@ export class GuardConfig implements Step<ConfigChange, Guarded> {
   readonly name = 'guard-config';
 
   /** Records that files may be written from now on. */
-  do(): Promise<Guarded> {
+  do({ subject, input }: StepWork<ConfigChange, Guarded>): Promise<Guarded> {
+    if (isFromEarlierHandOver(input)) return Promise.reject(new StepFailure(plannedEarlier(subject)));
     return Promise.resolve({ guarded: true });
   }
 
@@ -120,7 +128,7 @@ export const restoreConfig = async ({
 };
 
 /** Whether corosync runs anything but the old text on this node, or is about to. */
-export const hasSpread = ({ before, master }: ConfigChange, state: ConfigState): boolean =>
+const hasSpread = ({ before, master }: ConfigChange, state: ConfigState): boolean =>
   state.running !== before.version || (master && state.master !== before.sha256);
 
 const everywhere = <T>({ nodes }: ConfigChange, work: (node: ConfigNode) => Promise<T>): Promise<T[]> =>
@@ -138,7 +146,7 @@ const putBack = async (
 ): Promise<void> => {
   const found = change.master ? state.master : state.file;
   if (found === null || !isOurs(change, found)) throw changedByHand(node);
-  await swap(session, change, found, target, change.votesRestored);
+  await swap(session, change, found, target, String(change.votesRestored));
 };
 
 const changedByHand = ({ subject }: ConfigNode): HostRefusal => {
@@ -151,10 +159,13 @@ interface WriteInput {
 }
 
 export const writeConfig = (change: ConfigChange) =>
-  change.nodes.map((node) => planned('write-config', node.subject, node.hostId, { change }));
+  (change.restore ? change.nodes : writtenOn(change)).map((node) =>
+    planned('write-config', node.subject, node.hostId, { change }),
+  );
 
 /**
- * Replaces corosync.conf only if it is unchanged, so edits by others win. A timer on the node reverts the change unless it is confirmed.
+ * Replaces corosync.conf only if it is unchanged, so edits by others win. If the change has a timer, the node reverts it unless it is
+ * confirmed.
  */
 @Injectable()
 export class WriteConfig implements Step<WriteInput, Written> {
@@ -174,7 +185,9 @@ export class WriteConfig implements Step<WriteInput, Written> {
   async do({ host, hostId, input: { change } }: StepWork<WriteInput, Written>): Promise<Written> {
     const node = change.nodes.find((candidate) => candidate.hostId === hostId);
     if (!node) throw new Error(`no node ${hostId} in this change`);
-    await armAndWrite(host(), change, node);
+    if (change.restore && !isFromEarlierHandOver(change)) await armAndWrite(host(), change, change.restore, node);
+    else if (writtenOn(change).includes(node))
+      await swap(host(), change, change.before.sha256, change.after, votesToReload(change));
     return { written: true };
   }
 }
@@ -206,7 +219,7 @@ export class ReloadConfig implements Step<WriteInput> {
 
 export const reload = (session: HostSession, change: ConfigChange, timeoutMs?: number): Promise<string> => {
   const { after, nodes, restore } = change;
-  const args = [after.sha256, after.version, votesToReload(change), String(nodes.length), restore.name];
+  const args = [after.sha256, after.version, votesToReload(change), String(nodes.length), restore?.name ?? '-'];
   return session.change(SCRIPTS.reload, { args, timeoutMs });
 };
 

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { ChangeOptions, HostSession } from '../../inventory/hosts/host-session.ts';
 import { RESTORE, SCRIPTS } from '../../corosync/scripts.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
-import { configPathOf, votesToReload, type ConfigChange, type ConfigNode } from './config-change.ts';
+import { configPathOf, votesToReload, type ConfigChange, type ConfigNode, type RestoreTimer } from './config-change.ts';
 
 /** What a node does when its timer fires; see restore.sh. */
 type Role = 'reloads' | 'follows' | 'writes' | 'waits';
@@ -18,15 +18,15 @@ const roleOf = (change: ConfigChange, node: ConfigNode): Role => {
  * Starts the timer, then writes the new file if this node has to. Unless the change is confirmed in time, the node restores the
  * configuration by itself, after the same checks as our own scripts (invariant 14). Refuses if someone else has changed corosync.conf.
  */
-export const armAndWrite = (session: HostSession, change: ConfigChange, node: ConfigNode): Promise<string> =>
-  session.change(SCRIPTS.writeConfig, arming(change, node));
+export const armAndWrite = (
+  session: HostSession,
+  change: ConfigChange,
+  restore: RestoreTimer,
+  node: ConfigNode,
+): Promise<string> => session.change(SCRIPTS.writeConfig, arming(change, restore, node));
 
-/** Only starts the timer. */
-export const arm = (session: HostSession, change: ConfigChange, node: ConfigNode): Promise<string> =>
-  session.change(SCRIPTS.armRestore, arming(change, node));
-
-const arming = (change: ConfigChange, node: ConfigNode): ChangeOptions => {
-  const { before, after, restored, restore, nodes, votesRestored } = change;
+const arming = (change: ConfigChange, restore: RestoreTimer, node: ConfigNode): ChangeOptions => {
+  const { before, after, restored, nodes, votesRestored } = change;
   const texts = [before, after, restored].flatMap(({ sha256, version }) => [sha256, version]);
   const path = configPathOf(change);
   return {
@@ -45,13 +45,16 @@ const arming = (change: ConfigChange, node: ConfigNode): ChangeOptions => {
 };
 
 /** Removes the timer and its files, but does not change the configuration. */
-export const disarm = (session: HostSession, change: ConfigChange): Promise<string> =>
-  session.change(SCRIPTS.disarmRestore, { args: [change.restore.name, configPathOf(change), '-', '-', '-'] });
+export const disarm = async (session: HostSession, change: ConfigChange): Promise<void> => {
+  if (change.restore === null) return;
+  await session.change(SCRIPTS.disarmRestore, { args: [change.restore.name, configPathOf(change), '-', '-', '-'] });
+};
 
 /** Removes the timer, and puts the new file back if the timer has already replaced it. */
-export const keep = (session: HostSession, change: ConfigChange): Promise<string> => {
+export const keep = async (session: HostSession, change: ConfigChange): Promise<void> => {
   const { after, restored, restore } = change;
-  return session.change(SCRIPTS.disarmRestore, {
+  if (restore === null) return;
+  await session.change(SCRIPTS.disarmRestore, {
     args: [restore.name, configPathOf(change), after.sha256, after.version, restored.sha256],
     payload: { PAYLOAD_KEPT: after.base64 },
   });

@@ -27,19 +27,13 @@ arm() {
   # The others put the file in place first; the node that reloads for all of them waits until they must have finished.
   late=0
   [ "$2" != reloads ] || late=90
-  every=30
-  # After a hand-over, every node has to be watching when the reload comes (see return_device in restore.sh).
-  if [ "${11}" = returns ]; then
-    every=5
-    [ "$2" != writes ] || late=90
-  fi
   due=$(date -u -d "now + $((seconds + late)) seconds" '+%s %Y-%m-%d %H:%M:%S UTC')
   # The deadline for reloading is 30 seconds, the maximum clock skew, before any node starts to undo the change.
   echo $((${due%% *} - late - 30)) >"$home/deadline"
   about='Description=Takes an unconfirmed change of corosync.conf back (Umpire)'
   printf '%s\n' '[Unit]' "$about" '[Service]' Type=oneshot "ExecStart=/bin/sh $home/restore.sh $name $*" >"$units/$name.service" ||
     refuse restore_not_armed "$units/$name.service cannot be written"
-  printf '%s\n' '[Unit]' "$about" '[Timer]' "OnCalendar=${due#* }" Persistent=true "OnUnitInactiveSec=$every" AccuracySec=1 >"$units/$name.timer" ||
+  printf '%s\n' '[Unit]' "$about" '[Timer]' "OnCalendar=${due#* }" Persistent=true OnUnitInactiveSec=30 AccuracySec=1 >"$units/$name.timer" ||
     refuse restore_not_armed "$units/$name.timer cannot be written"
   [ -d "$units/timers.target.wants" ] || { mkdir "$units/timers.target.wants" && : >"$home/made-wants"; }
   ln -sf "$units/$name.timer" "$units/timers.target.wants/$name.timer" || refuse restore_not_armed 'the timer cannot be enabled'

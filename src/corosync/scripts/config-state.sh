@@ -3,5 +3,4 @@
 sum() { sha256sum <"$1" | cut -d ' ' -f 1; }
 section file sum /etc/corosync/corosync.conf
 section running corosync-cmapctl totem.config_version
-section database nss_database /etc/corosync/qdevice/net/nssdb
 if [ -e /etc/pve/corosync.conf ]; then section master sum /etc/pve/corosync.conf; fi

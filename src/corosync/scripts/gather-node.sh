@@ -5,7 +5,8 @@ files() {
     /etc/corosync/qdevice/net/nssdb /etc/corosync/corosync.conf.new /etc/pve/corosync.conf.new; do
     if [ -e "$path" ] || [ -L "$path" ]; then echo "$path"; fi
   done
-  for path in /etc/corosync/qdevice/net/nssdb.umpire-* /etc/corosync/.corosync.conf.sw? /etc/pve/.corosync.conf.sw?; do
+  for path in /etc/corosync/qdevice/net/nssdb.umpire-* /etc/corosync/.corosync.conf.sw? /etc/pve/.corosync.conf.sw? \
+    /etc/corosync/qdevice/umpire-hold /etc/corosync/qdevice/umpire-side; do
     if [ -e "$path" ]; then echo "$path"; fi
   done
 }

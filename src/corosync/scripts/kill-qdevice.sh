@@ -3,11 +3,23 @@
 unit=corosync-qdevice.service
 
 # A device that is stopped unregisters, and its vote goes with it. One that is killed leaves its vote in corosync for at least half of
-# quorum.device.timeout, and the next process takes it over. Only for a device that is started again at once.
-kill_qdevice() {
+# quorum.device.timeout, and the next process takes it over. In a split cluster, qnetd would meanwhile vote for the other half. So the
+# device is killed only if a check of the membership passes, and is frozen during the check, so that no vote can arrive in between.
+# Arguments: the command that checks. Returns its status.
+kill_qdevice_if() {
   pid=$(systemctl show -p MainPID --value "$unit")
-  [ "$pid" != 0 ] || return 0
-  systemctl kill -s KILL "$unit"
+  [ "$pid" != 0 ] || { ("$@"); return; }
+  # A device must not stay frozen because the connection to the service was lost.
+  trap '' TERM HUP INT
+  systemctl kill -s STOP "$unit" 2>/dev/null
+  ("$@") || {
+    verdict=$?
+    systemctl kill -s CONT "$unit" 2>/dev/null
+    trap - TERM HUP INT
+    return "$verdict"
+  }
+  systemctl kill -s KILL "$unit" 2>/dev/null
+  trap - TERM HUP INT
   tries=100
   while [ "$(systemctl show -p MainPID --value "$unit")" = "$pid" ]; do
     tries=$((tries - 1))

@@ -6,9 +6,8 @@ mark=/run/umpire/qdevice-proof
 proven=
 [ ! -e "$mark" ] || read -r proven <"$mark"
 if [ "$proven" != "$2 $(systemctl show -p MainPID --value "$unit")" ]; then
-  demand_votes "$1"
-  # It returns to the same qnetd with the same settings, so the other nodes need not take part in this hand-over.
-  kill_qdevice
+  # It returns to the same qnetd with the same settings, so this needs no hand-over of the other nodes.
+  kill_qdevice_if demand_votes "$1" || exit
   systemctl start "$unit" || { systemctl reset-failed "$unit" && systemctl start "$unit"; } ||
     refuse qdevice_not_started 'systemctl start corosync-qdevice failed'
   remember qdevice-proof "$2 $(systemctl show -p MainPID --value "$unit")"

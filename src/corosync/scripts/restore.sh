@@ -7,7 +7,7 @@
 #   VOTES DEVICE
 # ROLE: `reloads`, `follows`, `writes` (Proxmox VE: writes the master copy, which pmxcfs distributes and reloads) or `waits` (its
 # other nodes).
-# DEVICE: `stops` one that the change began to use, `starts` one that it removed, `returns` one that it handed over.
+# DEVICE: `stops` one that the change began to use, `starts` one that it removed.
 name=$1 path=$2 role=$3 before=$4 before_version=$5 after=$6 after_version=$7
 shift 7
 restored=$1 restored_version=$2 nodes=$3 votes=$4 device=$5
@@ -60,22 +60,8 @@ finish() {
   exit 0
 }
 
-# Two qnetds must never vote for one cluster. Every node notices the reload within 6 seconds and stops its device, and none starts
-# again before that.
-return_device() {
-  live=/etc/corosync/qdevice/net/nssdb
-  stage=$live.umpire-${name#umpire-restore-}
-  systemctl stop "$unit"
-  [ "$(readlink "$live")" != "${stage##*/}" ] || rm -f "$live"
-  [ -e "$live" ] || [ ! -e "$stage.before" ] || mv -T "$stage.before" "$live"
-  sleep 15
-  systemctl reset-failed "$unit" 2>/dev/null
-  device=starts
-}
-
 mend_device() {
   unit=corosync-qdevice.service
-  [ "$device" != returns ] || return_device
   if [ "$device" = starts ]; then
     # See hold-qdevice.sh.
     rm -rf "/run/systemd/system/$unit.d/umpire-hold.conf"

@@ -11,6 +11,7 @@ import { plus } from '../../../src/kernel/time.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
+import { refusing } from '../fake-hosts.ts';
 import { startJobsApp, type JobsApp, type Wishes } from './jobs-app.ts';
 
 let app: JobsApp;
@@ -74,11 +75,21 @@ describe('a rotation of an arbiter’s server certificate', () => {
     expect([seen.at(-1), running()]).toEqual([0, 2]);
   });
 
+  it('releases the devices before it tries again, if qnetd cannot be restarted while they are held', async () => {
+    await onboarded();
+    const running = () => app.hosts.cluster.nodes.filter(({ runsDevice }) => runsDevice).length;
+    app.hosts.before('replace-qnetd-database.sh', () => (running() === 0 ? refusing('clients_changed') : undefined));
+    expect(await app.ended(await app.rotateServer())).toMatchObject({ state: 'done' });
+    expect(app.hosts.cluster.nodes).toMatchObject(
+      Array(2).fill({ runsDevice: true, handOver: { isHeld: false, side: null } }),
+    );
+  });
+
   it('ends no device if one of them would not be accepted again', async () => {
     await onboarded();
     app.hosts.before('try-certificate.sh', () => told('failed\nbad database\n'), addressOf(2));
     expect(await app.ended(await app.rotateServer())).toMatchObject({ state: 'done' });
-    expect(app.hosts.changes.map(({ script }) => script)).not.toContain('end-qdevice.sh');
+    expect(app.hosts.changes.map(({ script }) => script)).not.toContain('hold-device.sh');
   });
 
   it('replaces the first certificate with the second', async () => {

@@ -12,6 +12,7 @@ import { deviceFindings, nodeObstacle } from '../../offboard/rules/rules.ts';
 import { INSTANCE_RULES } from '../../onboard/rules/instance-rules.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import { quorumOf, type Device } from '../../../votes/rules/arithmetic.ts';
+import { commonQnetd, type Sides } from '../../hand-over/rules/sides.ts';
 import { forecastOf } from '../../rotate/rules/decide.ts';
 import { nodeObstacles } from '../../rotate/rules/rules.ts';
 import { handOverObstacles, nameFindings } from '../../reconcile/rules/rules.ts';
@@ -27,6 +28,7 @@ export interface MovingSituation extends ClusterSituation {
 export interface MovingDecision extends ConfTexts {
   /** Node votes needed for quorum while no device votes. corosync still expects the device's votes then. */
   readonly votes: number;
+  readonly sides: Sides;
 }
 
 /** Decides what a move will write, or why it is refused. */
@@ -64,5 +66,10 @@ const edit = ({ nodes, device, to }: MovingSituation, { conf, view }: ReadConfig
   if (!changed.ok) return changed;
   const texts = textsOfChange(conf, changed.value, view.configVersion);
   if (!texts.ok) return texts;
-  return succeed({ ...texts.value, votes: quorumOf(nodes.length + (device?.votes ?? 0)) });
+  const configured = view.quorum.device?.net;
+  const sides: Sides = {
+    previous: configured ? commonQnetd(seenNodes(nodes), configured) : null,
+    next: { host: to.address, port: to.port, tls: 'required' },
+  };
+  return succeed({ ...texts.value, sides, votes: quorumOf(nodes.length + (device?.votes ?? 0)) });
 };

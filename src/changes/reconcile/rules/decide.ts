@@ -5,6 +5,7 @@ import { addDevice, type SetAside } from '../../../corosync/conf/edit.ts';
 import { netDevice, type NetDevice } from '../../../corosync/conf/net-device.ts';
 import { withoutNodes } from '../../../corosync/conf/nodelist.ts';
 import { print } from '../../../corosync/conf/print.ts';
+import type { ConfDevice } from '../../../corosync/conf/read-device.ts';
 import type { ConfView } from '../../../corosync/conf/read.ts';
 import { isWithin, type CorosyncConf } from '../../../corosync/conf/tree.ts';
 import { without } from '../../../corosync/conf/rewrite.ts';
@@ -12,6 +13,7 @@ import { fail, succeed, warning, type Finding, type Result } from '../../../kern
 import type { HostAddress } from '../../../kernel/names.ts';
 import { adviceFor } from '../../../votes/rules/advice.ts';
 import { deviceFor, figures, quorumOf, type Device } from '../../../votes/rules/arithmetic.ts';
+import { changesQnetd, commonQnetd, isInHandOver, type Sides } from '../../hand-over/rules/sides.ts';
 import { CONFIG_GATES } from '../../rules/gates/config-gates.ts';
 import { decideConfig } from '../../rules/gates/decide-config.ts';
 import { NO_FINDINGS } from '../../rules/gates/gate.ts';
@@ -90,20 +92,24 @@ const workFor = (situation: ReconcilingSituation, device: Device): Result<Device
   const edit = edited.value;
   const behind = notRenamed(situation);
   const nodes = seenNodes(situation.nodes).filter(({ id }) => !behind.some((node) => node.id === id));
-  // A device that runs without voting may have any fault in its database, unless it is only asking the wrong host.
-  const isSuspect = (node: SeenNode): boolean =>
-    deviceStateOf(node) === 'running' && !asksElsewhere(node, wanted.value);
-  const certify = nodes.filter((node) => !certified.includes(node.id) || isSuspect(node));
-  const concernsAll = edit !== null || nodes.some((node) => runsOtherwise(node, wanted.value));
+  const sides = sidesOf(situation, wanted.value);
+  const isMoving = sides !== null && changesQnetd(sides);
+  // A database must accept only one of two qnetds. A device that runs without voting may have any fault in its database.
+  const certify = nodes.filter((node) => isMoving || !certified.includes(node.id) || deviceStateOf(node) === 'running');
+  const concernsAll = edit !== null || nodes.some((node) => runsOtherwise(node, wanted.value) || isInHandOver(node));
   const start = nodes.filter((node) => concernsAll || certify.includes(node) || deviceStateOf(node) !== 'voting');
-  const stop = (edit?.how === 'add' ? nodes : behind).filter((node) => deviceStateOf(node) !== 'stopped');
-  const obstacles = edit?.how === 'add' ? [] : handOverObstacles(start);
+  const stop = (sides ? behind : nodes).filter((node) => deviceStateOf(node) !== 'stopped');
+  const obstacles = sides ? handOverObstacles(start) : [];
   if (obstacles.length > 0) return fail(...obstacles);
-  return succeed({ device, votes: quorumOf(situation.nodes.length + device.votes), edit, certify, start, stop });
+  const votes = quorumOf(situation.nodes.length + device.votes);
+  return succeed({ device, votes, edit, certify, start, stop, sides });
 };
 
-const asksElsewhere = ({ facts: { device } }: SeenNode, { host }: NetDevice): boolean =>
-  device.kind === 'known' && device.value.net.host !== host;
+const sidesOf = ({ nodes, config }: ReconcilingSituation, { host, port, tls }: NetDevice): Sides | null => {
+  const present = config.view.quorum.device;
+  if (present === null) return null;
+  return { previous: present.net && commonQnetd(seenNodes(nodes), present.net), next: { host, port, tls } };
+};
 
 /** A device reads its settings only when it starts. */
 const runsOtherwise = ({ facts: { device } }: SeenNode, wanted: NetDevice): boolean =>
@@ -122,15 +128,20 @@ const editFor = (
   if (print(changed.value.conf) === print(conf)) return succeed(null);
   const texts = textsOfChange(shorter, changed.value.conf, view.configVersion);
   if (!texts.ok) return texts;
-  // A device that runs ffsplit ends itself, and drops its vote, when it reads the votes of lms.
-  const mayReloadFirst = present?.net?.algorithm !== 'ffsplit' || wanted.algorithm === 'ffsplit';
   return succeed({
     ...texts.value,
     before: { ...texts.value.before, text: print(conf) },
-    how: present ? (dead.length > 0 && mayReloadFirst ? 'shorten' : 'hand-over') : 'add',
+    how: present ? momentOfEdit(present, wanted, dead.length > 0) : 'add',
     votesRestored: quorumOf(nodes.length + (present ? (present.votes ?? nodes.length - 1) : 0)),
     setAside: changed.value.setAside,
   });
+};
+
+const momentOfEdit = (present: ConfDevice, wanted: NetDevice, dropsNodes: boolean): ConfigEdit['how'] => {
+  // A device that runs ffsplit ends itself, and drops its vote, when it reads the votes of lms.
+  const endsDevices = present.net?.algorithm === 'ffsplit' && wanted.algorithm === 'lms';
+  if (dropsNodes && !endsDevices) return 'shorten';
+  return present.net?.algorithm === wanted.algorithm && present.votes === wanted.votes ? 'follow' : 'in-gap';
 };
 
 const adapted = (conf: CorosyncConf, wanted: NetDevice): Result<{ conf: CorosyncConf; setAside?: SetAside }> => {

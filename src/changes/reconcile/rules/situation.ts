@@ -2,6 +2,7 @@ import type { ConfTexts } from '../../../corosync/conf/change.ts';
 import type { SetAside } from '../../../corosync/conf/edit.ts';
 import type { ConfNode } from '../../../corosync/conf/read-nodes.ts';
 import type { Device } from '../../../votes/rules/arithmetic.ts';
+import type { Sides } from '../../hand-over/rules/sides.ts';
 import type { ReadConfig } from '../../rules/gates/config-gates.ts';
 import type { ClusterSituation, SeenNode } from '../../rules/gates/situation.ts';
 
@@ -31,15 +32,17 @@ export interface DeviceWork {
   readonly edit: ConfigEdit | null;
   /** The nodes that get a new certificate. */
   readonly certify: readonly SeenNode[];
-  /** The nodes whose device is started, or replaced by a new one. */
+  /** The nodes whose device is started, or replaced by a new one. All of them, if qnetd or settings change. */
   readonly start: readonly SeenNode[];
   /** The nodes whose device is stopped first. */
   readonly stop: readonly SeenNode[];
+  /** null if the cluster has no device yet. */
+  readonly sides: Sides | null;
 }
 
 export interface ConfigEdit extends ConfTexts {
-  /** `add`: there is no device yet. `hand-over`: the file is reloaded while no device runs. `shorten`: it is reloaded before that. */
-  readonly how: 'add' | 'hand-over' | 'shorten';
+  /** `add`: there is no device yet. Otherwise the file changes before the hand-over (`shorten`), during it (`in-gap`) or after it (`follow`). */
+  readonly how: 'add' | 'shorten' | 'in-gap' | 'follow';
   /** Node votes needed for quorum after an undo. */
   readonly votesRestored: number;
   readonly setAside?: SetAside;

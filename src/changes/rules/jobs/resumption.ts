@@ -12,6 +12,8 @@ const HOST_AWAY: ReadonlySet<string> = new Set([
   'ssh_command_timeout',
   'node_absent',
   'votes_missing',
+  'membership_differs',
+  'hand_over_too_slow',
 ]);
 
 /** How long a job stays frozen before each automatic retry. A host may answer before its corosync has joined the others. */

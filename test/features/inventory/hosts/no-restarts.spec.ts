@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
+import { SCRIPTS, UMPIRE_DEVICE } from '../../../../src/corosync/scripts.ts';
 
 describe('what the scripts do to daemons', () => {
   /**
@@ -14,12 +14,11 @@ describe('what the scripts do to daemons', () => {
   ];
   /** Scripts that end a device when quorum does not need its vote, and how: in a hand-over, or to disconnect a revoked one. */
   const ENDINGS = {
-    'restart-qdevice.sh': /^ *kill_qdevice$/m,
-    'end-qdevice.sh': /^ *kill_qdevice$/m,
+    'restart-qdevice.sh': /^ *kill_qdevice_if demand_votes "\$1" \|\| exit$/m,
+    'hold-device.sh': /^\/usr\/local\/sbin\/umpire-device/m,
     'end-connection.sh': /^systemctl restart/m,
   };
-  /** The last one follows end-qdevice.sh, and kills only a device that was started too early. */
-  const RESTARTS = [...Object.keys(ENDINGS), 'resume-qdevice.sh'];
+  const RESTARTS = Object.keys(ENDINGS);
   const textOf = (script: string): string => Object.values(SCRIPTS).find(({ name }) => name === script)?.text ?? '';
   /** Units that our scripts may start and stop there: the device, and our own agent. */
   const UNITS = ['corosync-qdevice.service', 'umpire-agent.service'];
@@ -40,17 +39,21 @@ describe('what the scripts do to daemons', () => {
     },
   );
 
-  it.each(RESTARTS)('%s ends only the device', (script) => {
-    const ended = [...textOf(script).matchAll(/(?<!')\bsystemctl (?:restart|stop|kill -s KILL) ([^\s;]+)/g)];
-    const units = ended.map(([, unit]) => unit).filter((unit) => unit !== 'umpire-hand-over.service');
-    expect(new Set(units)).toEqual(new Set(['"$unit"']));
-    expect(textOf(script)).toContain('unit=corosync-qdevice.service');
+  it.each([
+    ['restart-qdevice.sh', textOf('restart-qdevice.sh')],
+    ['end-connection.sh', textOf('end-connection.sh')],
+    ['umpire-device', UMPIRE_DEVICE.text],
+  ])('%s ends only the device', (_, text) => {
+    const ended = [...text.matchAll(/(?<!')\bsystemctl (?:restart|stop|kill -s \w+) ([^\s;]+)/g)];
+    expect(new Set(ended.map(([, unit]) => unit))).toEqual(new Set(['"$unit"']));
+    expect(text).toContain('unit=corosync-qdevice.service');
   });
 
   it.each(Object.entries(ENDINGS))('%s counts the votes first (invariant 4)', (script, ending) => {
     const counted = textOf(script).indexOf('demand_votes "$1"');
+    const ended = ending.exec(textOf(script));
     expect(counted).toBeGreaterThan(-1);
-    expect(counted).toBeLessThan(textOf(script).search(ending));
+    expect(counted).toBeLessThan(ended ? ended.index + ended[0].length : -1);
   });
 
   it('a new timeout for sbd touches no unit but sbd and Pacemaker', () => {

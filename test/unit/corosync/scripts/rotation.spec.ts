@@ -76,7 +76,7 @@ describe('verification by restart', () => {
   beforeEach(() =>
     host.program(
       'systemctl',
-      `case "$*" in *MainPID*) cat ${host.directory}/main ;; kill*) echo "$*" >>${host.directory}/told; echo 0 >${host.directory}/main ;; start*) echo 2 >${host.directory}/main ;; esac`,
+      `case "$*" in *MainPID*) cat ${host.directory}/main ;; *KILL*) echo "$3" >>${host.directory}/told; echo 0 >${host.directory}/main ;; kill*) echo "$3" >>${host.directory}/told ;; start*) echo 2 >${host.directory}/main ;; esac`,
     ),
   );
   const restarts = async (): Promise<string> => readFile(`${host.directory}/told`, 'utf8').catch(() => '');
@@ -85,29 +85,17 @@ describe('verification by restart', () => {
     await writeFile(`${host.directory}/main`, '1\n');
     for (let times = 0; times < 2; times += 1)
       expect(await run(RESTART, '2', stage, '40')).toMatchObject({ exitCode: 0 });
-    expect(await restarts()).toBe('kill -s KILL corosync-qdevice.service\n');
+    expect(await restarts()).toBe('STOP\nKILL\n');
     await run(RESTART, '2', `${stage}er`, '40');
-    expect((await restarts()).split('\n')).toHaveLength(3);
+    expect(await restarts()).toBe('STOP\nKILL\nSTOP\nKILL\n');
   });
 
   it('never restarts if quorum needs the device’s vote (invariant 4)', async () => {
+    await writeFile(`${host.directory}/main`, '1\n');
     await host.prints('Quorate: Yes\nTotal votes:      2\nQuorum:           2  \n0 1 Qdevice\n');
     const { exitCode, stderr } = await run(RESTART, '2', stage, '40');
-    expect({ exitCode, restarts: await restarts() }).toEqual({ exitCode: 70, restarts: '' });
+    expect({ exitCode, restarts: await restarts() }).toEqual({ exitCode: 70, restarts: 'STOP\nCONT\n' });
     expect(stderr).toContain('umpire: votes_missing: ');
-  });
-});
-
-describe('the end of a device in a hand-over', () => {
-  const threeOfFour = 'Nodes: 3\nQuorate: Yes\nTotal votes: 4\nQuorum: 3\n0 1 Qdevice\n';
-
-  it('is refused unless every node is online, even if the others are quorate on their own (invariant 7)', async () => {
-    await host.program('systemctl', `echo 0; : >${host.directory}/asked`);
-    await host.prints(threeOfFour);
-    const end = await script('kill-qdevice', 'end-qdevice');
-    expect((await run(end, '3', '4')).stderr).toContain('umpire: votes_missing: ');
-    expect(await readdir(host.directory)).not.toContain('asked');
-    expect(await run(end, '3', '3')).toMatchObject({ exitCode: 0 });
   });
 });
 

@@ -56,6 +56,23 @@ describe('what a cluster lacks', () => {
     expect([edit, certify, ids(start)]).toEqual([null, [], [idOf(1), idOf(2)]]);
   });
 
+  it('is a new database for every node if the devices ask another host, even one with the same CA (invariant 32)', () => {
+    const { certify, start, sides } = workFor(running({}, { host: '10.77.0.9' })(onboarded()));
+    expect([ids(certify), ids(start)]).toEqual([
+      [idOf(1), idOf(2)],
+      [idOf(1), idOf(2)],
+    ]);
+    expect(sides?.previous).toMatchObject({ host: '10.77.0.9' });
+  });
+
+  it.each<[string, Break]>([
+    ['the devices ask two qnetds', running({}, { host: '10.77.0.9' }, 2)],
+    ['a device is held', onEach(({ files }) => ({ files: [...files, '/etc/corosync/qdevice/umpire-hold'] }), 2)],
+  ])('is a hand-over of all nodes, with no way back, if %s (invariant 32)', (_, broken) => {
+    const { start, sides } = workFor(broken(onboarded()));
+    expect([ids(start), sides?.previous]).toEqual([[idOf(1), idOf(2)], null]);
+  });
+
   it('leaves the administrator’s own settings and comments in the device (invariant 13)', () => {
     const own = withText((text) => text.replace('    model: net\n', '$&    # slow line\n    timeout: 20000\n'))(
       onboarded(),
@@ -79,14 +96,14 @@ describe('what a cluster lacks', () => {
     expect(decision).toMatchObject({
       device: { algorithm: 'ffsplit', votes: 1 },
       votes: 3,
-      edit: { how: 'hand-over' },
+      edit: { how: 'in-gap' },
     });
     expect(findings.map(({ code }) => code)).toEqual(['device_provisional']);
   });
 
   it.each([
     [3, [3], 'ffsplit', 'shorten'],
-    [4, [1], 'lms', 'hand-over'],
+    [4, [1], 'lms', 'in-gap'],
     [4, [3, 4], 'ffsplit', 'shorten'],
     [5, [2], 'ffsplit', 'shorten'],
     [5, [4, 5], 'lms', 'shorten'],

@@ -1,0 +1,159 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { JobStep } from '../../../src/changes/job.entity.ts';
+import type { ConfigChange } from '../../../src/changes/steps/config-change.ts';
+import { told, versionIn } from '../fake-cluster.ts';
+import { refusing } from '../fake-hosts.ts';
+import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { takeOwnForPrepared } from './own-instance.ts';
+
+const [FIRST, SECOND] = ['10.77.1.1', '10.77.1.2'];
+const OLD = 'stock';
+
+let app: JobsApp;
+let next: string;
+beforeEach(async () => {
+  app = await startJobsApp();
+  await app.ended(await app.onboard());
+  next = String((await takeOwnForPrepared(app, app.arbiterId, app.customerId)).port);
+  app.hosts.calls.length = 0;
+});
+afterEach(() => app.close());
+
+const move = async () =>
+  app.ended(await created(app.admin, '/v1/jobs', { kind: 'move', clusterId: app.clusterId }, 202));
+const devices = () => app.hosts.cluster.nodes.map(({ runsDevice, instance }) => (runsDevice ? instance : null));
+const expectSettledAt = (instance: string): void => {
+  expect(devices()).toEqual([instance, instance]);
+  for (const node of app.hosts.cluster.nodes)
+    expect(node).toMatchObject({ named: instance, handOver: { isHeld: false, side: null } });
+};
+/** Lets something happen before the first run of a script on a node. */
+const once = (script: string, address: string, happen: () => unknown): void =>
+  app.hosts.before(
+    script,
+    async () => {
+      app.hosts.leave(script);
+      await happen();
+    },
+    address,
+  );
+
+describe('a hand-over (invariant 32)', () => {
+  it('stores the new side before the first release, and changes corosync.conf last, without a timer', async () => {
+    const stored: unknown[] = [];
+    app.hosts.before('release-device.sh', async () => {
+      stored.push((await app.database.read.manager.findOneBy(JobStep, { name: 'hand-over-devices' }))?.output);
+    });
+    expect(await move()).toMatchObject({ state: 'done' });
+    expect(stored).toMatchObject(Array(2).fill({ kind: 'release', side: 'next' }));
+    const scripts = [...new Set(app.hosts.changes.map(({ script }) => script.replace('.sh', '')))];
+    expect(scripts.slice(scripts.indexOf('prepare-device'), scripts.indexOf('finish-device'))).toEqual([
+      ...['prepare-device', 'claim-device', 'hold-device', 'release-device', 'start-qdevice'],
+      ...['swap-config', 'reload'],
+    ]);
+    expectSettledAt(next);
+  });
+
+  it('goes back by another hand-over if the new qnetd gives no vote', async () => {
+    app.hosts.before('start-qdevice.sh', () => (devices().includes(OLD) ? undefined : refusing('vote_not_cast')));
+    expect(await move()).toMatchObject({ state: 'undone', finding: { code: 'vote_not_cast' } });
+    expectSettledAt(OLD);
+  });
+
+  it('does not go back to a qnetd that has died meanwhile', async () => {
+    app.hosts.before('reload.sh', () => {
+      app.hosts.before('try-port.sh', () => told('failed\nConnection refused\n'));
+      return refusing('reload_failed');
+    });
+    const job = await move();
+    expect(job).toMatchObject({ state: 'frozen', finding: { params: { cause: 'previous_qnetd_away' } } });
+    expect(devices()).toEqual([next, next]);
+  });
+
+  it('releases all nodes for the old qnetd and begins again if one is slow, and its late hold changes nothing', async () => {
+    let late: Promise<unknown> = Promise.resolve();
+    const between: (string | null)[][] = [];
+    once('hold-device.sh', SECOND, () => (late = wait(4_000)));
+    app.hosts.before('release-device.sh', ({ args }) => void between.push([args[7] ?? null]), FIRST);
+    expect(await move()).toMatchObject({ state: 'done' });
+    await late;
+    await wait(50);
+    expect(between.flat()).toEqual(['5403', next]);
+    expectSettledAt(next);
+  });
+
+  it('holds all nodes again if a person has given orders meanwhile', async () => {
+    once('release-device.sh', SECOND, () =>
+      Object.assign(app.hosts.cluster.node(SECOND).handOver, { number: 1002, claim: '-' }),
+    );
+    expect(await move()).toMatchObject({ state: 'done' });
+    const holds = app.hosts.changes.filter(({ script }) => script === 'hold-device.sh');
+    expect(holds.map(({ args }) => args.at(-2))).toEqual(['2', '2', '1004', '1004']);
+    expectSettledAt(next);
+  });
+});
+
+describe('if a node dies during a hand-over, the other keeps the vote of', () => {
+  it.each([
+    ['the old qnetd, before all devices have ended', 'hold-device.sh', () => OLD],
+    ['the new qnetd, once all devices have ended', 'release-device.sh', () => next],
+    ['the new qnetd, while corosync.conf is changed', 'swap-config.sh', () => next],
+  ])('%s', async (_, script, instance) => {
+    once(script, SECOND, () => app.hosts.cluster.down.add(2));
+    const job = await move();
+    expect(job).toMatchObject({ state: 'frozen', finding: { code: 'job_frozen' } });
+    expect(devices()[0]).toBe(instance());
+    app.hosts.cluster.down.clear();
+    await app.admin.post(`/v1/jobs/${job.id}/retry`).expect(202);
+    const ended = await app.until(job.id, 'undone', 'frozen');
+    expect(ended, ended.finding?.message).toMatchObject({ state: 'undone' });
+    expectSettledAt(OLD);
+  });
+});
+
+describe('a job that version 0.3 left in its hand-over', () => {
+  /** Stops a move before its hand-over, and rewrites the journal as that version would have written it. */
+  const leftByEarlierVersion = async (): Promise<string> => {
+    once('claim-device.sh', FIRST, () => app.admin.post('/v1/freeze').send({ reason: 'upgrade' }));
+    const { id } = await move();
+    const steps = await app.stepsOnRecord(id);
+    const step = (name: string) => steps.find((candidate) => candidate.name === name) as JobStep;
+    const restore = { name: `umpire-restore-${id}`, afterSeconds: 420, device: 'returns' };
+    const change = { ...step('guard-config').input, restore };
+    const { nodes } = step('hand-over-devices').input as { nodes: object[] };
+    const input = {
+      nodes: nodes.map((node) => ({ ...node, swaps: true })),
+      change,
+      stage: step('request-key').input['stage'],
+    };
+    await app.database.write((tx) =>
+      tx.manager.save(JobStep, { ...step('hand-over-devices'), name: 'hand-over', input, output: null }),
+    );
+    const config = Buffer.from((change as unknown as ConfigChange).after.base64, 'base64').toString();
+    for (const node of app.hosts.cluster.nodes)
+      Object.assign(node, { config }, { handOver: { ...node.handOver, side: null } });
+    // This node was rebooted, and has followed the file.
+    Object.assign(app.hosts.cluster.node(SECOND), { runningVersion: versionIn(config), named: next, instance: next });
+    await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
+    return id;
+  };
+
+  it('is undone, and no device starts before all have ended and the old file runs (invariant 32)', async () => {
+    const id = await leftByEarlierVersion();
+    const atRelease: unknown[] = [];
+    app.hosts.before('release-device.sh', () => void atRelease.push(app.hosts.cluster.nodes.map(({ named }) => named)));
+    app.hosts.before('reload.sh', () => void atRelease.push(devices()));
+    await app.admin.post(`/v1/jobs/${id}/retry`).expect(202);
+    expect(await app.until(id, 'undone', 'done')).toMatchObject({ finding: { code: 'planned_by_earlier_version' } });
+    expect(atRelease).toEqual([
+      [null, null],
+      [OLD, OLD],
+      [OLD, OLD],
+    ]);
+    expect(app.hosts.changes.map(({ script }) => script)).toEqual(
+      expect.arrayContaining(['stop-standby.sh', 'disarm-restore.sh']),
+    );
+    expectSettledAt(OLD);
+  });
+});
