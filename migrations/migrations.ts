@@ -40,6 +40,8 @@ import { WhoConfirmedHostKeys1764000047000 } from './1764000047000-who-confirmed
 import { SealedWebhookUrls1764000047100 } from './1764000047100-sealed-webhook-urls.ts';
 import { MailLimits1764000047200 } from './1764000047200-mail-limits.ts';
 import { NamesInOneLine1764000047300 } from './1764000047300-names-in-one-line.ts';
+import { FormerHosts1764000049000 } from './1764000049000-former-hosts.ts';
+import { LeftBehindClusters1764000049100 } from './1764000049100-left-behind-clusters.ts';
 import { AutomaticRetries1764000050000 } from './1764000050000-automatic-retries.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
@@ -86,5 +88,7 @@ export const MIGRATIONS = [
   SealedWebhookUrls1764000047100,
   MailLimits1764000047200,
   NamesInOneLine1764000047300,
+  FormerHosts1764000049000,
+  LeftBehindClusters1764000049100,
   AutomaticRetries1764000050000,
 ];

@@ -23,7 +23,9 @@ const IN_SUITES = Object.entries({
     device_as_counted`,
   'debian-13.spec.ts': 'ssh_turned_away',
   'failover.spec.ts': `old_host_unconfirmed old_host_still_votes old_host_stopped no_standby standby_port_closed
-    standby_in_use standby_has_address room_left runs_steadily split_decided standby_ready`,
+    standby_in_use standby_has_address room_left runs_steadily split_decided standby_ready standby_test_failed
+    uses_former_host old_hosts_harmless`,
+  '../features/failover/former-hosts.spec.ts': 'old_host_certificate_ends new_host_certificate_ends',
   'firewall.spec.ts': `firewall_drops_node firewall_may_drop_node firewall_behind_nat firewall_addresses_fixed
     firewall_list_full`,
   'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',

@@ -76,10 +76,10 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.ArbitersListData['query'], options?: CallOptions) =>
       connection.all<T.ArbiterPage['items'][number]>('/v1/arbiters', { ...options, query }),
-    /** Replace an arbiter with its standby. The old host is stopped first. If it cannot be reached, confirm with `oldHostIsOff` that it is off. Needs the scope `admin`. */
+    /** Replace an arbiter with its standby. The old host keeps serving until its clusters have left. Refused if the standby has failed its last test. Needs the scope `admin`. */
     promoteStandby: (id: Ref, body: T.Promotion = {}, options?: CallOptions) =>
       connection.json<T.Replacement | T.Replacement>('POST', '/v1/arbiters/{id}/promote-standby', { ...options, refs: [id], body }),
-    /** Rebuild a lost arbiter. Recreates its qnetd instances on a fresh host. If the address stays the same, no node is changed. Needs the scope `admin`. */
+    /** Rebuild a lost arbiter. Recreates its qnetd instances on a fresh host. If the address stays the same, the devices reconnect by themselves. Needs the scope `admin`. */
     rebuild: (id: Ref, body: T.Rebuild = {}, options?: CallOptions) =>
       connection.json<T.Replacement | T.Replacement>('POST', '/v1/arbiters/{id}/rebuild', { ...options, refs: [id], body }),
     /** Ask whether an arbiter may be restarted. Check this before each reboot. A cluster whose state is unknown counts as unsafe. Needs the scope `read`. */

@@ -1796,6 +1796,10 @@ export type ReconcileJob = {
          */
         keepStockQnetd?: boolean;
         /**
+         * Confirms that the former host of the arbiter is off and stays off. Needed only if its certificate expires.
+         */
+        oldHostIsOff?: boolean;
+        /**
          * Confirms that you have read the warnings about odd numbers of nodes.
          */
         acceptOddNodeRisk?: boolean;
@@ -2791,9 +2795,13 @@ export type Rebuild = {
      */
     hostKeyFingerprint?: string;
     /**
-     * Confirms that the old host is switched off and stays off. Needed unless Umpire can reach and stop it.
+     * Confirms that the old host is switched off and stays off. Needed if the new host takes its address.
      */
     oldHostIsOff?: boolean;
+    /**
+     * If the new host takes the address: where SSH still reaches the old host. Umpire then stops its qnetd, so it need not be off.
+     */
+    oldHostAddress?: string;
     /**
      * Answer with the plan (200), and change nothing.
      */
@@ -2811,13 +2819,21 @@ export type Replacement = {
 
 export type Promotion = {
     /**
-     * Confirms that the old host is switched off and stays off. Needed unless Umpire can reach and stop it.
+     * Confirms that the old host is switched off and stays off. Needed if the new host takes its address.
      */
     oldHostIsOff?: boolean;
+    /**
+     * If the new host takes the address: where SSH still reaches the old host. Umpire then stops its qnetd, so it need not be off.
+     */
+    oldHostAddress?: string;
     /**
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * Also if the standby has failed its last test.
+     */
+    ignoreFailedTests?: boolean;
 };
 
 export type ArbiterTests = {
@@ -2825,9 +2841,19 @@ export type ArbiterTests = {
         id: string;
         name: string;
         /**
-         * Whether every instance has passed its latest test there.
+         * Whether every instance has passed its latest test there, and no cluster needs it.
          */
         ready: boolean;
+        /**
+         * The clusters that have not left this host yet. It keeps serving them until a reconcile job moves each.
+         */
+        neededBy: Array<{
+            clusterId: string;
+            /**
+             * null if it no longer exists, or the token may not see it.
+             */
+            clusterName: string | null;
+        }>;
     } | null;
     instances: Array<{
         id: string;

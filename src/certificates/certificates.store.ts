@@ -117,9 +117,16 @@ export class CertificatesStore {
     return oldestFirst(session, { caId, state, notAfter: MoreThan(now) });
   }
 
-  /** The certificates that were issued for the instances on a standby. */
-  onStandby(session: Session, standbyId: string, caIds: readonly string[]): Promise<Certificate[]> {
-    return oldestFirst(session, { arbiterId: standbyId, caId: In([...caIds]), purpose: 'server', state: 'issued' });
+  /** The server certificates that were issued for a host, but are not on record as serving: on a standby, those of its copies. */
+  notInstalledOn(session: Session, arbiterId: string, caIds: readonly string[]): Promise<Certificate[]> {
+    return oldestFirst(session, { arbiterId, caId: In([...caIds]), purpose: 'server', state: 'issued' });
+  }
+
+  /** The unexpired server certificates of these CAs that were issued for an arbiter's host, and are no longer meant to be used. */
+  replacedOn(session: Session, arbiterId: string, caIds: readonly string[], now: Instant): Promise<Certificate[]> {
+    const state = In<CertificateState>(['superseded', 'discarded', 'revoked']);
+    const signed = { pem: Not(IsNull()), notAfter: MoreThan(now) };
+    return oldestFirst(session, { arbiterId, caId: In([...caIds]), purpose: 'server', state, ...signed });
   }
 
   /** Expired certificates whose expiry is not recorded yet. */

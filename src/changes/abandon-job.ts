@@ -8,6 +8,7 @@ import type { Actor } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Transaction } from '../platform/database/database.ts';
+import { RecordUnfinishedMove } from './former-hosts/record-unfinished-move.ts';
 import { JobTools } from './job-tools.ts';
 import { JobContext } from './job-context.ts';
 import type { Job, JobStep } from './job.entity.ts';
@@ -25,6 +26,7 @@ export class AbandonJob {
     private readonly arbiters: ArbitersStore,
     private readonly store: CertificatesStore,
     private readonly certificates: IssueCertificate,
+    private readonly unfinishedMove: RecordUnfinishedMove,
   ) {}
 
   /** For a person who gives up a frozen job. Its hosts stay in use, so a certificate that one of them may present stays on record. */
@@ -63,6 +65,7 @@ export class AbandonJob {
     const at = clock.now();
     const job: Job = { ...open, state: 'cancelled', finding, endedAt: at, version: open.version + 1 };
     await jobs.updateJob(tx, job);
+    await this.unfinishedMove.run(tx, job);
     const data = presentJob(job, await jobs.stepsOf(tx, job.id));
     await jobs.appendEvent(tx, { jobId: job.id, at, kind: 'job', data });
     return job;

@@ -115,8 +115,8 @@ export class JobContext {
     const arbiter = await this.arbiters.find(session, EVERYTHING, job.arbiterId);
     const instance = await this.arbiters.findInstance(session, job.instanceId ?? '');
     if (!arbiter || !instance || (job.clusterId !== null && !cluster)) return null;
-    const { toArbiterId } = job.plan;
-    const nextArbiter = toArbiterId ? await this.arbiters.find(session, EVERYTHING, toArbiterId) : null;
+    const { toArbiterId, otherHost } = job.plan;
+    const nextArbiter = otherHost ?? (toArbiterId ? await this.arbiters.find(session, EVERYTHING, toArbiterId) : null);
     return { arbiter, nextArbiter, instance, cluster, served: await this.servedBy(cluster, instance) };
   }
 
@@ -134,6 +134,7 @@ export class JobContext {
     await this.database.write(async (tx) => {
       await this.demandUnfrozen(tx);
       if (kind.changes) await this.occupy(tx, caller.scope, job, target);
+      if (job.kind === 'sync-standby') await this.requireSameStandby(tx, job);
       await this.jobs.insert(tx, job, steps);
       await transcript(tx);
       await this.jobs.appendEvent(tx, { jobId: job.id, at: job.createdAt, kind: 'job', data: presentJob(job, steps) });
@@ -142,6 +143,14 @@ export class JobContext {
         data: { jobId: job.id, jobKind: job.kind, subjectId: job.clusterId ?? job.arbiterId, options: job.options },
       });
     });
+  }
+
+  /** A host that was promoted while the job was planned must not be parked. */
+  private async requireSameStandby(tx: Transaction, { arbiterId, plan }: Job): Promise<void> {
+    await this.arbiters.hold(tx, arbiterId);
+    const standby = await this.arbiters.standbyOf(tx, arbiterId);
+    if (standby?.address !== plan.otherHost?.address)
+      throw conflict('change_in_progress', 'The standby has just changed. Try again.');
   }
 
   /** Only one job may change a cluster at a time, and none while its qnetd instance is being changed, or vice versa. */

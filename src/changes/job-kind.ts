@@ -15,8 +15,8 @@ export interface JobTarget {
   readonly cluster: ClusterWithNodes | null;
   /** For a job about an arbiter: the clusters that its instance serves, whose nodes the job may have to check. */
   readonly served: readonly ClusterWithNodes[];
-  /** For a running job that moves its cluster to another arbiter, or works on a standby. */
-  readonly nextArbiter?: Arbiter | null;
+  /** For a running job that moves its cluster to another arbiter, or works on a standby or an old host. */
+  readonly nextArbiter?: HostRef | null;
 }
 
 /** The qnetd that is to serve a cluster. */

@@ -45,6 +45,10 @@ import { InspectCluster } from './reconcile/inspect-cluster.ts';
 import { AbandonJob } from './abandon-job.ts';
 import { HostWork } from './host-work.ts';
 import { InstanceContents } from './prepare-arbiter/instance-contents.ts';
+import { CheckDeparture } from './former-hosts/check-departure.ts';
+import { PlanNewHost } from './former-hosts/plan-new-host.ts';
+import { RecordUnfinishedMove } from './former-hosts/record-unfinished-move.ts';
+import { ServerCertificates } from './former-hosts/server-certificates.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
 
 @Module({
@@ -74,6 +78,7 @@ import { NamesModule } from '../inventory/names/names.module.ts';
     ...KIND_PROVIDERS,
     ...[CaTrust, PlanClusterRotation, PlanServerRotation, ConnectedClients, InspectCluster, FindNodes, FollowCluster],
     ...[InstanceContents, AbandonJob, HostWork, CheckArbiterPort],
+    ...[ServerCertificates, CheckDeparture, PlanNewHost, RecordUnfinishedMove],
     JobKinds,
     FirewallRules,
     ...STEP_PROVIDERS,
@@ -87,6 +92,6 @@ import { NamesModule } from '../inventory/names/names.module.ts';
     SweepJobs,
     ResumeJobs,
   ],
-  exports: [JobEnds, JobsStore, Leases, RequestJob, InstanceContents, AbandonJob, HostWork],
+  exports: [JobEnds, JobsStore, Leases, RequestJob, InstanceContents, AbandonJob, HostWork, ServerCertificates],
 })
 export class JobsModule {}

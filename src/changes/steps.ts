@@ -47,6 +47,9 @@ import { WATCHDOG_STEPS } from './watchdogs/watchdogs.ts';
 import { RenewSettings } from './prove-arbiter/prove-arbiter.ts';
 import { ProveVote } from './prove-arbiter/prove-vote.ts';
 import { ParkInstance, ReachStandby, RecordStandby, TryInstance } from './standby/standby-steps.ts';
+import { RecordArrival } from './former-hosts/record-arrival.ts';
+import { RefuseFormerHosts, RefuseNewHost } from './former-hosts/refuse-other-host.ts';
+import { StopOldHost } from './former-hosts/stop-old-host.ts';
 
 export const STEP_PROVIDERS = [
   InstallPackages,
@@ -113,6 +116,7 @@ export const STEP_PROVIDERS = [
   AdmitNodes,
   RecordFirewall,
   ...[RenewSettings, ProveVote, ParkInstance, TryInstance, ReachStandby, RecordStandby],
+  ...[RefuseFormerHosts, RefuseNewHost, RecordArrival, StopOldHost],
   ...WATCHDOG_STEPS,
 ] as const;
 

@@ -24,6 +24,7 @@ import { PortFirewalls } from '../votes/firewall/port-firewalls.ts';
 import { NewestViews } from '../votes/newest-views.ts';
 import { ConformanceStore } from './conformance.store.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
+import { CheckOldHosts } from './old-hosts.ts';
 import { ArbiterTestsStore } from '../failover/arbiter-tests.store.ts';
 import { TEST_CHECKS } from './rules/test-checks.ts';
 
@@ -37,6 +38,7 @@ export class CheckArbiter {
     private readonly results: ConformanceStore,
     private readonly installed: InstalledCertificates,
     private readonly tests: ArbiterTestsStore,
+    private readonly oldHosts: CheckOldHosts,
     private readonly views: NewestViews,
     private readonly firewalls: PortFirewalls,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -55,6 +57,7 @@ export class CheckArbiter {
       const subject = `${arbiter.name}:${instance.port}`;
       const checks = instanceChecks(instance);
       checked.push(...runChecks(checks, subject, await this.instanceSeen(arbiter, instance, host, session)));
+      checked.push(...(await this.oldHosts.run(arbiter, instance, subject)));
       for (const test of tests.filter(({ instanceId }) => instanceId === instance.id))
         checked.push(...runChecks([TEST_CHECKS[test.kind]], subject, { seen: test }));
     }

@@ -11,6 +11,7 @@ import { ConformanceStore } from './conformance.store.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 import { CheckArbiter } from './check-arbiter.ts';
 import { CheckCluster } from './check-cluster.ts';
+import { CheckOldHosts } from './old-hosts.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
 import { WatchConformance } from './watch-conformance.ts';
 import { FailoverModule } from '../failover/failover.module.ts';
@@ -20,7 +21,7 @@ import { FailoverModule } from '../failover/failover.module.ts';
   controllers: [ConformanceController],
   providers: [
     ...[ConformanceStore, ServingQnetd, InstalledCertificates, CheckArbiter, CheckCluster],
-    ...[ConformanceChecks, WatchConformance],
+    ...[CheckOldHosts, ConformanceChecks, WatchConformance],
   ],
   exports: [ConformanceStore, ServingQnetd],
 })

@@ -15,6 +15,7 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { ConformanceStore, type ConformanceSubject } from './conformance.store.ts';
+import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
 import { TestArbiters } from '../failover/test-arbiters.ts';
 
 /** Subjects per run, and how many of them are checked concurrently. Forty a minute are 14,400 in six hours. */
@@ -39,13 +40,15 @@ export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, B
     private readonly checks: ConformanceChecks,
     private readonly ends: JobEnds,
     private readonly tests: TestArbiters,
+    private readonly refusals: RefuseOldHosts,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {
     this.ends.listen((job) => this.afterJob(job));
-    this.tests.listen((arbiterId) => this.afterJob({ arbiterId, clusterId: null }));
+    for (const source of [this.tests, this.refusals])
+      source.listen((arbiterId) => this.afterJob({ arbiterId, clusterId: null }));
   }
 
   onApplicationBootstrap(): void {

@@ -105,6 +105,7 @@ export const SCRIPTS = {
   purgePackages: changing('purge-packages'),
   distrustCertificate: changingQnetd('distrust-certificate', 'qnetd-settings'),
   trustCertificate: changing('trust-certificate'),
+  refuseServers: changing('refuse-servers'),
   readRevocations: { ...changing('read-revocations', 'standing-list'), maxOutputBytes: MAX_DATABASE_BYTES },
   lookRevocations: {
     ...composed('look-revocations', 'without-change', 'standing-list', 'read-revocations'),

@@ -1,6 +1,7 @@
 import { Body, Controller, Get, Param, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Database } from '../platform/database/database.ts';
@@ -26,6 +27,7 @@ export class FailoverController {
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
+    private readonly dependencies: DependenciesStore,
     private readonly tests: ArbiterTestsStore,
     private readonly replace: ReplaceHost,
   ) {}
@@ -34,7 +36,7 @@ export class FailoverController {
   @Operation(
     'arbiters.rebuild',
     'Rebuild a lost arbiter',
-    'Recreates its qnetd instances on a fresh host. If the address stays the same, no node is changed.',
+    'Recreates its qnetd instances on a fresh host. If the address stays the same, the devices reconnect by themselves.',
   )
   @Requires('admin')
   @Answers(202, 'The arbiter has the new host, and a campaign is starting its instances there.', replacementSchema)
@@ -52,7 +54,7 @@ export class FailoverController {
   @Operation(
     'arbiters.promoteStandby',
     'Replace an arbiter with its standby',
-    'The old host is stopped first. If it cannot be reached, confirm with `oldHostIsOff` that it is off.',
+    'The old host keeps serving until its clusters have left. Refused if the standby has failed its last test.',
   )
   @Requires('admin')
   @Answers(202, 'The standby is the arbiter’s host now, and a campaign is starting its instances.', replacementSchema)
@@ -78,7 +80,9 @@ export class FailoverController {
     const session = this.database.read;
     if (!(await this.arbiters.find(session, scope, id))) throw notFound('arbiter');
     const prepared = (await this.arbiters.instancesOf(session, scope, id)).filter(({ state }) => state === 'prepared');
-    return presentTests(await this.arbiters.standbyOf(session, id), prepared, await this.tests.of(session, prepared));
+    const standby = await this.arbiters.standbyOf(session, id);
+    const needs = standby ? await this.dependencies.needsAt(session, standby) : [];
+    return presentTests(standby, prepared, await this.tests.of(session, prepared), needs);
   }
 }
 

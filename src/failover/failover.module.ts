@@ -8,13 +8,15 @@ import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { FailoverController } from './failover.controller.ts';
 import { OldHost } from './old-host.ts';
+import { PlanReplacement } from './plan-replacement.ts';
+import { RefuseOldHosts } from './refuse-old-hosts.ts';
 import { ReplaceHost } from './replace-host.ts';
 import { TestArbiters } from './test-arbiters.ts';
 
 @Module({
   imports: [HostsModule, ArbitersModule, ClustersModule, FreezeModule, JobsModule, CampaignsModule],
   controllers: [FailoverController],
-  providers: [ArbiterTestsStore, TestArbiters, OldHost, ReplaceHost],
-  exports: [ArbiterTestsStore, TestArbiters],
+  providers: [ArbiterTestsStore, TestArbiters, OldHost, PlanReplacement, ReplaceHost, RefuseOldHosts],
+  exports: [ArbiterTestsStore, TestArbiters, RefuseOldHosts],
 })
 export class FailoverModule {}

@@ -1,22 +1,31 @@
 import { z } from 'zod';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
-import { hostChange } from '../inventory/hosts/hosts.schema.ts';
+import type { Need } from '../inventory/arbiters/dependencies.store.ts';
+import { addressField, hostChange } from '../inventory/hosts/hosts.schema.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { iso } from '../kernel/time.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { ArbiterTest } from './arbiter-test.entity.ts';
 import type { TestKind } from './rules/test-result.ts';
-import { resource } from '../platform/http/resource.ts';
+import { resource, withNames } from '../platform/http/resource.ts';
 
 const asked = {
   oldHostIsOff: z
     .boolean()
     .default(false)
-    .describe('Confirms that the old host is switched off and stays off. Needed unless Umpire can reach and stop it.'),
+    .describe('Confirms that the old host is switched off and stays off. Needed if the new host takes its address.'),
+  oldHostAddress: addressField(
+    'If the new host takes the address: where SSH still reaches the old host. Umpire then stops its qnetd, so it need not be off.',
+  ).optional(),
   dryRun: z.boolean().default(false).describe('Answer with the plan (200), and change nothing.'),
 };
 
-export const promotion = z.strictObject(asked).prefault({}).meta({ id: 'Promotion' });
+const ignoreFailedTests = z.boolean().default(false).describe('Also if the standby has failed its last test.');
+
+export const promotion = z
+  .strictObject({ ...asked, ignoreFailedTests })
+  .prefault({})
+  .meta({ id: 'Promotion' });
 export type Promotion = z.output<typeof promotion>;
 
 export const rebuild = hostChange.extend(asked).prefault({}).meta({ id: 'Rebuild' });
@@ -44,7 +53,12 @@ export const testsSchema = resource('ArbiterTests', {
     .object({
       id: uuid,
       name: z.string(),
-      ready: z.boolean().describe('Whether every instance has passed its latest test there.'),
+      ready: z.boolean().describe('Whether every instance has passed its latest test there, and no cluster needs it.'),
+      neededBy: z
+        .array(withNames({ clusterId: uuid }))
+        .describe(
+          'The clusters that have not left this host yet. It keeps serving them until a reconcile job moves each.',
+        ),
     })
     .nullable(),
   instances: z.array(
@@ -56,6 +70,7 @@ export const presentTests = (
   standby: Arbiter | null,
   prepared: readonly QnetdInstance[],
   tests: readonly ArbiterTest[],
+  needs: readonly Need[],
 ) => {
   const resultOf = (id: string, kind: TestKind) => {
     const test = tests.find((one) => one.instanceId === id && one.kind === kind);
@@ -68,6 +83,7 @@ export const presentTests = (
     proof: resultOf(id, 'prove-arbiter'),
     standby: standby && resultOf(id, 'sync-standby'),
   }));
-  const ready = instances.every((instance) => instance.standby?.passed);
-  return { standby: standby && { id: standby.id, name: standby.name, ready }, instances };
+  const neededBy = [...new Set(needs.map(({ cluster }) => cluster.id))].map((clusterId) => ({ clusterId }));
+  const ready = needs.length === 0 && instances.every((instance) => instance.standby?.passed);
+  return { standby: standby && { id: standby.id, name: standby.name, ready, neededBy }, instances };
 };

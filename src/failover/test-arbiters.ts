@@ -30,7 +30,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import type { ArbiterTest } from './arbiter-test.entity.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
-import { isDue, TEST_KINDS, type TestKind } from './rules/test-result.ts';
+import { isDue, TEST_KINDS, testedOn, type TestKind } from './rules/test-result.ts';
 import { CampaignsStore } from '../renewal/campaigns/campaigns.store.ts';
 
 const ARBITERS_AT_ONCE = 8;
@@ -163,6 +163,9 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     const kind = job && kindOf(job);
     if (!job?.instanceId || !kind || job.state === 'cancelled') return;
     const { id: jobId, instanceId, finding, plan } = job;
+    // A test of a host that was promoted since says nothing about the present standby.
+    const standby = await this.arbiters.standbyOf(this.database.read, job.arbiterId);
+    if (plan.otherHost && plan.otherHost.address !== standby?.address) return;
     const tested = plan.toArbiterId === undefined ? null : testedOn(plan.toArbiterId, plan.copyOf ?? '');
     await this.record(job.arbiterId, { instanceId, kind, jobId, finding, tested });
   }
@@ -177,5 +180,3 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
 }
 
 const kindOf = ({ kind }: Job): TestKind | undefined => TEST_KINDS.find((test) => test === kind);
-
-const testedOn = (standbyId: string, digest: string): string => `${standbyId} ${digest}`;

@@ -13,6 +13,7 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { NewestViews } from './newest-views.ts';
 import type { InstanceSource } from './source.ts';
+import { StoppedUnits } from './stopped-units.ts';
 import type { ReadingChanges, ReadInstance } from './reading-changes.ts';
 import type { InstanceStateRow } from './vote.entity.ts';
 import { VotesStore } from './votes.store.ts';
@@ -29,6 +30,7 @@ export class JudgeInstances {
     private readonly database: Database,
     private readonly clusters: ClustersStore,
     private readonly views: NewestViews,
+    private readonly stopped: StoppedUnits,
     private readonly votes: VotesStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -61,7 +63,8 @@ export class JudgeInstances {
     const view = await this.views.of(source);
     if (!view) throw new Error(`instance ${source.instanceId} has never been read`);
     const registered = await this.registeredAt(source, view.sight);
-    const { state, findings, clients } = instanceState(view.sight, registered);
+    const unit = await this.stopped.unitOf(source.instanceId, view.sight);
+    const { state, findings, clients } = instanceState(view.sight, registered, unit);
     const at = this.clock.now();
     const known = await this.votes.findInstanceState(session, source.instanceId);
     this.judged.set(source.instanceId, { at, state });

@@ -17,6 +17,7 @@ import { NewestViews } from './newest-views.ts';
 import type { NodeSight } from './raw-reading.ts';
 import { withForeignDevice } from './rules/foreign-device.ts';
 import { nodeSource, stockSource, type InstanceSource, type NodeSource, type Source } from './source.ts';
+import { StoppedUnits } from './stopped-units.ts';
 
 /** The vote state of a cluster at one moment. */
 export interface Judgement {
@@ -36,6 +37,7 @@ export class JudgeVotes {
   constructor(
     private readonly database: Database,
     private readonly clusters: ClustersStore,
+    private readonly stopped: StoppedUnits,
     private readonly views: NewestViews,
     private readonly firewalls: PortFirewalls,
     @Inject(CONFIG) private readonly config: Config,
@@ -51,9 +53,10 @@ export class JudgeVotes {
       if (view) ofNodes.push({ source, view });
     }
     const firewall = await this.firewalls.ofCluster(cluster);
+    const unit = await this.stopped.unitOf(cluster.instanceId, ofArbiter?.sight);
     const at = this.clock.now();
     const evidence: VoteEvidence = {
-      inventory: { ...inventoryOf(cluster), firewall },
+      inventory: { ...inventoryOf(cluster), firewall, unit },
       arbiter: ofArbiter && { ...ofArbiter.sight, at: ofArbiter.lastAt },
       nodes: ofNodes.map(({ source, view }) => ({
         ...view.sight,
@@ -132,4 +135,10 @@ export const inventoryOf = (cluster: ClusterWithNodes): Inventory => ({
     ...(node.name === null ? {} : { name: node.name }),
   })),
   device: cluster.device,
+  ...formerQnetdsOf(cluster),
 });
+
+const formerQnetdsOf = ({ dependencies }: ClusterWithNodes): Pick<Inventory, 'formerQnetds'> => {
+  const left = dependencies.filter(({ kind }) => kind === 'left-behind');
+  return left.length > 0 ? { formerQnetds: left.map(({ address, unit }) => ({ address, unit })) } : {};
+};

@@ -23,6 +23,7 @@ import { ReportSequences } from './report-sequences.ts';
 import { ReportsController } from './reports.controller.ts';
 import { TakeReport } from './take-report.ts';
 import { VotesController } from './votes.controller.ts';
+import { StoppedUnits } from './stopped-units.ts';
 import { VotesStore } from './votes.store.ts';
 import { WatchClosely } from './watch-closely.ts';
 import { WatchFreshness } from './watch-freshness.ts';
@@ -32,6 +33,7 @@ import { WatchVotes } from './watch-votes.ts';
   imports: [AccessModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule],
   controllers: [VotesController, ReportsController],
   providers: [
+    StoppedUnits,
     ...[VotesStore, FreshnessStore, OutagesStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
     ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadVotes],
     ...[PortFirewalls, TraceFirewall, WatchFirewalls],

@@ -17,7 +17,7 @@ interface TestView {
 
 /** `GET /v1/arbiters/{id}/tests` */
 export interface TestsView {
-  readonly standby: { readonly id: string; readonly ready: boolean } | null;
+  readonly standby: { readonly id: string; readonly ready: boolean; readonly neededBy: readonly object[] } | null;
   readonly instances: readonly { port: number; proof: TestView | null; standby: TestView | null }[];
 }
 

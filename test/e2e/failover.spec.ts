@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
+import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
-import { expectAdvice, RECONCILE } from './advice.ts';
+import { expectAdvice, RECONCILE, runQuoted, untilAdvised } from './advice.ts';
 import {
   campaignDone,
   hostOf,
@@ -12,23 +13,26 @@ import {
   type TestsView,
 } from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
+import { announceAddresses, CLUSTERS, expectSplitDecided, moveAll, nodesOf, SOON } from './duo-and-pair.ts';
 import { differences, treesOf } from './refusal.ts';
-import { release } from './restoring.ts';
+import { StepPauses } from './step-pauses.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { openAlerts } from './watched-alerts.ts';
-import { describeWorld, stepsOf, watched } from './world.ts';
-import { command } from '../lab/command.ts';
+import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
+import { expectNoVoteAt, refusedBy } from './wrong-host.ts';
 
-const CLUSTERS = ['duo', 'pair'];
-const SOON = { timeout: 150_000, interval: 500 };
 const THOROUGH = { tags: 'thorough' };
+const SLOW_SYSTEMCTL = '/usr/local/bin/systemctl';
 
-describeWorld('The life of an arbiter', {}, (world) => {
+const pauses = new StepPauses();
+const PAUSABLE = { main: new URL('./timely-service.ts', import.meta.url).pathname, listener: pauses.listener };
+
+describeWorld('The life of an arbiter', PAUSABLE, (world) => {
   const ids: Record<string, string> = {};
   /** Selects the qnetd of pair's customer. duo uses the shared one. */
   let own = {};
 
-  const nodes = (): LabHost[] => CLUSTERS.flatMap((name) => world().lab.cluster(name).nodes);
+  const nodes = (): LabHost[] => nodesOf(world().lab);
   const path = (rest = ''): string => `/v1/arbiters/${world().inventory.arbiterId}${rest}`;
   const done = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done');
   const run = (kind: string, options = {}): Promise<JobView> =>
@@ -52,53 +56,23 @@ describeWorld('The life of an arbiter', {}, (world) => {
     );
     return checks.filter(({ result }) => result === 'failed');
   };
+  const oldHostFixes = async (): Promise<string[]> =>
+    (await failedChecks()).filter(({ code }) => code === 'old_hosts_harmless').map(({ mend }) => mend);
+  /** Apart from the NSS database, which has learnt to refuse the old host. */
+  const changedSince = async (before: Awaited<ReturnType<typeof treesOf>>): Promise<string[]> =>
+    differences(before, await treesOf(nodes())).filter((line) => !/\/nssdb\.umpire-[^/]+\/(cert9|key4)\.db/.test(line));
   /** Every node has to stay quorate until all have their vote from that host. */
-  const replace = async (
-    action: string,
-    body: object,
-    host: LabHost,
-    meanwhile?: () => Promise<void>,
-  ): Promise<void> => {
+  const replace = async (action: string, body: object, host: LabHost): Promise<void> => {
     await expect.poll(() => plan(action, body), SOON).toMatchObject({ allowed: true });
-    const { client, lab } = world();
-    const work = async (): Promise<void> => {
-      const { campaignId } = await client.post<Replacement>(path(action), body);
-      await meanwhile?.();
-      await campaignDone(client, campaignId);
+    const { client } = world();
+    await watched(world(), CLUSTERS, async () => {
+      await campaignDone(client, (await client.post<Replacement>(path(action), body)).campaignId);
       await untilVoted(nodes());
-    };
-    await watched(world(), CLUSTERS, () => neverAtBoth(lab.arbiter, lab.spareArbiter, work));
+    });
     await expectServedBy(host);
   };
   const expectServedBy = async (host: LabHost): Promise<void> => {
     for (const port of [SHARED, OWN]) await expect.poll(() => clientsOf(host, port), SOON).toHaveLength(2);
-  };
-  /** Does what a host's announcement does when it takes an address: its neighbours forget the old hardware address. */
-  const announceAddresses = async (): Promise<void> => {
-    const flush = ['ip', 'neigh', 'flush', 'all'];
-    await command(world().lab.network.inController(flush));
-    for (const node of nodes()) await node.run(flush);
-  };
-  /** Splits both clusters: one node of each has to end up quorate, and never both. */
-  const expectSplitDecided = async (): Promise<void> => {
-    const { lab } = world();
-    const sampler = lab.sampler(CLUSTERS);
-    await sampler.start();
-    for (const name of CLUSTERS) await lab.partition([`${name}-1`], [`${name}-2`]);
-    const isQuorateAlone = async (node: LabHost): Promise<boolean> =>
-      /Nodes: +1\n[^]*Quorate: +Yes/.test((await node.run('corosync-quorumtool -s', { allowFailure: true })).stdout);
-    await expect.poll(() => Promise.all(nodes().map(isQuorateAlone)), SOON).toEqual([true, false, true, false]);
-    await expect.poll(async () => (await sampler.record()).inquorate().length, SOON).toBeGreaterThanOrEqual(2);
-    const record = await sampler.stop();
-    await lab.heal();
-    await untilVoted(nodes());
-    // While it forms a membership, corosync already counts the other node as dead, but keeps the previous vote until the
-    // device polls (`votequorum_sync_init`). A sample can fall into that moment. The verdict comes after it, and is final.
-    for (const name of CLUSTERS) {
-      const quorums = record.samples(`${name}-2`).map(({ quorum }) => quorum);
-      const alone = quorums.filter((quorum) => quorum !== null && quorum.totalVotes - quorum.deviceVotes === 1);
-      expect(alone.map((quorum) => (quorum?.quorate ? 'q' : '-')).join('')).toMatch(/^q{0,10}-+$/);
-    }
   };
 
   it('begins with a shared qnetd and a firewalled one of a customer, each with a cluster', async () => {
@@ -126,6 +100,15 @@ describeWorld('The life of an arbiter', {}, (world) => {
     await expect
       .poll(async () => (await tests()).instances.map(({ proof }) => proof?.passed), SOON)
       .toEqual([true, true]);
+  });
+
+  it('names the command that starts the stopped qnetd of a customer', async () => {
+    const { lab, client } = world();
+    await lab.arbiter.run(`systemctl disable --now umpire-qnetd@${OWN}`);
+    const findings = async () => (await client.vote(ids['pair'] ?? '')).findings;
+    await runQuoted(lab, await untilAdvised(findings, { qnetd_down: /Run "systemctl/ }));
+    await expectServedBy(lab.arbiter);
+    await lab.arbiter.run(`systemctl is-enabled umpire-qnetd@${OWN}`);
   });
 
   it('raises an alert when the proof fails although all clusters have their vote', THOROUGH, async () => {
@@ -165,13 +148,21 @@ describeWorld('The life of an arbiter', {}, (world) => {
     expect(await ours()).toEqual([]);
   });
 
-  it('is rebuilt at its address by one call, which changes no node (invariant 1)', async () => {
+  it('is rebuilt at its address by one call, after which every node refuses the old host (invariants 1, 32)', async () => {
     const { lab } = world();
     const before = await treesOf(nodes());
     await lab.reset('arbiter');
     expectAdvice((await plan('/rebuild')).findings, { old_host_unconfirmed: /"oldHostIsOff": true/ });
+    await lab.refuse('duo-2', 22);
     await replace('/rebuild', { oldHostIsOff: true }, lab.arbiter);
-    expect(differences(before, await treesOf(nodes()))).toEqual([]);
+    await expect.poll(() => Promise.all(nodes().map(refusedBy)), SOON).toEqual([1, 0, 1, 1]);
+    await expect.poll(oldHostFixes, SOON).toEqual([expect.stringContaining('yet: duo.')]);
+    await lab.heal();
+    // The end of such a job saves the wait for the next attempt.
+    done(await run('prepare-arbiter'));
+    await expect.poll(oldHostFixes, SOON).toEqual([]);
+    expect(await Promise.all(nodes().map(refusedBy))).toEqual([1, 1, 1, 1]);
+    expect(await changedSince(before)).toEqual([]);
     expect((await lab.arbiter.run('nft list ruleset')).stdout).toContain(lab.host('pair-1').address);
   });
 
@@ -186,45 +177,106 @@ describeWorld('The life of an arbiter', {}, (world) => {
     expect((await lab.spareArbiter.run('nft list ruleset')).stdout).toContain(lab.host('pair-1').address);
   });
 
-  it('knows when nodes could not reach the standby, and when it is dead', THOROUGH, async () => {
-    const { lab } = world();
+  it('is not replaced by a standby that has failed its test, until it is repaired (invariant 26)', async () => {
+    const { lab, client } = world();
     await lab.partition(['duo-2'], ['spare']);
-    const { finding } = await run('sync-standby');
+    const { finding } = await run('sync-standby').finally(() => lab.heal());
     expectAdvice(finding ? [finding] : [], { standby_port_closed: /Open it for the nodes/ });
-    await expect.poll(async () => (await failedChecks()).map(({ code }) => code), SOON).toContain('standby_ready');
-    await lab.heal();
+    await expect.poll(tests, SOON).toMatchObject({ standby: { ready: false } });
+    const advice = { standby_test_failed: /"umpire test-standby \S+".*"ignoreFailedTests": true/ };
+    expectAdvice((await plan('/promote-standby')).findings, advice);
+    expectAdvice((await client.ask<Replacement>('POST', path('/promote-standby'), {})).body.findings, advice);
+    expect([await runningQnetds(lab.arbiter), await runningQnetds(lab.spareArbiter)]).toEqual([2, 0]);
+    expect(await plan('/promote-standby', { ignoreFailedTests: true })).toMatchObject({ allowed: true });
     done(await run('sync-standby'));
+    await expect.poll(() => plan('/promote-standby'), SOON).toMatchObject({ allowed: true });
+  });
+
+  it('knows when the standby is dead', THOROUGH, async () => {
+    const { lab } = world();
     await lab.spareArbiter.powerOff();
     await expect.poll(tests, SOON).toMatchObject({ standby: { ready: false } });
+    await expect.poll(async () => (await failedChecks()).map(({ code }) => code), SOON).toContain('standby_ready');
     await lab.spareArbiter.powerOn();
     expect(await runningQnetds(lab.spareArbiter)).toBe(0);
     await expect.poll(tests, SOON).toMatchObject({ standby: { ready: true } });
   });
 
-  it('is not replaced while only the service is cut off from it, whatever a person says (invariant 26)', async () => {
-    const { lab, client } = world();
-    await lab.partition(['controller'], ['arbiter']);
-    const asked = [false, true].map((oldHostIsOff) =>
-      client.ask<{ findings: Finding[] }>('POST', path('/promote-standby'), { oldHostIsOff }),
-    );
-    const [unsure, wrong] = await Promise.all(asked);
-    await lab.heal();
-    expectAdvice(unsure?.body.findings ?? [], { old_host_unconfirmed: /Switch it off/ });
-    expectAdvice(wrong?.body.findings ?? [], { old_host_still_votes: /Switch it off/ });
-    expect(await runningQnetds(lab.spareArbiter)).toBe(0);
-  });
-
   it('is replaced by the standby after a power cut, even if it comes back halfway (invariants 1, 26)', async () => {
-    const { lab } = world();
-    await lab.arbiter.powerOff();
-    await replace('/promote-standby', { oldHostIsOff: true }, lab.spareArbiter, async () => {
+    const { lab, client } = world();
+    for (const host of [...lab.cluster('duo').nodes, lab.arbiter]) await host.powerOff();
+    await expect.poll(() => plan('/promote-standby', { oldHostIsOff: true }), SOON).toMatchObject({ allowed: true });
+    const work = async (): Promise<void> => {
+      const { campaignId } = await client.post<Replacement>(path('/promote-standby'), { oldHostIsOff: true });
       await until('the standby serves', async () => (await runningQnetds(lab.spareArbiter)) > 0, { withinMs: 120_000 });
       await lab.arbiter.powerOn();
+      await campaignDone(client, campaignId);
+      await untilVoted(lab.cluster('pair').nodes);
+    };
+    await watched(world(), ['pair'], () => neverAtBoth(lab.arbiter, lab.spareArbiter, work));
+    expect(await clientsOf(lab.spareArbiter, OWN)).toHaveLength(2);
+  });
+
+  it('keeps the qnetd on its old host that a cluster without power still needs, and parks the other', async () => {
+    const { lab, client, inventory } = world();
+    const asked = { kind: 'sync-standby', arbiterId: inventory.arbiterId, dryRun: true };
+    const advice = { standby_in_use: /"umpire reconcile duo"/ };
+    expectAdvice((await client.post<{ findings: Finding[] }>('/v1/jobs', asked)).findings, advice);
+    await expect.poll(async () => (await run('sync-standby', own)).state, SOON).toBe('done');
+    const units = await lab.arbiter.run(`systemctl is-active corosync-qnetd umpire-qnetd@${OWN}`, {
+      allowFailure: true,
     });
+    expect(units.stdout).toBe('active\ninactive\n');
+    const { standby } = await tests();
+    expect(standby).toMatchObject({ ready: false, neededBy: [{ clusterName: 'duo' }] });
+    const deletion = await client.ask<Replacement>('DELETE', `/v1/arbiters/${standby?.id}`, undefined, {
+      'if-match': '*',
+    });
+    expectAdvice(deletion.body.findings, { instance_in_use: RECONCILE });
+
+    const lone = lab.host('duo-1');
+    await lone.powerOn();
+    await untilVoted([lone]);
+    expect((await lone.run('corosync-quorumtool -s')).stdout).toMatch(/Quorate: +Yes/);
+    const vote = () => client.vote(ids['duo'] ?? '');
+    await untilAdvised(async () => (await vote()).findings, { uses_former_host: /still gets its vote.*reconcile duo/ });
+    expect(await vote()).toMatchObject({ state: 'at-risk', votes: { qdevice: 1 } });
+    expect(codesOf((await vote()).findings)).not.toContain('cluster_absent_at_arbiter');
+  });
+
+  it('lets a node vote at only one of its two hosts, whichever corosync.conf names (invariant 32)', async () => {
+    const { lab, client, service } = world();
+    const node = lab.host('duo-2');
+    await node.powerOn();
+    await untilVoted(nodes());
+    const request = { kind: 'reconcile', clusterId: ids['duo'] };
+    const isAllowed = () =>
+      expect.poll(() => client.post('/v1/jobs', { ...request, dryRun: true }), SOON).toMatchObject({ allowed: true });
+    const before = await refusedBy(node);
+    await isAllowed();
+    pauses.set(service, 'prove-handshake');
+    const { id } = await client.post<JobView>('/v1/jobs', request);
+    await expect.poll(() => pauses.isPaused, SOON).toBe(true);
+    await expectNoVoteAt(node, lab.spareArbiter.address);
+    await client.post(`/v1/jobs/${id}/cancel`);
+    pauses.set(service, null);
+    expect((await client.jobEnd(id)).state).toBe('cancelled');
+    expect(await refusedBy(node)).toBe(before);
+
+    // Otherwise the old host would be parked as soon as the cluster has left.
+    await lab.refuse('arbiter', 22);
+    await isAllowed();
+    done(await client.run(request));
+    await expectServedBy(lab.spareArbiter);
+    done(await client.run({ kind: 'rotate', clusterId: ids['duo'] }));
+    await expectNoVoteAt(node, lab.arbiter.address);
+    await lab.heal();
+    done(await run('sync-standby'));
+    expect(await tests()).toMatchObject({ standby: { neededBy: [] } });
   });
 
   it('decides a split alone, and its old host becomes the standby (invariant 26)', THOROUGH, async () => {
-    await expectSplitDecided();
+    await expectSplitDecided(world().lab);
     await expect.poll(tests, SOON).toMatchObject({ standby: { ready: true } });
     expect(await runningQnetds(world().lab.arbiter)).toBe(0);
   });
@@ -241,62 +293,98 @@ describeWorld('The life of an arbiter', {}, (world) => {
     expect([await guardIfAt(spareArbiter), await guardIfAt(arbiter)]).toEqual([75, 0]);
   });
 
-  it('stops an old host that still answers before the standby starts (invariants 1, 26)', THOROUGH, async () => {
-    const { lab } = world();
-    expectAdvice((await plan('/promote-standby')).findings, { old_host_stopped: /move campaign/ });
-    await replace('/promote-standby', {}, lab.arbiter, async () =>
-      expect(await runningQnetds(lab.spareArbiter)).toBe(0),
+  it('finishes a planned promotion although the service is killed, while the old host serves (invariants 1, 8)', async () => {
+    const { lab, client, service } = world();
+    const old = lab.spareArbiter;
+    await expect.poll(() => plan('/promote-standby'), SOON).toMatchObject({ allowed: true });
+    // A request that stopped a qnetd would be killed before it could record that.
+    await old.writeFile(
+      SLOW_SYSTEMCTL,
+      '#!/bin/sh\n/usr/bin/systemctl "$@" || exit\n[ "$1" != stop ] || sleep 20\n',
+      0o755,
     );
+    const isStopped = async (): Promise<boolean> => (await runningQnetds(old)) < 2;
+    let isAnswered = false;
+    const request = client.post(path('/promote-standby'), {}).then(
+      () => (isAnswered = true),
+      () => false,
+    );
+    await until('the request has had an effect', async () => isAnswered || isStopped(), { withinMs: 120_000 });
+    await service.kill();
+    await request;
+    await old.run(`rm ${SLOW_SYSTEMCTL}`);
+    expect(await isStopped(), 'the old host was stopped').toBe(false);
+    await watched(world(), CLUSTERS, async () => {
+      await service.restart();
+      const { items } = await client.get<{ items: { id: string }[] }>('/v1/campaigns?state=running');
+      await campaignDone(client, items[0]?.id ?? '');
+    });
+    await expectServedBy(lab.arbiter);
   });
 
-  it('is not parked while a cluster that could not follow still needs its old host', THOROUGH, async () => {
-    const { lab, client, inventory } = world();
+  it('returns to a host that a cluster never left, without restarting its qnetd', THOROUGH, async () => {
+    const { lab, client } = world();
+    const promote = async (): Promise<void> =>
+      campaignDone(client, (await client.post<Replacement>(path('/promote-standby'), {})).campaignId);
+    const pid = async (): Promise<string> => (await lab.arbiter.run('systemctl show -p MainPID corosync-qnetd')).stdout;
     await expect.poll(tests, SOON).toMatchObject({ standby: { ready: true } });
-    await lab.arbiter.powerOff();
+    const before = await pid();
     await lab.refuse('duo-2', 22);
-    await expect.poll(() => plan('/promote-standby', { oldHostIsOff: true }), SOON).toMatchObject({ allowed: true });
-    await campaignDone(
-      client,
-      (await client.post<Replacement>(path('/promote-standby'), { oldHostIsOff: true })).campaignId,
-    );
-    // Otherwise the old host may be parked before the devices have found it again.
-    await client.post('/v1/freeze', { reason: 'a test' });
-    await lab.arbiter.powerOn();
+    await promote();
+    expect(await clientsOf(lab.arbiter, SHARED)).toHaveLength(2);
+    await promote();
+    expect(await pid()).toBe(before);
+    await expectServedBy(lab.arbiter);
     await lab.heal();
-    await untilVoted(nodes());
-    await release(client);
-    const asked = { kind: 'sync-standby', arbiterId: inventory.arbiterId, dryRun: true };
-    expectAdvice((await client.post<{ findings: Finding[] }>('/v1/jobs', asked)).findings, {
-      standby_in_use: RECONCILE,
-    });
     done(await client.run({ kind: 'reconcile', clusterId: ids['duo'] }));
-    await expectServedBy(lab.spareArbiter);
     await expect.poll(tests, SOON).toMatchObject({ standby: { ready: true } });
-    await replace('/promote-standby', {}, lab.arbiter);
+  });
+
+  it('gives its address to the standby, and its old host is stopped and refused (invariants 26, 32)', async () => {
+    const { lab, client } = world();
+    const { arbiter: old, spareArbiter: spare } = lab;
+    const oldHostAddress = old.address.replace(/\d+\.\d+$/, '250.250');
+    const before = await treesOf(nodes());
+    // Only the service finds the standby at that address so far, as if a name had been pointed there.
+    await old.run(
+      `echo 1 >/proc/sys/net/ipv4/conf/eth0/promote_secondaries; ip addr add ${oldHostAddress}/16 dev eth0`,
+    );
+    await spare.run('echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore; echo 2 >/proc/sys/net/ipv4/conf/all/arp_announce');
+    await spare.run(`ip addr add ${old.address}/32 dev lo`);
+    const route = (verb: string) =>
+      command(lab.network.inController(['ip', 'route', verb, old.address, 'via', spare.address]));
+    await route('add');
+    await expect.poll(async () => (await run('sync-standby')).finding?.code, SOON).toBe('standby_has_address');
+    expectAdvice((await plan('/promote-standby')).findings, { old_host_unconfirmed: /"oldHostAddress"/ });
+    const wrong = await plan('/promote-standby', { oldHostIsOff: true });
+    expectAdvice(wrong.findings, { old_host_still_votes: /Switch it off/ });
+    expectAdvice((await plan('/promote-standby', { oldHostAddress })).findings, { old_host_stopped: /move campaign/ });
+    await watched(world(), CLUSTERS, async () => {
+      const { campaignId } = await client.post<Replacement>(path('/promote-standby'), { oldHostAddress });
+      await campaignDone(client, campaignId);
+      expect((await old.run('ls /etc/systemd/system/multi-user.target.wants')).stdout).not.toContain('qnetd');
+      expect(await runningQnetds(old)).toBe(0);
+      await old.run(`ip addr del ${old.address}/16 dev eth0`);
+      await spare.run(`ip addr del ${old.address}/32 dev lo; ip addr add ${old.address}/16 dev eth0`);
+      await route('del');
+      await announceAddresses(lab);
+      await untilVoted(nodes());
+    });
+    await expectServedBy(spare);
+    await expect.poll(oldHostFixes, SOON).toEqual([]);
+    expect(await changedSince(before)).toEqual([]);
+    await old.run('touch /run/umpire/unrivalled; systemctl enable --now corosync-qnetd');
+    await expectNoVoteAt(lab.host('duo-2'), oldHostAddress);
   });
 
   it('does not vote when it boots after another host has taken its address (invariant 26)', THOROUGH, async () => {
     const { lab } = world();
-    await expect.poll(tests, SOON).toMatchObject({ standby: { ready: true } });
-    const before = await treesOf(nodes());
     await lab.arbiter.powerOff();
-    await lab.spareArbiter.run(`ip addr add ${lab.arbiter.address}/16 dev eth0`);
-    expect(await run('sync-standby')).toMatchObject({ finding: { code: 'standby_has_address' } });
-    await announceAddresses();
-    await expect
-      .poll(() => plan('/promote-standby', { oldHostIsOff: true }), SOON)
-      .toMatchObject({
-        findings: expect.arrayContaining([
-          expect.objectContaining({ message: expect.stringContaining('no node is changed') as string }),
-        ]) as unknown,
-      });
-    await replace('/promote-standby', { oldHostIsOff: true }, lab.spareArbiter);
-    expect(differences(before, await treesOf(nodes()))).toEqual([]);
     await lab.arbiter.powerOn();
     await lab.arbiter.run('systemctl is-system-running --wait', { allowFailure: true });
     expect(await runningQnetds(lab.arbiter)).toBe(0);
     await lab.arbiter.powerOff();
-    await announceAddresses();
+    await announceAddresses(lab);
     await untilVoted(nodes());
   });
 
@@ -306,11 +394,11 @@ describeWorld('The life of an arbiter', {}, (world) => {
     async () => {
       const { lab, client, inventory } = world();
       await client.ask('PATCH', path(), hostOf(lab.spareArbiter), { 'if-match': '*' });
-      await moveAll({ selector: { arbiterId: inventory.arbiterId } });
+      await moveAll(world(), Object.values(ids), { selector: { arbiterId: inventory.arbiterId } });
       for (const node of nodes())
         expect(await node.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${lab.spareArbiter.address}`);
       await lab.spareArbiter.run(`ip addr del ${lab.arbiter.address}/16 dev eth0`);
-      await announceAddresses();
+      await announceAddresses(lab);
     },
   );
 
@@ -321,7 +409,7 @@ describeWorld('The life of an arbiter', {}, (world) => {
       const { lab, inventory } = world();
       await lab.reset('arbiter');
       const { id: toArbiterId } = await register('next', lab.arbiter, { isolation: 'per-customer' });
-      await moveAll({ selector: { arbiterId: inventory.arbiterId }, toArbiterId });
+      await moveAll(world(), Object.values(ids), { selector: { arbiterId: inventory.arbiterId }, toArbiterId });
       expect([...(await clientsOf(lab.arbiter, OWN)), ...(await clientsOf(lab.arbiter, OWN + 1))]).toHaveLength(4);
       expect((await lab.arbiter.run('nft list ruleset')).stdout).toContain(lab.host('pair-1').address);
     },
@@ -335,15 +423,4 @@ describeWorld('The life of an arbiter', {}, (world) => {
     expect(await client.ask('GET', path())).toMatchObject({ status: 404 });
     await untilVoted(nodes());
   });
-
-  const moveAll = async (body: object): Promise<void> => {
-    const { client } = world();
-    for (const id of Object.values(ids))
-      await expect.poll(() => client.vote(id), SOON).toMatchObject({ votes: { qdevice: 1 } });
-    const { record } = await watched(world(), CLUSTERS, async () => {
-      const { id } = await client.post<{ id: string }>('/v1/campaigns', { kind: 'move', reason: 'a test', ...body });
-      await campaignDone(client, id);
-    });
-    expect(record.withoutDeviceVote()).toEqual([]);
-  };
 });

@@ -6,6 +6,7 @@ import { campaignDone, untilVoted, type Replacement } from './arbiter-life.ts';
 import { differences, treesOf } from './refusal.ts';
 import { clientsOf, SHARED } from './two-qnetds.ts';
 import { describeWorld, stepsOf, watched } from './world.ts';
+import { refusedBy } from './wrong-host.ts';
 
 const NAME = 'qnetd.example';
 
@@ -19,7 +20,7 @@ describeWorld(
         await host.run(`sed -i /${NAME}/d /etc/hosts; echo '${address} ${NAME}' >>/etc/hosts`);
     };
 
-    it('is rebuilt on another host by one call, which changes no node (invariant 1)', async () => {
+    it('is rebuilt on another host by one call, which only has the nodes refuse the old one (invariant 1)', async () => {
       const { lab, client, inventory } = world();
       const [path, { nodes }] = [`/v1/arbiters/${inventory.arbiterId}`, lab.cluster('duo')];
       await pointNameAt(lab.arbiter);
@@ -49,7 +50,8 @@ describeWorld(
         await untilVoted(nodes);
       });
       expect(await clientsOf(lab.spareArbiter, SHARED)).toHaveLength(2);
-      expect(differences(before, await treesOf(nodes))).toEqual([]);
+      await expect.poll(() => Promise.all(nodes.map(refusedBy)), { timeout: 150_000 }).toEqual([1, 1]);
+      expect(differences(before, await treesOf(nodes)).filter((line) => !/\/(cert9|key4)\.db/.test(line))).toEqual([]);
     });
   },
 );

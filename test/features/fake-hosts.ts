@@ -427,6 +427,8 @@ export class FakeHosts {
         return told('');
       case 'start-agent.sh':
         return node.agent ? told('') : refusing('agent_not_started');
+      case 'refuse-servers.sh':
+      case 'trust-certificate.sh':
       case 'forget-packages.sh':
       case 'leave.sh':
         return told('');

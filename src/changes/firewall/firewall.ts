@@ -1,17 +1,21 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { ipRange, standardRanges } from '../../kernel/ip-range.ts';
 import { error, hasError, info, warning, type Finding } from '../../kernel/finding.ts';
 import { hostFindings } from '../rules/gates/host-gates.ts';
 import { decideFirewall, type FirewallDecision, type FirewallSituation } from './rules/decide.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../rules/jobs/plan.ts';
 import type { RegisteredCluster } from '../../votes/rules/imposters.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
+import { Database } from '../../platform/database/database.ts';
 import { PortFirewalls } from '../../votes/firewall/port-firewalls.ts';
 import { explainTranslation } from '../../votes/firewall/rules/port-firewall.ts';
 import { NewestViews } from '../../votes/newest-views.ts';
+import { needsOf } from '../former-hosts/rules/needs.ts';
 import { customerOption } from '../instance-of-job.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../job-kind.ts';
 import { probeArbiter } from '../probe-hosts.ts';
@@ -45,6 +49,9 @@ export class Firewall implements JobKind<Options> {
   readonly options = options;
 
   constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly dependencies: DependenciesStore,
     private readonly views: NewestViews,
     private readonly firewalls: PortFirewalls,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -81,13 +88,21 @@ export class Firewall implements JobKind<Options> {
   }
 
   async decide(
-    { arbiter, instance, served }: JobTarget,
+    { arbiter, instance, served: registered }: JobTarget,
     known: Pick<FirewallSituation, 'connected' | 'further'>,
   ): Promise<FirewallDecision> {
+    const served = [...registered, ...(await this.halfMoved(instance))];
     const clusters = await Promise.all(served.map((cluster) => this.withAddresses(cluster)));
     const onboarded = served.filter(({ state }) => state === 'onboarded');
     const waysIn = onboarded.flatMap(({ nodes }) => nodes.map(({ wayIn }) => wayIn));
     return decideFirewall({ ...known, arbiter: arbiter.name, port: instance.port, clusters, waysIn });
+  }
+
+  /** The clusters that are on record elsewhere, but whose move was given up with nodes that may still use this qnetd. */
+  private async halfMoved({ id }: JobTarget['instance']): Promise<ClusterWithNodes[]> {
+    const needs = needsOf(await this.dependencies.needs(this.database.read), id);
+    const ids = needs.filter(({ cluster }) => cluster.instanceId !== id).map(({ cluster }) => cluster.id);
+    return this.clusters.findAll(this.database.read, EVERYTHING, ids);
   }
 
   /** A node may reach qnetd from any of its addresses. */

@@ -62,7 +62,7 @@ export class JobLeftovers {
       return unrecorded.filter(({ nodeId }) => nodeId === made.nodeId);
     }
     const caIds = (await this.certificates.generationsOf(tx, instanceId ?? '')).map(({ id }) => id);
-    return this.certificates.onStandby(tx, made.arbiterId, caIds);
+    return this.certificates.notInstalledOn(tx, made.arbiterId, caIds);
   }
 }
 

@@ -93,11 +93,8 @@ export class InstanceContents {
     return isYoung && job?.state === 'done' && job.plan.copyOf === digest;
   }
 
-  private async databaseStages(
-    { jobId, target: { instance } }: PlanRequest<unknown>,
-    { id, name }: Arbiter,
-  ): Promise<Stage[]> {
-    const { listed, revoked } = await this.trustOf(instance);
+  private async databaseStages({ jobId, target: { instance } }: PlanRequest<unknown>, host: Arbiter): Promise<Stage[]> {
+    const { id, name } = host;
     const place = instancePlace(jobId, placeOf(instance));
     const order = {
       purpose: 'server',
@@ -110,12 +107,19 @@ export class InstanceContents {
       [issueCertificate(name, id, order)],
       [installCertificate(name, id, place)],
       // A new database trusts everything that our CAs have signed, including what was revoked since.
+      ...(await this.revocationStages(instance, host)),
+    ];
+  }
+
+  async revocationStages(instance: QnetdInstance, { id, name }: Arbiter): Promise<Stage[]> {
+    const { listed, revoked } = await this.trustOf(instance);
+    return [
       ...listed.map((caId) => [publishRevocations(name, id, { caId, revoke: null })]),
       revoked.length > 0 ? [distrustCertificates(name, id, revoked)] : [],
     ];
   }
 
-  private async firewallStage({ target }: PlanRequest<unknown>, { id, name }: Arbiter): Promise<Stage> {
+  async firewallStage({ target }: PlanRequest<unknown>, { id, name }: Arbiter): Promise<Stage> {
     const { firewalled, port, admit, serviceAddresses } = target.instance;
     if (!firewalled) return [];
     const further = [...admit, ...serviceAddresses];

@@ -3,14 +3,16 @@ import { z } from 'zod';
 import type { ArbiterFacts } from '../../corosync/facts/arbiter-facts.ts';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
-import { hasError, info } from '../../kernel/finding.ts';
+import { awaitsNewHost } from '../../inventory/arbiters/rules/former-host.ts';
+import { hasError, info, type Finding } from '../../kernel/finding.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
+import { PlanNewHost } from '../former-hosts/plan-new-host.ts';
 import { customerOption } from '../instance-of-job.ts';
 import type { JobKind, PlanRequest } from '../job-kind.ts';
 import { probeArbiter } from '../probe-hosts.ts';
-import { inStages, refusal, type Plan, type PlannedStep } from '../rules/jobs/plan.ts';
+import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../rules/jobs/plan.ts';
 import { proveQnetd } from '../steps/probe-qnetd.ts';
 import { startQnetd } from '../steps/run-qnetd.ts';
 import { InstanceContents } from './instance-contents.ts';
@@ -35,6 +37,7 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     private readonly database: Database,
     private readonly contents: InstanceContents,
     private readonly arbiters: ArbitersStore,
+    private readonly newHost: PlanNewHost,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -45,13 +48,23 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     if ('unreachable' in found) return refusal([found.unreachable]);
     const findings = obstaclesOf(found.facts, seen);
     if (hasError(findings)) return refusal(findings);
-    const isReady = seen.prepared && servesOurs(found.facts) && !(await this.contents.standbyCertificate(found.facts));
-    if (!isReady) return { steps: await this.stepsFor(request, found.facts), findings, quorum: null };
+    const isServing = seen.prepared && !awaitsNewHost(instance) && servesOurs(found.facts);
+    const isReady = isServing && !(await this.contents.standbyCertificate(found.facts));
+    if (!isReady) return this.planStart(request, found.facts, findings);
     const message = `"${arbiter.name}" is already prepared, so there is nothing to do.`;
     return { steps: [], findings: [...findings, info('already_prepared', arbiter.name, message)], quorum: null };
   }
 
-  private async stepsFor(request: Request, facts: ArbiterFacts): Promise<PlannedStep[]> {
+  private async planStart(request: Request, facts: ArbiterFacts, findings: readonly Finding[]): Promise<Plan> {
+    const resumed = await this.newHost.resume(request, facts);
+    if (resumed) return { steps: resumed, findings, quorum: null };
+    const before = await this.newHost.beforeStart(request);
+    if (!before.ok) return refusal(before.findings);
+    const { stage, otherHost } = before.value;
+    return { steps: await this.stepsFor(request, facts, stage), findings, quorum: null, otherHost };
+  }
+
+  private async stepsFor(request: Request, facts: ArbiterFacts, beforeStart: Stage): Promise<PlannedStep[]> {
     const { arbiter, instance } = request.target;
     const { id, name, address } = arbiter;
     const { packages, contents, tidying, keptCertificateId } = await this.contents.plan(request, arbiter, facts);
@@ -62,6 +75,7 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     return inStages(
       packages,
       ...contents,
+      beforeStart,
       [startQnetd(name, id, { ...before, quietStock, address })],
       [proveQnetd(name, id, { address, port: instance.port, keptCertificateId })],
       tidying,

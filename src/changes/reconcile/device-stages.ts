@@ -1,4 +1,5 @@
 import type { Cluster } from '../../inventory/clusters/cluster.entity.ts';
+import { arrivalStage, refusalStages } from '../former-hosts/stages.ts';
 import { handOverStages } from '../hand-over/hand-over-stages.ts';
 import { clearHandOver } from '../hand-over/prepare-device.ts';
 import { isInHandOver, type Sides } from '../hand-over/rules/sides.ts';
@@ -63,6 +64,7 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
     certify.map(({ address, id }) => issueCertificate(address, id, order)),
     admitNodes(arbiter, instance, nodes),
     certify.map(({ address, id }) => buildDatabase(address, id, place)),
+    ...refusalStages(scene, certify, place),
     start.map((node) =>
       proveHandshake(node.address, node.id, { ...trial, database: certify.includes(node) ? place.stage : place.live }),
     ),
@@ -75,6 +77,7 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
     lacking.map(({ address, id }) => forgetPackages(address, id, { record })),
     ...records,
     // There is no way back from here.
+    isComplete ? arrivalStage(scene.target) : [],
     certify
       .filter(hasDatabase)
       .map(({ address, id }) => deleteOldDatabases(address, id, { live: place.live, adopted: true })),

@@ -45,6 +45,12 @@ export const reconcileOptions = z.strictObject({
     .boolean()
     .default(false)
     .describe('Keeps the stock qnetd and its CA on the arbiter, even if this cluster was its last client.'),
+  oldHostIsOff: z
+    .boolean()
+    .default(false)
+    .describe(
+      'Confirms that the former host of the arbiter is off and stays off. Needed only if its certificate expires.',
+    ),
   acceptOddNodeRisk,
   restoreAfterSeconds,
   ...watchdogOptions,

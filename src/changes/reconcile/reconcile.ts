@@ -8,6 +8,8 @@ import { fail, hasError, succeed, type Result } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { adviceFor } from '../../votes/rules/advice.ts';
 import { CheckArbiterPort } from '../arbiter-port/check-arbiter-port.ts';
+import { CheckDeparture } from '../former-hosts/check-departure.ts';
+import { arrivalStage } from '../former-hosts/stages.ts';
 import { clusterOf, type Destination, type JobKind, type JobTarget, type PlanRequest } from '../job-kind.ts';
 import { recordOnboarding } from '../onboard/record-onboarding.ts';
 import { gateFindings } from '../rules/gates/gates.ts';
@@ -42,6 +44,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     private readonly arbiters: ArbitersStore,
     private readonly inspect: InspectCluster,
     private readonly port: CheckArbiterPort,
+    private readonly departure: CheckDeparture,
   ) {}
 
   /** The records may be out of date, so `FindNodes` has the nodes that it finds prove it instead. */
@@ -58,8 +61,10 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value);
     const { decision, findings, quorum } = decideReconciliation(situation);
     if (!decision) return refusal(findings, quorum);
+    const leaving = await this.departure.run(clusterOf(request.target), to.value, request.options.oldHostIsOff);
+    if (hasError(leaving)) return refusal(leaving, quorum);
     const work = planWork(request, to.value, inspected.value, decision);
-    const plan = { ...work, findings: [...work.findings, ...findings, ...inspected.findings], quorum };
+    const plan = { ...work, findings: [...work.findings, ...findings, ...inspected.findings, ...leaving], quorum };
     const nodes = inspected.value.members
       .filter(({ id }) => decision.start.some((node) => node.id === id))
       .map((member) => ({ ...member, name: member.record.name }));
@@ -102,7 +107,7 @@ const planWork = (
     [records, unused, work.start, work.stop, watchdogs.before, watchdogs.after.flat()].every(
       ({ length }) => length === 0,
     );
-  if (isRight) return { steps: [], findings: [nothingToDo(found.name)] };
+  if (isRight) return { steps: inStages(arrivalStage(target)), findings: [nothingToDo(found.name)] };
   const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to, watchdogs };
   const left = cluster.nodes.filter(({ id }) => !nodes.some((node) => node.id === id));
   return {

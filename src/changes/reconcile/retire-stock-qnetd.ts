@@ -1,7 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { Arbiter } from '../../inventory/arbiters/arbiter.entity.ts';
+import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { info, warning, type Finding } from '../../kernel/finding.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import { Database } from '../../platform/database/database.ts';
 import { passedOn, planned, type PassedOn, type Step, type StepWork } from '../step.ts';
 
 export const retireStockQnetd = ({ name, id }: Arbiter) => ({
@@ -9,11 +12,16 @@ export const retireStockQnetd = ({ name, id }: Arbiter) => ({
   lasting: true,
 });
 
-/** Stops the stock qnetd that an adopted cluster has left, and deletes the key of its CA, unless it still has clients. */
+/** Stops the stock qnetd that an adopted cluster has left, and deletes the key of its CA, unless another cluster may need it. */
 @Injectable()
 export class RetireStockQnetd implements Step<object, PassedOn> {
   readonly name = 'retire-stock-qnetd';
   readonly undo = null;
+
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+  ) {}
 
   ifItFails({ subject, message }: Finding): Finding {
     return warning(
@@ -23,9 +31,12 @@ export class RetireStockQnetd implements Step<object, PassedOn> {
     );
   }
 
-  async do({ host, subject }: StepWork<object, PassedOn>): Promise<PassedOn> {
-    if ((await host().change(SCRIPTS.retireStockQnetd)).trim() === '0') return {};
-    const message = 'The stock qnetd still has clients. It is stopped when its last cluster is adopted.';
+  async do({ job, host, subject }: StepWork<object, PassedOn>): Promise<PassedOn> {
+    const adopted = await this.clusters.settledNames(this.database.read, EVERYTHING, job.id);
+    const payload = { PAYLOAD_ADOPTED: adopted.join('\n') };
+    if ((await host().change(SCRIPTS.retireStockQnetd, { payload })).trim() === '0') return {};
+    const message =
+      'The stock qnetd has other clients, or has certified clusters that are not adopted yet. It is stopped when its last cluster is adopted.';
     return passedOn(info('stock_qnetd_kept', subject, message));
   }
 }

@@ -1,7 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
+import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
 import { hasError } from '../../kernel/finding.ts';
+import { needsOf, stillNeeded } from '../former-hosts/rules/needs.ts';
 import { arbiterLeftBehind, notGone } from '../rules/gates/gone-arbiter.ts';
 import { hostFindings } from '../rules/gates/host-gates.ts';
 import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
@@ -30,6 +32,7 @@ export class RetireInstance implements JobKind<Options> {
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
+    private readonly dependencies: DependenciesStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -40,6 +43,9 @@ export class RetireInstance implements JobKind<Options> {
       served.map(({ name }) => name),
     );
     if (inUse) return refusal([inUse]);
+    const needs = needsOf(await this.dependencies.needs(this.database.read), instance.id);
+    if (needs.length > 0 && !asked.arbiterGone)
+      return refusal(stillNeeded('instance_in_use', arbiter.name, 'this qnetd instance', needs));
     const found = await probeArbiter(arbiter, instance, openHost, this.clock);
     const { id, name } = arbiter;
     const recorded = [recordRetirement(name, { instanceId: instance.id })];

@@ -36,7 +36,7 @@ interface Tried extends Parked {
 export const tryInstance = (subject: string, hostId: string, input: Tried) =>
   planned('try-instance', subject, hostId, input);
 
-/** Runs the standby's qnetd for a test. No device has its address, so it votes for no real cluster. */
+/** Runs the standby's qnetd for a test. No cluster on record depends on it, so it votes for no real one. */
 @Injectable()
 export class TryInstance implements Step<Tried> {
   readonly name = 'try-instance';
@@ -103,7 +103,7 @@ export class RecordStandby implements Step<Recorded> {
   do({ job, input }: StepWork<Recorded>): Promise<void> {
     return this.database.write(async (tx) => {
       const caIds = (await this.store.generationsOf(tx, job.instanceId ?? '')).map(({ id }) => id);
-      for (const certificate of await this.store.onStandby(tx, input.standbyId, caIds))
+      for (const certificate of await this.store.notInstalledOn(tx, input.standbyId, caIds))
         if (certificate.jobId !== job.id) await this.certificates.drop(tx, certificate);
     });
   }

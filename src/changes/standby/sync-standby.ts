@@ -2,14 +2,16 @@ import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import type { ArbiterFacts } from '../../corosync/facts/arbiter-facts.ts';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
-import type { Arbiter } from '../../inventory/arbiters/arbiter.entity.ts';
+import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
+import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
 import { error, hasError, type Finding } from '../../kernel/finding.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { notPrepared } from '../firewall/firewall.ts';
+import { needsOf, needsOfOthers, standbyInUse } from '../former-hosts/rules/needs.ts';
 import { customerOption } from '../instance-of-job.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../job-kind.ts';
 import { InstanceContents } from '../prepare-arbiter/instance-contents.ts';
@@ -40,6 +42,7 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
+    private readonly dependencies: DependenciesStore,
     private readonly contents: InstanceContents,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -49,21 +52,30 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
     const standby = await this.arbiters.standbyOf(this.database.read, arbiter.id);
     if (!standby) return refusal([noStandby(arbiter.name)]);
     if (instance.state !== 'prepared') return refusal([notPrepared(arbiter.name)]);
+    const all = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.id);
+    const needs = await this.dependencies.needsAt(this.database.read, standby);
+    const inUse = standbyInUse(standby.name, [...needsOf(needs, instance.id), ...needsOfOthers(needs, all)]);
+    if (inUse.length > 0) return refusal(inUse);
     const { found } = await probeArbiter(standby, instance, () => request.openOther(standby), this.clock);
     if ('unreachable' in found) return refusal([found.unreachable]);
-    const findings = [...arbiterHostFindings(found.facts, standby.name), ...inUse(found.facts, standby.name)];
-    return hasError(findings) ? refusal(findings) : { ...(await this.planOn(standby, request, found.facts)), findings };
+    const findings = [...arbiterHostFindings(found.facts, standby.name), ...hasClients(found.facts, standby.name)];
+    if (hasError(findings)) return refusal(findings);
+    return { ...(await this.planOn(standby, request, found.facts, all)), findings };
   }
 
-  private async planOn(standby: Arbiter, request: Request, facts: ArbiterFacts): Promise<Omit<Plan, 'findings'>> {
+  private async planOn(
+    standby: Arbiter,
+    request: Request,
+    facts: ArbiterFacts,
+    all: readonly QnetdInstance[],
+  ): Promise<Omit<Plan, 'findings'>> {
     const { target } = request;
-    const { id, name, address } = standby;
+    const { id, name, address, sshPort, credentialId, hostKeyId } = standby;
     const { packages, contents, tidying, digest, keptCertificateId } = await this.contents.plan(
       request,
       standby,
       facts,
     );
-    const all = await this.arbiters.instancesOf(this.database.read, EVERYTHING, target.arbiter.id);
     const parked = { instances: all.map((instance) => placeOf(instance).key) };
     const there = { address, port: target.instance.port };
     const isNew = keptCertificateId === null;
@@ -79,7 +91,9 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
       isNew ? [deleteOldDatabases(name, id, { live: placeOf(target.instance).database })] : [],
       isNew ? [recordStandby(name, { standbyId: id })] : [],
     );
-    return { steps, quorum: null, toArbiterId: id, copyOf: digest };
+    const { hostKey } = await this.dependencies.machineOf(this.database.read, standby);
+    const otherHost = { id, address, sshPort, credentialId, hostKeyId, confirmedKey: hostKey ?? '' };
+    return { steps, quorum: null, toArbiterId: id, otherHost, copyOf: digest };
   }
 }
 
@@ -96,7 +110,8 @@ const nodesToTry = ({ served }: JobTarget) =>
 export const noStandby = (arbiter: string): Finding =>
   error('no_standby', arbiter, `"${arbiter}" has no standby. Register a second arbiter with "standbyFor".`);
 
-const inUse = ({ status }: ArbiterFacts, standby: string): Finding[] => {
+/** These are not on record, for example because a corosync.conf was edited by hand. */
+const hasClients = ({ status }: ArbiterFacts, standby: string): Finding[] => {
   if (status.kind !== 'known' || status.value.connectedClients === 0) return [];
   const message = `Clusters still get their vote from the standby "${standby}". Run a reconcile job for each of them.`;
   return [error('standby_in_use', standby, message)];

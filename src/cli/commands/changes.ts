@@ -25,11 +25,12 @@ interface ReconcileFlags extends JobFlags {
   readonly nodesWillChange?: boolean;
   readonly acceptOddNodeRisk?: boolean;
   readonly adjustSbd?: boolean;
+  readonly oldHostIsOff?: boolean;
 }
 
 const reconcile = async (session: Session, name: string, { dead, address, hostKeys, ...flags }: ReconcileFlags) => {
   const cluster = await find(session, name, 'cluster');
-  const { nodesWillChange, acceptOddNodeRisk, adjustSbd } = flags;
+  const { nodesWillChange, acceptOddNodeRisk, adjustSbd, oldHostIsOff } = flags;
   const options = {
     deadNodes: dead,
     addresses: address,
@@ -37,6 +38,7 @@ const reconcile = async (session: Session, name: string, { dead, address, hostKe
     nodesWillChange,
     acceptOddNodeRisk,
     adjustSbd,
+    oldHostIsOff,
   };
   return runJob(session, fullName(cluster), { kind: 'reconcile', clusterId: cluster.id, options }, flags);
 };
@@ -118,6 +120,7 @@ export const addChanges = (program: Command): void => {
     .option('--nodes-will-change', 'prepare the device for a node that is about to join or leave')
     .option('--accept-odd-node-risk', 'you have read the warnings about an odd number of nodes')
     .option('--adjust-sbd', "raise sbd's timeouts if they are too short for a device")
+    .option('--old-host-is-off', 'the former host of the arbiter is off, and stays off')
     .action(action(reconcile));
   job('offboard <cluster>', "take a cluster's vote away")
     .option('--absent <nodes>', 'nodes that are known to be dead', several)
@@ -137,6 +140,9 @@ export const addChanges = (program: Command): void => {
     .option('--now', 'also end its connection')
     .action(action(revoke));
   ofInstance(job('prepare <arbiter>', 'start a qnetd on an arbiter')).action(simple('prepare-arbiter', 'arbiter'));
+  ofInstance(job('test-standby <arbiter>', "update and test a qnetd's copy on the arbiter's standby")).action(
+    simple('sync-standby', 'arbiter'),
+  );
   ofInstance(job('firewall <arbiter>', "close a qnetd's port to all but its nodes, or open it again"))
     .option('--admit <addresses>', 'fixed addresses or CIDR ranges to admit as well', several)
     .option('--admit-only <addresses>', 'the same, but instead of those admitted earlier', several)

@@ -2,7 +2,7 @@
 # Leaves an instance on a standby ready to start, but stopped, also after a boot. Deletes the copies of instances that no longer exist.
 # Arguments: INSTANCE (see qnetd-instance.sh) and all instances of the arbiter.
 qnetd_instance "$1"
-# A former arbiter may still serve a cluster. The stand-ins of a test are gone in a moment.
+# The service knows which clusters need this host, but not what was edited by hand. The stand-ins of a test are gone in a moment.
 for _ in 1 2 3 4 5 6 7 8 9 10; do
   clients=$(qnetd_count)
   [ "${clients:-0}" -ne 0 ] || break

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Debian's package starts a qnetd that is open to all and needs no TLS. `quiet_stock` stops it if it has no clients.
+# Debian's package starts a qnetd that is open to all and needs no TLS. `quiet_stock` stops it if it has no clients, and has certified no cluster.
 
 # Atomically record the state of the two units for an undo.
 mark=/var/lib/umpire/stock-qnetd
@@ -8,6 +8,8 @@ quiet_stock() {
   stock=corosync-qnetd.service
   wanted=/etc/systemd/system/multi-user.target.wants/$stock
   [ ! -e "$mark" ] || return 0
+  # A cluster that is switched off is no client, but will need it (see retire-stock-qnetd.sh).
+  for certified in /etc/corosync/qnetd/nssdb/cluster-*.crt; do [ ! -e "$certified" ] || return 0; done
   enabled=no
   active=no
   [ ! -L "$wanted" ] || enabled=yes

@@ -3,8 +3,10 @@
 # Arguments: INSTANCE (see qnetd-instance.sh) and the address that nodes have for the arbiter.
 qnetd_instance "$1"
 # Devices connect only to that address, so this is what keeps them from getting a second arbiter.
+# Unlike `hostname -I`, this includes a floating address on the loopback interface.
+own=$(ip -o addr show scope global | awk '{ sub("/.*", "", $4); printf "%s ", $4 }')
 for address in $(getent ahosts "$2" | cut -d ' ' -f 1); do
-  case " $(hostname -I) " in *" $address "*) refuse standby_has_address "$2 leads to the standby, so nodes could connect to it" ;; esac
+  case " $own" in *" $address "*) refuse standby_has_address "$2 leads to the standby, so nodes could connect to it" ;; esac
 done
 systemctl stop "umpire-test-$1.timer" 2>/dev/null
 systemd-run -q --collect --unit "umpire-test-$1" --on-active 60 --timer-property AccuracySec=1 systemctl stop "$qnetd_unit" ||

@@ -1,12 +1,5 @@
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
 
-export const oldHostUnconfirmed = (address: string, cause: string): Finding =>
-  error(
-    'old_host_unconfirmed',
-    address,
-    `Umpire cannot make sure that the old host is not voting (${cause}). Switch it off, keep it off, and repeat the request with "oldHostIsOff": true.`,
-  );
-
 export const oldHostStillVotes = (address: string, node: string): Finding =>
   error(
     'old_host_still_votes',
@@ -25,29 +18,28 @@ export interface TakeOver {
   readonly arbiter: string;
   readonly oldAddress: string;
   readonly newAddress: string;
+  readonly isSameHost: boolean;
   readonly stopsOldHost: boolean;
   readonly instances: number;
   readonly clusters: number;
 }
 
 /** What will happen, for the person who asked. */
-export const summaryOf = ({
-  arbiter,
-  oldAddress,
-  newAddress,
-  stopsOldHost,
-  instances,
-  clusters,
-}: TakeOver): Finding[] => {
-  const planned = (sentence: string): Finding => info('change_planned', arbiter, sentence);
-  const stopped = `The old host still answers, so its qnetd is stopped first, and all clusters are without the vote until they are done. A move campaign would cost none.`;
+export const summaryOf = (takeOver: TakeOver): Finding[] => {
+  const { arbiter, oldAddress, newAddress, stopsOldHost, instances } = takeOver;
+  const stopped = `qnetd on the old host is stopped for good just before the new one starts, and its clusters are without the vote in between. A move campaign would cost none.`;
+  const start = `Start ${instances} qnetd ${instances === 1 ? 'instance' : 'instances'} at ${newAddress}.`;
   return [
     ...(stopsOldHost ? [warning('old_host_stopped', oldAddress, stopped)] : []),
-    planned(`Start ${instances} qnetd ${instances === 1 ? 'instance' : 'instances'} at ${newAddress}.`),
-    planned(
-      oldAddress === newAddress
-        ? 'The address stays, so no node is changed: the devices reconnect by themselves.'
-        : `Write ${newAddress} into corosync.conf of ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}.`,
-    ),
+    ...[start, ...consequencesOf(takeOver)].map((sentence) => info('change_planned', arbiter, sentence)),
   ];
+};
+
+const consequencesOf = ({ oldAddress, newAddress, isSameHost, clusters }: TakeOver): string[] => {
+  const stays = 'The address stays, so the devices reconnect by themselves.';
+  const write = `Write ${newAddress} into corosync.conf of ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}.`;
+  if (isSameHost) return [oldAddress === newAddress ? stays : write];
+  return oldAddress === newAddress
+    ? [stays, 'Make the nodes refuse the certificates of the old host. Replace the CA before those expire.']
+    : [write, `If ${oldAddress} runs, it keeps serving each cluster until that has left.`];
 };

@@ -36,3 +36,9 @@ export const isDue = ({ last, toTest, schedule, startedAt, now }: TestSituation)
   if (last?.finding && now - last.at >= AGAIN_MS.failed) return true;
   return (schedule?.next(last?.at ?? startedAt) ?? Infinity) <= now;
 };
+
+export const testedOn = (standbyId: string, digest: string): string => `${standbyId} ${digest}`;
+
+/** Whether a job ran this test on that standby. */
+export const isAboutStandby = ({ tested }: TestResult, standbyId: string): boolean =>
+  tested?.startsWith(testedOn(standbyId, '')) ?? false;

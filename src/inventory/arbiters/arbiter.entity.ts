@@ -1,6 +1,7 @@
 import { Column, Entity, Index, PrimaryColumn, Unique } from 'typeorm';
 import type { Instant } from '../../kernel/time.ts';
 import { count, flag, id, instant, json, word } from '../../platform/database/columns.ts';
+import type { FormerHost } from './rules/former-host.ts';
 
 /** A host that runs corosync-qnetd. It belongs to the MSP and serves many customers. */
 @Entity('arbiters')
@@ -84,6 +85,10 @@ export class QnetdInstance {
 
   @Column(id({ name: 'server_certificate_id', nullable: true }))
   serverCertificateId!: string | null;
+
+  /** The machines that it ran on before. Nodes have to refuse their certificates. */
+  @Column(json({ name: 'former_hosts', default: '[]' }))
+  formerHosts!: readonly FormerHost[];
 
   /** The job that is changing it, or null. Meanwhile, none of its clusters can be changed. */
   @Column(id({ name: 'job_id', nullable: true }))

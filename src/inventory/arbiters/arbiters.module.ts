@@ -3,12 +3,14 @@ import { HostsModule } from '../hosts/hosts.module.ts';
 import { ArbitersController } from './arbiters.controller.ts';
 import { ArbitersStore } from './arbiters.store.ts';
 import { EnsureInstance } from './ensure-instance.ts';
+import { DependenciesStore } from './dependencies.store.ts';
+import { RecordReplacement } from './record-replacement.ts';
 import { Arbiters } from './arbiters.ts';
 
 @Module({
   imports: [HostsModule],
   controllers: [ArbitersController],
-  providers: [ArbitersStore, EnsureInstance, Arbiters],
-  exports: [ArbitersStore, EnsureInstance, Arbiters],
+  providers: [ArbitersStore, EnsureInstance, Arbiters, DependenciesStore, RecordReplacement],
+  exports: [ArbitersStore, EnsureInstance, Arbiters, DependenciesStore, RecordReplacement],
 })
 export class ArbitersModule {}

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { In, IsNull } from 'typeorm';
 import { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import type { Scope } from '../../kernel/scope.ts';
@@ -100,6 +101,12 @@ export class ArbitersStore {
 
   findInstance(session: Session, id: string): Promise<QnetdInstance | null> {
     return session.manager.findOneBy(QnetdInstance, { id });
+  }
+
+  /** The CAs whose clients an instance accepts now. */
+  async trustedCaIds(session: Session, instanceId: string): Promise<string[]> {
+    const sql = 'SELECT id FROM certificate_authorities WHERE instance_id = ? AND distrusted_at IS NULL ORDER BY id';
+    return (await plainRows<{ id: string }>(session, sql, [instanceId])).map(({ id }) => id);
   }
 
   /** All instances that serve clusters, on all arbiters. */

@@ -16,6 +16,8 @@ import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import type { ArbiterChange, NewArbiter } from './arbiters.schema.ts';
 import { ArbitersStore } from './arbiters.store.ts';
 import { isStandby, newInstance } from './ensure-instance.ts';
+import { DependenciesStore } from './dependencies.store.ts';
+import { RecordReplacement } from './record-replacement.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { HostKey } from '../hosts/host-key.entity.ts';
 
@@ -26,6 +28,8 @@ export class Arbiters {
     private readonly arbiters: ArbitersStore,
     private readonly hosts: HostsStore,
     private readonly hostKeys: HostKeys,
+    private readonly dependencies: DependenciesStore,
+    private readonly replacement: RecordReplacement,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -83,8 +87,13 @@ export class Arbiters {
     demandMatch(ifMatch, before.version);
     const { arbiter, save } = await this.draftChange(caller, before, change);
     const changing = this.database.write(async (tx) => {
+      const old = await this.dependencies.machineOf(tx, before);
       await save(tx);
-      return arbiter.address === before.address ? [] : this.arbiters.onboardedClusterIds(tx, id);
+      if (arbiter.address === before.address) return [];
+      // With another key as well, it is another machine, and the old one may still vote.
+      if ((change.hostKeyFingerprint ?? old.hostKey) !== old.hostKey)
+        await this.replacement.run(tx, id, { old, newAddress: arbiter.address, isReturn: false });
+      return this.arbiters.onboardedClusterIds(tx, id);
     });
     const clusterIds = await changing.catch(explainTakenName(arbiter.name));
     return { arbiter, findings: clusterIds.length > 0 ? [oldAddressInUse(before, clusterIds)] : [] };

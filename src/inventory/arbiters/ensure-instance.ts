@@ -23,6 +23,7 @@ export const newInstance = (arbiterId: string, { customerId, port }: InstanceIde
   serviceAddresses: [],
   caId: null,
   serverCertificateId: null,
+  formerHosts: [],
   jobId: null,
 });
 

@@ -1,6 +1,7 @@
 import { Column, Entity, Index, PrimaryColumn, Unique } from 'typeorm';
 import type { Instant } from '../../kernel/time.ts';
 import type { SetAside } from '../../corosync/conf/edit.ts';
+import type { Dependency } from '../arbiters/rules/dependency.ts';
 import type { FirewallTrace } from './rules/firewall-trace.ts';
 import type { Leftovers } from './rules/leftovers.ts';
 import { count, id, instant, json, word } from '../../platform/database/columns.ts';
@@ -49,6 +50,10 @@ export class Cluster {
   /** Settings that onboarding removed from corosync.conf, to be restored when the device is removed. */
   @Column(json({ name: 'set_aside', nullable: true }))
   setAside!: SetAside | null;
+
+  /** The qnetds that its nodes may still use, besides that of its instance on the arbiter's present host. */
+  @Column(json({ default: '[]' }))
+  dependencies!: readonly Dependency[];
 
   /** The job that is changing the cluster, or null. Only one can at a time. */
   @Column(id({ name: 'job_id', nullable: true }))

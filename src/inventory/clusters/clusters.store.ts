@@ -110,6 +110,13 @@ export class ClustersStore {
     return (await rowsAside<{ id: string }>(session, sql, [customerOf(scope)], 'slow')).map((row) => row.id);
   }
 
+  /** The names that belong only to onboarded clusters which no other job is changing. */
+  async settledNames(session: Session, scope: Scope, jobId: string): Promise<string[]> {
+    const sql = `SELECT name FROM clusters WHERE customer_id = COALESCE(?, customer_id) GROUP BY name
+      HAVING SUM(CASE WHEN state = 'onboarded' AND COALESCE(job_id, ?) = ? THEN 0 ELSE 1 END) = 0`;
+    return (await plainRows<{ name: string }>(session, sql, [customerOf(scope), jobId, jobId])).map(({ name }) => name);
+  }
+
   /** Whether any cluster of this arbiter is not onboarded. */
   hasRegistered(session: Session, scope: Scope, arbiterId: string): Promise<boolean> {
     return session.manager.existsBy(Cluster, { arbiterId, state: 'registered', ...ownedBy(scope) });

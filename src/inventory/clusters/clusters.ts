@@ -62,6 +62,7 @@ export class Clusters {
         state: 'registered',
         device: null,
         setAside: null,
+        dependencies: [],
         jobId: null,
         version: 1,
         createdAt: now,

@@ -14,7 +14,7 @@ import { RolloversStore } from '../../renewal/campaigns/rollovers.store.ts';
 import { forgetRequest, type ForgetRequest, type RemovalReport } from './forget.schema.ts';
 import { RefuseCertificates } from './refuse-certificates.ts';
 import { Removals, type RemovalTarget, type RemovedRows } from './removals.ts';
-import { consequencesOf } from './rules/consequences.ts';
+import { consequencesOf, hostInUse } from './rules/consequences.ts';
 
 /** Removes clusters and arbiters that no longer exist from the records. It needs the same approval as an off-boarding. */
 @Injectable()
@@ -87,6 +87,7 @@ export class Forget implements ApprovableChange, OnModuleInit {
         'arbiter_not_empty',
         'This arbiter has clusters, a prepared qnetd or an unfinished job. If it is out of service, use POST /v1/arbiters/{id}/forget.',
       );
+    if (rows.needs.length > 0) throw refused(hostInUse(rows.name, rows.needs));
     await this.remove(caller, target, rows);
   }
 

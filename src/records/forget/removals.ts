@@ -8,6 +8,7 @@ import { AbandonJob } from '../../changes/abandon-job.ts';
 import { abandoned } from '../../changes/rules/jobs/frozen.ts';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
+import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { Clusters } from '../../inventory/clusters/clusters.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
@@ -46,6 +47,7 @@ export class Removals {
     private readonly store: ForgetStore,
     private readonly sightings: SightingsStore,
     private readonly arbiters: ArbitersStore,
+    private readonly dependencies: DependenciesStore,
     private readonly clusters: ClustersStore,
     private readonly entries: Clusters,
     private readonly hosts: HostsStore,
@@ -100,6 +102,7 @@ export class Removals {
       jobs: await this.store.openJobs(session, id, []),
       certificates: await this.store.certificates(session, { clusterId: id }),
       isVoting: [...connected.values()].includes(true) || (await this.anyHasVote(session, [cluster])),
+      needs: [],
       leavesInstance: instance?.state === 'prepared' && instance.customerId !== null && served.length === 1,
     };
   }
@@ -112,6 +115,7 @@ export class Removals {
     const clusters = (
       await Promise.all(instanceIds.map((one) => this.clusters.ofInstance(session, scope, one)))
     ).flat();
+    const needs = await this.dependencies.needsAt(session, arbiter);
     return {
       name: arbiter.name,
       arbiter,
@@ -120,6 +124,7 @@ export class Removals {
       jobs: await this.store.openJobs(session, id, instanceIds),
       certificates: await this.store.certificates(session, { arbiterId: id }),
       isVoting: (await this.store.hasClients(session, id)) || (await this.anyHasVote(session, clusters)),
+      needs: needs.filter(({ cluster }) => cluster.arbiterId !== id),
       leavesInstance: false,
     };
   }

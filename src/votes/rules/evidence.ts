@@ -10,6 +10,7 @@ import {
   ageMs,
   isFresh,
   type ArbiterView,
+  type FormerQnetd,
   type Inventory,
   type InventoryNode,
   type NodeView,
@@ -46,6 +47,8 @@ export interface NodeEvidence {
 export interface World {
   readonly inventory: Inventory;
   readonly clusters: Seen<readonly QnetdCluster[]>;
+  /** The one that all devices ask. The present host knows nothing about the cluster then, so `clusters` has no value. */
+  readonly formerQnetd: FormerQnetd | null;
   readonly acceptsPlaintext: boolean;
   /** Ordered by node id, then address, so that the result does not depend on the order of the inputs. */
   readonly nodes: readonly NodeEvidence[];
@@ -174,14 +177,22 @@ const chooseReference = (nodes: readonly NodeEvidence[]): QuorumStatus | null =>
     .map((node) => valueOf(node.quorum))
     .reduce((best, status) => (status && (!best || worth(status) > worth(best)) ? status : best), null);
 
+const formerQnetdOf = ({ formerQnetds }: Inventory, nodes: readonly NodeEvidence[]): FormerQnetd | null => {
+  if (!formerQnetds) return null;
+  const [host, ...others] = new Set(nodes.flatMap((node) => valueOf(node.device)?.net.host ?? []));
+  return others.length === 0 ? (formerQnetds.find(({ address }) => address === host) ?? null) : null;
+};
+
 /** Keeps only views that are fresh and belong to this cluster. All rules use the result. */
 export const weigh = (evidence: VoteEvidence): World => {
   const nodes = evidence.inventory.nodes.map((node) => nodeEvidence(node, evidence)).toSorted(byIdThenAddress);
-  const clusters = settleArbiter(evidence);
+  const formerQnetd = formerQnetdOf(evidence.inventory, nodes);
+  const clusters = settleArbiter(formerQnetd ? { ...evidence, arbiter: null } : evidence);
   const status = evidence.arbiter?.status;
   return {
     inventory: evidence.inventory,
     clusters,
+    formerQnetd,
     acceptsPlaintext: clusters.kind === 'seen' && status?.kind === 'known' && status.value.tls !== 'required',
     nodes,
     reference: chooseReference(nodes),

@@ -2,6 +2,7 @@ import * as firewall from '../firewall/rules/vote-rules.ts';
 import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type World } from './evidence.ts';
+import { usesPresentHost } from './former-host.ts';
 import * as onNode from './node-rules.ts';
 import * as risk from './risk-rules.ts';
 import { type ClusterRule, type NodeRule } from './rule.ts';
@@ -18,6 +19,7 @@ const clusterRules: readonly ClusterRule[] = [
   risk.survivesOneMoreFailure,
   risk.hasADevice,
   risk.hasNoUnexpectedDevice,
+  usesPresentHost,
   sight.arbiterIsSeen,
   sight.arbiterRequiresTls,
   atArbiter.isListedOnce,

@@ -3,7 +3,7 @@ import { warning, type Finding } from '../../kernel/finding.ts';
 import { seenAtArbiter, valueOf } from './evidence.ts';
 import { unauthorisedClients, type RegisteredCluster } from './imposters.ts';
 import { firstOfEachCode } from './shortened.ts';
-import { ACCEPTS_PLAINTEXT } from './sight-rules.ts';
+import { ACCEPTS_PLAINTEXT, withStartAdvice } from './sight-rules.ts';
 import type { ArbiterView } from './views.ts';
 
 /** `ok`: qnetd answers and all its clients are legitimate. `degraded`: it answers, but there are problems (see the findings). */
@@ -25,14 +25,19 @@ const demandsTls = ({ tls }: QnetdStatus): Finding[] =>
 /**
  * Judges a qnetd instance from a single reading, so that unauthorised clients are found at once.
  * @param registered all clusters of the instance
+ * @param unit its systemd unit, for the advice if it does not run
  */
-export const instanceState = (sight: InstanceSight, registered: readonly RegisteredCluster[]): InstanceState => {
+export const instanceState = (
+  sight: InstanceSight,
+  registered: readonly RegisteredCluster[],
+  unit?: string,
+): InstanceState => {
   if (sight.unreachable) return { state: 'unreachable', findings: [sight.unreachable], clients: null };
   // A list that contradicts the status cannot be trusted, so the clients are then unknown.
   const seen = seenAtArbiter(sight);
   const listed = valueOf(seen);
   const findings = [
-    ...('finding' in seen ? [seen.finding] : []),
+    ...('finding' in seen ? [seen.kind === 'down' ? withStartAdvice(seen.finding, unit) : seen.finding] : []),
     ...(sight.status?.kind === 'known' ? demandsTls(sight.status.value) : []),
     ...(listed ? firstOfEachCode(unauthorisedClients(listed, registered)) : []),
   ];

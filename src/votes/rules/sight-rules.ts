@@ -32,9 +32,15 @@ export const arbiterUnreadable = ({ code: reason }: Pick<Finding, 'code'>): Vote
     { reason },
   );
 
+/** Adds the command that starts qnetd. Whoever stopped it may have disabled it too. */
+export const withStartAdvice = <Found extends Finding>(finding: Found, unit: string | undefined): Found =>
+  unit === undefined
+    ? finding
+    : { ...finding, message: `${finding.message} Run "systemctl enable --now ${unit}" on the arbiter.` };
+
 /** There is a fresh, readable view of the arbiter. Only for clusters with a device. */
-export const arbiterIsSeen: ClusterRule = ({ clusters, inventory }) => {
-  if (inventory.device === null) return null;
+export const arbiterIsSeen: ClusterRule = ({ clusters, inventory, formerQnetd }) => {
+  if (inventory.device === null || formerQnetd) return null;
   switch (clusters.kind) {
     case 'seen':
       return null;
@@ -58,11 +64,14 @@ export const arbiterIsSeen: ClusterRule = ({ clusters, inventory }) => {
     case 'unreadable':
       return arbiterUnreadable(clusters.finding);
     case 'down':
-      return voteError(
-        'qnetd_down',
-        ARBITER,
-        'corosync-qnetd is not running on the arbiter, so no cluster gets its vote. Start it; the nodes need no restart.',
-        { reason: clusters.finding.code },
+      return withStartAdvice(
+        voteError(
+          'qnetd_down',
+          ARBITER,
+          'corosync-qnetd is not running on the arbiter, so no cluster gets its vote. Start it; the nodes need no restart.',
+          { reason: clusters.finding.code },
+        ),
+        inventory.unit,
       );
   }
 };

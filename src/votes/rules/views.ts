@@ -33,8 +33,17 @@ export interface Inventory {
   readonly device: Device | null;
   /** The cluster is not onboarded, and `device` is the one that another tool gave it. */
   readonly isForeign?: boolean;
+  /** The qnetds on former hosts of its arbiter at which the cluster was left behind. */
+  readonly formerQnetds?: readonly FormerQnetd[];
+  /** The systemd unit of its qnetd; missing while that runs. */
+  readonly unit?: string;
   /** Missing if the port of its qnetd has none, or nothing suggests that it matters. */
   readonly firewall?: PortFirewall & { readonly nodes: readonly FirewalledNode[] };
+}
+
+export interface FormerQnetd {
+  readonly address: string;
+  readonly unit: string;
 }
 
 /** The result of reading an arbiter. */

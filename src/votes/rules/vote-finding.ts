@@ -18,6 +18,7 @@ export const VOTE_FINDING_CODES = [
   'no_device',
   'unexpected_device',
   // whether the arbiter was seen
+  'uses_former_host',
   'arbiter_not_read',
   'arbiter_view_stale',
   'arbiter_unreadable',

@@ -72,6 +72,7 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const { ENTITIES } = await built<typeof import('../../../src/entities.ts')>('src/entities.js');
   const { MIGRATIONS } = await built<typeof import('../../../migrations/migrations.ts')>('migrations/migrations.js');
   const votes = <T>(name: string) => built<T>(`src/votes/${name}.js`);
+  const { StoppedUnits } = await votes<typeof import('../../../src/votes/stopped-units.ts')>('stopped-units');
   const { VotesStore } = await votes<typeof import('../../../src/votes/votes.store.ts')>('votes.store');
   const { NewestViews } = await votes<typeof import('../../../src/votes/newest-views.ts')>('newest-views');
   const { PortFirewalls } =
@@ -116,10 +117,11 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const views = new NewestViews(database, store);
   const pace = new ReportPace(clock);
   const firewalls = new PortFirewalls(database, new ArbitersStore(), new CustomersStore(), views);
-  const judge = new JudgeVotes(database, clusters, views, firewalls, config, clock);
+  const stopped = new StoppedUnits(database, new ArbitersStore());
+  const judge = new JudgeVotes(database, clusters, stopped, views, firewalls, config, clock);
   const [fresh, audit] = [new FreshnessStore(), new AuditStore(clock, new AuditTreeStore())];
   const states = new KeepStates(store, fresh, new OutagesStore(), audit, judged, config, clock);
-  const instances = new JudgeInstances(database, clusters, views, store, clock);
+  const instances = new JudgeInstances(database, clusters, views, stopped, store, clock);
   const ways = new RecordClientAddresses(database, clusters, new ArbitersStore());
   const keep = new KeepReadings(database, store, views, judge, instances, states, pace, ways);
   const freshness = new WatchFreshness(database, fresh, judged, judge, keep, pace, config, clock);

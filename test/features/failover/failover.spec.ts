@@ -32,7 +32,7 @@ onEachDatabase('Standbys and tests of arbiters', (start) => {
     const prepare = { kind: 'prepare-arbiter', arbiterId: id, options: { customerId: app.customerId } };
     expect(await refusalOf('/v1/jobs', prepare)).toBe('arbiter_is_standby');
     const { body } = await app.admin.get(`/v1/arbiters/${app.arbiterId}/tests`).expect(200);
-    expect(body.standby).toEqual({ id, name: 'standby-1', ready: false });
+    expect(body.standby).toEqual({ id, name: 'standby-1', ready: false, neededBy: [] });
   });
 
   it('request a proof when the night has come, but not during a freeze (invariant 29)', async () => {

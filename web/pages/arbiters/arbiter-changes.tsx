@@ -38,6 +38,12 @@ const OLD_HOST_IS_OFF: Field = {
   type: 'check',
 };
 
+const IGNORE_FAILED_TESTS: Field = {
+  name: 'ignoreFailedTests',
+  label: t('Also if the standby has failed its last test'),
+  type: 'check',
+};
+
 export const chooseInstanceChange = ({ id, name }: Arbiter, { customerId, customerName }: Instance): void =>
   show(
     `${name}: ${customerName ?? t('all customers')}`,
@@ -115,7 +121,7 @@ export const chooseArbiterChange = (arbiter: Arbiter): void => {
         <>
           <Action
             opens={() =>
-              replaceHost(arbiter, t('Switch to the standby'), [], (request: Promotion) =>
+              replaceHost(arbiter, t('Switch to the standby'), [IGNORE_FAILED_TESTS], (request: Promotion) =>
                 umpire.arbiters.promoteStandby(arbiter, request),
               )
             }

@@ -44,6 +44,7 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
     optional('toArbiterId', t('Move to this arbiter'), { type: 'arbiter' }),
     TO,
     check('keepStockQnetd', t('Keep Debian’s own qnetd running')),
+    check('oldHostIsOff', t('I have made sure that the old host is off and stays off')),
     ...[ADJUST_SBD, DISARM_HA, RESTORE],
   ],
   offboard: [

@@ -18,6 +18,8 @@ const PREPARATIONS: ReadonlySet<string> = new Set([
   'issue-certificate',
   'admit-nodes',
   'build-database',
+  'refuse-former-hosts',
+  'refuse-new-host',
   'prove-handshake',
 ]);
 

@@ -1,5 +1,6 @@
 import { hasError, type Finding } from '../../../kernel/finding.ts';
 import type { QuorumFigures } from '../../../votes/rules/arithmetic.ts';
+import type { SshAccess } from '../../../inventory/arbiters/rules/former-host.ts';
 import type { FoundNode } from '../../../inventory/clusters/rules/found-cluster.ts';
 
 /** A step with everything that it needs to know. */
@@ -31,6 +32,12 @@ export interface Verdict<Decision> {
   readonly quorum: QuorumForecast | null;
 }
 
+/** How to reach one machine, whatever the records say later. */
+export interface PinnedHost extends SshAccess {
+  readonly id: string;
+  readonly hostKeyId: string;
+}
+
 /** The steps of a job, or the reasons why it is refused. */
 export interface Plan {
   readonly steps: readonly PlannedStep[];
@@ -41,6 +48,8 @@ export interface Plan {
   readonly toInstanceId?: string;
   /** Another arbiter that the job works on: that of this instance, or a standby. */
   readonly toArbiterId?: string;
+  /** A standby, or an arbiter's old host. The job stays with this machine, even if a promotion gives its entry to another. */
+  readonly otherHost?: PinnedHost;
   /** For a standby: the digest of the contents that its copy of the instance gets. */
   readonly copyOf?: string;
   /** The nodes that the job works on, if they are not the recorded ones. */

@@ -54,6 +54,9 @@ export const STEP_WORDS: Readonly<Record<string, readonly [title: string, undo?:
   'park-instance': ['Keep qnetd stopped on the standby'],
   'try-instance': ['Test qnetd on the standby', 'Stop it'],
   'reach-standby': ['Check that the node can reach the standby'],
+  'refuse-former-hosts': ['Make the new NSS database refuse the former hosts of qnetd'],
+  'refuse-new-host': ['Make the present NSS database refuse the new host of qnetd', 'Take that back'],
+  'stop-old-host': ['Stop qnetd on the old host for good'],
   'install-agent': ['Install the agent', 'Remove it, and revoke its token'],
   'start-agent': ['Start the agent', 'Stop it'],
   'revoke-agents': ['Revoke the tokens of the agents'],
@@ -75,6 +78,7 @@ export const STEP_WORDS: Readonly<Record<string, readonly [title: string, undo?:
   'record-reconciliation': ['Record the device', 'Restore the previous record'],
   'record-firewall': ['Record the firewall', 'Restore the previous record'],
   'record-retirement': ['Record the retirement'],
+  'record-arrival': ['Record that the cluster needs no other qnetd'],
   'record-standby': ['Record that the standby is ready'],
 };
 

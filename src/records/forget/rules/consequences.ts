@@ -1,4 +1,5 @@
 import { error, info, warning, type Finding } from '../../../kernel/finding.ts';
+import { stillNeeded, type NamedNeed } from '../../../changes/former-hosts/rules/needs.ts';
 import { abandoned } from '../../../changes/rules/jobs/frozen.ts';
 
 interface GoneNode {
@@ -23,18 +24,21 @@ export interface Removal {
   readonly jobs: readonly { readonly id: string; readonly state: string }[];
   /** Whether the latest readings show a vote that is being cast. */
   readonly isVoting: boolean;
+  /** For an arbiter: other clusters that may still ask its host for their vote. */
+  readonly needs: readonly NamedNeed[];
   /** Whether the customer's own qnetd keeps running without any cluster. */
   readonly leavesInstance: boolean;
 }
 
 /** Errors say why the removal is refused. The other findings say what it leaves behind. */
 export const consequencesOf = (
-  { name, arbiter, instances, clusters, jobs, isVoting, leavesInstance }: Removal,
+  { name, arbiter, instances, clusters, jobs, isVoting, needs, leavesInstance }: Removal,
   { force = false, withClusters = false },
 ): Finding[] => {
   const ports = instances.filter(({ state }) => state === 'prepared').map(({ port }) => port);
   return [
     ...(isVoting ? [stillVoting(name, force)] : []),
+    ...hostInUse(name, needs).map((finding): Finding => (force ? { ...finding, severity: 'warning' } : finding)),
     ...(arbiter && clusters.length > 0 && !withClusters ? [hasClusters(name, clusters)] : []),
     ...jobs.map(({ id, state }) => (state === 'frozen' ? abandoned(name, id) : underWay(name, id))),
     ...clusters.flatMap((cluster) => cluster.nodes.map((node) => leftOnNode(cluster, node))),
@@ -49,6 +53,9 @@ export const consequencesOf = (
     ...(leavesInstance ? [unusedInstance(name)] : []),
   ];
 };
+
+export const hostInUse = (name: string, needs: readonly NamedNeed[]): Finding[] =>
+  stillNeeded('instance_in_use', name, `qnetd on "${name}"`, needs);
 
 export const leftOnNode = ({ state, jobId }: GoneCluster, { address, leftovers }: GoneNode): Finding => {
   const wasChanged = state === 'onboarded' || jobId !== null || leftovers !== null;

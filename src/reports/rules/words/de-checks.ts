@@ -17,6 +17,7 @@ export const DE_CHECKS = {
   room_left: 'qnetd kann weitere Knoten aufnehmen',
   runs_steadily: 'qnetd stürzt nicht wiederholt ab',
   split_decided: 'qnetd hat nur für eine Hälfte eines geteilten Testclusters gestimmt',
+  old_hosts_harmless: 'Kein früherer Host mit derselben Adresse könnte wieder abstimmen',
   standby_ready: 'Der Ersatzhost kann diese Instanz übernehmen',
   tls_in_config: 'corosync.conf verlangt TLS für das Device',
   tls_in_corosync: 'corosync läuft mit verlangtem TLS',

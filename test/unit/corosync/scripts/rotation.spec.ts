@@ -127,6 +127,22 @@ describe('a stock qnetd with clients', () => {
   });
 });
 
+describe('a stock qnetd without clients', () => {
+  it('is retired only when every cluster that it has certified is adopted, because one may be switched off', async () => {
+    const database = join(host.directory, 'etc/corosync/qnetd/nssdb');
+    await mkdir(database, { recursive: true });
+    for (const name of ['duo', 'dark']) await writeFile(join(database, `cluster-${name}.crt`), '');
+    await host.program('systemctl', ':');
+    await host.program('sleep', ':');
+    await host.program('corosync-qnetd-tool', 'echo "Connected clients: 0"');
+    const retire = await script('qnetd-instance', 'retire-stock-qnetd');
+    expect(await run(`PAYLOAD_ADOPTED=duo\n${retire}`)).toMatchObject({ exitCode: 0, stdout: '1\n' });
+    expect(await readdir(database)).toHaveLength(2);
+    expect(await run(`PAYLOAD_ADOPTED='duo\ndark'\n${retire}`)).toMatchObject({ exitCode: 0, stdout: '0\n' });
+    expect(await readdir(dirname(database))).toEqual([]);
+  });
+});
+
 /** What qnetd is started with, by instance. */
 const FILES: Readonly<Record<string, string>> = {
   stock: 'default/corosync-qnetd',

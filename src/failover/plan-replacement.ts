@@ -1,0 +1,119 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { stillNeeded } from '../changes/former-hosts/rules/needs.ts';
+import { arbiterHostFindings } from '../changes/prepare-arbiter/rules/obstacles.ts';
+import { probeArbiter } from '../changes/probe-hosts.ts';
+import type { ArbiterFacts } from '../corosync/facts/arbiter-facts.ts';
+import { builderOf } from '../corosync/qnetd/nss.ts';
+import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import { Arbiters, hostTaken } from '../inventory/arbiters/arbiters.ts';
+import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
+import type { HostReplacement, SshAccess } from '../inventory/arbiters/rules/former-host.ts';
+import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
+import { fail, hasError, succeed, type Finding, type Result } from '../kernel/finding.ts';
+import { MINUTE_MS, type Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { Database } from '../platform/database/database.ts';
+import { ArbiterTestsStore } from './arbiter-tests.store.ts';
+import type { Promotion } from './failover.schema.ts';
+import { OldHost, type Service } from './old-host.ts';
+import { brokenStandby } from './rules/broken-standby.ts';
+import { classifySuccession } from './rules/succession.ts';
+import { nothingToRebuild, summaryOf } from './rules/take-over.ts';
+
+/** The arbiter's entry as it would be. */
+export interface NewHost {
+  readonly entry: Arbiter;
+  /** Missing if the host keeps the key on record. */
+  readonly hostKey: string | undefined;
+  readonly standby: Arbiter | null;
+}
+
+/** Decides whether a host may take the place of an arbiter's present one. Changes nothing. */
+@Injectable()
+export class PlanReplacement {
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: Arbiters,
+    private readonly dependencies: DependenciesStore,
+    private readonly tests: ArbiterTestsStore,
+    private readonly hosts: ReadHosts,
+    private readonly oldHost: OldHost,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /**
+   * @param oldKey the confirmed SSH host key of the present host
+   * @returns what to record; null if the machine stays the same
+   */
+  async run(
+    service: Service,
+    oldKey: string,
+    host: NewHost,
+    asked: Promotion,
+  ): Promise<Result<HostReplacement | null>> {
+    const session = this.database.read;
+    const { arbiter, instances, clusters } = service;
+    const { entry, hostKey = oldKey, standby } = host;
+    const [instance] = instances;
+    if (!instance) return fail(nothingToRebuild(arbiter.name));
+    const place = { address: entry.address, port: entry.sshPort, fingerprint: hostKey };
+    const other = await this.arbiters.onSameHost(session, place, [arbiter.id, standby?.id ?? '']);
+    if (other) throw hostTaken(other);
+    const found = await this.inspect(entry, hostKey, instance);
+    if (!found.ok) return found;
+    const old = { address: arbiter.address, hostKey: oldKey };
+    const { isSameHost, isReturn, takesAddress, inTheWay } = classifySuccession({
+      old,
+      next: { address: entry.address, hostKey },
+      isStandby: standby !== null,
+      hasInstances: builderOf(found.value.database) !== null,
+      instances,
+      needs: await this.dependencies.needs(session),
+    });
+    const stopAt = takesAddress && entry.address === old.address ? accessTo(arbiter, oldKey, asked) : undefined;
+    const findings = [
+      ...found.findings,
+      ...(await this.testFindings(service, standby, asked.ignoreFailedTests)),
+      ...stillNeeded(standby ? 'standby_in_use' : 'instance_in_use', entry.address, 'qnetd on the new host', inTheWay),
+      ...(stopAt ? await this.oldHost.whyNotStopped(service, stopAt) : []),
+      ...(takesAddress && !stopAt ? await this.oldHost.whyNotOff(clusters, entry.address, asked.oldHostIsOff) : []),
+    ];
+    if (hasError(findings)) return fail(...findings);
+    const summary = summaryOf({
+      arbiter: arbiter.name,
+      oldAddress: old.address,
+      newAddress: entry.address,
+      isSameHost,
+      stopsOldHost: stopAt !== undefined,
+      instances: instances.length,
+      clusters: clusters.length,
+    });
+    const replacement = { old: { ...old, stopAt }, newAddress: entry.address, isReturn };
+    return succeed(isSameHost ? null : replacement, [...findings, ...summary]);
+  }
+
+  private async testFindings(
+    { arbiter, instances }: Service,
+    standby: Arbiter | null,
+    ignore: boolean,
+  ): Promise<Finding[]> {
+    if (!standby) return [];
+    const tests = await this.tests.of(this.database.read, instances);
+    return brokenStandby({ arbiter: arbiter.name, standby, instances, tests, ignore });
+  }
+
+  private async inspect(host: Arbiter, confirmedKey: string, instance: QnetdInstance): Promise<Result<ArbiterFacts>> {
+    const { found } = await this.hosts.many([{ ...host, confirmedKey }], AbortSignal.timeout(MINUTE_MS), (sessionOf) =>
+      probeArbiter(host, instance, sessionOf, this.clock),
+    );
+    if ('unreachable' in found) return fail(found.unreachable);
+    const findings: Finding[] = arbiterHostFindings(found.facts, host.address);
+    return hasError(findings) ? fail(...findings) : succeed(found.facts, findings);
+  }
+}
+
+const accessTo = (
+  { sshPort, credentialId }: Arbiter,
+  confirmedKey: string,
+  { oldHostAddress: address }: Promotion,
+): SshAccess | undefined => (address === undefined ? undefined : { address, sshPort, credentialId, confirmedKey });

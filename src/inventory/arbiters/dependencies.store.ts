@@ -1,0 +1,80 @@
+import { Injectable } from '@nestjs/common';
+import { placeOf } from '../../corosync/qnetd/instance-place.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import type { Session, Transaction } from '../../platform/database/database.ts';
+import { entityRows } from '../../platform/database/entity-rows.ts';
+import { lockIfShared, updateRow } from '../../platform/database/rows.ts';
+import { Cluster } from '../clusters/cluster.entity.ts';
+import { HostKey } from '../hosts/host-key.entity.ts';
+import { QnetdInstance, type Arbiter } from './arbiter.entity.ts';
+import { isNeeded, type Dependency } from './rules/dependency.ts';
+import { isSameMachine, type FormerHost, type Machine } from './rules/former-host.ts';
+
+/** A cluster without a device needs no qnetd. */
+const HAS_DEVICE = `(state = 'onboarded' OR job_id IS NOT NULL)`;
+
+/** A cluster, and a qnetd that it needs. */
+export interface Need {
+  readonly cluster: Cluster;
+  readonly dependency: Dependency;
+}
+
+export const newDependency = (
+  kind: Dependency['kind'],
+  instance: QnetdInstance,
+  { address, hostKey, certificateId }: Machine & Pick<Dependency, 'certificateId'>,
+): Dependency => {
+  const instanceId = instance.id;
+  return { id: randomUUIDv7(), kind, instanceId, address, hostKey, unit: placeOf(instance).unit, certificateId };
+};
+
+/** Which qnetds clusters depend on besides their recorded one. This is about arbiters, so callers have checked for the MSP's scope. */
+@Injectable()
+export class DependenciesStore {
+  /** The clusters that have any dependency, in order of registration. */
+  dependents(session: Session): Promise<Cluster[]> {
+    return entityRows(session, Cluster, `WHERE dependencies <> '[]' AND ${HAS_DEVICE} ORDER BY id`, []);
+  }
+
+  async needs(session: Session): Promise<Need[]> {
+    return (await this.dependents(session)).flatMap((cluster) =>
+      cluster.dependencies.filter(isNeeded).map((dependency) => ({ cluster, dependency })),
+    );
+  }
+
+  /** The needs for any qnetd on the machine that an entry stands for now. */
+  async needsAt(session: Session, host: Arbiter): Promise<Need[]> {
+    const machine = await this.machineOf(session, host);
+    return (await this.needs(session)).filter(({ dependency }) => isSameMachine(dependency, machine));
+  }
+
+  async machineOf(session: Session, { address, hostKeyId }: Arbiter): Promise<Machine> {
+    const key = await session.manager.findOneBy(HostKey, { id: hostKeyId });
+    return { address, hostKey: key?.fingerprint ?? null };
+  }
+
+  /** The clusters whose nodes may use this instance, also those that a job is moving there. */
+  async usersOf(session: Session, instanceId: string): Promise<Cluster[]> {
+    const arriving = `job_id IN (SELECT id FROM jobs WHERE jobs.id = clusters.job_id AND plan LIKE ?)`;
+    const where = `WHERE (instance_id = ? OR ${arriving}) AND ${HAS_DEVICE} ORDER BY id`;
+    return entityRows(session, Cluster, where, [instanceId, `%"toInstanceId":"${instanceId}"%`]);
+  }
+
+  /** Jobs and promotions may do this at once in different processes, so the row is locked before it is read. */
+  async change(
+    tx: Transaction,
+    id: string,
+    change: (before: readonly Dependency[]) => readonly Dependency[],
+  ): Promise<void> {
+    const cluster = await tx.manager.findOne(Cluster, { where: { id }, ...lockIfShared(tx) });
+    if (cluster) await updateRow(tx, Cluster, { id }, { dependencies: change(cluster.dependencies) });
+  }
+
+  remove(tx: Transaction, clusterId: string, ids: readonly string[]): Promise<void> {
+    return this.change(tx, clusterId, (before) => before.filter(({ id }) => !ids.includes(id)));
+  }
+
+  storeFormerHosts(tx: Transaction, id: string, formerHosts: readonly FormerHost[]): Promise<void> {
+    return updateRow(tx, QnetdInstance, { id }, { formerHosts });
+  }
+}
