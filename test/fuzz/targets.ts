@@ -4,6 +4,7 @@ import { confTargets } from './targets/conf.ts';
 import { echoTargets } from './targets/echoes.ts';
 import { factTargets } from './targets/facts.ts';
 import { firewallTargets } from './targets/firewall.ts';
+import { handOverTargets } from './targets/hand-over.ts';
 import { inventoryTargets } from './targets/inventory.ts';
 import { probeTargets } from './targets/probe.ts';
 import { settingsTargets } from './targets/settings.ts';
@@ -17,6 +18,7 @@ export const TARGETS: readonly Target[] = [
   ...factTargets,
   ...probeTargets,
   ...firewallTargets,
+  ...handOverTargets,
   ...certificateTargets,
   ...voteStateTargets,
   ...inventoryTargets,

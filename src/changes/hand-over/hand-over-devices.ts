@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { readPortTest } from '../../corosync/qnetd/port-test.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { error } from '../../kernel/finding.ts';
 import { planned, StepFailure, type Step, type StepWork } from '../step.ts';
@@ -78,7 +79,7 @@ const requirePreviousQnetd = async ({ subject, input: { nodes, sides }, hostOf }
   if (!node || !sides.previous || !changesQnetd(sides)) return;
   const { host, port } = sides.previous;
   const printed = await hostOf(node.hostId).wait(SCRIPTS.tryPort, [host, String(port)], 25_000);
-  if (printed.startsWith('connected')) return;
+  if (readPortTest(printed).result === 'connected') return;
   const message = `The previous qnetd (${host}, port ${port}) does not answer, so "${subject}" stays with the new one. Start the previous one again, or give this job up and run: umpire reconcile ${subject}.`;
   throw new StepFailure(error('previous_qnetd_away', subject, message, { host, port }));
 };

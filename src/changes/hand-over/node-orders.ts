@@ -1,8 +1,9 @@
 import { SCRIPTS, UMPIRE_DEVICE } from '../../corosync/scripts.ts';
+import { readDeviceStatus, readSupersedingNumber } from '../../corosync/tools/umpire-device.ts';
 import { HostRefusal, type HostSession } from '../../inventory/hosts/host-session.ts';
 import { error } from '../../kernel/finding.ts';
 import type { Answer, Order, Side } from './rules/protocol.ts';
-import { sideOf, type DeviceStatus, type QnetdAddress } from './rules/sides.ts';
+import { sideOf, type QnetdAddress } from './rules/sides.ts';
 
 /* The orders of a hand-over as commands of `umpire-device` (corosync/scripts/umpire-device.sh). */
 
@@ -46,10 +47,13 @@ export const sendOrder = async (
   order: Order,
 ): Promise<Answer> => {
   const printed = await run(host, node, sides, order);
-  const higher = /^superseded (\d{1,15})$/m.exec(printed)?.[1];
-  if (higher !== undefined) return { kind: 'superseded', number: Number(higher) };
+  const number = readSupersedingNumber(printed);
+  if (number !== null) return { kind: 'superseded', number };
   if (order.kind !== 'claim') return { kind: 'done' };
-  return { kind: 'done', side: sideOf(statusIn(printed, node.subject), sides, node.stage) };
+  const status = readDeviceStatus(printed);
+  if (!status)
+    throw new HostRefusal(error('command_failed', node.subject, `umpire-device on ${node.subject} printed no status.`));
+  return { kind: 'done', side: sideOf(status, sides, node.stage) };
 };
 
 const run = async (host: HostSession, node: HandedNode, sides: Addresses, order: Order): Promise<string> => {
@@ -74,18 +78,6 @@ const releaseWords = ({ stage }: HandedNode, sides: Addresses, side: Side): stri
   const database = stage === null ? KEEP : side === 'next' ? stage : `${stage}.before`;
   const address = sides[side];
   return address ? [address.host, String(address.port), database, address.tls] : [KEEP, KEEP, database];
-};
-
-const statusIn = (printed: string, subject: string): DeviceStatus => {
-  const [, held, database = KEEP, host, port] =
-    /^number \d+\nheld (yes|no)\ndatabase (\S+)\nside (?:-|(\S+) (\d+) \w+)\n$/.exec(printed) ?? [];
-  if (held === undefined)
-    throw new HostRefusal(error('command_failed', subject, `umpire-device on ${subject} printed no status.`));
-  return {
-    isHeld: held === 'yes',
-    database: database === KEEP ? null : database,
-    address: host === undefined ? null : { host, port: Number(port) },
-  };
 };
 
 const noteFor = (node: HandedNode, sides: Addresses): string => {

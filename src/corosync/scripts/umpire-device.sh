@@ -37,7 +37,7 @@ read_number() {
 # then on. An order of a person has no claim, and so ends that of the service.
 # Arguments: NUMBER [claim]
 admit() {
-  case $1 in '' | *[!0-9]*) usage >&2 && exit 64 ;; esac
+  case $1 in '' | *[!0-9]* | ???????????????*) usage >&2 && exit 64 ;; esac
   mkdir -p "$home"
   exec 8>>/run/umpire-device.lock
   flock 8

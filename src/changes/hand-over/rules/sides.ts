@@ -1,4 +1,5 @@
 import type { DeviceNet } from '../../../corosync/conf/read-device.ts';
+import type { DeviceStatus } from '../../../corosync/tools/umpire-device.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Side } from './protocol.ts';
 
@@ -40,15 +41,6 @@ const qnetdOf = (node: SeenNode, { host, port, tls }: QnetdAddress): QnetdAddres
   const { net } = device.value;
   return { host: net.host, port: net.port, tls: TLS_AS_WRITTEN[net.tls] };
 };
-
-/** What `umpire-device` reports when it is claimed. */
-export interface DeviceStatus {
-  readonly isHeld: boolean;
-  /** The target of the link to its NSS database; null if it is no link. */
-  readonly database: string | null;
-  /** What it was last released for; null if corosync.conf decides. */
-  readonly address: Pick<QnetdAddress, 'host' | 'port'> | null;
-}
 
 /** @param stage the name of the new database of this node; null if it keeps the one it has */
 export const sideOf = (

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { changeOfAlgorithm, move, onProxmox, promotion, withDeadNode } from './model/scenarios.ts';
 import { explore, type Verdict } from './model/search.ts';
-import { RULES, type Scenario } from './model/state.ts';
+import { FAULTS, RULES, type Fault, type Scenario } from './model/state.ts';
 
 type Case = [name: string, scenario: Scenario];
 
 /** A person or a restored backup multiplies the states, so they get searches of their own. */
 const alone = (scenario: Scenario): Scenario => ({ ...scenario, without: [...scenario.without, 'person', 'restore'] });
 const restored = (scenario: Scenario): Scenario => ({ ...scenario, without: [...scenario.without, 'person'] });
+const only = (scenario: Scenario, ...faults: readonly Fault[]): Scenario => ({
+  ...scenario,
+  without: FAULTS.filter((fault) => !faults.includes(fault)),
+});
 const onBoth = (name: string, scenario: Scenario): Case[] => [
   [name, scenario],
   [`${name}, on Proxmox VE`, onProxmox(scenario)],
@@ -28,26 +32,37 @@ describe('a hand-over never has two quorate partitions, can always finish, and l
     ...onBoth('a move of 2 nodes that drop a dead one, with 2 faults', alone(withDeadNode(2))),
     ...onBoth('3 nodes going to lms with 1 fault', changeOfAlgorithm(3, 1, 'lms')),
     ...onBoth('3 nodes going to ffsplit with 1 fault', changeOfAlgorithm(3, 1, 'ffsplit')),
+    ['4 nodes going to ffsplit with a cut link', only(changeOfAlgorithm(4, 1, 'ffsplit'), 'link')],
   ])('%s', expectSound, 600_000);
+
+  it.each<Case>([
+    ...onBoth('a move of 2 nodes with 3 faults', alone(move(2, 3))),
+    ...onBoth('a move of 2 nodes with 2 faults, a person included', move(2, 2)),
+    ...onBoth('a move of 3 nodes with 2 faults', alone(move(3, 2))),
+    ...onBoth('a move of 4 nodes with 1 fault', restored(move(4, 1))),
+    ...onBoth('a promotion for 2 nodes with 2 faults, a restore included', restored(promotion(2, 2))),
+    ...onBoth('3 nodes going to lms with 2 faults', alone(changeOfAlgorithm(3, 2, 'lms'))),
+    ...onBoth('4 nodes going to ffsplit with 1 fault', changeOfAlgorithm(4, 1, 'ffsplit')),
+  ])('%s', { tags: 'thorough', timeout: 3_600_000 }, expectSound);
 });
 
 describe('the search finds what goes wrong without', () => {
-  const usual = alone(onProxmox(move(2, 2)));
+  const pair = onProxmox(move(2, 2));
   const WITHOUT: Record<keyof typeof RULES, [Scenario, Verdict['broken']]> = {
-    oneQnetdPerDatabase: [{ ...usual, faults: 3 }, 'safe'],
-    holdIsOnDisk: [usual, 'safe'],
-    noSelfRelease: [usual, 'safe'],
-    seesAllNodes: [usual, 'safe'],
-    freezesFirst: [usual, 'safe'],
-    waitsForAll: [usual, 'safe'],
-    storesFirst: [{ ...usual, faults: 3 }, 'safe'],
-    releasesStoredSide: [usual, 'safe'],
-    refusesLowerNumbers: [{ ...usual, faults: 3 }, 'safe'],
-    refusesOtherClaims: [move(2, 2), 'safe'],
-    asksWhereDevicesAre: [restored(move(2, 2)), 'safe'],
-    fileComesLast: [{ ...usual, faults: 1 }, 'survives'],
-    strictReload: [alone(changeOfAlgorithm(4, 1, 'ffsplit')), 'safe'],
-    deadNodesStayOff: [alone(withDeadNode(1)), 'safe'],
+    oneQnetdPerDatabase: [only({ ...pair, faults: 3 }, 'edit', 'power', 'link'), 'safe'],
+    holdIsOnDisk: [only(pair, 'power', 'link'), 'safe'],
+    noSelfRelease: [only(pair, 'link'), 'safe'],
+    seesAllNodes: [only(pair, 'link'), 'safe'],
+    freezesFirst: [only(pair, 'link'), 'safe'],
+    waitsForAll: [only(pair, 'link'), 'safe'],
+    storesFirst: [only({ ...pair, faults: 3 }, 'crash', 'power', 'link'), 'safe'],
+    releasesStoredSide: [only(pair, 'undo', 'link'), 'safe'],
+    refusesLowerNumbers: [only({ ...pair, faults: 3 }, 'undo', 'late', 'link'), 'safe'],
+    refusesOtherClaims: [only(pair, 'person', 'link'), 'safe'],
+    asksWhereDevicesAre: [only(pair, 'restore', 'link'), 'safe'],
+    fileComesLast: [only({ ...pair, faults: 1 }, 'power'), 'survives'],
+    strictReload: [only(changeOfAlgorithm(4, 1, 'ffsplit'), 'link'), 'safe'],
+    deadNodesStayOff: [only(withDeadNode(1), 'link'), 'safe'],
   };
 
   it.each(Object.entries(WITHOUT))(

@@ -1,3 +1,4 @@
+import { kindOfReload } from '../../../../../src/changes/hand-over/rules/protocol.ts';
 import { personEvents } from './person.ts';
 import { newJob, serviceEvents } from './service.ts';
 import { copy, keyOf, type Events, type Node, type Scenario, type State } from './state.ts';
@@ -43,11 +44,10 @@ const isFinished = (state: State, scenario: Scenario): boolean => {
 const isAlive = (state: State, scenario: Scenario): boolean => {
   const { stages, order } = state.service;
   const isOver = !stages.includes('orders') && !stages.includes('file');
-  // No qnetd to go to, or no side that a device may be started on (docs/hand-over.md, "What is given up").
-  const hasNoWay =
-    (!state.isAUp && order.side !== 'next') ||
-    (order.kind === 'change' && scenario.nodes >= 4) ||
-    (order.kind !== 'claim' && order.side === null && scenario.nodes >= 4);
+  // What docs/hand-over.md gives up: there is no qnetd to go to, or a change of algorithm has stopped halfway.
+  const isWithoutQnetd = !state.isAUp && order.side !== 'next';
+  const isStrict = scenario.how === 'in-gap' && kindOfReload(scenario.nodes) === 'strict';
+  const hasNoWay = isWithoutQnetd || (isStrict && (order.kind === 'change' || order.side === null));
   return (
     state.isExcused ||
     isOver ||

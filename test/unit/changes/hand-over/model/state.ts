@@ -32,18 +32,20 @@ export const RULES = {
   deadNodesStayOff: true,
 };
 
-export type Fault =
-  | 'link'
-  | 'power'
-  | 'edit'
-  | 'race'
-  | 'silence'
-  | 'late'
-  | 'crash'
-  | 'undo'
-  | 'haste'
-  | 'person'
-  | 'restore';
+export const FAULTS = [
+  'link',
+  'power',
+  'edit',
+  'race',
+  'silence',
+  'late',
+  'crash',
+  'undo',
+  'haste',
+  'person',
+  'restore',
+] as const;
+export type Fault = (typeof FAULTS)[number];
 
 export interface Scenario extends Readonly<typeof RULES> {
   /** The nodes that take part, and those that a person has declared dead. */

@@ -1,0 +1,111 @@
+import { mkdir, readFile, readlink, symlink, writeFile } from 'node:fs/promises';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { UMPIRE_DEVICE } from '../../../../src/corosync/scripts.ts';
+import { ScriptHost } from './change-script.ts';
+
+const NEW = ['10.0.0.2', '5410', 'nssdb.umpire-new'];
+const OLD = ['10.0.0.1', '5403', 'nssdb.umpire-new.before', 'on'];
+
+let host: ScriptHost;
+const path = (name: string): string => `${host.directory}/${name}`;
+
+beforeEach(async () => {
+  host = await ScriptHost.make();
+  for (const name of ['old', 'new']) await mkdir(path(`home/net/nssdb.umpire-${name}`), { recursive: true });
+  await symlink('nssdb.umpire-old', path('home/net/nssdb'));
+  await writeFile(path('pid'), '7\n');
+  await writeFile(
+    path('members'),
+    'runtime.members.1.status (str) = joined\nruntime.members.2.status (str) = joined\n',
+  );
+  const isHeld = `$([ -e ${path('home/umpire-hold')} ] && echo ' while held')`;
+  await host.program(
+    'systemctl',
+    `case "$*" in show*) exec cat ${path('pid')} ;; *KILL*) echo 0 >${path('pid')} ;; esac
+     [ "$1" != kill ] || shift 2; echo "$1${isHeld}" >>${path('log')}`,
+  );
+  await host.program('corosync-cmapctl', `echo "$*" >>${path('log')}; cat ${path('members')}`);
+  await host.program('corosync-qdevice-tool', 'exit 3');
+});
+afterEach(() => host[Symbol.asyncDispose]());
+
+/** @param claim null for a person */
+const order = (claim: number | null, ...args: readonly (string | number)[]) => {
+  const text = UMPIRE_DEVICE.text
+    .replace(/^PATH=.*$/m, claim === null ? '' : `UMPIRE_CLAIM=${claim}`)
+    .replace('home=/etc/corosync/qdevice', `home=${path('home')}`)
+    .replace('/run/umpire-device.lock', path('lock'));
+  return host.runAlone(text, ...args.map(String));
+};
+const status = async (): Promise<string> => (await order(null, 'status')).stdout;
+const log = async (): Promise<string[]> =>
+  (await readFile(path('log'), 'utf8').catch(() => '')).split('\n').slice(0, -1);
+
+describe('umpire-device (invariant 32)', () => {
+  it('stores the hold, then freezes the device, checks the membership, and only then kills it', async () => {
+    expect(await order(null, 'hold', 1, 2)).toMatchObject({ exitCode: 0 });
+    expect(await log()).toEqual(['STOP while held', 'runtime.members.', 'KILL while held', 'stop while held']);
+  });
+
+  it('lets the device run on if a node is missing, even if the others are quorate on their own', async () => {
+    const { exitCode, stderr } = await order(null, 'hold', 1, 3);
+    expect([exitCode, stderr]).toEqual([70, expect.stringContaining('umpire: membership_differs: ')]);
+    expect(await log()).toEqual(['STOP while held', 'runtime.members.', 'CONT while held']);
+  });
+
+  it('stores database and address before it lifts the hold, and can go back, as often as it is told (invariant 10)', async () => {
+    await order(null, 'hold', 1, 2);
+    for (let times = 0; times < 2; times += 1) await order(null, 'release', 2, ...NEW);
+    expect(await status()).toBe('number 2\nheld no\ndatabase nssdb.umpire-new\nside 10.0.0.2 5410 required\n');
+    expect((await log()).at(-1)).toBe('start');
+    for (let times = 0; times < 2; times += 1) await order(null, 'release', 4, ...OLD);
+    expect(await status()).toBe('number 4\nheld no\ndatabase nssdb.umpire-old\nside 10.0.0.1 5403 on\n');
+  });
+
+  it('gives the device the stored address before each start', async () => {
+    await order(null, 'set-address');
+    expect(await log()).toEqual([]);
+    await order(null, 'release', 2, ...NEW);
+    await order(null, 'set-address');
+    expect((await log()).slice(-3).map((line) => line.replace('-s quorum.device.net.', ''))).toEqual([
+      'host str 10.0.0.2',
+      'port str 5410',
+      'tls str required',
+    ]);
+  });
+
+  it.each<[string, number | null, (string | number)[]]>([
+    ['a lower number', 5, ['release', 5, ...NEW]],
+    ['a lower number of a person', null, ['release', 5, ...NEW]],
+    ['an earlier claim, whatever its number', 4, ['release', 99, ...NEW]],
+    ['a claim that is not higher', 6, ['claim', 6]],
+  ])('changes nothing for %s', async (_, claim, args) => {
+    await order(5, 'claim', 5);
+    await order(5, 'hold', 6, 2);
+    const before = [await status(), await log()];
+    expect(await order(claim, ...args)).toMatchObject({ exitCode: 3, stdout: 'superseded 6\n' });
+    expect([await status(), await log()]).toEqual(before);
+  });
+
+  it('refuses the service after an order of a person, until it claims the node again', async () => {
+    await order(5, 'claim', 5);
+    await order(null, 'hold', 6, 2);
+    expect(await order(5, 'release', 7, ...NEW)).toMatchObject({ exitCode: 3 });
+    expect(await order(7, 'claim', 7)).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringContaining('held yes') as string,
+    });
+  });
+
+  it.each([
+    ['the letter from the note instead of a number', ['release', 'M', ...NEW], 64],
+    ['a database that is not ours', ['release', 2, '10.0.0.2', '5410', '../other'], 64],
+    ['a database that is missing', ['release', 2, '10.0.0.2', '5410', 'nssdb.umpire-gone'], 70],
+    ['too few arguments', ['release', 2], 64],
+  ])('stays held for %s', async (_, args, exitCode) => {
+    await order(null, 'hold', 1, 2);
+    expect(await order(null, ...args)).toMatchObject({ exitCode });
+    expect(await status()).toContain('held yes');
+    expect(await readlink(path('home/net/nssdb'))).toBe('nssdb.umpire-old');
+  });
+});
