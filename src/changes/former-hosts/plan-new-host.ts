@@ -9,7 +9,6 @@ import { fail, succeed, type Result } from '../../kernel/finding.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { PlanRequest } from '../job-kind.ts';
 import { InstanceContents } from '../prepare-arbiter/instance-contents.ts';
@@ -49,7 +48,7 @@ export class PlanNewHost {
     if (needs.length > 0) return fail(...stillNeeded('instance_in_use', arbiter.name, 'qnetd on this host', needs));
     const old = instance.formerHosts.findLast(({ kind }) => kind === 'taken-over');
     if (!old?.stopAt || !awaitsNewHost(instance)) return succeed({ stage: [] });
-    const host = { ...old.stopAt, id: randomUUIDv7(), hostKeyId: arbiter.hostKeyId };
+    const host = { ...old.stopAt, id: instance.id, hostKeyId: arbiter.hostKeyId };
     const sessionOf = (id: string, subject: string) => (id === host.id ? openOther(host) : openHost(id, subject));
     const stop = await planStop({ host, instance, served }, sessionOf, this.clock);
     return stop.ok ? succeed({ stage: [stop.value], otherHost: host }) : stop;

@@ -77,7 +77,7 @@ const addPromotion = async (insert: Insert, dataDirectory: string): Promise<void
     [21, 'arbiter.changed', B, PROMOTED_AT],
   ] as const) {
     const data = JSON.stringify({ arbiterId: ARBITER, address });
-    await insert('audit_events', { id: idOf(number), at, kind, actor: '{}', data, seq: number - 20, leaf_hash: '' });
+    await insert('audit_events', { id: idOf(number), at, kind, actor: '{}', data, seq: 1_000 + number, leaf_hash: '' });
   }
   const campaign = { kind: 'rebuild', reason: '', pace: '{}', options: '{}', state: 'done', losses_since: 1 };
   await insert('campaigns', { id: CAMPAIGN, ...campaign, version: 1, created_at: PROMOTED_AT });

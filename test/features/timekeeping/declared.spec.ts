@@ -33,6 +33,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'changes/sweep-jobs.ts': INTERVAL,
   'conformance/watch-conformance.ts': STORED,
   'create-app.ts': INTERVAL,
+  'failover/refuse-old-hosts.ts': INTERVAL,
   'failover/test-arbiters.ts': COMPARED,
   'platform/clock/repeat.ts': INTERVAL,
   'platform/database/checkpoints.ts': INTERVAL,

@@ -16,8 +16,10 @@ import {
   NOW,
   withClient,
   withCluster,
+  withClusters,
   withDevice,
   withInventory,
+  withNet,
   withOwnRow,
   withoutArbiter,
   withoutView,
@@ -326,6 +328,27 @@ describe('the arbiter’s vote', () => {
   });
 });
 
+const leftBehind = faults(
+  withInventory((inventory) => ({ ...inventory, formerQnetds: [{ address: '192.0.2.9', unit: 'umpire-qnetd@5410' }] })),
+  ...[1, 2].map((id) => withNet(id, { host: '192.0.2.9' })),
+  withClusters(() => []),
+  withStatus({}),
+);
+
+describe('a cluster that was left behind at a former host', () => {
+  it('has its vote from there, although the present host does not list it', () => {
+    const state = voteState(leftBehind(world({ nodeCount: 2 })));
+    expect(state).toMatchObject({ state: 'at-risk', presence: 'degraded', votes: { qdevice: 1 } });
+    expect(codes(state)).toEqual(['uses_former_host']);
+  });
+
+  it('is told how to start that qnetd, and not the present one, if it gets no answer', () => {
+    const state = voteState(leftBehind(world({ nodeCount: 2, arbiter: 'down' })));
+    expect(found(state, 'uses_former_host').message).toContain('"systemctl enable --now umpire-qnetd@5410"');
+    expect(codes(state)).not.toContain('qnetd_down');
+  });
+});
+
 describe('the findings', () => {
   const worlds: VoteEvidence[] = [
     ...singleFaults.map(({ fault }) => fault(world({ nodeCount: 4 }))),
@@ -335,6 +358,7 @@ describe('the findings', () => {
     world({ nodeCount: 2, down: [2] }),
     withInventory((inventory) => ({ ...inventory, device: null }))(world({ nodeCount: 2 })),
     withoutView(1)(world({ nodeCount: 2, device: deviceFor(2), arbiter: 'down' })),
+    leftBehind(world({ nodeCount: 2 })),
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 
