@@ -62,6 +62,10 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     await cluster.last.host.powerOff();
     await untilFormed([cluster.first]);
     await expectClients(OWN, 1);
+    // A node that is back soon enough is simply released at the second attempt.
+    const handOver = async () =>
+      (await client.get<JobView>(`/v1/jobs/${id}`)).steps.find(({ name }) => name === 'hand-over-devices');
+    await expect.poll(handOver, { timeout: 120_000, interval: 500 }).not.toMatchObject({ state: 'running' });
     await cluster.last.host.powerOn();
     await swap.fail();
     await cluster.formed();
