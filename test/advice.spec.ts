@@ -38,6 +38,7 @@ const IN_SUITES = Object.entries({
   'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
   'regained-trust.spec.ts': 'trust_restorable',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
+  'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
   'stranded.spec.ts': 'previous_qnetd_away',
   'strangers.spec.ts': 'not_one_cluster membership_not_tested stranger_at_address node_not_vouched not_a_member',
 });
@@ -61,7 +62,7 @@ const WITHOUT_ADVICE = wordsOf(`already_onboarded already_prepared already_there
   qdevice_single_point_of_failure last_node_overload ceph_stops_without_majority firewall_admits no_firewall ssh_aborted
   rollover_rests awaits_renewal phase_not_reached vote_not_watched vote_watched_no_more restart_keeps_quorum
   quorum_lost_already refusal_cannot_be_tried certificate_not_revocable sbd_timeout_raised sbd_timeout_restored
-  sbd_timeout_kept ha_disarmed_meanwhile ha_stays_armed ha_already_disarmed already_revoked address_taken
+  sbd_timeout_kept split_brain_suspected device_in_hand_over ha_disarmed_meanwhile ha_stays_armed ha_already_disarmed already_revoked address_taken
   older_job_under_way`);
 
 /** These are about the service, its own keys or the form of a request, and not about hosts, clusters or votes. */

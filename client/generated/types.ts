@@ -1218,6 +1218,14 @@ export type AgentReport = {
             stdout: string;
             stderr?: string;
         };
+        /**
+         * Prints `brief` or `lasting` while a hand-over holds the device. Older agents leave it out.
+         */
+        hold?: {
+            exitCode: number;
+            stdout: string;
+            stderr?: string;
+        };
     };
 };
 
@@ -3186,7 +3194,7 @@ export type Alert = {
      * Identifies the rule and the subject. At most one alert with the same key is open.
      */
     dedupKey: string;
-    rule: 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
+    rule: 'split_brain' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
     severity: 'critical' | 'error' | 'warning' | 'info';
     state: 'open' | 'resolved';
     subject: {
@@ -3298,7 +3306,7 @@ export type AlertRulePage = {
 };
 
 export type AlertRule = {
-    rule: 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
+    rule: 'split_brain' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
     title: string;
     about: Array<'cluster' | 'instance' | 'arbiter' | 'job'>;
     why: string;
@@ -4698,7 +4706,7 @@ export type AlertsListData = {
          */
         cursor?: string;
         state?: 'open' | 'resolved';
-        rule?: 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
+        rule?: 'split_brain' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
         severity?: 'critical' | 'error' | 'warning' | 'info';
         clusterId?: string;
         /**

@@ -45,13 +45,13 @@ export const RESTORE = composed('restore', 'pve-lock', 'restore');
 export const UMPIRE_DEVICE = composed('umpire-device', 'kill-qdevice', 'swap-link', 'umpire-device');
 
 /** The agent that reports from a node. It is sent as a payload of `installAgent`. */
-export const AGENT = load('agent');
+export const AGENT = composed('agent', 'device-hold', 'agent');
 
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {
   gatherNode: gathering('gather-node', 'guests', 'sbd-state'),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
-  lookNode: reading('look-node'),
+  lookNode: reading('look-node', 'device-hold'),
   lookArbiter: readingQnetd('look-arbiter'),
   lookClients: readingQnetd('look-clients'),
   lookGates: reading('look-gates', 'signs'),

@@ -101,9 +101,9 @@ export class ClusterListStore {
   }
 
   /** Every onboarded cluster, the most urgent first. */
-  states(session: Session, scope: Scope, now: Instant): Promise<{ name: string; state: State }[]> {
+  states(session: Session, scope: Scope, now: Instant): Promise<{ id: string; name: string; state: State }[]> {
     const { sql, values } = fromWhere(conditionsOf(scope, { state: 'onboarded' }, now), now);
-    return rowsAside(session, `SELECT name, vote AS state ${sql} ORDER BY ${URGENCY}, folded_name`, values);
+    return rowsAside(session, `SELECT id, name, vote AS state ${sql} ORDER BY ${URGENCY}, folded_name`, values);
   }
 
   async votesOf(session: Session, ids: readonly string[]): Promise<Map<string, VoteStateRow>> {

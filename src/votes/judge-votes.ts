@@ -1,9 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { CustomersStore } from '../customers/customers.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { nodeId, type ClusterName } from '../kernel/names.ts';
 import { freshUntil, limitsOf } from './rules/cadence.ts';
 import { isFresh, type Inventory, type VoteEvidence } from './rules/views.ts';
 import { voteState } from './rules/judge-vote.ts';
+import { hasRepairCommand } from './rules/repair.ts';
 import type { VoteState } from './rules/vote-state.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -38,6 +40,7 @@ export class JudgeVotes {
     private readonly database: Database,
     private readonly clusters: ClustersStore,
     private readonly stopped: StoppedUnits,
+    private readonly customers: CustomersStore,
     private readonly views: NewestViews,
     private readonly firewalls: PortFirewalls,
     @Inject(CONFIG) private readonly config: Config,
@@ -57,12 +60,13 @@ export class JudgeVotes {
     const at = this.clock.now();
     const evidence: VoteEvidence = {
       inventory: { ...inventoryOf(cluster), firewall, unit },
-      arbiter: ofArbiter && { ...ofArbiter.sight, at: ofArbiter.lastAt },
+      arbiter: ofArbiter && { ...ofArbiter.sight, at: ofArbiter.lastAt, unchanged: ofArbiter.unchanged },
       nodes: ofNodes.map(({ source, view }) => ({
         ...view.sight,
         id: source.nodeId,
         address: source.address,
         at: view.lastAt,
+        unchanged: view.unchanged,
         source: source.kind,
       })),
       at,
@@ -71,7 +75,23 @@ export class JudgeVotes {
     const sources = [{ source: instance, view: ofArbiter }, ...ofNodes]
       .filter(({ source, view }) => view && this.isFresh(source, view.lastAt, at))
       .map(({ source }) => source);
-    return { cluster, vote: voteState(evidence), evidence, at, sources, freshUntil: freshUntil(evidence) };
+    return {
+      cluster,
+      vote: await this.stateOf(cluster, evidence),
+      evidence,
+      at,
+      sources,
+      freshUntil: freshUntil(evidence),
+    };
+  }
+
+  /** Votes are evaluated often, so the customer is loaded only if a finding has a command that names the cluster. */
+  async stateOf({ name, customerId }: ClusterWithNodes, evidence: VoteEvidence): Promise<VoteState> {
+    const vote = voteState(evidence);
+    if (!hasRepairCommand(vote)) return vote;
+    const customer = await this.customers.find(this.database.read, EVERYTHING, customerId);
+    const path = customer ? `${customer.name}/${name}` : name;
+    return voteState({ ...evidence, inventory: { ...evidence.inventory, path } });
   }
 
   /** The evidence about a cluster that is not onboarded. Older views than its record may show a device that was removed since. */
@@ -136,6 +156,7 @@ export const inventoryOf = (cluster: ClusterWithNodes): Inventory => ({
   })),
   device: cluster.device,
   ...formerQnetdsOf(cluster),
+  hasJob: cluster.jobId !== null,
 });
 
 const formerQnetdsOf = ({ dependencies }: ClusterWithNodes): Pick<Inventory, 'formerQnetds'> => {

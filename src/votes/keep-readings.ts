@@ -134,7 +134,8 @@ export class KeepReadings {
     const instances = await this.judgeInstances.run(changes.instances);
     const changed = await this.judgeInstances.changedClusterIds(changes);
     const reported = this.pace.admit([...changes.reported].filter((id) => !changed.has(id)));
-    const judgements = await this.judge.judgeAll([...changed, ...reported]);
+    const readAgain = await this.votes.awaitingSecondReading(this.database.read, [...changes.repeated]);
+    const judgements = await this.judge.judgeAll(new Set([...changed, ...reported, ...readAgain]));
     await this.clientAddresses.run(judgements);
     await this.yielder.yieldIfDue();
     const judged = new Set(judgements.map(({ cluster }) => cluster.id));
@@ -149,7 +150,8 @@ export class KeepReadings {
     });
   }
 
-  private async take({ source, at, raw }: NewReading, { rows, repeated, changes, inFuture }: Batch): Promise<void> {
+  private async take(reading: NewReading, { rows, repeated, changes, inFuture }: Batch): Promise<void> {
+    const { source, at, askedAt, raw } = reading;
     const digest = digestOf(raw);
     const known = await this.views.of(source);
     if (known && isInFuture(known.lastAt, at)) inFuture.push({ source, at });
@@ -157,7 +159,7 @@ export class KeepReadings {
     // were judged without this view are then judged again.
     const before = known && this.judge.isFresh(source, known.lastAt, at) ? known : null;
     if (before?.digest === digest) {
-      this.views.putAgain(source, before, at);
+      this.views.putAgain(reading, before);
       const id = before.readingId;
       const row = rows.get(id);
       if (row) rows.set(id, { ...row, lastAt: at, looks: row.looks + 1 });
@@ -170,7 +172,7 @@ export class KeepReadings {
     await this.yielder.yieldIfDue();
     const id = randomUUIDv7();
     rows.set(id, { id, ...columnsOf(source), at, lastAt: at, looks: 1, digest, raw: textOf(raw) });
-    const view = this.views.put(source, { readingId: id, digest, lastAt: at }, sight);
+    const view = this.views.put(source, { readingId: id, digest, firstAt: at, lastAt: at, askedAt }, sight);
     await this.yielder.yieldIfDue();
     changes.addChanged(source, before?.sight ?? null, view.sight);
   }

@@ -1,6 +1,6 @@
 import type { QnetdCluster } from '../corosync/tools/qnetd-tool.ts';
 import type { InstanceSight } from './rules/instance-state.ts';
-import type { Instant } from '../kernel/time.ts';
+import { instant, plus, SECOND_MS, type Instant, type Period } from '../kernel/time.ts';
 import type { NodeSight } from './raw-reading.ts';
 
 export type AnySight = InstanceSight | NodeSight;
@@ -9,8 +9,14 @@ export type AnySight = InstanceSight | NodeSight;
 export interface StoredReading {
   readonly readingId: string;
   readonly digest: string;
+  readonly firstAt: Instant;
   readonly lastAt: Instant;
+  /** When the last reading began. It is not stored, and unknown for the report of an agent. */
+  readonly askedAt?: Instant | undefined;
 }
+
+/** How long a reading is taken to have been under way if its beginning is unknown. */
+const TRANSIT_MS = 5 * SECOND_MS;
 
 const clustersOf = (sight: InstanceSight | undefined): readonly QnetdCluster[] =>
   sight?.reading.kind === 'known' ? sight.reading.value : [];
@@ -43,12 +49,17 @@ export class NewestView<Sight> {
   readonly readingId: string;
   readonly digest: string;
   readonly lastAt: Instant;
+  private readonly firstAt: Instant;
+  private readonly askedAt: Instant;
   private readonly content: Sight | string;
 
-  private constructor({ readingId, digest, lastAt }: StoredReading, content: Sight | string) {
+  private constructor({ readingId, digest, firstAt, lastAt, askedAt }: StoredReading, content: Sight | string) {
     this.readingId = readingId;
     this.digest = digest;
     this.lastAt = lastAt;
+    // The clock may have been set back.
+    this.firstAt = instant(Math.min(firstAt, lastAt));
+    this.askedAt = askedAt ?? plus(lastAt, -TRANSIT_MS);
     this.content = content;
   }
 
@@ -65,9 +76,14 @@ export class NewestView<Sight> {
     return typeof this.content === 'string' ? (JSON.parse(this.content) as Sight) : this.content;
   }
 
+  /** From the arrival of the first reading with this content to the beginning of the last. */
+  get unchanged(): Period {
+    return { from: this.firstAt, to: this.askedAt };
+  }
+
   /** The same view, confirmed by a later reading. */
-  confirmedAt(lastAt: Instant): NewestView<Sight> {
-    const { readingId, digest } = this;
-    return new NewestView<Sight>({ readingId, digest, lastAt }, this.content);
+  confirmedAt(lastAt: Instant, askedAt?: Instant): NewestView<Sight> {
+    const { readingId, digest, firstAt } = this;
+    return new NewestView<Sight>({ readingId, digest, firstAt, lastAt, askedAt }, this.content);
   }
 }

@@ -1,10 +1,17 @@
 import { Injectable } from '@nestjs/common';
 import type { InstanceSight } from './rules/instance-state.ts';
-import type { Instant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { NewestView, type AnySight, type StoredReading } from './newest-view.ts';
 import { instanceSight, nodeSight, rawOf, type NodeSight, type RawReading } from './raw-reading.ts';
-import { keyOf, nodeSource, type InstanceSource, type NodeAtAddress, type NodeSource, type Source } from './source.ts';
+import {
+  keyOf,
+  nodeSource,
+  type InstanceSource,
+  type NewReading,
+  type NodeAtAddress,
+  type NodeSource,
+  type Source,
+} from './source.ts';
 import { VotesStore } from './votes.store.ts';
 
 type AnyView = NewestView<AnySight>;
@@ -70,8 +77,8 @@ export class NewestViews {
   }
 
   /** Caches a later reading with unchanged content. */
-  putAgain(source: Source, view: AnyView, at: Instant): void {
-    this.views.set(keyOf(source), view.confirmedAt(at));
+  putAgain({ source, at, askedAt }: NewReading, view: AnyView): void {
+    this.views.set(keyOf(source), view.confirmedAt(at, askedAt));
     this.unstored.add(keyOf(source));
   }
 
@@ -95,11 +102,12 @@ export class NewestViews {
     const session = this.database.read;
     const head = await this.votes.newestOf(session, source);
     if (!head) return this.keep(source, null, known);
+    if (known?.readingId === head.id && known.lastAt === head.lastAt) return this.keep(source, known, known);
     if (known?.readingId === head.id) return this.keep(source, known.confirmedAt(head.lastAt), known);
     const sight = sightOf(source, rawOf(await this.votes.rawOf(session, head.id)));
     const before = source.kind === 'node' && 'unreachable' in sight ? await this.lastAnswerOf(source) : undefined;
-    const { id: readingId, digest, lastAt } = head;
-    return this.keep(source, viewOf(source, { readingId, digest, lastAt }, withLastAddresses(before, sight)), known);
+    const stored = { readingId: head.id, digest: head.digest, firstAt: head.at, lastAt: head.lastAt };
+    return this.keep(source, viewOf(source, stored, withLastAddresses(before, sight)), known);
   }
 
   private async lastAnswerOf(source: NodeSource): Promise<AnySight | undefined> {

@@ -1,4 +1,5 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { holdIn } from '../corosync/tools/device-hold.ts';
 import { hasDeviceModel } from '../corosync/tools/device-model.ts';
 import { qdeviceTool } from '../corosync/tools/qdevice-tool.ts';
 import { qnetdListTool, qnetdStatusTool } from '../corosync/tools/qnetd-tool.ts';
@@ -72,10 +73,12 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
   const sections = new Map(Object.entries(raw.tools));
   const addresses = answer(sections, 'ownAddresses')?.split(/\s+/) ?? [];
   const isConfigured = hasDeviceModel(section(sections, 'deviceModel'));
+  const hold = holdIn(section(sections, 'hold'));
   return {
     quorum: quorumtool.parse(section(sections, 'quorum'), subject),
     device: qdeviceTool.parse(section(sections, 'device'), subject),
     ...(isConfigured === null ? {} : { deviceIsConfigured: isConfigured }),
+    ...(hold === null ? {} : { hold }),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.report ? { clockOffsetMs: raw.report.clockOffsetMs } : {}),
   };

@@ -115,16 +115,18 @@ export class ReadVotes {
 
   private async probeInstances(asked: readonly AskedInstance[], session: HostSession): Promise<NewReading[]> {
     const options = { args: asked.map(({ key }) => key), timeoutMs: INSTANCES_LOOK_MS };
+    const askedAt = this.clock.now();
     const raw = await rawOf(session, readingInstances(asked.length), options);
     const at = this.clock.now();
     if ('unreachable' in raw) return asked.map(({ source }) => ({ source, at, raw }));
     const sections = new Map(Object.entries(raw.tools));
-    return asked.map(({ source, key }) => ({ source, at, raw: { tools: outputOf(key, sections) } }));
+    return asked.map(({ source, key }) => ({ source, at, askedAt, raw: { tools: outputOf(key, sections) } }));
   }
 
   private async probeNode(node: Node, session: HostSession): Promise<NewReading> {
+    const askedAt = this.clock.now();
     const raw = await rawOf(session, SCRIPTS.lookNode, { timeoutMs: NODE_LOOK_MS });
-    return { source: nodeSource(node), at: this.clock.now(), raw };
+    return { source: nodeSource(node), at: this.clock.now(), askedAt, raw };
   }
 }
 

@@ -16,6 +16,8 @@ export class ReadingChanges {
   readonly clusterIds: Set<string>;
   /** Clusters for which only the agents on their nodes reported a change. */
   readonly reported = new Set<string>();
+  /** Clusters with a node that said the same as before. */
+  readonly repeated = new Set<string>();
   private readonly byInstance = new Map<string, ReadInstance>();
 
   /** @param clusterIds clusters to judge again in any case */
@@ -29,8 +31,9 @@ export class ReadingChanges {
   }
 
   addUnchanged(source: Source): void {
-    if (source.kind !== 'arbiter' || this.byInstance.has(source.instanceId)) return;
-    this.byInstance.set(source.instanceId, { source, isChanged: false, clusters: new Set() });
+    if (source.kind !== 'arbiter') this.repeated.add(source.clusterId);
+    else if (!this.byInstance.has(source.instanceId))
+      this.byInstance.set(source.instanceId, { source, isChanged: false, clusters: new Set() });
   }
 
   /** @param before the previous view; null if there was none or it had expired */

@@ -22,6 +22,9 @@ export const report = z
     tools: z.strictObject({
       quorum: toolOutput.describe('corosync-quorumtool -s'),
       device: toolOutput.describe('corosync-qdevice-tool -sv'),
+      hold: toolOutput
+        .exactOptional()
+        .describe('Prints `brief` or `lasting` while a hand-over holds the device. Older agents leave it out.'),
     }),
   })
   .meta({ id: 'AgentReport' });

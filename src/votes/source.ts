@@ -24,6 +24,8 @@ export interface NewReading {
   readonly source: Source;
   /** When it arrived, by the service's clock. */
   readonly at: Instant;
+  /** When the service asked for it; missing for the report of an agent. */
+  readonly askedAt?: Instant;
   readonly raw: RawReading;
 }
 

@@ -14,7 +14,6 @@ import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { JudgeVotes } from './judge-votes.ts';
 import { OutagesStore } from './outages/outages.store.ts';
-import { voteState } from './rules/judge-vote.ts';
 import {
   historyQuery,
   historySchema,
@@ -52,7 +51,8 @@ export class VotesController {
   )
   async now(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const cluster = await this.demand(caller, id);
-    if (cluster.state !== 'onboarded') return presentVote(voteState(await this.watch.onRequest(cluster)), null);
+    if (cluster.state !== 'onboarded')
+      return presentVote(await this.judge.stateOf(cluster, await this.watch.onRequest(cluster)), null);
     const { vote } = await this.judge.judge(cluster);
     const known = await this.votes.findState(this.database.read, caller.scope, id);
     // Views may have expired since the last judgement, so the state may differ from the stored one.

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Between, In, LessThan, Like, type FindOptionsWhere } from 'typeorm';
+import { Between, In, LessThan, Like, Not, type FindOptionsWhere } from 'typeorm';
 import { instant, type Instant, type Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../platform/database/each-row.ts';
@@ -7,6 +7,8 @@ import { findPage, type Page, type PageRequest } from '../platform/database/page
 import { plainRows } from '../platform/database/plain-rows.ts';
 import { lockIfShared } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
+import { needsSecondReading } from './rules/split-brain.ts';
+import type { State } from './rules/vote-state.ts';
 import type { NodeSource, Source } from './source.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
 import { rowWhere } from '../platform/database/entity-rows.ts';
@@ -90,12 +92,12 @@ export class VotesStore {
   }
 
   /** An arbiter's reading covers clusters of several customers, so callers must pick out only the cluster they need. */
-  newestOf(session: Session, source: Source): Promise<Pick<Reading, 'id' | 'digest' | 'lastAt'> | null> {
+  newestOf(session: Session, source: Source): Promise<Pick<Reading, 'id' | 'digest' | 'at' | 'lastAt'> | null> {
     const where: FindOptionsWhere<Reading> =
       source.kind === 'arbiter'
         ? { instanceId: source.instanceId }
         : { nodeId: source.nodeId, source: source.kind, customerId: source.customerId };
-    const select = { id: true, digest: true, lastAt: true } as const;
+    const select = { id: true, digest: true, at: true, lastAt: true } as const;
     return session.manager.findOne(Reading, { select, where, order: { at: 'DESC', id: 'DESC' } });
   }
 
@@ -117,6 +119,14 @@ export class VotesStore {
 
   findState(session: Session, scope: Scope, clusterId: string): Promise<VoteStateRow | null> {
     return session.manager.findOneBy(VoteStateRow, { clusterId, ...ownedBy(scope) });
+  }
+
+  /** Those of the clusters whose state rests on a sign of a split brain that no second reading has confirmed yet. */
+  async awaitingSecondReading(session: Session, clusterIds: readonly string[]): Promise<string[]> {
+    if (clusterIds.length === 0) return [];
+    const where = { clusterId: In([...clusterIds]), state: Not<State>('ok') };
+    const rows = await session.manager.find(VoteStateRow, { select: { clusterId: true, findings: true }, where });
+    return rows.filter(needsSecondReading).map(({ clusterId }) => clusterId);
   }
 
   /**

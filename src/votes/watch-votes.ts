@@ -15,8 +15,11 @@ import { ConnectionPool } from './connection-pool.ts';
 import { WatchFirewalls } from './firewall/watch-firewalls.ts';
 import { JudgeVotes } from './judge-votes.ts';
 import { ReadVotes } from './read-votes.ts';
+import { voteState } from './rules/judge-vote.ts';
+import { needsSecondReading } from './rules/split-brain.ts';
 import { isFresh, type VoteEvidence } from './rules/views.ts';
 import { UnreachableHosts } from './unreachable-hosts.ts';
+import { VotesStore } from './votes.store.ts';
 
 const LOOK_AT_ARBITER = 'look-at-arbiter';
 const LOOK_AT_NODES = 'look-at-nodes';
@@ -49,6 +52,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     private readonly clusters: ClustersStore,
     reach: ReachHosts,
     private readonly votes: ReadVotes,
+    private readonly states: VotesStore,
     private readonly judge: JudgeVotes,
     private readonly firewalls: WatchFirewalls,
     private readonly queue: WorkQueue,
@@ -157,15 +161,26 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     const nodes = cluster.nodes.filter((node) => !beat || this.unreachable.isDue(node.id));
     const reached = await this.votes.ofNodes(cluster, nodes, (node) => this.session(node));
     for (const [nodeId, wasReached] of reached) this.unreachable.record(nodeId, wasReached);
+    if ((await this.states.awaitingSecondReading(this.database.read, [clusterId])).length > 0) {
+      await this.arbiterNow(cluster.arbiterId);
+      await this.readAgain(cluster, reached);
+    }
     await Promise.all(nodes.map((node) => this.connections.release(node)));
     await this.firewalls.traceIfNeeded(cluster);
     return 'done';
   }
 
+  /** Confirms or refutes a split brain. Waiting for a node that did not answer would only delay that. */
+  private async readAgain(cluster: ClusterWithNodes, reached: ReadonlyMap<string, boolean>): Promise<void> {
+    const nodes = cluster.nodes.filter(({ id }) => reached.get(id));
+    await this.votes.ofNodes(cluster, nodes, (node) => this.session(node));
+  }
+
   /** Goes on for as long as the nodes show a device. One that a job is just setting up is not foreign. */
   private async readRegistered(cluster: ClusterWithNodes): Promise<WorkOutcome> {
     if (cluster.jobId !== null) return 'done';
-    await this.votes.ofNodes(cluster, cluster.nodes, (node) => this.session(node));
+    const reached = await this.votes.ofNodes(cluster, cluster.nodes, (node) => this.session(node));
+    if (needsSecondReading(voteState(await this.judge.asFound(cluster)))) await this.readAgain(cluster, reached);
     await Promise.all(cluster.nodes.map((node) => this.connections.release(node)));
     const { inventory, arbiter } = await this.judge.asFound(cluster);
     if (!inventory.isForeign) return 'done';

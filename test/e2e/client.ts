@@ -66,11 +66,11 @@ const ENDED = ['done', 'undone', 'frozen', 'cancelled'];
 
 export class Client {
   readonly url: string;
-  readonly #token: string;
+  readonly token: string;
 
   constructor(url: string, token: string) {
     this.url = url;
-    this.#token = token;
+    this.token = token;
   }
 
   async ask<T = Record<string, unknown>>(
@@ -82,7 +82,7 @@ export class Client {
     const response = await fetch(`${this.url}${path}`, {
       method,
       headers: {
-        authorization: `Bearer ${this.#token}`,
+        authorization: `Bearer ${this.token}`,
         ...(body === undefined ? {} : { 'content-type': 'application/json' }),
         ...headers,
       },
@@ -142,7 +142,7 @@ export class Client {
   /** Waits for a job to end using its event stream, without polling. */
   async jobEndStreamed(id: string): Promise<JobView> {
     const response = await fetch(`${this.url}/v1/jobs/${id}/events`, {
-      headers: { authorization: `Bearer ${this.#token}` },
+      headers: { authorization: `Bearer ${this.token}` },
     });
     await response.text();
     return this.job(id);

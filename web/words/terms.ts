@@ -86,10 +86,13 @@ export const CHANGE_KINDS = {
 };
 
 export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
+  split_brain: t('Split brain'),
+  two_qnetds: t('Nodes use two qnetds'),
   vote_lost: t('Quorum lost'),
   vote_absent: t('Arbiter’s vote is missing'),
   imposter: t('Unknown client at the arbiter'),
   certificate_expired: t('Certificate expired'),
+  device_held: t('Quorum device stays held'),
   next_failure_fatal: t('Next failure stops the cluster'),
   vote_unknown: t('Vote cannot be checked'),
   arbiter_unreachable: t('Arbiter unreachable'),

@@ -13,9 +13,14 @@ export const countOf = ({ total, expected, quorum }: Vote['votes']): string =>
     ? t('The votes are not known')
     : t('{total} of {expected} votes, {quorum} needed', { total, expected, quorum });
 
+const withCode = (findings: Judged['findings'], wanted: string): Finding | undefined =>
+  findings.find(({ code }) => code === wanted);
+
 /** How urgent it is. */
 export const meaningOf = ({ state, findings, votes, lossesSurvived }: Judged): string => {
   if (state === 'ok') return survives(lossesSurvived.withArbiter ?? 0);
+  if (withCode(findings, 'two_quorate_partitions')) return t('the cluster has a split brain');
+  if (withCode(findings, 'nodes_on_two_qnetds')) return t('one broken link causes a split brain');
   if (state === 'lost') return t('the cluster has no quorum');
   if (state === 'unknown') return t('there is no recent information');
   if (findings.some(({ code }) => code === 'one_failure_from_loss')) return t('one more failure stops it');
@@ -95,9 +100,43 @@ const firewallCause = ({ code, params }: Finding): Cause => {
   return { what, advice: admit + orOff };
 };
 
+const REASONS: Readonly<Record<string, (names: { readonly keep: string }) => string>> = {
+  'recorded-qnetd': (names) => t('Keep {keep}: that side uses the qnetd that Umpire has on record.', names),
+  larger: (names) => t('Keep {keep}: that side has more nodes.', names),
+  'lowest-node-id': (names) => t('Keep {keep}: the sides are equal, and that one has the lowest node id.', names),
+};
+
+/** The service has chosen the side to stop. */
+const twoVotesCause = ({ code, params }: Finding): Cause => {
+  const text = (name: string): string => listed([params[name] ?? []].flat().map(String));
+  const names = { stop: text('stop'), keep: text('keep'), command: text('command'), repair: text('repairCommand') };
+  const reason = REASONS[text('reason')]?.(names) ?? '';
+  if (code === 'two_quorate_partitions')
+    return {
+      what: t('Two sides are quorate without seeing each other.'),
+      advice: `${t('Stop {stop} now: run `{command}` there, or cut the power.', names)} ${reason}`,
+    };
+  return {
+    what: t('The nodes use different qnetds.'),
+    advice: `${t('Run `{repair}`. If that has to wait, run `{command}` on {stop}.', names)} ${reason}`,
+  };
+};
+
+const heldCauses = (findings: Judged['findings'], cluster: Hosts): Cause[] => {
+  const held = findings.filter(({ code }) => code === 'device_held');
+  const nodes = listed(held.map(({ subject }) => hostName(cluster, subject)));
+  return held.slice(0, 1).map(({ params }) => ({
+    what: t('An unfinished hand-over holds the quorum device on {nodes}.', { nodes }),
+    advice: t('Run `{repair}`. Starting the device by hand does nothing.', { repair: String(params['repairCommand']) }),
+  }));
+};
+
 export const commonCausesIn = (findings: Judged['findings'], cluster: Hosts): Cause[] => {
+  const twoVotes = withCode(findings, 'two_quorate_partitions') ?? withCode(findings, 'nodes_on_two_qnetds');
+  // The other causes would advise bringing back the very nodes that have to stop.
+  if (twoVotes) return [twoVotesCause(twoVotes)];
   const dropped = findings.find(({ code }) => code === 'firewall_drops_node' || code === 'firewall_may_drop_node');
-  const others = otherCausesIn(findings, cluster);
+  const others = [...heldCauses(findings, cluster), ...otherCausesIn(findings, cluster)];
   return dropped ? [firewallCause(dropped), ...others] : others;
 };
 

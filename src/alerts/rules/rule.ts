@@ -1,3 +1,5 @@
+import { CRITICAL_RULES } from './critical-rules.ts';
+
 /** Most severe first. `critical` is worth waking someone up. */
 export const ALERT_SEVERITIES = ['critical', 'error', 'warning', 'info'] as const;
 export type AlertSeverity = (typeof ALERT_SEVERITIES)[number];
@@ -29,56 +31,18 @@ export interface AlertRule extends RuleSettings {
 
 /** All rules with their defaults, most severe first. Never reuse a name for another meaning: ticket systems know it. */
 export const ALERT_RULES = [
+  ...CRITICAL_RULES,
   {
-    name: 'vote_lost',
-    title: 'Quorum lost',
+    name: 'device_held',
+    title: 'Quorum device stays held',
     about: ['cluster'],
     enabled: true,
-    severity: 'critical',
-    afterSeconds: 0,
-    resolveAfterSeconds: 60,
-    quietInMaintenance: true,
-    why: 'No partition is quorate, so the cluster has stopped. Fresh reports from the nodes prove it, so this alert does not wait.',
-    remedy:
-      'Bring back whatever is quickest: a node or the arbiter. Never lower expected votes while silent nodes may still be running.',
-  },
-  {
-    name: 'vote_absent',
-    title: 'Arbiter’s vote is missing',
-    about: ['cluster'],
-    enabled: true,
-    severity: 'critical',
-    afterSeconds: 0,
-    resolveAfterSeconds: 60,
-    quietInMaintenance: true,
-    why: 'The cluster keeps running, but without the external vote the next failure may stop it.',
-    remedy:
-      'Check that qnetd is running and that the nodes can reach it. If a node is down too, restart nothing in the cluster.',
-  },
-  {
-    name: 'imposter',
-    title: 'Unknown client at the arbiter',
-    about: ['cluster', 'instance'],
-    enabled: true,
-    severity: 'critical',
-    afterSeconds: 0,
-    resolveAfterSeconds: 300,
-    quietInMaintenance: false,
-    why: 'A client that is not a registered node, or has no certificate, can take the vote away from the cluster.',
-    remedy: 'Find out first who uses the client’s address. Keep TLS required on the arbiter.',
-  },
-  {
-    name: 'certificate_expired',
-    title: 'Certificate expired',
-    about: ['cluster', 'arbiter'],
-    enabled: true,
-    severity: 'critical',
+    severity: 'error',
     afterSeconds: 0,
     resolveAfterSeconds: 0,
     quietInMaintenance: false,
-    why: 'qnetd checks certificates only when a client connects. The vote stays until the next reconnect and is lost then.',
-    remedy:
-      'Rotate the certificate with a rotate job while the client is still connected. Restart neither qnetd nor qdevice before that.',
+    why: 'A hand-over to another qnetd did not finish. A held device does not start, not even after a reboot, until Umpire releases it.',
+    remedy: 'Retry the frozen job if there is one. Otherwise run a reconcile job. Do not delete the hold by hand.',
   },
   {
     name: 'next_failure_fatal',

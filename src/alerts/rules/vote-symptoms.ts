@@ -1,5 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
+import { isMissingView } from '../../votes/rules/sight-rules.ts';
+import { hasStopped, isSplitSuspected } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
@@ -49,6 +51,12 @@ const unknownSummary = ({ clusterName: name, findings }: JudgedVote): string =>
     ? `Umpire cannot tell whether cluster ${name} has its vote.`
     : `Cluster ${name} is quorate, but a report is missing, so Umpire cannot tell whether it has its vote.`;
 
+/** A pager may show nothing but the summary. */
+const splitSummary = (name: string, [finding]: readonly Finding[]): string => {
+  const stop = finding?.params['stop'];
+  return `Cluster ${name} has a split brain.${Array.isArray(stop) ? ` Stop ${stop.join(', ')} now.` : ''}`;
+};
+
 export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   const { clusterName: name, state, since, presence, findings, judgedAt } = vote;
   const details = {
@@ -70,14 +78,35 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   const differing = withCodes(findings, MEMBERSHIP_CODES);
   const isKnown = state !== 'lost' && state !== 'unknown';
   const arbiterUnseen = state === 'unknown' || withCodes(findings, ARBITER_UNSEEN_CODES).length > 0;
-  const lost = state === 'unknown' ? 'unclear' : bad(state === 'lost');
+  const lost = state === 'unknown' ? 'unclear' : bad(hasStopped(vote));
   const fatal = isKnown ? nextFailureVerdict(vote) : 'unclear';
   // These alerts stay open when the cluster stops or goes silent, and must then no longer say what it survives.
   const absent = isKnown
     ? `Cluster ${name} is running without the arbiter’s vote. ${survives(vote)}`
     : `Cluster ${name} has lost the arbiter’s vote.`;
   const atRisk = isKnown ? `Cluster ${name} is at risk. ${survives(vote)}` : `Cluster ${name} is at risk.`;
+  const split = withCodes(findings, ['two_quorate_partitions']);
+  const apart = withCodes(findings, ['nodes_on_two_qnetds']);
+  const held = withCodes(findings, ['device_held']);
+  const nodeUnseen = findings.some((finding) => isMissingView(finding) && !ARBITER_UNSEEN_CODES.includes(finding.code));
+  // A node that has gone silent may still be quorate, or vote elsewhere.
+  const twoVotesUnclear = state === 'unknown' || nodeUnseen || isSplitSuspected(vote);
   return [
+    symptom(verdictFrom(split, twoVotesUnclear), 'split_brain', judgedAt, splitSummary(name, split), split),
+    symptom(
+      verdictFrom(apart, twoVotesUnclear || split.length > 0),
+      'two_qnetds',
+      judgedAt,
+      `The nodes of cluster ${name} use different qnetds. A cut between them causes a split brain.`,
+      apart,
+    ),
+    symptom(
+      verdictFrom(held, state === 'unknown' || nodeUnseen),
+      'device_held',
+      judgedAt,
+      `A quorum device of cluster ${name} stays held.`,
+      held,
+    ),
     symptom(lost, 'vote_lost', since, `Cluster ${name} has lost its quorum.`),
     { ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent), hasFigures: true },
     symptom(fatal, 'next_failure_fatal', judgedAt, `One more failure would stop cluster ${name}.`),

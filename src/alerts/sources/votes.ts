@@ -15,6 +15,7 @@ import { WatchedStore } from '../watched.store.ts';
 export class VotesSource implements AlertSource {
   readonly everyMs = 2 * SECOND_MS;
   readonly rules: readonly AlertRuleName[] = [
+    ...(['split_brain', 'two_qnetds', 'device_held'] as const),
     ...(['vote_lost', 'vote_absent', 'next_failure_fatal', 'vote_at_risk', 'vote_unknown'] as const),
     ...(['imposter', 'membership_differs'] as const),
   ];

@@ -1,4 +1,4 @@
-#!/bin/sh
+# shellcheck shell=sh
 # Reports this node's view of the vote to Umpire, on every change and about once a minute. It queries corosync's tools and changes
 # nothing. curl reads the URL and the token from CONF. See docs/agent.md.
 set -u
@@ -9,6 +9,7 @@ conf=/etc/umpire-agent/curl.conf
 state=/var/lib/umpire-agent/sequence
 run=/run/umpire-agent
 every=60
+repeat_after=10
 glance_every=3
 most_bytes=16384
 tab=$(printf '\t')
@@ -39,10 +40,12 @@ add_to_seen() {
 # A check that takes a millisecond: qdevice reports membership, quorum and its own vote at a tenth of the cost of querying corosync.
 # corosync is only queried if there is no qdevice.
 glance() {
-  seen=
+  device_hold >"$run/hold.out"
+  read -r hold <"$run/hold.out"
+  seen=$hold
   ask device corosync-qdevice-tool -sv
   add_to_seen device
-  case $seen in ' 0'*) return 0 ;; esac
+  case $seen in "$hold 0"*) return 0 ;; esac
   ask quorum corosync-quorumtool -s
   add_to_seen quorum
 }
@@ -67,6 +70,7 @@ body() {
   tool_as_json quorum
   printf ,
   tool_as_json device
+  [ -z "$hold" ] || printf ',"hold":{"exitCode":0,"stdout":"%s\\n"}' "$hold"
   printf '}}'
 }
 
@@ -93,10 +97,12 @@ report() {
   case $answer in
     204)
       [ "$pause" -eq 0 ] || echo 'reports are accepted again'
-      told=$seen
-      pause=0
       due=$((now + first))
       first=$every
+      # The service believes in a split brain only after a second report.
+      [ -z "$told" ] || [ "$seen" = "$told" ] || due=$((now + repeat_after))
+      told=$seen
+      pause=0
       ;;
     *)
       [ "$pause" -ne 0 ] || echo "reports are not accepted: $answer $(head -c 300 "$run/curl.err")"

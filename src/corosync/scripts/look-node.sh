@@ -5,4 +5,5 @@ section device timeout -s KILL 3 corosync-qdevice-tool -sv
 # A device that does not run (3) may have been removed from the configuration. The tool is skipped on healthy nodes.
 # shellcheck disable=SC2154
 if [ "$code" -eq 3 ]; then section deviceModel timeout -s KILL 1 corosync-cmapctl -g quorum.device.model; fi
+section hold device_hold
 section ownAddresses hostname -I

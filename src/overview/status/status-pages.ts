@@ -10,6 +10,7 @@ import { randomTokenSecret } from '../../platform/crypto/random.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
 import { hashToken } from '../../platform/crypto/token-hash.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
+import { hasTwoVotes } from '../../votes/rules/split-brain.ts';
 import { ClusterListStore } from '../cluster-list.store.ts';
 import type { Status } from './rules/status.ts';
 import { StatusPagesStore } from './status-pages.store.ts';
@@ -57,10 +58,14 @@ export class StatusPages {
     const page = await this.pages.find(session, { keyHash: hashToken(key) });
     const customer = page && (await this.customers.find(session, EVERYTHING, page.customerId));
     if (!customer) throw notFound('status page');
+    const clusters = await this.clusters.states(session, onlyCustomer(customer.id), at);
+    const lostIds = clusters.filter(({ state }) => state === 'lost').map(({ id }) => id);
+    const lost = [...(await this.clusters.votesOf(session, lostIds)).values()];
+    const splitIds = lost.filter(hasTwoVotes).map(({ clusterId }) => clusterId);
     return {
       customer: customer.name,
       at,
-      clusters: await this.clusters.states(session, onlyCustomer(customer.id), at),
+      clusters: clusters.map(({ id, name, state }) => ({ name, state: splitIds.includes(id) ? 'split' : state })),
     };
   }
 

@@ -1,6 +1,3 @@
-import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
-import { opinionOf } from './opinion.ts';
-import { valueOf } from './evidence.ts';
 import { allIdsAreKnown, inventoryIds, sameIds, type ClusterRule } from './rule.ts';
 import { testimoniesIn, type Testimony } from './testimony.ts';
 import { inOrder } from './shortened.ts';
@@ -107,29 +104,5 @@ export const configVersionsAgree: ClusterRule = (world) => {
     world.inventory.clusterName,
     'The device daemons report different versions of corosync.conf. This may be harmless, because each daemon reports the version from its own start. Compare the files on the nodes before you change anything.',
     { versions: bySource(testimonies, ({ configVersion }) => configVersion) },
-  );
-};
-
-const sees = ({ members }: QuorumStatus, other: QuorumStatus): boolean =>
-  members.some(({ nodeId }) => nodeId === other.nodeId);
-
-/**
- * At most one partition is quorate. After a network split, two were for 2.7 s (measured on Debian 12). A view that still lists the other
- * side dates from before the split, and its node may be dead by now; `membershipsAgree` reports that.
- */
-export const onePartitionIsQuorate: ClusterRule = (world) => {
-  const quorate = world.nodes
-    .map((node) => valueOf(node.quorum))
-    .filter((status) => status !== null)
-    .filter((status) => opinionOf(status) === 'quorate');
-  const apart = quorate.find((a) => quorate.some((b) => !sees(a, b) && !sees(b, a)));
-  if (!apart) return null;
-  return voteError(
-    'two_quorate_partitions',
-    world.inventory.clusterName,
-    'Two nodes that do not see each other both report that they are quorate. This is normal for a few seconds after a network split. If it lasts, it is a split brain: fence one side before both write to shared storage.',
-    {
-      quorate: quorate.map((status) => `node ${status.nodeId} with ${inOrder(status.members.map((m) => m.nodeId))}`),
-    },
   );
 };

@@ -1,5 +1,7 @@
 import { warning, type Finding } from '../../kernel/finding.ts';
 import type { NodeId } from '../../kernel/names.ts';
+import type { Period } from '../../kernel/time.ts';
+import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
 import { listContradictsStatus } from '../../corosync/tools/qnetd-list.ts';
 import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
@@ -39,6 +41,9 @@ export interface NodeEvidence {
   readonly device: Seen<QdeviceStatus>;
   /** The cluster was given a device, but corosync runs with a configuration that has none. */
   readonly lacksItsDevice: boolean;
+  readonly hold: Hold | null;
+  /** When `quorum` and `device` are proven to have been as they are; null without such proof. */
+  readonly unchanged: Period | null;
   /** Its registered address, and those that it last reported. */
   readonly addresses: readonly string[];
 }
@@ -49,6 +54,8 @@ export interface World {
   readonly clusters: Seen<readonly QnetdCluster[]>;
   /** The one that all devices ask. The present host knows nothing about the cluster then, so `clusters` has no value. */
   readonly formerQnetd: FormerQnetd | null;
+  /** The same as `NodeEvidence.unchanged`, for `clusters`. */
+  readonly clustersUnchanged: Period | null;
   readonly acceptsPlaintext: boolean;
   /** Ordered by node id, then address, so that the result does not depend on the order of the inputs. */
   readonly nodes: readonly NodeEvidence[];
@@ -77,9 +84,15 @@ const settleQuorum = ({ quorum, device, address }: ReadingView): Seen<QuorumStat
   return { kind: 'unreadable', finding: warning('corosync_out_of_reach', address, text) };
 };
 
-type Sight = Pick<NodeEvidence, 'quorum' | 'device' | 'lacksItsDevice'>;
+type Sight = Pick<NodeEvidence, 'quorum' | 'device' | 'lacksItsDevice' | 'hold' | 'unchanged'>;
 
-const both = (seen: Seen<never>): Sight => ({ quorum: seen, device: seen, lacksItsDevice: false });
+const both = (seen: Seen<never>): Sight => ({
+  quorum: seen,
+  device: seen,
+  lacksItsDevice: false,
+  hold: null,
+  unchanged: null,
+});
 
 /** The newest; the first of equally old ones. */
 const newest = <T extends { readonly at: number }>(views: readonly T[]): T | undefined =>
@@ -87,6 +100,10 @@ const newest = <T extends { readonly at: number }>(views: readonly T[]): T | und
 
 type ReadingView = Extract<NodeView, { readonly quorum: unknown }>;
 const isReading = (view: NodeView): view is ReadingView => 'quorum' in view;
+
+/** Older agents do not report a hold, so the last reading still counts. */
+const holdIn = (pulled: NodeView | undefined, fresh: readonly (NodeView | undefined)[]): Hold | null =>
+  pulled && fresh.includes(pulled) && isReading(pulled) ? (pulled.hold ?? null) : null;
 
 /** If the service cannot reach a node, its earlier readings are void, but the reports of the agent still count: there may just be a firewall. */
 const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteEvidence): Sight => {
@@ -103,6 +120,8 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteE
         inventory.device !== null &&
         reading.device.kind === 'down' &&
         fresh.some((view) => view && isReading(view) && view.deviceIsConfigured === false),
+      hold: reading.hold ?? (reading.device.kind === 'down' ? holdIn(pulled, fresh) : null),
+      unchanged: reading.unchanged ?? null,
     };
   }
   const [attempt] = fresh;
@@ -193,6 +212,7 @@ export const weigh = (evidence: VoteEvidence): World => {
     inventory: evidence.inventory,
     clusters,
     formerQnetd,
+    clustersUnchanged: evidence.arbiter?.unchanged ?? null,
     acceptsPlaintext: clusters.kind === 'seen' && status?.kind === 'known' && status.value.tls !== 'required',
     nodes,
     reference: chooseReference(nodes),

@@ -3,19 +3,21 @@ import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type World } from './evidence.ts';
 import { usesPresentHost } from './former-host.ts';
+import { deviceIsNotHeld } from './hold-rules.ts';
 import * as onNode from './node-rules.ts';
 import * as risk from './risk-rules.ts';
 import { type ClusterRule, type NodeRule } from './rule.ts';
 import * as sight from './sight-rules.ts';
+import { hasOneVote } from './split-brain-rules.ts';
 import { isProvenQuorate } from './verdict.ts';
 import type { VoteFinding } from './vote-finding.ts';
 
 /** What is true of a healthy cluster, most important first. */
 const clusterRules: readonly ClusterRule[] = [
+  hasOneVote,
   // A cause comes before its consequences.
   firewall.firewallDropsNoNode,
   isProvenQuorate,
-  agreement.onePartitionIsQuorate,
   risk.survivesOneMoreFailure,
   risk.hasADevice,
   risk.hasNoUnexpectedDevice,
@@ -45,6 +47,7 @@ const nodeRules: readonly NodeRule[] = [
   onNode.hasTheQuorumOfItsShape,
   onNode.hasNoIncompatibleOption,
   onNode.deviceIsConfigured,
+  deviceIsNotHeld,
   onNode.castsTheVote,
   sight.deviceDaemonIsSeen,
   onNode.deviceIsConnected,
@@ -69,8 +72,19 @@ const rulesThatNeedTheDevice: readonly NodeRule[] = [
   atArbiter.hasOneClient,
 ];
 
-const rulesFor = ({ lacksItsDevice }: NodeEvidence): readonly NodeRule[] =>
-  lacksItsDevice ? nodeRules.filter((rule) => !rulesThatNeedTheDevice.includes(rule)) : nodeRules;
+/** These are skipped while a hold keeps the device stopped: they would advise starting it, which does nothing. */
+const rulesThatStartTheDevice: readonly NodeRule[] = [
+  onNode.castsTheVote,
+  sight.deviceDaemonIsSeen,
+  atArbiter.hasOneClient,
+];
+
+const rulesFor = ({ lacksItsDevice, hold, device }: NodeEvidence): readonly NodeRule[] => {
+  if (lacksItsDevice) return nodeRules.filter((rule) => !rulesThatNeedTheDevice.includes(rule));
+  if (hold !== null && device.kind === 'down')
+    return nodeRules.filter((rule) => !rulesThatStartTheDevice.includes(rule));
+  return nodeRules;
+};
 
 export const findingsIn = (world: World): readonly VoteFinding[] =>
   [

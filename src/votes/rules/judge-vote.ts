@@ -9,6 +9,7 @@ import { loweredByPushes } from './pushes.ts';
 import { deviceVoteOf } from './risk-rules.ts';
 import { ownCluster } from './rule.ts';
 import { isMissingView } from './sight-rules.ts';
+import { hasTwoVotes } from './split-brain.ts';
 import { verdictOf } from './verdict.ts';
 import { ageMs, isFresh, type VoteEvidence } from './views.ts';
 import type { VoteFinding } from './vote-finding.ts';
@@ -29,7 +30,7 @@ export const presenceOf = ({ state, votes, arbiter }: Pick<VoteState, 'state' | 
  */
 const stateOf = (world: World, findings: readonly VoteFinding[]): State => {
   const verdict = verdictOf(world);
-  if (verdict === 'lost') return 'lost';
+  if (verdict === 'lost' || hasTwoVotes({ findings })) return 'lost';
   if (verdict === 'unproven') return 'unknown';
   const problems = findings.filter((finding) => finding.severity !== 'info');
   if (problems.length === 0) return 'ok';
@@ -95,7 +96,9 @@ const judge = (evidence: VoteEvidence): VoteState => {
       qdevice: deviceVoteOf(world, node),
     })),
     arbiter: { vote: arbiterVoteIn(world) },
-    lossesSurvived: lossesSurvived(quorateSituation(world)),
+    lossesSurvived: lossesSurvived(
+      hasTwoVotes({ findings }) ? { unknown: 'it has two votes.' } : quorateSituation(world),
+    ),
     sources: sourcesOf(evidence),
   };
   return { ...facts, presence: presenceOf(facts) };
@@ -106,11 +109,10 @@ const judge = (evidence: VoteEvidence): VoteState => {
  *
  * `ok`: the cluster is quorate, every node is online and counts the device's vote, and the views of all nodes and the arbiter are fresh and
  * agree. `at-risk`: the cluster is provably quorate, but one of these conditions is provably violated. `lost`: provably, no partition is
- * quorate. `unknown`: none of these is proven, for example because a view is missing.
+ * quorate, or two are, or two qnetds vote. `unknown`: none of these is proven, for example because a view is missing.
  * A cluster without a device is judged without the rules for the device, and is never `ok` (`no_device`).
  * Reports from agents can make the state worse, but never better.
  *
- * A single reading decides. While the membership changes, nodes contradict each other for some seconds, so alerts should wait for a second
- * reading.
+ * A single reading decides, except about two votes. While the membership changes, nodes contradict each other for some seconds.
  */
 export const voteState = (evidence: VoteEvidence): VoteState => loweredByPushes(judge, evidence);

@@ -3,7 +3,7 @@ import { fewerLosses } from './losses.ts';
 import type { Presence } from './presence.ts';
 import { isUnproven } from './verdict.ts';
 import { ageMs, isFresh, type NodeView, type VoteEvidence } from './views.ts';
-import { voteInfo, type VoteFinding } from './vote-finding.ts';
+import { voteInfo, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 import type { State, VoteState } from './vote-state.ts';
 
 /**
@@ -15,6 +15,9 @@ const ABSENCE: Readonly<Record<Presence, number>> = { present: 0, degraded: 1, u
 
 /** A larger difference is reported, although nothing depends on a node's clock here. The same limit as for certificates (`changes/rules/gates/host-gates.ts`). */
 const MAX_SKEW_MS = 30 * SECOND_MS;
+
+/** These lead to an alert or a second reading, so they count even if the service cannot reach the nodes and the state stays unknown. */
+const NEVER_DROPPED: readonly VoteFindingCode[] = ['split_brain_suspected', 'device_held'];
 
 const isPush = ({ source }: NodeView): boolean => source === 'push';
 
@@ -45,7 +48,9 @@ export const loweredByPushes = (judge: (evidence: VoteEvidence) => VoteState, ev
   const worse = isWorse(reported, polled) ? reported : polled;
   // A reported fault makes the state worse, but does not prove that the vote is present: if that was unknown, it stays unknown.
   const presence = isMoreAbsent(polled.presence, worse.presence) ? polled.presence : worse.presence;
-  const others = reported.state === worse.state ? reported.findings.filter((finding) => !includes(worse, finding)) : [];
+  const others = reported.findings
+    .filter(({ code }) => reported.state === worse.state || NEVER_DROPPED.includes(code))
+    .filter((finding) => !includes(worse, finding));
   const findings = [...worse.findings, ...others, ...agentFindings(pushes, evidence)];
   const lossesSurvived = fewerLosses(polled.lossesSurvived, reported.lossesSurvived);
   return { ...worse, presence, findings, lossesSurvived, sources: reported.sources };

@@ -15,7 +15,7 @@ const MISSING_VIEW_CODES: readonly VoteFindingCode[] = [
 ];
 
 /** Whether a finding only concerns a missing view. If the node or daemon has really failed, the views of the others lead to further findings. */
-export const isMissingView = ({ code }: VoteFinding): boolean => MISSING_VIEW_CODES.includes(code);
+export const isMissingView = ({ code }: Finding): boolean => MISSING_VIEW_CODES.some((one) => one === code);
 
 const ARBITER = 'arbiter';
 const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;

@@ -1,6 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { ClusterName, NodeId } from '../../kernel/names.ts';
-import type { Instant } from '../../kernel/time.ts';
+import type { Instant, Period } from '../../kernel/time.ts';
+import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
 import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
@@ -37,6 +38,10 @@ export interface Inventory {
   readonly formerQnetds?: readonly FormerQnetd[];
   /** The systemd unit of its qnetd; missing while that runs. */
   readonly unit?: string;
+  /** What to call the cluster in a command; by default its name, which another customer's cluster may have too. */
+  readonly path?: string;
+  /** A job is running on it, or is frozen. */
+  readonly hasJob?: boolean;
   /** Missing if the port of its qnetd has none, or nothing suggests that it matters. */
   readonly firewall?: PortFirewall & { readonly nodes: readonly FirewalledNode[] };
 }
@@ -46,9 +51,14 @@ export interface FormerQnetd {
   readonly unit: string;
 }
 
-/** The result of reading an arbiter. */
-export interface ArbiterView {
+interface Timed {
   readonly at: Instant;
+  /** The time throughout which the source is proven to have shown this. It takes two readings, or it ends before it begins. */
+  readonly unchanged?: Period;
+}
+
+/** The result of reading an arbiter. */
+export interface ArbiterView extends Timed {
   /** `corosync-qnetd-tool -l -v` */
   readonly reading: ToolReading<readonly QnetdCluster[]>;
   /** `corosync-qnetd-tool -s -v` */
@@ -56,11 +66,10 @@ export interface ArbiterView {
 }
 
 /** The result of reading a node. */
-export type NodeView = {
+export type NodeView = Timed & {
   /** The `id` of the registered node. */
   readonly id: string;
   readonly address: string;
-  readonly at: Instant;
   /** `push`: reported by the agent; `node` (the default): read by the service. */
   readonly source?: 'node' | 'push';
   /** For reports only: how far the node's clock was ahead of the service's. For information; `at` is the time of receipt. */
@@ -68,14 +77,16 @@ export type NodeView = {
   /** The last known addresses of the node. Missing if they were never read. */
   readonly addresses?: readonly string[];
 } & (
-  | {
-      readonly quorum: ToolReading<QuorumStatus>;
-      readonly device: ToolReading<QdeviceStatus>;
-      /** Whether the running configuration has a quorum device. Only read if no device daemon runs. */
-      readonly deviceIsConfigured?: boolean;
-    }
-  | { readonly unreachable: Finding }
-);
+    | {
+        readonly quorum: ToolReading<QuorumStatus>;
+        readonly device: ToolReading<QdeviceStatus>;
+        /** Whether the running configuration has a quorum device. Only read if no device daemon runs. */
+        readonly deviceIsConfigured?: boolean;
+        /** Missing if the device is not held, and in the reports of agents that are too old to tell. */
+        readonly hold?: Hold;
+      }
+    | { readonly unreachable: Finding }
+  );
 
 /** The maximum age of a fresh view, in milliseconds. */
 export interface FreshnessLimits {

@@ -6,6 +6,10 @@ import { shortened } from './shortened.ts';
  * another meaning.
  */
 export const VOTE_FINDING_CODES = [
+  // two votes
+  'two_quorate_partitions',
+  'nodes_on_two_qnetds',
+  'split_brain_suspected',
   // what Umpire's own firewall does
   'firewall_drops_node',
   'firewall_may_drop_node',
@@ -13,7 +17,6 @@ export const VOTE_FINDING_CODES = [
   'quorum_lost',
   'quorum_unproven',
   'no_fresh_node_view',
-  'two_quorate_partitions',
   'one_failure_from_loss',
   'no_device',
   'unexpected_device',
@@ -56,6 +59,8 @@ export const VOTE_FINDING_CODES = [
   'quorum_option_conflicts',
   // what a node's device says
   'device_not_configured',
+  'device_held',
+  'device_in_hand_over',
   'device_not_registered',
   'device_not_alive',
   'vote_not_cast',

@@ -118,7 +118,7 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const pace = new ReportPace(clock);
   const firewalls = new PortFirewalls(database, new ArbitersStore(), new CustomersStore(), views);
   const stopped = new StoppedUnits(database, new ArbitersStore());
-  const judge = new JudgeVotes(database, clusters, stopped, views, firewalls, config, clock);
+  const judge = new JudgeVotes(database, clusters, stopped, new CustomersStore(), views, firewalls, config, clock);
   const [fresh, audit] = [new FreshnessStore(), new AuditStore(clock, new AuditTreeStore())];
   const states = new KeepStates(store, fresh, new OutagesStore(), audit, judged, config, clock);
   const instances = new JudgeInstances(database, clusters, views, stopped, store, clock);

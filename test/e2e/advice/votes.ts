@@ -143,7 +143,7 @@ export const VOTES: readonly Chapter[] = [
       ({ cluster }) => untilItSees(cluster.last.host, 1),
       ({ cluster }) => cluster.last.host.run('corosync-quorumtool -v 3 -n 2'),
     ),
-    advice: { two_quorate_partitions: /fence one side/ },
+    advice: { two_quorate_partitions: /stop life-2 now/ },
     follow: inTurn(
       ({ cluster }) => cluster.last.host.powerOff(),
       heal,

@@ -6,7 +6,7 @@ import { NewestView } from '../../../src/votes/newest-view.ts';
 import { instanceSight } from '../../../src/votes/raw-reading.ts';
 import { arbiterTools, type Condition } from '../../bench/readings/fleet.ts';
 
-const ON_RECORD = { readingId: 'r1', digest: 'd1', lastAt: instant(1) };
+const ON_RECORD = { readingId: 'r1', digest: 'd1', firstAt: instant(1), lastAt: instant(1) };
 
 /** A reading of an arbiter with three clusters. */
 const said = (...conditions: readonly Condition[]): InstanceSight =>

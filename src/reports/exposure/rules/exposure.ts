@@ -1,5 +1,6 @@
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Presence } from '../../../votes/rules/presence.ts';
+import { hasStopped } from '../../../votes/rules/split-brain.ts';
 import type { VoteFindingCode } from '../../../votes/rules/vote-finding.ts';
 import type { State } from '../../../votes/rules/vote-state.ts';
 
@@ -49,10 +50,12 @@ type Cure = readonly [Fix, readonly VoteFindingCode[], 'on nodes'?];
 /** In each list a cause comes before its consequences: a node cannot connect to a qnetd that is down. */
 const FOR_THE_VOTE: readonly Cure[] = [
   ['start-qnetd', ['qnetd_down']],
+  ['reconcile', ['device_held']],
   ['start-qdevice', ['qdevice_down'], 'on nodes'],
   ['reconcile', ['parity_flipped', 'configured_nodes_differ', 'device_not_configured', 'device_differs']],
   ['repair-connection', ['arbiter_unreadable', 'cluster_absent_at_arbiter', 'device_not_connected', 'client_absent']],
 ];
+const FOR_TWO_VOTES: readonly Cure[] = [['reconcile', ['nodes_on_two_qnetds']]];
 const FOR_A_NODE: readonly Cure[] = [
   ['start-corosync', ['corosync_down'], 'on nodes'],
   ['bring-node-back', ['node_offline', 'node_unreachable', 'node_inquorate'], 'on nodes'],
@@ -74,6 +77,7 @@ export const exposureOf = ({ isOnboarded, nodeCount, isArbiterInside, vote }: Ca
   const unknown = { exposure: 'unknown', fix: 'restore-monitoring', nodes: [] } as const;
   if (vote === null) return unknown;
   const { state, presence, findings, lossesWithArbiter, lossesWithoutArbiter } = vote;
+  if (state === 'lost' && !hasStopped(vote)) return { exposure: 'exposed', ...cureFor(findings, FOR_TWO_VOTES) };
   // Without a second node, the arbiter's vote does not come back either.
   if (state === 'lost') return { exposure: 'stopped', ...cureFor(findings, [...FOR_A_NODE, ...FOR_THE_VOTE]) };
   // The nodes' reports may be older than the arbiter's, and still count a vote that is gone.

@@ -1,3 +1,4 @@
+import { hasStopped } from '../../../votes/rules/split-brain.ts';
 import type { Fix } from '../../exposure/rules/exposure.ts';
 import type { Body, Brief, ReportFrame } from '../document.ts';
 import { writtenCount, writtenDay, writtenShare, writtenSpan } from '../formats.ts';
@@ -77,7 +78,7 @@ const pastOf = ({ clusters }: AvailabilityData, share: number, { language, perio
           writtenSpan(longest.lengthMs, language),
         )
       : says.noIncidents,
-    incidents.some(({ state }) => state === 'lost') && says.hadStopped,
+    incidents.some(({ state, causes }) => hasStopped({ state, findings: causes.map((code) => ({ code })) })) && says.hadStopped,
   ].filter((line) => line !== false);
 };
 

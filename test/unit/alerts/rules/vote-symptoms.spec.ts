@@ -39,6 +39,9 @@ describe('symptoms of a vote', () => {
       'unknown: the verdicts are unclear (invariant 21)',
       { state: 'unknown', presence: 'unknown', findings: found('no_fresh_node_view') },
       {
+        split_brain: 'unclear',
+        two_qnetds: 'unclear',
+        device_held: 'unclear',
         vote_lost: 'unclear',
         vote_absent: 'unclear',
         next_failure_fatal: 'unclear',
@@ -47,6 +50,27 @@ describe('symptoms of a vote', () => {
         imposter: 'unclear',
         membership_differs: 'unclear',
       },
+    ],
+    [
+      'a split brain: the cluster has not stopped, and its qnetds may still differ',
+      { state: 'lost', presence: 'absent', findings: found('two_quorate_partitions') },
+      {
+        split_brain: 'bad',
+        two_qnetds: 'unclear',
+        vote_absent: 'unclear',
+        next_failure_fatal: 'unclear',
+        vote_at_risk: 'unclear',
+      },
+    ],
+    [
+      'a split brain is only suspected: nothing opens, and nothing is resolved',
+      { state: 'at-risk', presence: 'degraded', findings: found('split_brain_suspected') },
+      { split_brain: 'unclear', two_qnetds: 'unclear', vote_at_risk: 'bad' },
+    ],
+    [
+      'a node is silent, and may be the other side of a split brain',
+      { state: 'at-risk', presence: 'degraded', findings: found('node_unreachable', 'node_offline') },
+      { split_brain: 'unclear', two_qnetds: 'unclear', device_held: 'unclear', vote_at_risk: 'bad' },
     ],
     [
       'the vote refused',
@@ -77,6 +101,9 @@ describe('symptoms of a vote', () => {
       'only the arbiter not read: the state is unknown, and no open alert is resolved',
       { state: 'unknown', presence: 'unknown', findings: found('arbiter_view_stale') },
       {
+        split_brain: 'unclear',
+        two_qnetds: 'unclear',
+        device_held: 'unclear',
         vote_lost: 'unclear',
         vote_absent: 'unclear',
         next_failure_fatal: 'unclear',

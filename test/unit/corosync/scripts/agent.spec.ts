@@ -1,14 +1,13 @@
 import { spawn, type ChildProcess } from 'node:child_process';
-import { chmod, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, readdir, readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { AGENT } from '../../../../src/corosync/scripts.ts';
 import { report, type Report } from '../../../../src/votes/reports.schema.ts';
 import { printQdeviceStatus } from '../tools/print-qdevice-tool.ts';
 import { world } from '../../votes/rules/worlds.ts';
-
-const AGENT = await readFile(new URL('../../../../src/corosync/scripts/agent.sh', import.meta.url), 'utf8');
 
 /** Runs the agent in a real sh with fake tools, a fake curl and its own directories, polling ten times faster than normal. */
 class RunningAgent implements AsyncDisposable {
@@ -54,11 +53,14 @@ class RunningAgent implements AsyncDisposable {
     await rename(`${path}.new`, path);
   }
 
-  start(): void {
+  start({ repeatAfter = 10 } = {}): void {
     const { directory } = this;
-    const text = AGENT.replace(/^PATH=.*$/m, `PATH=${directory}:/usr/sbin:/usr/bin:/sbin:/bin`)
+    const text = AGENT.text
+      .replace(/^PATH=.*$/m, `PATH=${directory}:/usr/sbin:/usr/bin:/sbin:/bin`)
       .replaceAll('/run/umpire-agent', join(directory, 'run'))
       .replaceAll('/var/lib/umpire-agent', join(directory, 'state'))
+      .replaceAll('/etc/corosync/qdevice', directory)
+      .replace('repeat_after=10', `repeat_after=${repeatAfter}`)
       .replace('glance_every=3', 'glance_every=0.3')
       // The second report is due at a random moment within a minute, which may be in the middle of a test.
       .replace(/^first=.*urandom.*$/m, 'first=$every');
@@ -154,6 +156,26 @@ describe('the agent of a node', { timeout: 30_000 }, () => {
     const told = await agent.until(quiet.length + 1);
     expect(told.at(-1)?.tools.device.stdout).toBe(device(4, ''));
     expect(quiet).toHaveLength(1);
+  });
+
+  it('repeats the report of a change once', async () => {
+    agent.start({ repeatAfter: 1 });
+    await agent.until(1);
+    await agent.tool('corosync-qdevice-tool', 0, 'changed\n');
+    const [, change, repeated] = await agent.until(3);
+    expect(repeated?.tools).toEqual(change?.tools);
+    await wait(1_500);
+    expect(await agent.sent()).toHaveLength(3);
+  });
+
+  it('reports a hold, and again when it has lasted', async () => {
+    const hold = join(agent.directory, 'umpire-hold');
+    agent.start();
+    expect((await agent.until(1))[0]?.tools).not.toHaveProperty('hold');
+    await writeFile(hold, '');
+    expect((await agent.until(2))[1]?.tools.hold?.stdout).toBe('brief\n');
+    await utimes(hold, 0, 0);
+    expect((await agent.until(3))[2]?.tools.hold?.stdout).toBe('lasting\n');
   });
 
   it('watches quorum directly if qdevice does not answer', async () => {

@@ -203,7 +203,7 @@ describe('worlds measured on Debian 12', () => {
     expect(found(state, 'one_failure_from_loss').params['failures']).toEqual([addressOf(1)]);
   });
 
-  it('both halves report quorum for a few seconds after a split: two quorate partitions', () => {
+  it('both halves report quorum in a single reading: a split brain is suspected', () => {
     const cut = world({ nodeCount: 2, partitions: [[1], [2]] });
     const both = withQuorum(2, (status) => ({
       ...status,
@@ -213,7 +213,7 @@ describe('worlds measured on Debian 12', () => {
     }))(cut);
     const state = voteState(both);
     expect(state.state).toBe('at-risk');
-    expect(found(state, 'two_quorate_partitions').severity).toBe('error');
+    expect(found(state, 'split_brain_suspected').severity).toBe('warning');
   });
 
   it('expected votes dropped to 2 after a reload on a degraded cluster: judged by the unchanged quorum', () => {
@@ -362,9 +362,11 @@ describe('the findings', () => {
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 
-  it('cover every code except the infos above, those about agents (pushes.spec.ts) and those about the firewall (../firewall)', () => {
+  it('cover every code except the infos above, those about agents (pushes.spec.ts), two votes and holds (split-brain.spec.ts), and those about the firewall (../firewall)', () => {
     const reached = new Set<string>(all.map((finding) => finding.code));
     expect(VOTE_FINDING_CODES.filter((code) => !reached.has(code))).toEqual([
+      'two_quorate_partitions',
+      'nodes_on_two_qnetds',
       'firewall_drops_node',
       'firewall_may_drop_node',
       'arbiter_accepts_plaintext',
@@ -372,6 +374,8 @@ describe('the findings', () => {
       'firewall_behind_nat',
       'agent_silent',
       'node_clock_differs',
+      'device_held',
+      'device_in_hand_over',
     ]);
     expect(new Set(VOTE_FINDING_CODES).size).toBe(VOTE_FINDING_CODES.length);
   });

@@ -13,6 +13,7 @@ import {
   withClients,
   withInventory,
   withoutArbiter,
+  unchangedFor,
   world,
 } from './worlds.ts';
 
@@ -57,8 +58,10 @@ describe('a cluster that is not onboarded', () => {
   });
 
   it('two_node after a split: both nodes are quorate, which is reported', () => {
-    const state = voteState(world({ nodeCount: 2, twoNode: true, device: null, partitions: [[1], [2]] }));
-    expect(state.state).toBe('at-risk');
+    const state = voteState(
+      unchangedFor(1_000)(world({ nodeCount: 2, twoNode: true, device: null, partitions: [[1], [2]] })),
+    );
+    expect(state.state).toBe('lost');
     expect(codes(state)).toContain('two_quorate_partitions');
   });
 
@@ -68,6 +71,7 @@ describe('a cluster that is not onboarded', () => {
     const state = voteState({ ...after, nodes: [...after.nodes.slice(0, 1), ...world(shape).nodes.slice(1)] });
     expect(codes(state)).toContain('memberships_differ');
     expect(codes(state)).not.toContain('two_quorate_partitions');
+    expect(codes(state)).not.toContain('split_brain_suspected');
   });
 
   it('two_node with one node dead: the survivor continues, and its quorum of 1 is correct', () => {

@@ -1,6 +1,7 @@
 import { error } from '../../../../src/kernel/finding.ts';
 import type { ClusterName, NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
+import type { Hold } from '../../../../src/corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import type { QnetdClient, QnetdCluster, QnetdStatus } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import type { QuorumMember } from '../../../../src/corosync/tools/quorumtool-members.ts';
@@ -246,8 +247,19 @@ const node =
 const changed = <T>(reading: ToolReading<T>, change: (value: T) => T): ToolReading<T> =>
   reading.kind === 'known' ? known(change(reading.value)) : reading;
 
-export const withView = (id: number, change: Partial<Pick<NodeView, 'at' | 'source'>>): Fault =>
+export const withView = (id: number, change: Partial<Pick<NodeView, 'at' | 'source' | 'unchanged'>>): Fault =>
   node(id, (view) => ({ ...view, ...change }));
+
+/** Every source was read twice, this far apart, and showed the same. */
+export const unchangedFor =
+  (ms: number): Fault =>
+  (evidence) => {
+    const unchanged = { from: instant(NOW - ms), to: NOW };
+    const nodes = evidence.nodes.map((view) => ({ ...view, unchanged }));
+    return { ...evidence, nodes, arbiter: evidence.arbiter && { ...evidence.arbiter, unchanged } };
+  };
+
+export const withHold = (id: number, hold: Hold): Fault => node(id, (view) => ({ ...view, hold }));
 
 export const withQuorum = (id: number, change: (status: QuorumStatus) => QuorumStatus): Fault =>
   node(id, (view) => ('quorum' in view ? { ...view, quorum: changed(view.quorum, change) } : view));

@@ -1,0 +1,150 @@
+import type { Period } from '../../kernel/time.ts';
+import type { QdeviceNet } from '../../corosync/tools/qdevice-tool-net.ts';
+import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
+import { valueOf, type NodeEvidence, type World } from './evidence.ts';
+import { opinionOf } from './opinion.ts';
+import { repairOf } from './repair.ts';
+import { clientsOf, type ClusterRule } from './rule.ts';
+import { inOrder } from './shortened.ts';
+import { chooseSide, type Choice, type Reason, type Side } from './sides.ts';
+import { voteError, voteWarning, type VoteFinding } from './vote-finding.ts';
+
+/** Without `--force`, the guests would go on writing for minutes while they shut down. */
+const POWER_OFF = 'systemctl poweroff --force';
+const STOP_DEVICE = 'systemctl stop corosync-qdevice';
+
+const REASONS: Readonly<Record<Reason, string>> = {
+  'recorded-qnetd': 'that side uses the qnetd that Umpire has on record',
+  larger: 'that side has more nodes',
+  'lowest-node-id': 'the sides are equal, and that one has the lowest node id',
+};
+
+const namesOf = (side: Side): string[] => side.map(({ name }) => name);
+const listed = (side: Side): string => namesOf(side).join(', ');
+const paramsOf = ({ keep, stop, reason }: Choice) => ({ keep: namesOf(keep), stop: namesOf(stop), reason });
+
+/** For how long all these views are proven to have been true at once. Positive only if each source was read again after all had shown them. */
+const overlapMs = (periods: readonly (Period | null)[]): number =>
+  Math.min(...periods.map((period) => period?.to ?? -Infinity)) -
+  Math.max(...periods.map((period) => period?.from ?? 0));
+
+const suspected = ({ inventory }: World, sign: string): VoteFinding =>
+  voteWarning(
+    'split_brain_suspected',
+    inventory.clusterName,
+    `${sign} The nodes were read at different moments, so this may never have been true of both. Wait for the second reading.`,
+  );
+
+const pairsOf = <T>(items: readonly T[]): (readonly [T, T])[] =>
+  items.flatMap((one, at) => items.slice(at + 1).map((other) => [one, other] as const));
+
+interface Quorate {
+  readonly node: NodeEvidence;
+  readonly status: QuorumStatus;
+}
+
+const lists = ({ members }: QuorumStatus, id: number | null): boolean => members.some(({ nodeId }) => nodeId === id);
+
+/**
+ * At most one partition is quorate. A view that still lists the other side does not count: it dates from before the split, or corosync is
+ * waiting for the device and prints the old members meanwhile (measured for 9 s on Debian 12). `membershipsAgree` reports that.
+ */
+const onePartitionIsQuorate: ClusterRule = (world) => {
+  const quorate = world.nodes.flatMap((node): Quorate[] => {
+    const status = valueOf(node.quorum);
+    return status && opinionOf(status) === 'quorate' ? [{ node, status }] : [];
+  });
+  const apart = pairsOf(quorate).filter(
+    ([a, b]) => !lists(a.status, b.status.nodeId) && !lists(b.status, a.status.nodeId),
+  );
+  if (apart.length === 0) return null;
+  const proven = apart.filter(([a, b]) => overlapMs([a.node.unchanged, b.node.unchanged]) > 0);
+  if (proven.length === 0)
+    return suspected(world, 'Two nodes that do not see each other both report that they are quorate.');
+
+  // A member that Umpire cannot read belongs to its partition too.
+  const sides = [...new Set(proven.flat())].map(({ status }) =>
+    world.nodes.filter(({ nodeId }) => lists(status, nodeId)),
+  );
+  const distinct = [...new Map(sides.map((side) => [side.map(({ id }) => id).join(), side])).values()];
+  const choice = chooseSide(world, distinct);
+  const [keep, stop] = [listed(choice.keep), listed(choice.stop)];
+  return voteError(
+    'two_quorate_partitions',
+    world.inventory.clusterName,
+    `Split brain: stop ${stop} now. Run "${POWER_OFF}" there, or cut the power. Keep ${keep} running, because ${REASONS[choice.reason]}. Both sides are quorate without seeing each other, so both may run the same guests and write to the same storage. Repair the network between the nodes before you start ${stop} again.`,
+    {
+      ...paramsOf(choice),
+      command: POWER_OFF,
+      quorate: quorate.map(
+        ({ status }) => `node ${status.nodeId} with ${inOrder(status.members.map((m) => m.nodeId))}`,
+      ),
+    },
+  );
+};
+
+interface Attached {
+  readonly node: NodeEvidence;
+  readonly net: QdeviceNet;
+  readonly endpoint: string;
+  /** The recorded qnetd lists it as a client. */
+  readonly isListed: boolean;
+}
+
+/** With lms, a device keeps its vote after it has lost the connection. */
+const attachedIn = (world: World): Attached[] =>
+  world.nodes.flatMap((node) => {
+    const net = valueOf(node.device)?.net;
+    if (!net || (net.state !== 'connected' && !net.pollTimer.castVote)) return [];
+    return [
+      { node, net, endpoint: `${net.host.toLowerCase()}:${net.port}`, isListed: clientsOf(world, node).length > 0 },
+    ];
+  });
+
+/** One qnetd may have several addresses, and one name may lead to two hosts, so the list of the recorded qnetd counts most. */
+const qnetdOf = ({ isListed, endpoint }: Attached): string => (isListed ? 'recorded' : endpoint);
+
+/** A device notices within two heartbeats that its qnetd is gone, and says "Connected" until then. */
+const HEARTBEATS_TO_NOTICE = 3;
+
+const isProvenApart = (world: World, a: Attached, b: Attached): boolean => {
+  const views = [a.node.unchanged, b.node.unchanged];
+  if (overlapMs(views) <= 0) return false;
+  if (a.net.port !== b.net.port || valueOf(world.clusters) === null) return true;
+  const list = world.clustersUnchanged;
+  if (a.endpoint === b.endpoint)
+    return overlapMs([...views, list]) > HEARTBEATS_TO_NOTICE * Math.max(a.net.heartbeatMs, b.net.heartbeatMs);
+  // An older list may lack a node that has only just connected, by another address of the same qnetd.
+  return list !== null && views.every((view) => view !== null && view.from < list.to);
+};
+
+const mayBeApart = (a: Attached, b: Attached): boolean =>
+  qnetdOf(a) !== qnetdOf(b) && (a.endpoint !== b.endpoint || [a, b].every(({ net }) => net.state === 'connected'));
+
+/** All devices use one qnetd. Two of them would each give their vote to another half of a split cluster. */
+const nodesUseOneQnetd: ClusterRule = (world) => {
+  const attached = attachedIn(world);
+  const apart = pairsOf(attached).filter(([a, b]) => mayBeApart(a, b));
+  if (!apart.some(([a, b]) => isProvenApart(world, a, b)))
+    return apart.some(([a, b]) => a.endpoint !== b.endpoint)
+      ? suspected(world, 'The nodes report different addresses of their qnetd.')
+      : null;
+
+  const groups = [...Map.groupBy(attached, qnetdOf).values()];
+  const sideOf = (group: readonly Attached[]): Side => group.map(({ node }) => node);
+  const choice = chooseSide(world, groups.map(sideOf));
+  const qnetds = groups.map((group) => `${listed(sideOf(group))} at ${group[0]?.endpoint}`);
+  const { command, advice } = repairOf(world.inventory);
+  return voteError(
+    'nodes_on_two_qnetds',
+    world.inventory.clusterName,
+    `The nodes use different qnetds (${qnetds.join('; ')}), so a cut between them makes both sides quorate. ${advice} If that has to wait, run "${STOP_DEVICE}" on ${listed(choice.stop)}. Leave the device of ${listed(choice.keep)} running, because ${REASONS[choice.reason]}.`,
+    { ...paramsOf(choice), command: STOP_DEVICE, repairCommand: command, qnetds },
+  );
+};
+
+/** Only the worst that is proven is reported: the advice for two qnetds does not work while the cluster is split. */
+export const hasOneVote: ClusterRule = (world) => {
+  const found = [onePartitionIsQuorate(world), nodesUseOneQnetd(world)].filter((finding) => finding !== null);
+  return found.find(({ severity }) => severity === 'error') ?? found[0] ?? null;
+};

@@ -1,0 +1,26 @@
+import type { Finding } from '../../kernel/finding.ts';
+import type { VoteFindingCode } from './vote-finding.ts';
+import type { State } from './vote-state.ts';
+
+interface Found {
+  readonly findings: readonly Pick<Finding, 'code'>[];
+}
+
+const has = ({ findings }: Found, code: VoteFindingCode): boolean => findings.some((one) => one.code === code);
+
+/** Two partitions are quorate, or two qnetds vote, so that a cut between the nodes would make it so. */
+export const hasTwoVotes = (vote: Found): boolean =>
+  has(vote, 'two_quorate_partitions') || has(vote, 'nodes_on_two_qnetds');
+
+export const isSplitSuspected = (vote: Found): boolean => has(vote, 'split_brain_suspected');
+
+/** Only some nodes that say they are connected are missing at the arbiter. If that lasts, one address leads to two qnetds. */
+const mayUseAnotherHost = (vote: Found): boolean =>
+  has(vote, 'views_disagree') && has(vote, 'client_absent') && !has(vote, 'cluster_absent_at_arbiter');
+
+export const needsSecondReading = (vote: Found): boolean =>
+  isSplitSuspected(vote) || (mayUseAnotherHost(vote) && !hasTwoVotes(vote));
+
+/** The state `lost` also stands for two votes, and such a cluster is still running. */
+export const hasStopped = (vote: Found & { readonly state: State }): boolean =>
+  vote.state === 'lost' && (has(vote, 'quorum_lost') || !hasTwoVotes(vote));
