@@ -345,7 +345,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Stop a job. Refused once the job has begun a step that cannot be undone. Needs the scope `operate`. */
     cancel: (id: Ref, options?: CallOptions) =>
       connection.json<T.Job>('POST', '/v1/jobs/{id}/cancel', { ...options, refs: [id] }),
-    /** Plan or start a job. Every change on a host is a job. Send `dryRun` first to see its steps, their undo and the change of `corosync.conf`. Planning reads the hosts, which can take up to 25 s. Needs the scope `operate`. */
+    /** Plan or start a job. Every change on a host is a job. Send `dryRun` first to see its steps, their undo and the change of `corosync.conf`, then its `outline` as `confirmed`, so that the job does exactly that. Planning reads the hosts, which can take up to 25 s. Needs the scope `operate`. */
     create: (body: T.NewJob, options?: CallOptions) =>
       connection.json<T.Plan | T.Approval | T.Job>('POST', '/v1/jobs', { ...options, body }),
     /** Follow a job. Begins with what has already happened, so you cannot miss anything. Needs the scope `read`. */

@@ -1666,6 +1666,10 @@ export type PrepareArbiterJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type RetireInstanceJob = {
@@ -1685,6 +1689,10 @@ export type RetireInstanceJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type FirewallJob = {
@@ -1712,6 +1720,10 @@ export type FirewallJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type ProveArbiterJob = {
@@ -1727,6 +1739,10 @@ export type ProveArbiterJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type SyncStandbyJob = {
@@ -1742,6 +1758,10 @@ export type SyncStandbyJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type OnboardJob = {
@@ -1769,6 +1789,10 @@ export type OnboardJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type ReconcileJob = {
@@ -1828,6 +1852,10 @@ export type ReconcileJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type OffboardJob = {
@@ -1859,6 +1887,10 @@ export type OffboardJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type MoveJob = {
@@ -1882,6 +1914,10 @@ export type MoveJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type RotateJob = {
@@ -1902,6 +1938,10 @@ export type RotateJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type VerifyJob = {
@@ -1914,6 +1954,10 @@ export type VerifyJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type InstallAgentJob = {
@@ -1929,6 +1973,10 @@ export type InstallAgentJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type RemoveAgentJob = {
@@ -1941,6 +1989,10 @@ export type RemoveAgentJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type RevokeJob = {
@@ -1965,6 +2017,10 @@ export type RevokeJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type TrustCaJob = {
@@ -1985,6 +2041,10 @@ export type TrustCaJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type DistrustCaJob = {
@@ -2005,6 +2065,10 @@ export type DistrustCaJob = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type Plan = {
@@ -2020,6 +2084,10 @@ export type Plan = {
         afterWithoutQdevice: QuorumFigures;
     } | null;
     allowed: boolean;
+    /**
+     * What the plan says, one statement a line. Send it back unchanged as `confirmed`; its wording may change.
+     */
+    outline: Array<string>;
 };
 
 export type PlannedStep = {
@@ -2292,6 +2360,10 @@ export type NewRevocation = {
      * Answer with the plan (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type NewCampaign = {
@@ -2344,6 +2416,10 @@ export type NewCampaign = {
      * Answer with the waves (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 } | {
     /**
      * The next generation of the CA for a qnetd instance and all of its clusters, in phases.
@@ -2395,6 +2471,10 @@ export type NewCampaign = {
      * Answer with the waves (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 } | {
     /**
      * Moves each cluster with a `reconcile` job, in which it keeps its vote.
@@ -2449,6 +2529,10 @@ export type NewCampaign = {
      * Answer with the waves (200), and change nothing.
      */
     dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
 };
 
 export type Waves = {
@@ -2459,6 +2543,10 @@ export type Waves = {
             name: string;
         }>;
     }>;
+    /**
+     * What the plan says, one statement a line. Send it back unchanged as `confirmed`; its wording may change.
+     */
+    outline: Array<string>;
 };
 
 export type Campaign = {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { uuid } from '../platform/http/schemas.ts';
+import { confirmed, uuid } from '../platform/http/schemas.ts';
 import type { JobKind } from './job-kind.ts';
 import { revocationOptions } from './revocation-options.ts';
 
@@ -34,6 +34,7 @@ export const newJob = z
     arbiterId: uuid.optional(),
     options: z.record(z.string(), z.unknown()).default({}),
     dryRun,
+    confirmed,
   })
   .refine(
     (body) => (body.clusterId === undefined) !== (body.arbiterId === undefined),
@@ -45,6 +46,7 @@ export type NewJob = z.output<typeof newJob>;
 export const newRevocation = revocationOptions
   .extend({
     dryRun,
+    confirmed,
   })
   .meta({ id: 'NewRevocation' });
 
@@ -63,7 +65,7 @@ export const newJobOfKinds = (kinds: readonly JobKind[]): z.ZodType =>
     .union(
       kinds.map(({ name, about, options }) =>
         z
-          .strictObject({ kind: z.literal(name), ...TARGETS[about], options: options.optional(), dryRun })
+          .strictObject({ kind: z.literal(name), ...TARGETS[about], options: options.optional(), dryRun, confirmed })
           .meta({ id: `${inPascalCase(name)}Job` }),
       ),
     )

@@ -56,7 +56,7 @@ export class JobsController {
   @Operation(
     'jobs.create',
     'Plan or start a job',
-    'Every change on a host is a job. Send `dryRun` first to see its steps, their undo and the change of `corosync.conf`. Planning reads the hosts, which can take up to 25 s.',
+    'Every change on a host is a job. Send `dryRun` first to see its steps, their undo and the change of `corosync.conf`, then its `outline` as `confirmed`, so that the job does exactly that. Planning reads the hosts, which can take up to 25 s.',
   )
   @Requires('operate')
   @Answers(

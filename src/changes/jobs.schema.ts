@@ -3,9 +3,10 @@ import type { Plan } from './rules/jobs/plan.ts';
 import { isAllowed } from './rules/jobs/plan.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, outline, time, uuid } from '../platform/http/schemas.ts';
 import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
 import { kind } from './job-requests.schema.ts';
+import { outlineOf } from './plan-outline.ts';
 import { configChangesIn } from './steps/config-diff.ts';
 import { actionsOf, JOB_ACTIONS } from './rules/jobs/actions.ts';
 import { wordsFor } from './rules/jobs/step-words.ts';
@@ -54,6 +55,7 @@ export const planSchema = resource('Plan', {
   findings: z.array(findingSchema),
   quorum: z.object({ now: figures, after: figures, afterWithoutQdevice: figures }).nullable(),
   allowed: z.boolean(),
+  outline,
 });
 
 const stepSchema = resource('Step', {
@@ -121,6 +123,7 @@ export const presentPlan = (plan: Plan) => ({
   steps: plan.steps.map((step) => ({ ...step, ...wordsFor(step.name), lasting: step.lasting === true })),
   changes: configChangesIn(plan.steps),
   allowed: isAllowed(plan),
+  outline: outlineOf(plan),
 });
 
 export const presentStep = ({ name, subject, stage, attempts, finding, startedAt, endedAt, ...step }: JobStep) => ({

@@ -16,6 +16,7 @@ import { JobKinds } from './job-kinds.ts';
 import type { Job, JobStep } from './job.entity.ts';
 import type { NewJob } from './job-requests.schema.ts';
 import { planDigest } from './plan-digest.ts';
+import { requireConfirmedPlan } from './plan-outline.ts';
 import { planWithProof } from './plan-with-proof.ts';
 import { JobContext } from './job-context.ts';
 import { Transcriber } from './transcriber.ts';
@@ -60,7 +61,7 @@ export class RequestJob {
    * same Idempotency-Key returns the existing job, because the job's id is derived from the key.
    * @param approved the digest of the plan that a second person approved, or null if no approval was needed
    * @throws a refusal: 404 if the target does not exist; 409 with findings if the plan is refused or the service is frozen; 409
-   * `plan_changed` if the plan differs from the approved one
+   * `plan_changed` if the plan differs from the confirmed or the approved one
    */
   async run(caller: Caller, asked: NewJob, approved: string | null = null): Promise<Requested> {
     const before = await this.findFromEarlierAttempt(caller);
@@ -103,6 +104,8 @@ export class RequestJob {
     try {
       const plannedAt = this.clock.now();
       const plan = await this.plan(draft, caller, connections);
+      const { name } = draft.target.cluster ?? draft.target.arbiter;
+      if (asked.confirmed && isAllowed(plan)) requireConfirmedPlan(plan, asked.confirmed, name);
       if (asked.dryRun || !isAllowed(plan)) return refusedFor(asked, plan);
       if (approved !== null && planDigest(asked, plan) !== approved) throw planChanged();
       const { job, steps } = this.rowsOf(draft, { plan, plannedAt, askedBy: caller.actor });

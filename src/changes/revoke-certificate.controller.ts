@@ -38,14 +38,14 @@ export class RevokeCertificateController {
   async revoke(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
-    @Body({ schema: newRevocation }) { dryRun, ...options }: z.output<typeof newRevocation>,
+    @Body({ schema: newRevocation }) { dryRun, confirmed, ...options }: z.output<typeof newRevocation>,
     @Res({ passthrough: true }) response: Response,
   ) {
     const certificate = await this.certificates.find(this.database.read, caller.scope, id);
     if (!certificate) throw notFound('certificate');
     const { clusterId } = certificate;
     if (clusterId === null) throw refused([notOfACluster(certificate.serial)]);
-    const asked = { kind: 'revoke' as const, clusterId, options: { ...options, certificateId: id }, dryRun };
+    const asked = { kind: 'revoke' as const, clusterId, options: { ...options, certificateId: id }, dryRun, confirmed };
     const requested = await this.requestJob.run(caller, asked);
     if (requested.kind === 'plan') {
       response.status(200);

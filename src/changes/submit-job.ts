@@ -12,6 +12,7 @@ import { JobContext } from './job-context.ts';
 import { presentPlan } from './jobs.schema.ts';
 import { newJob, type NewJob } from './job-requests.schema.ts';
 import { planDigest } from './plan-digest.ts';
+import { outlineOf } from './plan-outline.ts';
 import { RequestJob, type Requested } from './request-job.ts';
 
 export type Asked = Requested | { readonly kind: 'approval'; readonly approval: Approval };
@@ -67,7 +68,9 @@ export class SubmitJob implements ApprovableChange, OnModuleInit {
     const { plan } = planned;
     if (!isAllowed(plan)) throw refused(plan.findings);
     const digest = planDigest(asked, plan);
-    const proposal = { id, kind: asked.kind, ...about, request: asked, plan: presentPlan(plan), digest };
+    // The digest only shows that the plan has changed, while the outline also shows how.
+    const request = { ...asked, confirmed: outlineOf(plan) };
+    const proposal = { id, kind: asked.kind, ...about, request, plan: presentPlan(plan), digest };
     return { kind: 'approval', approval: await this.approvals.ask(caller, proposal) };
   }
 }

@@ -99,7 +99,7 @@ const start = async (
   await session.confirm(
     `Start the ${kind} of ${counted(plan.waves.flatMap((wave) => wave.clusters).length, 'cluster')}?`,
   );
-  const started = await umpire.campaigns.create(request);
+  const started = await umpire.campaigns.create({ ...request, confirmed: plan.outline });
   if ('digest' in started) throw new AwaitsApproval(started);
   return follow(session, started as Campaign, flags);
 };

@@ -52,7 +52,7 @@ export const runJob = async (session: Session, name: string, asked: NewJob, flag
   if (plan.steps.length === 0) return (terminal.done(`${name} needs no change.`, plan), EXIT.yes);
   if (request.kind !== 'verify')
     await session.confirm('Continue?', { label: 'the steps and the diff', text: planDetails(plan) });
-  return awaitJob(session, await umpire.jobs.start(request), flags);
+  return awaitJob(session, await umpire.jobs.start({ ...request, confirmed: plan.outline }), flags);
 };
 
 /** Follows a job to its end, and says how it ended. */

@@ -160,8 +160,8 @@ export class GiveVotes {
     return open.filter(({ instance }) => instance.customerId !== null);
   }
 
-  private async onboard({ cluster, request }: Planned, isQuiet: boolean): Promise<Job[]> {
-    const jobs = await this.run(request, isQuiet, this.flags.detach);
+  private async onboard({ cluster, request, plan }: Planned, isQuiet: boolean): Promise<Job[]> {
+    const jobs = await this.run({ ...request, confirmed: plan.outline }, isQuiet, this.flags.detach);
     const { terminal } = this.session;
     for (const job of jobs) {
       const text = job.state === 'done' ? `${fullName(cluster)} has its vote: ${effectOf(job)}` : outcomeOf(job);
@@ -177,8 +177,9 @@ export class GiveVotes {
     const request = jobFor(voter, 'firewall');
     const port = `Port ${voter.instance.port} of ${voter.arbiter.name}`;
     try {
-      terminal.say(planSummary(`Firewall for port ${voter.instance.port}`, await umpire.jobs.plan(request)));
-      await umpire.jobs.run(request);
+      const plan = await umpire.jobs.plan(request);
+      terminal.say(planSummary(`Firewall for port ${voter.instance.port}`, plan));
+      await umpire.jobs.run({ ...request, confirmed: plan.outline });
       terminal.say(`${port} now admits only the nodes.`);
     } catch (thrown) {
       terminal.say(`${port} stays open.\n${failureText(thrown)}\nTo try again: ${firewallCommand(voter)}`);

@@ -51,3 +51,14 @@ export const problemSchema = z
   })
   .overwrite(withRemedy)
   .meta({ id: 'Problem', description: 'Why a request failed (RFC 9457).' });
+
+export const outline = z
+  .array(z.string())
+  .describe('What the plan says, one statement a line. Send it back unchanged as `confirmed`; its wording may change.');
+export const confirmed = z
+  .array(z.string().max(10_000))
+  .max(10_000)
+  .optional()
+  .describe(
+    'The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.',
+  );

@@ -13,8 +13,9 @@ import { progressOf } from './rules/progress.ts';
 import { CLIENT_MODES } from './rules/rollover.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
+import { confirmed, findingSchema, outline, time, uuid } from '../../platform/http/schemas.ts';
 import type { Campaign, CampaignMember } from './campaign.entity.ts';
+import { outlineOfWaves } from './outline-of-waves.ts';
 import type { Rollover } from './rollover.entity.ts';
 import type { Turn } from './members.ts';
 import { resource, withNames } from '../../platform/http/resource.ts';
@@ -57,6 +58,7 @@ const asked = {
   pace,
   options: z.record(z.string(), z.unknown()).default({}).describe('Options for the job of each cluster.'),
   dryRun: z.boolean().default(false).describe('Answer with the waves (200), and change nothing.'),
+  confirmed,
 };
 
 const newRotation = z.strictObject({
@@ -117,6 +119,7 @@ export const memberQuery = pageQuery.extend({ state: memberState.optional(), pha
 
 export const wavesSchema = resource('Waves', {
   waves: z.array(z.object({ wave: z.int(), clusters: z.array(z.object({ clusterId: uuid, name: z.string() })) })),
+  outline,
 });
 
 export const campaignSchema = resource('Campaign', {
@@ -227,4 +230,5 @@ export const presentWaves = (turns: readonly Turn[]) => ({
     wave,
     clusters: ofOne.map(({ target: { id: clusterId, name } }) => ({ clusterId, name })),
   })),
+  outline: outlineOfWaves(turns),
 });

@@ -6,11 +6,13 @@ import { sha256 } from '../../platform/crypto/digest.ts';
 import { Database } from '../../platform/database/database.ts';
 import { customerOf } from '../../kernel/scope.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
+import { requireConfirmed } from '../../kernel/outline.ts';
 import { conflict } from '../../kernel/refusal.ts';
 import type { Campaign } from './campaign.entity.ts';
 import { newCampaign, presentWaves, type NewCampaign } from './campaigns.schema.ts';
 import { CampaignsStore } from './campaigns.store.ts';
 import type { Turn } from './members.ts';
+import { outlineOfWaves } from './outline-of-waves.ts';
 import { StartCampaign } from './start-campaign.ts';
 import { StartRollover } from './start-rollover.ts';
 
@@ -45,6 +47,7 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
     const begun = await this.begunBefore(caller);
     if (begun) return { kind: 'campaign', campaign: begun };
     const turns = await this.turnsOf(caller, asked);
+    if (asked.confirmed) requireConfirmed(outlineOfWaves(turns), asked.confirmed, asked.kind);
     const isNeeded = await this.approvals.isNeeded(
       asked.kind,
       turns.map(({ target }) => target.customerId),

@@ -71,8 +71,10 @@ const revoke = (certificate: Certificate): void =>
     button: t('Show the plan'),
     submit: async (request) => {
       const plan = (await umpire.certificates.revoke(certificate, { ...request, dryRun: true })) as Plan;
-      const start = async (): Promise<void> =>
-        go(`/jobs/${((await umpire.certificates.revoke(certificate, request)) as Job).id}`);
+      const start = async (): Promise<void> => {
+        const job = (await umpire.certificates.revoke(certificate, { ...request, confirmed: plan.outline })) as Job;
+        go(`/jobs/${job.id}`);
+      };
       return (
         <>
           <Steps steps={plan.steps} />

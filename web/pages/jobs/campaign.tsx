@@ -39,10 +39,10 @@ const PACE = [
   pace('perCustomer', t('At once for one customer')),
 ];
 
-const WavesPlan = ({ request, plan: { waves } }: { request: NewCampaign; plan: Waves }) => {
+const WavesPlan = ({ request, plan: { waves, outline } }: { request: NewCampaign; plan: Waves }) => {
   const n = new Set(waves.flatMap(({ clusters }) => clusters.map(({ clusterId }) => clusterId))).size;
   const start = async (): Promise<void> => {
-    const answer = (await umpire.campaigns.create(request)) as Campaign | Approval;
+    const answer = (await umpire.campaigns.create({ ...request, confirmed: outline })) as Campaign | Approval;
     go(`/${'digest' in answer ? 'approvals' : 'campaigns'}/${answer.id}`);
   };
   const intro = (

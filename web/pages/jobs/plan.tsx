@@ -4,7 +4,7 @@ import { Failure, Findings, Said } from '../../parts/findings.tsx';
 import { Form, typedConfirmation } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Section } from '../../parts/section.tsx';
-import { umpire, type Cluster, type Job, type NewJob, type Plan } from '../../service/umpire.ts';
+import { umpire, UmpireError, type Cluster, type Job, type NewJob, type Plan } from '../../service/umpire.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { JOB_OPTIONS } from './job-options.ts';
@@ -52,7 +52,7 @@ const usePlan = (request: NewJob, round: number): { plan?: Plan; error?: unknown
   return { ...answer, isCurrent: answer.key === key };
 };
 
-/** What a job would do. The button starts exactly the request whose plan is shown. */
+/** What a job would do. The button starts exactly the plan that is shown. */
 export const PlanView = ({ request: bare, name, nodes, above, onStart, children }: PlanProps) => {
   const fields = JOB_OPTIONS[bare.kind];
   const [options, setOptions] = useState<object>(
@@ -63,6 +63,16 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
   const risk = accepted.length === ODD_RISKS.length ? { acceptOddNodeRisk: true } : {};
   const request = { ...bare, options: { ...bare.options, ...options, ...risk } } as NewJob;
   const { plan, error, isCurrent } = usePlan(request, round);
+  const [outdated, setOutdated] = useState<UmpireError>();
+  const start = async (confirmed: Plan['outline']): Promise<void> => {
+    try {
+      onStart(await umpire.jobs.start({ ...request, confirmed }));
+    } catch (thrown) {
+      if (!(thrown instanceof UmpireError) || thrown.code !== 'plan_changed') throw thrown;
+      setOutdated(thrown);
+      setRound(round + 1);
+    }
+  };
   const mustAccept = accepted.length > 0 || plan?.findings.some(({ code }) => code === 'odd_node_risk_not_accepted');
   const risks = plan?.findings.filter(({ code }) => mustAccept && ODD_RISKS.includes(code)) ?? [];
   const findings =
@@ -81,7 +91,7 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
       {children}
       <div class="grid" aria-busy={!isCurrent}>
         <div>
-          <Failure error={error} />
+          <Failure error={error ?? outdated} />
           {findings.length > 0 && (
             <Section title={t('What Umpire found ({n})', { n: findings.length })}>
               <Findings of={findings} />
@@ -117,7 +127,7 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
             <Form
               fields={[DANGEROUS.includes(bare.kind) && typedConfirmation(name)]}
               button={`${JOB_KINDS[bare.kind]}: ${name}`}
-              submit={async () => onStart(await umpire.jobs.start(request))}
+              submit={() => start(plan.outline)}
             />
           ) : (
             <div class="acts">

@@ -8,6 +8,7 @@ import type { Agent, IssuedToken } from '../../app.ts';
 import { startCampaignApp } from '../../renewal/campaigns/campaign-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { addressOf, told } from '../../fake-cluster.ts';
 
 interface ShownApproval {
   readonly id: string;
@@ -153,6 +154,16 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect(await jobs()).toBe(0);
     expect(await events('approval.refused')).toMatchObject([{ data: { approvalId: id, note: 'plan_changed' } }]);
     await approve(id).expect(409);
+  });
+
+  it('says what differs from the plan that was shown (invariant 36)', async () => {
+    const { id } = await asked();
+    const haManager = told(JSON.stringify({ timestamp: Number.MAX_SAFE_INTEGER }));
+    app.hosts.printed.set(addressOf(1), { haManager, haNode: told('') });
+    const { body } = await approve(id).expect(409);
+    app.hosts.printed.clear();
+    expect(body).toMatchObject({ code: 'plan_changed', detail: expect.stringContaining('New in it: step disarm-ha') });
+    expect(await jobs()).toBe(0);
   });
 
   it('is refused if a gate now blocks it', async () => {
