@@ -49,7 +49,7 @@ export const AGENT = composed('agent', 'device-hold', 'agent');
 
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {
-  gatherNode: gathering('gather-node', 'guests', 'sbd-state'),
+  gatherNode: gathering('gather-node', 'guests', 'sbd-state', 'proxmox'),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
   lookNode: reading('look-node', 'device-hold'),
   lookArbiter: readingQnetd('look-arbiter'),
@@ -58,13 +58,13 @@ export const SCRIPTS = {
   lookLogin: reading('look-login'),
   lookTraces: reading('look-traces', 'qnetd-instance'),
   historyMark: reading('history-mark'),
-  discoverCluster: reading('discover-cluster', 'ring-members'),
+  discoverCluster: reading('discover-cluster', 'ring-members', 'proxmox'),
   proveMembership: reading('prove-membership', 'ring-members'),
   authorizeKey: changing('authorize-key'),
   gatherCertificates: reading('gather-certificates'),
   lookConformanceArbiter: reading('look-conformance-arbiter', 'service-address'),
   lookConformanceInstance: readingQnetd('look-conformance-instance'),
-  lookConformanceNode: reading('look-conformance-node', 'guests', 'sbd-state'),
+  lookConformanceNode: reading('look-conformance-node', 'guests', 'sbd-state', 'proxmox'),
   configState: reading('config-state'),
   awaitConfig: load('await-config'),
   leave: changing('leave'),

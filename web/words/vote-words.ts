@@ -73,6 +73,16 @@ const CAUSES: readonly (readonly [codes: readonly string[], tell: (names: Names)
     }),
   ],
   [
+    ['ssh_authentication_failed'],
+    (names) => ({
+      what: t('{nodes} refuses Umpire’s login.|{nodes} refuse Umpire’s login.', names),
+      advice: t(
+        'On Proxmox VE, run `systemctl start pve-cluster` on {nodes}. Otherwise add Umpire’s SSH key there.',
+        names,
+      ),
+    }),
+  ],
+  [
     ['node_unreachable'],
     (names) => ({
       what: t('Umpire cannot reach {nodes} over SSH.', names),
@@ -140,10 +150,14 @@ export const commonCausesIn = (findings: Judged['findings'], cluster: Hosts): Ca
   return dropped ? [firewallCause(dropped), ...others] : others;
 };
 
+/** A node that cannot be reached has the code of its SSH failure as the reason. */
+const hasCode = ({ code, params }: Finding, codes: readonly string[]): boolean =>
+  codes.includes(code) || (code === 'node_unreachable' && codes.includes(String(params['reason'])));
+
 const otherCausesIn = (findings: Judged['findings'], cluster: Hosts): Cause[] => {
   const explained = new Set<string>();
   return CAUSES.flatMap(([codes, tell]) => {
-    const subjects = new Set(findings.filter(({ code }) => codes.includes(code)).map(({ subject }) => subject));
+    const subjects = new Set(findings.filter((finding) => hasCode(finding, codes)).map(({ subject }) => subject));
     const names = [...subjects]
       .filter((subject) => !explained.has(subject))
       .map((subject) => hostName(cluster, subject));

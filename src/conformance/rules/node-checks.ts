@@ -1,5 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { arbiterAmong } from '../../corosync/facts/guests.ts';
+import { pveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { Nickname } from '../../corosync/qnetd/nss.ts';
 import { deviceFor } from '../../votes/rules/arithmetic.ts';
 import { plainAddress } from '../../votes/rules/addresses.ts';
@@ -93,7 +94,7 @@ const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): Verd
         { file: `${database.path}/key4.db`, mode: keyMode },
       );
 
-const isNotTheArbiter = ({ probe, arbiter, instance }: NodeSeen): Verdict => {
+const isNotTheArbiter = ({ address, probe, arbiter, instance }: NodeSeen): Verdict => {
   if ('unreachable' in arbiter) return unreached(arbiter.unreachable);
   const inside = arbiterAmong(probe.guests ?? [], arbiter.hardwareIds);
   if (inside) return failed(inside.message, { guest: inside.guest });
@@ -102,6 +103,7 @@ const isNotTheArbiter = ({ probe, arbiter, instance }: NodeSeen): Verdict => {
   const own = new Set([instance.host, ...arbiter.addresses].map(plainAddress));
   const shared = probe.addresses.map(plainAddress).filter((address) => own.has(address));
   const isApart = shared.length === 0 && probe.machineId !== arbiter.machineId;
+  if (isApart && probe.isPveClusterStopped) return unreached(pveClusterStopped(address));
   if (isApart && (probe.guests === null || (probe.guests.length > 0 && arbiter.hardwareIds.length === 0)))
     return unknown({ why: 'the guests of the cluster or the MAC addresses of the arbiter could not be read' });
   return metIf(

@@ -2,6 +2,7 @@ import { parse } from '../../corosync/conf/parse.ts';
 import { readConf, type ConfView } from '../../corosync/conf/read.ts';
 import { guestsOf, type Guest } from '../../corosync/facts/guests.ts';
 import { hostFacts, type HostFacts } from '../../corosync/facts/host-facts.ts';
+import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { runningNodesOf } from '../../corosync/facts/running-nodes.ts';
 import { answer, base64Answer, listing, type Sections } from '../../corosync/facts/sections.ts';
 import { sbdFacts, type SbdFacts } from '../../corosync/sbd/sbd-facts.ts';
@@ -15,6 +16,7 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly running: ReadonlyMap<string, string> | null;
   /** The guests of the whole Proxmox VE cluster; null if they could not be read. */
   readonly guests: readonly Guest[] | null;
+  readonly isPveClusterStopped: boolean;
   /** Octal mode of the private key's file. */
   readonly keyMode: string | null;
   /** null if no sbd can reset the node when it loses quorum. */
@@ -26,6 +28,7 @@ export const nodeProbe = (sections: Sections, askedAt: Instant): NodeProbe => {
     ...hostFacts(sections, askedAt),
     config: configOf(sections),
     guests: guestsOf(sections),
+    isPveClusterStopped: isPveClusterStopped(sections),
     running: cmapOf(answer(sections, 'cmap')),
     keyMode: /^([0-7]{3,4}) \S*\/key4\.db$/m.exec(answer(sections, 'modes') ?? '')?.[1] ?? null,
     sbd: sbdFacts(sections),

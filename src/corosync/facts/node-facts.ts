@@ -7,6 +7,7 @@ import type { Instant } from '../../kernel/time.ts';
 import { guestsOf, type Guest } from './guests.ts';
 import { haState, type HaState } from './ha-state.ts';
 import { hostFacts, type HostFacts } from './host-facts.ts';
+import { isPveClusterStopped } from './pve-cluster.ts';
 import { runningNodesOf } from './running-nodes.ts';
 import { answer, base64Answer, listing, section, type Sections } from './sections.ts';
 
@@ -34,8 +35,8 @@ export interface NodeFacts extends HostFacts {
   readonly sbd: SbdFacts | null;
   readonly sbdSetup: SbdSetup | null;
   readonly ha: HaState | null;
-  /** Proxmox VE's master copy of corosync.conf; null if there is none. */
-  readonly pve: { readonly config: string | null; readonly writable: boolean } | null;
+  /** Proxmox VE's master copy of corosync.conf; null if the node does not run Proxmox VE. */
+  readonly pve: { readonly config: string | null; readonly writable: boolean; readonly isStopped: boolean } | null;
 }
 
 export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string): NodeFacts => ({
@@ -54,7 +55,11 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   sbdSetup: sbdSetup(sections),
   ha: haState(sections),
   pve: sections.has('pveConfig')
-    ? { config: answer(sections, 'pveConfig'), writable: section(sections, 'pveWritable').exitCode === 0 }
+    ? {
+        config: answer(sections, 'pveConfig'),
+        writable: section(sections, 'pveWritable').exitCode === 0,
+        isStopped: isPveClusterStopped(sections),
+      }
     : null,
 });
 

@@ -40,4 +40,7 @@ section peerKeys peer_keys "$@"
 section config base64 -w0 /etc/corosync/corosync.conf
 section ownAddresses hostname -I
 section resolved resolved
-if [ -e /etc/pve/corosync.conf ]; then section members members; fi
+if is_proxmox; then
+  section pveStopped pve_cluster_is_stopped
+  section members members
+fi

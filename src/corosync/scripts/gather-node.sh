@@ -35,8 +35,11 @@ section means means
 section sbd sbd_state
 section pacemaker pacemaker_state
 section space df -P -k /etc/corosync /var/lib
-if [ -e /etc/pve/corosync.conf ]; then
-  section ha ha_state
+if is_proxmox; then
+  section pveStopped pve_cluster_is_stopped
+  section haManager ha_status /etc/pve/ha/manager_status
+  section haNode ha_status "/etc/pve/nodes/$(hostname -s)/lrm_status"
+  section haPackage packages pve-ha-manager
   section pveConfig base64 -w0 /etc/pve/corosync.conf
   section pveWritable is_writable /etc/pve/corosync.conf
 fi

@@ -7,7 +7,16 @@ mark=/etc/pve/$name
 
 # Commands wait in this file until the manager's next round.
 is_queued() { grep -qs "$1" /etc/pve/ha/crm_commands; }
-ha_is() { ha-manager status | grep -qE "^fencing ($1)"; }
+# Fails while /etc/pve is not available. The key `disarm` exists only while HA is not armed (PVE::HA::Manager).
+ha_state() {
+  status=$(cat /etc/pve/ha/manager_status 2>/dev/null) || return
+  case $status in
+    *'"state":"disarmed"'*) echo disarmed ;;
+    *'"state":"disarming"'*) echo disarming ;;
+    *) echo armed ;;
+  esac
+}
+ha_is() { ha_state | grep -qxE "$1"; }
 
 # Arguments: STATES
 await_ha() {

@@ -11,4 +11,5 @@ section config base64 -w0 /etc/corosync/corosync.conf
 section cmap corosync-cmapctl quorum.device. nodelist.
 section modes modes
 section sbd sbd_state
+if is_proxmox; then section pveStopped pve_cluster_is_stopped; fi
 if [ -d /etc/pve/nodes ]; then section guests guests; fi

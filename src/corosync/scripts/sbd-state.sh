@@ -22,9 +22,3 @@ pacemaker_state() {
   case $cib in *' type="remote"'*) echo remote-nodes ;; esac
   if grep -qsx 1 /sys/class/watchdog/*/nowayout; then echo nowayout; fi
 }
-
-# The state of Proxmox VE's HA manager, without its resources.
-ha_state() {
-  command -v ha-manager >/dev/null || return 0
-  { timeout -s KILL 5 ha-manager status || echo unreadable; } | grep -v '^service '
-}

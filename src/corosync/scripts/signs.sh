@@ -24,10 +24,16 @@ going_down() {
 # Signs that corosync.conf is being edited: half-written files, an editor's swap file, and the lock under which Proxmox VE's tools
 # write it (cfs_lock_file in PVE::Cluster, "file-" and the name with its dots as underscores).
 foreign_edits() {
-  for path in /etc/corosync/corosync.conf.new /etc/pve/corosync.conf.new /etc/pve/priv/lock/file-corosync_conf \
+  for path in /etc/corosync/corosync.conf.new /etc/pve/corosync.conf.new \
     /etc/corosync/.corosync.conf.sw? /etc/pve/.corosync.conf.sw?; do
     [ ! -e "$path" ] || echo "editing $path"
   done
+  # A lock stays after its holder has died. After two minutes pmxcfs lets the next writer take it (see pve-lock.sh).
+  path=/etc/pve/priv/lock/file-corosync_conf
+  if [ -e "$path" ] && locked_at=$(stat -c %Y "$path" 2>/dev/null); then
+    age=$(($(date +%s) - locked_at))
+    [ "${age#-}" -gt 120 ] || echo "editing $path"
+  fi
 }
 
 # Finds a lock's holder in /proc/locks, which identifies files by inode, so a match only counts if the holder has that file open.

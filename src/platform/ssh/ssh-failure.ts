@@ -6,7 +6,7 @@ const MESSAGES = {
   host_key_mismatch:
     'The host shows a different key than the confirmed one, so no login was attempted. If the host was reinstalled, confirm its new key. Otherwise somebody may be intercepting the connection.',
   ssh_authentication_failed:
-    'The host refused the login. Add the public key to the user’s authorized_keys, and check that sshd allows this user to log in.',
+    'The host refused the login. Add the public key to the user’s authorized_keys, and check that sshd allows this user to log in. On Proxmox VE, first check that pve-cluster runs: without it, /etc/pve is empty and none of root’s keys work. To start it, run "systemctl start pve-cluster" on the console.',
   ssh_connect_timeout:
     'The host did not complete the SSH connection in time. Check the address, the port and firewalls.',
   ssh_connection_refused: 'Connection refused. Check that sshd is running and that the port is correct.',

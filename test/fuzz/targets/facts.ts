@@ -1,4 +1,5 @@
 import { arbiterFacts, type ArbiterFacts } from '../../../src/corosync/facts/arbiter-facts.ts';
+import { haState, type HaState } from '../../../src/corosync/facts/ha-state.ts';
 import type { HostFacts } from '../../../src/corosync/facts/host-facts.ts';
 import { nodeFacts, type NodeFacts } from '../../../src/corosync/facts/node-facts.ts';
 import { heardPortsOf, peerKeysOf, ringOf, type Ring } from '../../../src/corosync/facts/ring.ts';
@@ -150,4 +151,31 @@ const ringLook: Target<string, RingLook> = {
     ),
 };
 
-export const factTargets: readonly Target[] = [look, ringLook];
+const haSeeds = textSeeds(
+  [
+    '{"master_node":"n1","timestamp":1780000000,"node_status":{"n1":"online"},"service_status":{"vm:100":{"state":"started"}}}',
+    '{"timestamp":1779000000,"disarm":{"mode":"freeze","state":"disarmed"}}',
+    '{"state":"active","mode":"active","results":{},"timestamp":1779000000}',
+  ],
+  ['"timestamp":', '"disarm":', 'null', '{}', '[]'],
+);
+
+const haStatus: Target<string, HaState | null> = {
+  name: 'ha-status',
+  weight: 0.2,
+  draw: (chance) => mutatedText(pick(haSeeds.texts, chance), chance, haSeeds),
+  read: (text) => {
+    const printed = { haManager: text, haNode: text, haPackage: text, clock: '1780000000000' };
+    return haState(
+      new Map(Object.entries(printed).map(([name, stdout]) => [name, { exitCode: 0, stdout, stderr: '' }])),
+    );
+  },
+  takes: (state) => state !== 'unreadable',
+  judge: (text, state) =>
+    firstViolation(
+      ['disarmed, which the status does not say', () => state !== 'disarmed' || /disarm|\\u/.test(text)],
+      ['idle, although the status is no object', () => state !== null || /^(\{[^]*\})?$/.test(text.trim())],
+    ),
+};
+
+export const factTargets: readonly Target[] = [look, ringLook, haStatus];

@@ -1,5 +1,6 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
 import type { QuorumStatus } from '../../../corosync/tools/quorumtool.ts';
+import { pveClusterStopped } from '../../../corosync/facts/pve-cluster.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
 import type { Gate } from './gate.ts';
 import { whyNoVotes } from './node-config.ts';
@@ -18,6 +19,10 @@ const waitsForAll = ({ quorate, activityBlocked, flags, quorum, totalVotes }: Qu
   !quorate && activityBlocked && flags.includes('WaitForAll') && totalVotes >= quorum;
 
 export const NODE_GATES: readonly NodeGate[] = [
+  {
+    because: 'without pve-cluster, neither the master copy of corosync.conf nor the state of HA can be read',
+    check: ({ address, facts }) => (facts.pve?.isStopped ? pveClusterStopped(address) : null),
+  },
   {
     because: 'a cluster can be changed only while it runs on all of its nodes',
     check: ({ address, facts }) =>
@@ -68,20 +73,20 @@ export const NODE_GATES: readonly NodeGate[] = [
         ? error(
             'not_pve',
             address,
-            `${address} has no /etc/pve/corosync.conf, but its cluster is registered as "pve". Run a reconcile job, which corrects that.`,
+            `${address} does not run Proxmox VE, but its cluster is registered as "pve". Run a reconcile job, which corrects that.`,
           )
         : error(
             'is_pve',
             address,
-            `${address} has /etc/pve/corosync.conf, but its cluster is not registered as "pve". Run a reconcile job, which corrects that.`,
+            `${address} runs Proxmox VE, but its cluster is not registered as "pve". Run a reconcile job, which corrects that.`,
           );
     },
   },
   {
     because: 'without quorum or pmxcfs the master copy cannot be written, so a change of it could not be undone',
     check: ({ address, facts: { pve, config } }) => {
-      if (pve === null || (pve.writable && pve.config === config)) return null;
-      const message = `/etc/pve/corosync.conf on ${address} is read-only or differs from the local file. Wait until pmxcfs has synchronised them.`;
+      if (pve === null || pve.isStopped || (pve.writable && pve.config === config)) return null;
+      const message = `/etc/pve/corosync.conf on ${address} is read-only or differs from the local file. Wait until pmxcfs has synchronised them. It never does if the local file was edited directly: if that one is right, run "cp /etc/corosync/corosync.conf /etc/pve/corosync.conf".`;
       return error('pve_not_in_step', address, message);
     },
   },
@@ -90,7 +95,10 @@ export const NODE_GATES: readonly NodeGate[] = [
 /** @param path the file that indicates this; undefined if there is none */
 export const beingEdited = (path: string | undefined, address: string): Finding | null => {
   if (path === undefined) return null;
-  const message = `Someone seems to be editing corosync.conf on ${address}: ${path} exists. Finish or remove it first.`;
+  const advice = path.startsWith('/etc/pve/priv/lock/')
+    ? 'Try again when it is gone or two minutes old.'
+    : 'Finish or remove it first.';
+  const message = `Someone seems to be editing corosync.conf on ${address}: ${path} exists. ${advice}`;
   return error('config_being_edited', address, message, { path });
 };
 

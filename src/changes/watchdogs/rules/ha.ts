@@ -1,4 +1,4 @@
-import { info, warning, type Finding } from '../../../kernel/finding.ts';
+import { error, info, warning, type Finding } from '../../../kernel/finding.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 
 /** Whether HA on Proxmox VE is disarmed around a change of corosync.conf, and what the plan says about it. */
@@ -17,12 +17,16 @@ export const decideHa = (
     !mayDisarm && '"disarmHa" is false',
     // A node with an older version would never release its watchdog.
     states.has('always-armed') && 'disarming needs Proxmox VE 9.2 on all nodes',
-    !states.has('armed') && '"ha-manager status" does not answer',
   ];
   const reason = reasons.find(Boolean);
   if (reason) {
     const message = `HA is not disarmed during the change, because ${reason}. The job keeps quorum, but HA resets a node that loses it for a minute through another failure.`;
     return { disarms: false, findings: [warning('ha_stays_armed', cluster, message)] };
+  }
+  if (!states.has('armed')) {
+    const message =
+      'The state of HA cannot be read from /etc/pve/ha/manager_status or a node’s lrm_status, so HA may be armed. Check "ha-manager status" and try again, or go ahead without disarming: --option disarmHa=false.';
+    return { disarms: false, findings: [error('ha_state_unknown', cluster, message)] };
   }
   const message =
     'HA is armed. The job disarms it while corosync.conf changes, and arms it again. Guests keep running, but are not recovered meanwhile.';

@@ -1,6 +1,7 @@
 import { parse } from '../../../corosync/conf/parse.ts';
 import type { ConfNode } from '../../../corosync/conf/read-nodes.ts';
 import { readConf } from '../../../corosync/conf/read.ts';
+import { isPveClusterStopped, pveClusterStopped } from '../../../corosync/facts/pve-cluster.ts';
 import { peerKeysOf, ringOf } from '../../../corosync/facts/ring.ts';
 import { answer, listing, type Sections } from '../../../corosync/facts/sections.ts';
 import { error, fail, succeed, type Result } from '../../../kernel/finding.ts';
@@ -39,6 +40,7 @@ export const listedCluster = (
   fingerprintOf: (base64: string) => string,
 ): Result<ListedCluster> => {
   const notFound = (why: string) => fail(error('cluster_not_discovered', address, `${address} ${why}`));
+  if (isPveClusterStopped(sections)) return fail(pveClusterStopped(address));
   const config = answer(sections, 'config') ?? '';
   if (config.length % 4 !== 0 || !/^[A-Za-z0-9+/]+={0,2}$/.test(config))
     return notFound('has no readable /etc/corosync/corosync.conf. Give the address of a cluster node.');

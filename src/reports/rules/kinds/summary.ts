@@ -78,7 +78,8 @@ const pastOf = ({ clusters }: AvailabilityData, share: number, { language, perio
           writtenSpan(longest.lengthMs, language),
         )
       : says.noIncidents,
-    incidents.some(({ state, causes }) => hasStopped({ state, findings: causes.map((code) => ({ code })) })) && says.hadStopped,
+    incidents.some(({ state, causes }) => hasStopped({ state, findings: causes.map((code) => ({ code })) })) &&
+      says.hadStopped,
   ].filter((line) => line !== false);
 };
 

@@ -134,25 +134,62 @@ describe('removing the device', () => {
 });
 
 describe('HA on Proxmox VE', () => {
-  const OLD = 'quorum OK\nmaster n0 (active, Mon May  4 10:00:00 2026)\n';
-  const ARMED = `${OLD}fencing armed (CRM watchdog active)\n`;
+  const NOW_S = 1_780_000_000;
+  const ha = (manager: object | string, node: object | string = '', version = '5.2.0'): Printed => ({
+    clock: told(`${NOW_S}000`),
+    haManager: told(typeof manager === 'string' ? manager : JSON.stringify(manager)),
+    haNode: told(typeof node === 'string' ? node : JSON.stringify(node)),
+    haPackage: told(`pve-ha-manager installed ${version}\n`),
+  });
+  const RUNNING = { master_node: 'n0', timestamp: NOW_S - 9, service_status: { 'vm:100': { state: 'started' } } };
+  const SILENT = { ...RUNNING, timestamp: NOW_S - 3_600 };
+  const lrm = (state: string) => ({ state, mode: 'active', results: {}, timestamp: NOW_S - 4 });
 
-  it('is disarmed around a change of corosync.conf, unless the request forbids it', () => {
-    const change = changeOf({ ha: told(ARMED) });
-    const { before, after } = watchdogsWithDevice(change);
+  it.each([
+    ['its manager runs', ha(RUNNING, lrm('wait_for_agent_lock'))],
+    ['only a node holds its lock', ha(SILENT, lrm('active'))],
+    ['the clocks of the nodes differ', ha({ ...RUNNING, timestamp: NOW_S + 600 })],
+    ['it is the first version that can', ha(RUNNING, '', '5.1.3')],
+    ['it is a much later version', ha(RUNNING, '', '5.10.0')],
+  ])('is disarmed around a change of corosync.conf if %s', (_, printed) => {
+    const { before, after } = adding(printed);
     expect([names(before), names(after)]).toEqual([['disarm-ha duo'], ['arm-ha duo']]);
-    expect(watchdogsWithDevice({ ...change, changesConfig: false })).toMatchObject({ before: [], findings: [] });
-    expect(codes(watchdogsWithDevice({ ...change, options: { disarmHa: false } }))).toEqual(['ha_stays_armed']);
+    expect(watchdogsWithDevice({ ...changeOf(printed), changesConfig: false })).toMatchObject({
+      before: [],
+      findings: [],
+    });
   });
 
   it.each([
-    ['it is idle', ['quorum OK\nfencing standby (CRM watchdog standby)'], []],
-    ['one node is too old', [ARMED, OLD], ['ha_stays_armed']],
-    ['its state is unknown', ['unreadable'], ['ha_stays_armed']],
-    ['an administrator disarms it', [`${OLD}fencing disarming, resource mode: ignore`], ['ha_already_disarmed']],
-  ])('is left alone if %s', (_, statuses, expected) => {
-    const plan = adding(...statuses.map((status) => ({ ha: told(status) })));
+    ['it was never used', [ha('')], []],
+    ['it is idle', [ha(SILENT, lrm('wait_for_agent_lock'))], []],
+    ['one node is too old', [ha(RUNNING), ha(RUNNING, '', '4.0.7')], ['ha_stays_armed']],
+    [
+      'an administrator disarms it',
+      [ha({ ...RUNNING, disarm: { mode: 'ignore', state: 'disarming' } })],
+      ['ha_already_disarmed'],
+    ],
+  ])('is left alone if %s', (_, nodes, expected) => {
+    const plan = adding(...nodes);
     expect(codes(plan)).toEqual(expected);
     expect(names([...plan.before, ...plan.after])).toEqual([]);
+  });
+
+  it.each([
+    ['is cut short', ha('{"timestamp":17')],
+    ['is no object', ha('[]')],
+    ['cannot be opened', { ...ha(''), haManager: { exitCode: 1, stdout: '', stderr: 'Input/output error' } }],
+    ['of a node is damaged', ha(SILENT, '{')],
+  ])('refuses the change if the status %s, unless the request says to leave HA armed (invariant 36)', (_, printed) => {
+    expect(adding(printed).findings).toMatchObject([{ code: 'ha_state_unknown', severity: 'error' }]);
+    expect(codes(watchdogsWithDevice({ ...changeOf(printed), options: { disarmHa: false } }))).toEqual([
+      'ha_stays_armed',
+    ]);
+  });
+
+  it('stays armed, with a warning, if the request says so', () => {
+    expect(codes(watchdogsWithDevice({ ...changeOf(ha(RUNNING)), options: { disarmHa: false } }))).toEqual([
+      'ha_stays_armed',
+    ]);
   });
 });

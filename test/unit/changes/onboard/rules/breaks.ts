@@ -174,6 +174,12 @@ const NODES: readonly Row[] = [
     code: 'is_pve',
   },
   {
+    what: 'a stopped pve-cluster',
+    wish: { kind: 'pve' },
+    breaks: onNode(2, () => ({ pve: { config: null, writable: false, isStopped: true } })),
+    code: 'pve_cluster_stopped',
+  },
+  {
     what: 'a master copy that cannot be written',
     wish: { kind: 'pve' },
     breaks: onNode(2, ({ pve }) => ({ pve: pve && { ...pve, writable: false } })),

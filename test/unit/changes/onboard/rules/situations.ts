@@ -76,7 +76,7 @@ const nodeFacts = (id: number, { nodeCount, kind, config }: Required<Wish>): Nod
     sbd: null,
     sbdSetup: null,
     ha: null,
-    pve: kind === 'pve' ? { config: text, writable: true } : null,
+    pve: kind === 'pve' ? { config: text, writable: true, isStopped: false } : null,
   };
 };
 
