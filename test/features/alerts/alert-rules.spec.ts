@@ -50,7 +50,7 @@ onEachDatabase('alert rules', (start) => {
     expect(body).toEqual({ items: expect.any(Array) as ShownRule[], nextCursor: null });
     expect((body as { items: ShownRule[] }).items.map((one) => one.rule)).toEqual(ALERT_RULES.map(({ name }) => name));
     expect((body as { items: ShownRule[] }).items[0]).toMatchObject({
-      rule: 'vote_lost',
+      rule: 'split_brain',
       source: 'default',
       version: 0,
       updatedAt: null,
