@@ -30,7 +30,7 @@ describe('the facts of a plain node', () => {
 describe('the facts of a node of Proxmox VE', () => {
   it('include a writable master copy that equals the local file', () => {
     const facts = nodeFacts(recorded('pve-node.txt'), ASKED_AT, 'pve-2');
-    expect(facts.pve).toEqual({ config: facts.config, writable: true });
+    expect(facts.pve).toEqual({ config: facts.config, writable: true, isStopped: false });
     expect(facts.config).not.toBeNull();
   });
 
