@@ -129,6 +129,8 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
     'AuditKey.publicKey',
   ),
   ...same(note, 'text', 'checkpoint'),
+  ...same(['step write-config on pve-1'], 'Plan.outline'),
+  ...same(['wave 1 with hansen-pve (3f9a6c01d2b84e57)'], 'Waves.outline'),
   ...same('3f9a6c01d2b84e57', 'serial', 'serials', 'keyId', 'Sealing.id', 'Rekeyed.id'),
   ...same([], 'findings', 'admit', 'unresolved', 'waitsFor', 'wouldLose', 'notKnown', 'lost', 'notOk', 'incidents'),
   ...same([finding], 'Alert.findings', 'ClusterInTrouble.findings'),
