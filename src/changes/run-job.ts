@@ -14,7 +14,8 @@ import { LeaseKeeper } from './lease-keeper.ts';
 import { JobSessions, type OpenSessions } from './job-sessions.ts';
 import { JobTools } from './job-tools.ts';
 import { JobContext } from './job-context.ts';
-import { StepGates } from './step-gates.ts';
+import { rejoinNodes } from './rejoin/rejoin-nodes.ts';
+import { StepGates, type GatedNode } from './step-gates.ts';
 import { StepRunner } from './step-runner.ts';
 import { Steps } from './steps.ts';
 import { takeOver } from './fence-hosts.ts';
@@ -97,17 +98,14 @@ export class RunJob implements OnModuleInit {
   }
 
   private async begin(journal: Journal, sessions: OpenSessions): Promise<void> {
-    if (journal.job.state === 'running') return takeOver(journal, sessions);
+    if (journal.job.state === 'running') return resume(journal, sessions);
     await sessions.permit.demand();
     await journal.turn({ kind: 'taken' });
   }
 
   /** Returns when the job has ended, or after the current step if the service should stop. */
   private async move(journal: Journal, sessions: OpenSessions, stop: AbortSignal): Promise<void> {
-    // Every node has a vote, so all of them are checked, even those that the job does not change. Only nodes known to be dead are left out.
-    const absent = absentNodesOf(journal.job);
-    const nodes = sessions.nodes.filter(({ id }) => !absent.includes(id));
-    const gates = new StepGates(nodes, sessions.of, this.tools.clock);
+    const gates = new StepGates(livingNodes(journal.job, sessions), sessions.of, this.tools.clock);
     const runner = new StepRunner(journal, this.steps, sessions, gates);
     for (;;) {
       if (stop.aborted) return;
@@ -138,6 +136,18 @@ export class RunJob implements OnModuleInit {
     }
   }
 }
+
+/** A node that was off while the job changed corosync.conf cannot come back by itself, and the gates of most steps need it. */
+const resume = async (journal: Journal, sessions: OpenSessions): Promise<void> => {
+  await takeOver(journal, sessions);
+  if (!journal.steps.some(({ name, state }) => name === 'write-config' && state !== 'pending')) return;
+  const hostIds = livingNodes(journal.job, sessions).map(({ id }) => id);
+  await rejoinNodes(hostIds, sessions.of);
+};
+
+/** Every node has a vote, so all of them count, even those that the job does not change. Only nodes known to be dead are left out. */
+const livingNodes = (job: Job, { nodes }: OpenSessions): GatedNode[] =>
+  nodes.filter(({ id }) => !absentNodesOf(job).includes(id));
 
 const firstFinding = (steps: readonly JobStep[], state: JobStep['state']) =>
   steps.find((step) => step.state === state)?.finding ?? null;

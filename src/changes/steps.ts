@@ -14,6 +14,7 @@ import { BuildDatabase, InstallCertificate, IssueHostCertificate, RequestKey } f
 import { InstallAgent, RemoveAgent, StartAgent } from './agent/agent-steps.ts';
 import { ForgetPackages, InstallPackages } from './steps/install-packages.ts';
 import { KeepConfig } from './steps/restore-timer.ts';
+import { RejoinNode } from './rejoin/rejoin-step.ts';
 import { EndConnection } from './revoke/end-connection.ts';
 import { ProveHandshake } from './steps/prove-handshake.ts';
 import { ProveAcceptance, ProveRefusal } from './steps/try-certificate.ts';
@@ -64,6 +65,7 @@ export const STEP_PROVIDERS = [
   StartQdevice,
   KeepConfig,
   CancelTimer,
+  RejoinNode,
   StartQnetd,
   ProbeQnetd,
   ConfirmVote,

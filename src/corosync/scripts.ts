@@ -5,9 +5,15 @@ import { loadScript, type Script } from '../platform/ssh/script.ts';
 
 const load = (name: string): Script => loadScript(new URL(`./scripts/${name}.sh`, import.meta.url));
 
+/** Files that always need another one before them. */
+const NEEDS: Readonly<Record<string, string>> = { change: 'count-votes', unattended: 'count-votes' };
+
 /** Joins several files to one script: first the shared functions, then its own work. */
 const composed = (name: string, ...files: readonly string[]): Script => {
-  const text = files.map((file) => load(file).text).join('\n');
+  const text = files
+    .flatMap((file) => [NEEDS[file] ?? [], file].flat())
+    .map((file) => load(file).text)
+    .join('\n');
   return { name: `${name}.sh`, text, sha256: createHash('sha256').update(text).digest('hex') };
 };
 
@@ -39,7 +45,10 @@ const guardingQnetd = (name: string, ...helpers: readonly string[]): Script =>
 const MAX_DATABASE_BYTES = 64 * 2 ** 20;
 
 /** A node runs this by itself if a change is not confirmed in time. It is sent as a payload of `writeConfig`. */
-export const RESTORE = composed('restore', 'pve-lock', 'restore');
+export const RESTORE = composed('restore', 'unattended', 'timer', 'pve-lock', 'restore');
+
+/** A node runs this by itself if a job does not arm HA in time. It is sent as a payload of `disarmHa`. */
+export const REARM_HA = composed('rearm-ha', 'unattended', 'timer', 'ha-manager', 'rearm-ha');
 
 /** The part of a hand-over that stays on a node. It is sent as a payload of `prepareDevice`. */
 export const UMPIRE_DEVICE = composed('umpire-device', 'kill-qdevice', 'swap-link', 'umpire-device');
@@ -49,12 +58,13 @@ export const AGENT = composed('agent', 'device-hold', 'agent');
 
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {
-  gatherNode: gathering('gather-node', 'guests', 'sbd-state', 'proxmox'),
+  gatherNode: gathering('gather-node', 'guests', 'sbd-state', 'proxmox', 'version-exit'),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
-  lookNode: reading('look-node', 'device-hold'),
+  lookNode: reading('look-node', 'device-hold', 'version-exit'),
   lookArbiter: readingQnetd('look-arbiter'),
   lookClients: readingQnetd('look-clients'),
   lookGates: reading('look-gates', 'signs'),
+  lookRejoin: reading('look-rejoin', 'version-exit'),
   lookLogin: reading('look-login'),
   lookTraces: reading('look-traces', 'qnetd-instance'),
   historyMark: reading('history-mark'),
@@ -83,10 +93,11 @@ export const SCRIPTS = {
   giveBackDatabase: changing('give-back-database'),
   deleteOldDatabases: changing('delete-old-databases'),
   removeCertificates: changing('remove-certificates'),
-  writeConfig: composed('write-config', 'change', 'arm-restore', 'pve-lock', 'swap-config'),
+  writeConfig: composed('write-config', 'change', 'timer', 'arm-restore', 'pve-lock', 'swap-config'),
   swapConfig: changing('swap-config', 'pve-lock'),
-  disarmRestore: changing('disarm-restore'),
+  disarmRestore: changing('disarm-restore', 'timer'),
   reload: changing('reload'),
+  rejoinNode: changing('rejoin-node', 'version-exit'),
   startQdevice: composed('start-qdevice', 'change', 'start-qdevice', 'await-cast'),
   prepareDevice: changing('prepare-device'),
   claimDevice: composed('claim-device', 'change', 'order-device'),
@@ -137,8 +148,8 @@ export const SCRIPTS = {
   setFencingTimeout: changing('set-fencing-timeout', 'pacemaker'),
   setSbdTimeout: changing('set-sbd-timeout', 'pacemaker'),
   refreshSbd: changing('refresh-sbd'),
-  disarmHa: changing('disarm-ha', 'ha-manager'),
-  armHa: changing('arm-ha', 'ha-manager'),
+  disarmHa: changing('disarm-ha', 'timer', 'ha-manager'),
+  armHa: changing('arm-ha', 'timer', 'ha-manager'),
   raiseFence: changing('raise-fence'),
   installAgent: changing('install-agent'),
   startAgent: changing('start-agent'),

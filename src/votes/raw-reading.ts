@@ -5,6 +5,7 @@ import { qdeviceTool } from '../corosync/tools/qdevice-tool.ts';
 import { qnetdListTool, qnetdStatusTool } from '../corosync/tools/qnetd-tool.ts';
 import { quorumtool } from '../corosync/tools/quorumtool.ts';
 import { withoutTimestamps } from '../corosync/tools/timestamps.ts';
+import { versionExitIn } from '../corosync/tools/version-exit.ts';
 import type { ToolOutput } from '../kernel/tool-output.ts';
 import { answer, section } from '../corosync/facts/sections.ts';
 import type { Finding } from '../kernel/finding.ts';
@@ -74,11 +75,13 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
   const addresses = answer(sections, 'ownAddresses')?.split(/\s+/) ?? [];
   const isConfigured = hasDeviceModel(section(sections, 'deviceModel'));
   const hold = holdIn(section(sections, 'hold'));
+  const versionExit = versionExitIn(section(sections, 'versionExit'));
   return {
     quorum: quorumtool.parse(section(sections, 'quorum'), subject),
     device: qdeviceTool.parse(section(sections, 'device'), subject),
     ...(isConfigured === null ? {} : { deviceIsConfigured: isConfigured }),
     ...(hold === null ? {} : { hold }),
+    ...(versionExit ? { versionExit } : {}),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.report ? { clockOffsetMs: raw.report.clockOffsetMs } : {}),
   };

@@ -12,10 +12,15 @@ const TRACES = [
   '/var/lib/systemd/timers/stamp-umpire-*',
 ];
 
+/** Lets the time of all timers on a node run out. Each then does its work at its next attempt. */
+export const makeTimersDue = (node: LabHost): Promise<unknown> =>
+  node.run('for due in /var/lib/umpire/*/due; do [ ! -e "$due" ] || echo 0 >"$due"; done');
+
 export const restoreNow = async (node: LabHost): Promise<void> => {
   const units = await node.run('ls /etc/systemd/system');
   const name = /umpire-restore-\S+\.service/.exec(units.stdout)?.[0];
-  if (name !== undefined) await node.run(['systemctl', 'start', name]);
+  if (name === undefined) return;
+  await node.run(`echo 0 >/var/lib/umpire/${name.replace('.service', '')}/due; systemctl start ${name}`);
 };
 
 /** Restores in timer order: the followers, then the node that reloads, then those that had nothing to follow yet. */

@@ -1,6 +1,7 @@
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { haStateOn, startHa } from '../lab/ha.ts';
 import { cancelledAt, runWith } from './job-moments.ts';
+import { makeTimersDue } from './left-alone.ts';
 import { codesOf, describeWorld, stepsOf } from './world.ts';
 
 describeWorld('Proxmox VE with an imitation of its HA manager', {}, (world) => {
@@ -61,6 +62,7 @@ describeWorld('Proxmox VE with an imitation of its HA manager', {}, (world) => {
     await state().toMatch(/^disarm/);
     await service.stop();
     expect(await onAll(`systemctl is-active umpire-arm-ha-${id}.timer`)).toEqual(['active', 'active']);
+    await makeTimersDue(world().lab.host('pve-1'));
     await onFirst(`systemctl start umpire-arm-ha-${id}.service`);
     await state().toBe('armed');
   });

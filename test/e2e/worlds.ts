@@ -24,6 +24,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'advice-votes': { clusters: ['life:2'], arbiter: 'fresh' },
   'advice-records': { clusters: ['life:2:pve'], arbiter: 'fresh', spareArbiter: true },
   'advice-members': { clusters: ['life:4'], arbiter: 'fresh' },
+  'power-cuts': { clusters: ['pve:2:pve', 'duo:2'], arbiter: 'fresh' },
   'advice-sbd': { clusters: ['life:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
   'what-if': { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
   failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true },
@@ -75,6 +76,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
 /** Suites that mostly wait for timeouts, and use little processor time. */
 export const PATIENT: readonly string[] = [
   'stranded',
+  'power-cuts',
   'black-holes',
   'revocation',
   'hand-over',
@@ -106,6 +108,7 @@ export const QUICK: readonly string[] = [
   'strangers',
   'backup',
   'sbd',
+  'power-cuts',
   'debian-13',
 ];
 

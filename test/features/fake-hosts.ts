@@ -40,6 +40,7 @@ const LOOKS = [
   'look-arbiter.sh',
   'config-state.sh',
   'look-gates.sh',
+  'look-rejoin.sh',
   'look-clients.sh',
   'gather-certificates.sh',
   'look-conformance-arbiter.sh',
@@ -357,7 +358,7 @@ export class FakeHosts {
         return told('');
       case 'swap-config.sh':
       case 'write-config.sh': {
-        const [, expected, wanted] = args.slice(-4);
+        const [, expected, wanted] = script === 'write-config.sh' ? args.slice(-5) : args;
         if (has !== expected && has !== wanted) return refusing('config_changed');
         node.config = Buffer.from(textOf(payload['PAYLOAD_CONFIG']), 'base64').toString('latin1');
         return told('');

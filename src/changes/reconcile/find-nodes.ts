@@ -24,7 +24,7 @@ import { gatherFacts } from '../gather-facts.ts';
 import { clusterOf, type PlanRequest } from '../job-kind.ts';
 import type { ReadConfig } from '../rules/gates/config-gates.ts';
 import { configOf } from '../rules/gates/node-config.ts';
-import { corosyncDown } from '../rules/gates/node-gates.ts';
+import { configOutdated, corosyncDown } from '../rules/gates/node-gates.ts';
 import { notOneCluster, notProven } from '../rules/gates/one-cluster.ts';
 import type { SeenNode } from '../rules/gates/situation.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
@@ -78,6 +78,8 @@ export class FindNodes {
     );
     const reached = visits.filter(isReached);
     const failures = visits.filter((visit): visit is Finding => !isReached(visit));
+    const outdated = reached.flatMap((node) => configOutdated(node) ?? []);
+    if (outdated.length > 0) return fail(...outdated);
     const membership = membershipOf(reached, cluster.name);
     if (!membership) return fail(...failures, ...reached.flatMap(whyNoWitness), clusterNotFound(cluster.name));
     const { config, members, unreached } = membership;

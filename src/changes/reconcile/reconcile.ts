@@ -4,7 +4,7 @@ import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import type { Cluster, Node } from '../../inventory/clusters/cluster.entity.ts';
 import { recordChanges, type FoundCluster } from '../../inventory/clusters/rules/found-cluster.ts';
-import { fail, hasError, succeed, type Result } from '../../kernel/finding.ts';
+import { fail, hasError, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { adviceFor } from '../../votes/rules/advice.ts';
 import { CheckArbiterPort } from '../arbiter-port/check-arbiter-port.ts';
@@ -12,6 +12,7 @@ import { CheckDeparture } from '../former-hosts/check-departure.ts';
 import { arrivalStage } from '../former-hosts/stages.ts';
 import { clusterOf, type Destination, type JobKind, type JobTarget, type PlanRequest } from '../job-kind.ts';
 import { recordOnboarding } from '../onboard/record-onboarding.ts';
+import { planRejoin } from '../rejoin/rejoin-step.ts';
 import { gateFindings } from '../rules/gates/gates.ts';
 import { seenNodes } from '../rules/gates/situation.ts';
 import { inStages, refusal, type Plan, type Stage } from '../rules/jobs/plan.ts';
@@ -56,7 +57,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     const to = await this.destination(request);
     if (!to.ok) return refusal(to.findings);
     const inspected = await this.inspect.run(request, to.value);
-    if (!inspected.ok) return refusal(inspected.findings);
+    if (!inspected.ok) return planAgainst(inspected.findings, request, to.value);
     const { situation } = inspected.value;
     if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value);
     const { decision, findings, quorum } = decideReconciliation(situation);
@@ -86,6 +87,17 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     return instance ? succeed({ arbiter, instance }) : fail(noInstance(arbiter.name, owner));
   }
 }
+
+/** Of all obstacles, only nodes with an outdated file can be repaired. A request for a move must not end as done after just that. */
+const planAgainst = async (
+  obstacles: readonly Finding[],
+  request: PlanRequest<unknown>,
+  to: Destination,
+): Promise<Plan> => {
+  const isRepair =
+    to.instance.id === request.target.instance.id && obstacles.some(({ code }) => code === 'config_outdated');
+  return (isRepair ? await planRejoin(request) : null) ?? refusal(obstacles);
+};
 
 const planWork = (
   request: PlanRequest<ReconcileOptions>,

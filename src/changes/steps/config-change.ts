@@ -57,10 +57,18 @@ export const plannedEarlier = (subject: string): Finding => {
   return error('planned_by_earlier_version', subject, message);
 };
 
-const LOCAL = '/etc/corosync/corosync.conf';
+export const LOCAL = '/etc/corosync/corosync.conf';
 const MASTER = '/etc/pve/corosync.conf';
 
 export const configPathOf = (change: ConfigChange): string => (change.master ? MASTER : LOCAL);
+
+export const configUnreadable = (change: ConfigChange, { subject }: ConfigNode): Finding =>
+  error('config_unreadable', subject, `${configPathOf(change)} on ${subject} cannot be read.`);
+
+export const changedByHand = ({ subject }: ConfigNode): Finding => {
+  const message = `Someone else edited corosync.conf on ${subject} during this change. Their edit was kept.`;
+  return error('config_changed', subject, message);
+};
 
 /** An option of every job that changes corosync.conf. */
 export const restoreAfterSeconds = z

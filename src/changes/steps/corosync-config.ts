@@ -1,11 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { error } from '../../kernel/finding.ts';
 import { answer, section } from '../../corosync/facts/sections.ts';
 import { HostRefusal, type HostSession } from '../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
+import { rejoinNodes } from '../rejoin/rejoin-nodes.ts';
 import { planned, StepFailure, type Step, type StepWork } from '../step.ts';
 import {
+  changedByHand,
   configPathOf,
+  configUnreadable,
   isFromEarlierHandOver,
   plannedEarlier,
   votesToReload,
@@ -31,7 +33,14 @@ export const swap = (
   timeoutMs?: number,
 ): Promise<string> =>
   session.change(SCRIPTS.swapConfig, {
-    args: [configPathOf(change), from, to.sha256, votes],
+    // A node that misses a change cannot rejoin by itself. Only an undo goes ahead without it.
+    args: [
+      configPathOf(change),
+      from,
+      to.sha256,
+      votes,
+      String(to.sha256 === change.after.sha256 ? change.nodes.length : 0),
+    ],
     payload: { PAYLOAD_CONFIG: to.base64 },
     timeoutMs,
   });
@@ -109,7 +118,10 @@ export const restoreConfig = async ({
   input,
   outputOf,
 }: Pick<StepWork<ConfigChange>, 'hostOf' | 'input' | 'outputOf'>): Promise<void> => {
-  const states = await everywhere(input, async (node) => ({ node, state: await configStateOf(hostOf(node.hostId)) }));
+  const read = () => everywhere(input, async (node) => ({ node, state: await configStateOf(hostOf(node.hostId)) }));
+  const found = await read();
+  const isInStep = found.every(({ state }) => state.running !== null && state.running === found[0]?.state.running);
+  const states = isInStep ? found : await rejoinNodes(hostIdsOf(input), hostOf).then(read);
   const spread = states.some(({ state }) => hasSpread(input, state));
   const target = spread ? input.restored : input.before;
   for (const { node, state } of states.filter(({ node }) => writtenOn(input).includes(node))) {
@@ -134,6 +146,8 @@ const hasSpread = ({ before, master }: ConfigChange, state: ConfigState): boolea
 const everywhere = <T>({ nodes }: ConfigChange, work: (node: ConfigNode) => Promise<T>): Promise<T[]> =>
   Promise.all(nodes.map(work));
 
+const hostIdsOf = ({ nodes }: ConfigChange): string[] => nodes.map(({ hostId }) => hostId);
+
 const isOurs = (change: ConfigChange, found: string | null): boolean =>
   [change.before, change.after, change.restored].some((text) => text.sha256 === found);
 
@@ -145,13 +159,9 @@ const putBack = async (
   target: ConfigText,
 ): Promise<void> => {
   const found = change.master ? state.master : state.file;
-  if (found === null || !isOurs(change, found)) throw changedByHand(node);
+  if (found === null) throw new HostRefusal(configUnreadable(change, node));
+  if (!isOurs(change, found)) throw new HostRefusal(changedByHand(node));
   await swap(session, change, found, target, String(change.votesRestored));
-};
-
-const changedByHand = ({ subject }: ConfigNode): HostRefusal => {
-  const message = `Someone else edited corosync.conf on ${subject} during this change. Their edit was kept.`;
-  return new HostRefusal(error('config_changed', subject, message));
 };
 
 interface WriteInput {

@@ -33,7 +33,7 @@ const arming = (change: ConfigChange, restore: RestoreTimer, node: ConfigNode): 
     args: [
       ...[restore.name, String(restore.afterSeconds), path, roleOf(change, node), ...texts],
       ...[String(nodes.length), String(votesRestored), restore.device],
-      ...[path, before.sha256, after.sha256, votesToReload(change)],
+      ...[path, before.sha256, after.sha256, votesToReload(change), String(nodes.length)],
     ],
     payload: {
       PAYLOAD_BEFORE: before.base64,

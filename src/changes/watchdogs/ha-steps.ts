@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { warning, type Finding } from '../../kernel/finding.ts';
-import { SCRIPTS } from '../../corosync/scripts.ts';
+import { REARM_HA, SCRIPTS } from '../../corosync/scripts.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 
 interface Input {
@@ -19,7 +19,9 @@ const disarm = async (work: StepWork<Input>): Promise<void> => {
   const { hostIds, afterSeconds } = work.input;
   for (const id of hostIds) {
     const args = [nameOf(work), id === hostIds.at(-1) ? 'leads' : 'follows', String(afterSeconds)];
-    await work.hostOf(id).change(SCRIPTS.disarmHa, { args, timeoutMs: HA_MS });
+    await work
+      .hostOf(id)
+      .change(SCRIPTS.disarmHa, { args, payload: { PAYLOAD_REARM: REARM_HA.text }, timeoutMs: HA_MS });
   }
 };
 

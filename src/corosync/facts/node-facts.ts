@@ -2,6 +2,7 @@ import type { RunningNode } from '../conf/read-nodes.ts';
 import { qdeviceTool, type QdeviceStatus } from '../tools/qdevice-tool.ts';
 import { quorumtool, type QuorumStatus } from '../tools/quorumtool.ts';
 import type { ToolReading } from '../tools/tool.ts';
+import { versionExitIn, type VersionExit } from '../tools/version-exit.ts';
 import { sbdFacts, sbdSetup, type SbdFacts, type SbdSetup } from '../sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { guestsOf, type Guest } from './guests.ts';
@@ -17,6 +18,8 @@ export interface NodeFacts extends HostFacts {
   readonly config: string | null;
   /** The `totem.config_version` of the running corosync; null if unknown. */
   readonly runningVersion: string | null;
+  /** Set if corosync has exited because the node missed a change of corosync.conf. */
+  readonly versionExit?: VersionExit;
   /** The name under which corosync runs, which only a restart changes; null if unknown. */
   readonly runningName: string | null;
   /** The nodelist of the running corosync; empty if unknown. */
@@ -43,6 +46,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   ...hostFacts(sections, askedAt, { quorum: 'corosync', runningVersion: 'corosync', device: 'qdevice' }),
   config: base64Answer(sections, 'config'),
   runningVersion: runningVersionOf(answer(sections, 'runningVersion')),
+  versionExit: versionExitIn(section(sections, 'versionExit')) ?? undefined,
   runningName: runningNameOf(answer(sections, 'runningVersion')),
   runningNodes: runningNodesOf(listing(sections, 'runningVersion')),
   guests: guestsOf(sections),
@@ -64,7 +68,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
 });
 
 /** `totem.config_version (u64) = 3`, followed only by other keys. A corosync that reports its name but no version runs a file without one, which counts as 0. */
-const runningVersionOf = (text: string | null): string | null =>
+export const runningVersionOf = (text: string | null): string | null =>
   /^totem\.config_version \(\w+\) = (\d+)$(?!\n(?!totem\.|nodelist\.))/m.exec(text ?? '')?.[1] ??
   (runningNameOf(text) === null || text?.includes('totem.config_version') ? null : '0');
 

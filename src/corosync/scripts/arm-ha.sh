@@ -5,4 +5,5 @@ if [ -e "$mark" ]; then
 fi
 # While /etc/pve is not mounted, a missing mark says nothing.
 [ -e /etc/pve/corosync.conf ] || refuse ha_not_armed '/etc/pve is not available'
-systemctl stop "$name.timer" "$name.service" 2>/dev/null || true
+systemctl stop "$name.timer" "$name.service" 2>/dev/null
+remove_timer "$name"

@@ -4,7 +4,6 @@
 # Arguments: NAME SECONDS CONFIG-PATH ROLE BEFORE-SHA256 BEFORE-VERSION AFTER-SHA256 AFTER-VERSION RESTORED-SHA256
 #   RESTORED-VERSION NODES VOTES DEVICE (see restore.sh)
 # Payload: the previous text and the text to restore, in base64, and restore.sh.
-units=/etc/systemd/system
 arm() {
   name=$1
   seconds=$2
@@ -27,21 +26,12 @@ arm() {
   # The others put the file in place first; the node that reloads for all of them waits until they must have finished.
   late=0
   [ "$2" != reloads ] || late=90
-  due=$(date -u -d "now + $((seconds + late)) seconds" '+%s %Y-%m-%d %H:%M:%S UTC')
+  due=$(($(date +%s) + seconds))
   # The deadline for reloading is 30 seconds, the maximum clock skew, before any node starts to undo the change.
-  echo $((${due%% *} - late - 30)) >"$home/deadline"
-  about='Description=Takes an unconfirmed change of corosync.conf back (Umpire)'
-  printf '%s\n' '[Unit]' "$about" '[Service]' Type=oneshot "ExecStart=/bin/sh $home/restore.sh $name $*" >"$units/$name.service" ||
-    refuse restore_not_armed "$units/$name.service cannot be written"
-  printf '%s\n' '[Unit]' "$about" '[Timer]' "OnCalendar=${due#* }" Persistent=true OnUnitInactiveSec=30 AccuracySec=1 >"$units/$name.timer" ||
-    refuse restore_not_armed "$units/$name.timer cannot be written"
-  [ -d "$units/timers.target.wants" ] || { mkdir "$units/timers.target.wants" && : >"$home/made-wants"; }
-  ln -sf "$units/$name.timer" "$units/timers.target.wants/$name.timer" || refuse restore_not_armed 'the timer cannot be enabled'
-  sync "$home"/* "$units/$name.service" "$units/$name.timer"
-  systemctl start "$name.timer" || refuse restore_not_armed "systemctl start $name.timer failed"
+  echo $((due - 30)) >"$home/deadline"
+  start_timer "$name" $((due + late)) $((30 + late)) 'Takes an unconfirmed change of corosync.conf back' \
+    "/bin/sh $home/restore.sh $name $*" || refuse restore_not_armed "$name.timer cannot be written or started"
   : >"$home/armed"
-  # A reboot removes this; systemd then loads the units on its own.
-  : >"/run/umpire/$name.armed"
 }
 arm "$@"
 [ "$4" != waits ] || exit 0

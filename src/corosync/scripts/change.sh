@@ -39,25 +39,12 @@ remember change "$3 $1 $up"
 shift 3
 
 # The final check happens on the node: would it still be quorate without the votes of the device?
-# Arguments: the minimum number of votes online, excluding the device's; optionally, the number of nodes that must be online.
-# A change that takes dead nodes off the list gives its votes as =N: the quorum of the shorter list counts, not the present one.
+# Arguments: those of has_votes (count-votes.sh).
 demand_votes() {
-  # A hung corosync leaves its tools waiting forever.
-  view=$(timeout -s KILL 5 corosync-quorumtool -s 2>/dev/null)
-  [ $? -ne 137 ] || refuse corosync_hung 'corosync does not answer within 5 seconds'
-  awk -v needed="$1" -v nodes="${2:-0}" '
-    /^Nodes:/ { online = $2 }
-    /^Quorate:/ { quorate = ($2 == "Yes") }
-    /^Total votes:/ { total = $3 }
-    # "Activity blocked" follows the number while corosync blocks activity.
-    /^Quorum:/ { quorum = $2; blocked = (NF > 2) }
-    # The device row has node id 0, printed 0 or 0x00000000; its votes are those cast now.
-    $1 ~ /^(0|0x0+)$/ { device = $2 }
-    END {
-      if (sub(/^=/, "", needed)) needed += 0
-      else if (needed < quorum) needed = quorum
-      exit !(quorate && !blocked && quorum > 0 && online >= nodes && total - device >= needed)
-    }' <<VIEW || refuse votes_missing "without the device, the online nodes have too few votes, so quorum could be lost"
-$view
-VIEW
+  has_votes "$@"
+  case $? in
+  0) ;;
+  137) refuse corosync_hung 'corosync does not answer within 5 seconds' ;;
+  *) refuse votes_missing "without the device, the online nodes have too few votes, so quorum could be lost" ;;
+  esac
 }

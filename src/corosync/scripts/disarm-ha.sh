@@ -1,10 +1,12 @@
 # shellcheck shell=sh disable=SC2154
 # Releases the watchdogs of all nodes. Resources keep running.
 # Arguments: ROLE (the node that `leads` acts for the whole cluster) SECONDS (after which this node arms HA again by itself)
+# Payload: rearm-ha.sh.
+home=/var/lib/umpire/$name
 systemctl stop "$name.timer" "$name.service" 2>/dev/null
-systemd-run --quiet --collect --unit "$name" --description 'Arms HA again (Umpire)' --on-active "$2" \
-  --timer-property AccuracySec=1 --property Restart=on-failure --property RestartSec=30 \
-  /bin/sh -c "[ ! -e $mark ] || { ha-manager crm-command arm-ha && rm -f $mark; }" ||
+# HA stays disarmed over a power cut, and starts no guest. After a boot, the timer that restores corosync.conf goes first.
+{ mkdir -p "$home" && printf '%s\n' "$PAYLOAD_REARM" >"$home/rearm-ha.sh" &&
+  start_timer "$name" $(($(date +%s) + $2)) 45 'Arms HA again' "/bin/sh $home/rearm-ha.sh $name"; } ||
   refuse ha_not_disarmed 'the timer that would arm HA again cannot be started'
 [ "$1" = leads ] || exit 0
 

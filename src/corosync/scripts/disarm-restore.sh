@@ -6,9 +6,8 @@
 name=$1
 path=$2
 [ ! -L "$path" ] || path=$(readlink -f "$path")
-home=/var/lib/umpire/$name
-units=/etc/systemd/system
 if [ "$3" != - ] && [ "$(sha256sum <"$path")" != "$3  -" ]; then
+  [ -e "$path" ] || refuse config_unreadable "$path cannot be read"
   [ "$(sha256sum <"$path")" = "$5  -" ] || refuse config_changed "$path was edited by another person or program during this change"
   case $(corosync-cmapctl -g totem.config_version 2>/dev/null) in
   *" = $4") ;;
@@ -22,11 +21,4 @@ if [ "$3" != - ] && [ "$(sha256sum <"$path")" != "$3  -" ]; then
   sync "$aside" 2>/dev/null || true
   mv -f "$aside" "$path" || refuse config_not_written "$path cannot be replaced"
 fi
-[ -e "$home" ] || [ -e "$units/$name.timer" ] || exit 0
-systemctl stop "$name.timer" 2>/dev/null || true
-wants=$units/timers.target.wants
-rm -f "$wants/$name.timer" "$units/$name.timer" "$units/$name.service" "/var/lib/systemd/timers/stamp-$name.timer"
-[ ! -e "$home/made-wants" ] || rmdir "$wants" 2>/dev/null || true
-[ -e "/run/umpire/$name.armed" ] || systemctl daemon-reload
-rm -rf "$home" "/run/umpire/$name.armed"
-rmdir /var/lib/umpire 2>/dev/null || true
+remove_timer "$name"

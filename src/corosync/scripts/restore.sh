@@ -12,51 +12,28 @@ name=$1 path=$2 role=$3 before=$4 before_version=$5 after=$6 after_version=$7
 shift 7
 restored=$1 restored_version=$2 nodes=$3 votes=$4 device=$5
 home=/var/lib/umpire/$name
-units=/etc/systemd/system
-PATH=/usr/sbin:/usr/bin:/sbin:/bin
-LC_ALL=C
-export PATH LC_ALL
 [ ! -L "$path" ] || path=$(readlink -f "$path")
 
-# The same lock as every change of a job.
-mkdir -p /run/umpire
-exec 9>>/run/umpire/lock
-flock -w 20 9 || exit 0
-
-say() { echo "umpire: $1"; }
 sum() { sha256sum <"$1" | cut -d ' ' -f 1; }
 # A file without a version counts as 0.
 running() { key=$(corosync-cmapctl totem.config_version 2>/dev/null) && key=${key##* = } && echo "${key:-0}"; }
 
 # Quorum without the device's votes, and every node online: otherwise one of them would miss the reload.
-votes_stand() {
-  corosync-quorumtool -s 2>/dev/null | awk -v nodes="$nodes" -v needed="$votes" '
-    /^Nodes:/ { online = $2 }
-    /^Quorate:/ { quorate = ($2 == "Yes") }
-    /^Total votes:/ { total = $3 }
-    /^Quorum:/ { quorum = $2 }
-    $1 ~ /^(0|0x0+)$/ { device = $2 }
-    END {
-      if (needed < quorum) needed = quorum
-      exit !(quorate && quorum > 0 && online == nodes && total - device >= needed)
-    }'
-}
+require_votes() { has_votes "$votes" "$nodes" || postpone 'a node is away, or the votes would not make a quorum'; }
 
+# On Proxmox VE the rename reloads corosync, and the writes before it may have waited for a node to be given up.
 put() (
   aside=$path.new
   case $path in /etc/pve/*) lock_pve_config || exit ;; *) aside=$path.umpire-new && cp -p "$path" "$aside" ;; esac
-  [ "$(sum "$path")" = "$now" ] && cat "$1" >"$aside" && { sync "$aside" 2>/dev/null || true; } && mv -f "$aside" "$path"
+  cat "$1" >"$aside" && { sync "$aside" 2>/dev/null || true; } && { [ "$role" != writes ] || has_votes "$votes" "$nodes"; } &&
+    [ "$(sum "$path")" = "$now" ] && mv -f "$aside" "$path" && exit
+  rm -f "$aside"
+  exit 1
 )
 
 finish() {
-  rm -f "$units/timers.target.wants/$name.timer" "$units/$name.timer" "$units/$name.service"
-  [ ! -e "$home/made-wants" ] || rmdir "$units/timers.target.wants" 2>/dev/null || true
-  systemctl stop "$name.timer"
-  rm -f "/var/lib/systemd/timers/stamp-$name.timer"
-  rm -rf "$home" "/run/umpire/$name.armed"
-  rmdir /var/lib/umpire 2>/dev/null
-  # After a boot the units stay in systemd's memory as long as it thinks that timers.target wants them.
-  systemctl daemon-reload
+  say "$1"
+  remove_timer "$name"
   exit 0
 }
 
@@ -72,29 +49,33 @@ mend_device() {
     return 0
   fi
   systemctl -q is-active "$unit" || return 0
-  votes_stand || exit 0
+  require_votes
   systemctl stop "$unit"
   rm -f "/etc/systemd/system/multi-user.target.wants/$unit"
   systemctl reset-failed "$unit" 2>/dev/null || true
 }
 
+case $path in /etc/pve/*) require_pve ;; esac
 now=$(sum "$path")
-case $now in "$before" | "$after" | "$restored") ;; *) say 'corosync.conf was edited in the meantime; the edited version stays' && finish ;; esac
+[ -n "$now" ] || postpone "$path cannot be read"
+case $now in "$before" | "$after" | "$restored") ;; *) finish 'corosync.conf was edited in the meantime; the edited version stays' ;; esac
 runs=$(running)
-[ -n "$runs" ] || exit 0
+[ -n "$runs" ] || postpone 'corosync does not run'
 
-if [ "$runs" = "$restored_version" ]; then
+case $runs in
+"$restored_version")
   mend_device
-  say 'the previous configuration is restored'
-  finish
-fi
-if [ "$runs" = "$before_version" ]; then
-  # No corosync loaded the change, so only the file is restored.
-  [ "$role" = waits ] || [ "$now" = "$before" ] || put "$home/before" || exit 0
-  say 'the change never took effect'
-  finish
-fi
-[ "$runs" = "$after_version" ] || { say "corosync runs version $runs, which does not belong to this change" && finish; }
+  finish 'the previous configuration is restored'
+  ;;
+"$before_version")
+  # No corosync loaded the change, so only the file is restored. Not on Proxmox VE: pmxcfs has copied the new file to /etc/corosync, and
+  # never replaces that by a lower version.
+  case $role in reloads | follows) [ "$now" = "$before" ] || { put "$home/before" && now=$before; } || exit 0 ;; esac
+  [ "$now" != "$before" ] || finish 'the change never took effect'
+  ;;
+"$after_version") ;;
+*) finish "corosync runs version $runs, which does not belong to this change" ;;
+esac
 
 # The node that reloads sees the result at once, the others when their timer next fires.
 case $role in
@@ -104,12 +85,13 @@ follows)
   exit 0
   ;;
 writes)
-  votes_stand || { say 'not now: a node is away, or the votes would not make a quorum' && exit 0; }
-  [ "$now" = "$restored" ] || put "$home/restored"
+  require_votes
+  # pmxcfs does not repeat a reload that has failed.
+  if [ "$now" = "$restored" ]; then corosync-cfgtool -R; else put "$home/restored" || exit 0; fi
   ;;
 *)
   [ "$now" = "$restored" ] || put "$home/restored"
-  votes_stand || { say 'not now: a node is away, or the votes would not make a quorum' && exit 0; }
+  require_votes
   corosync-cfgtool -R
   ;;
 esac
@@ -120,5 +102,4 @@ until [ "$(running)" = "$restored_version" ]; do
   sleep 0.1
 done
 mend_device
-say 'the change was not confirmed in time; the previous configuration is restored'
-finish
+finish 'the change was not confirmed in time; the previous configuration is restored'

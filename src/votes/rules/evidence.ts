@@ -6,6 +6,7 @@ import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
 import { listContradictsStatus } from '../../corosync/tools/qnetd-list.ts';
 import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
+import type { VersionExit } from '../../corosync/tools/version-exit.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
 import { opinionOf } from './opinion.ts';
 import {
@@ -44,6 +45,8 @@ export interface NodeEvidence {
   readonly hold: Hold | null;
   /** When `quorum` and `device` are proven to have been as they are; null without such proof. */
   readonly unchanged: Period | null;
+  /** Set if corosync has exited because the node missed a change of corosync.conf. */
+  readonly versionExit?: VersionExit;
   /** Its registered address, and those that it last reported. */
   readonly addresses: readonly string[];
 }
@@ -84,7 +87,7 @@ const settleQuorum = ({ quorum, device, address }: ReadingView): Seen<QuorumStat
   return { kind: 'unreadable', finding: warning('corosync_out_of_reach', address, text) };
 };
 
-type Sight = Pick<NodeEvidence, 'quorum' | 'device' | 'lacksItsDevice' | 'hold' | 'unchanged'>;
+type Sight = Pick<NodeEvidence, 'quorum' | 'device' | 'lacksItsDevice' | 'hold' | 'unchanged' | 'versionExit'>;
 
 const both = (seen: Seen<never>): Sight => ({
   quorum: seen,
@@ -115,7 +118,8 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteE
     return {
       quorum: settleQuorum(reading),
       device: settle(reading.device),
-      // The reports of an agent do not contain this, so the last reading still counts.
+      // The reports of an agent contain neither of these, so the last reading still counts.
+      versionExit: pulled && isReading(pulled) && fresh.includes(pulled) ? pulled.versionExit : undefined,
       lacksItsDevice:
         inventory.device !== null &&
         reading.device.kind === 'down' &&

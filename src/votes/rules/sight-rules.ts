@@ -1,4 +1,6 @@
+import { describeVersionExit } from '../../corosync/tools/version-exit.ts';
 import type { Finding } from '../../kernel/finding.ts';
+import { repairOf } from './repair.ts';
 import { ownCluster, called, capitalised, START_DEVICE, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 
@@ -88,6 +90,12 @@ export const arbiterRequiresTls: ClusterRule = (world) =>
 /** There is a fresh, readable quorum view of the node, and it comes from the right machine. */
 export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
   const name = capitalised(called(node));
+  // Such a corosync may be running just now, between two exits.
+  if (node.versionExit) {
+    const advice = `Run "${repairOf(inventory).command}", which gives the node the current file and starts corosync.`;
+    const message = `${describeVersionExit(called(node), node.versionExit)} ${advice}`;
+    return voteError('corosync_down', node.address, message, { reason: 'config_outdated' });
+  }
   switch (node.quorum.kind) {
     case 'seen':
       return null;

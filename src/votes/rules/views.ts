@@ -5,6 +5,7 @@ import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
 import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
+import type { VersionExit } from '../../corosync/tools/version-exit.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
 import type { FirewallTrace } from '../../inventory/clusters/rules/firewall-trace.ts';
 import type { ConnectingNode, PortFirewall } from '../firewall/rules/port-firewall.ts';
@@ -84,6 +85,8 @@ export type NodeView = Timed & {
         readonly deviceIsConfigured?: boolean;
         /** Missing if the device is not held, and in the reports of agents that are too old to tell. */
         readonly hold?: Hold;
+        /** Set if corosync has exited because the node missed a change of corosync.conf. */
+        readonly versionExit?: VersionExit;
       }
     | { readonly unreachable: Finding }
   );

@@ -1,3 +1,4 @@
+import { rejoinFacts, type RejoinFacts } from '../../../src/changes/rejoin/rules/decide.ts';
 import { arbiterFacts, type ArbiterFacts } from '../../../src/corosync/facts/arbiter-facts.ts';
 import { haState, type HaState } from '../../../src/corosync/facts/ha-state.ts';
 import type { HostFacts } from '../../../src/corosync/facts/host-facts.ts';
@@ -178,4 +179,29 @@ const haStatus: Target<string, HaState | null> = {
     ),
 };
 
-export const factTargets: readonly Target[] = [look, ringLook, haStatus];
+const exitSeeds = textSeeds(
+  ['  [CMAP  ] Received config version (8) is different than my config version (7)! Exiting\n', `${'a'.repeat(64)}\n`],
+  ['(', ')', '18446744073709551615'],
+);
+
+const rejoinLook: Target<string, RejoinFacts> = {
+  name: 'rejoin-look',
+  weight: 0.2,
+  draw: (chance) => mutatedText(pick(exitSeeds.texts, chance), chance, exitSeeds),
+  read: (stdout) =>
+    rejoinFacts(
+      new Map(['versionExit', 'keyDigest', 'ownNames'].map((name) => [name, { exitCode: 0, stdout, stderr: '' }])),
+    ),
+  takes: ({ versionExit, keyDigest }) => versionExit !== null || keyDigest !== null,
+  judge: (text, { versionExit: exit, keyDigest }) =>
+    firstViolation(
+      [
+        'an exit that is not there',
+        () => !exit || text.includes(`(${exit.members}) is different than my config version (${exit.own})`),
+      ],
+      ['an exit without a higher version', () => !exit || BigInt(exit.members) > BigInt(exit.own)],
+      ['a digest that is not the whole output', () => keyDigest === null || text.trim() === keyDigest],
+    ),
+};
+
+export const factTargets: readonly Target[] = [look, ringLook, haStatus, rejoinLook];

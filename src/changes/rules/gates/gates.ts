@@ -22,7 +22,7 @@ export const gateFindings = (
   const unreachable = needed.flatMap(({ found }) => ('unreachable' in found ? [found.unreachable] : []));
   const arbiterFacts = seenArbiter(arbiter);
   const nodeGates = deviceDemanded ? [...NODE_GATES, ...DEVICE_GATES] : NODE_GATES;
-  return [
+  return withoutConsequences([
     ...unreachable,
     ...seenNodes(nodes).flatMap((node) => [
       ...hostFindings(node.facts, node.address),
@@ -31,5 +31,13 @@ export const gateFindings = (
     ]),
     ...(arbiterFacts ? hostFindings(arbiterFacts, arbiter.name) : []),
     ...CLUSTER_GATES.flatMap((gate) => gate.check(situation)),
-  ];
+  ]);
 };
+
+/** These follow from a node with an outdated corosync.conf, and their advice would lead away from the repair. */
+const AFTER_AN_OUTDATED_FILE = ['quorumtool_down', 'config_unreadable', 'configs_differ', 'versions_differ'];
+
+const withoutConsequences = (findings: Finding[]): Finding[] =>
+  findings.some(({ code }) => code === 'config_outdated')
+    ? findings.filter(({ code }) => !AFTER_AN_OUTDATED_FILE.includes(code))
+    : findings;

@@ -2,6 +2,7 @@ import { error, type Finding } from '../../../kernel/finding.ts';
 import type { QuorumStatus } from '../../../corosync/tools/quorumtool.ts';
 import { pveClusterStopped } from '../../../corosync/facts/pve-cluster.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
+import { describeVersionExit } from '../../../corosync/tools/version-exit.ts';
 import type { Gate } from './gate.ts';
 import { whyNoVotes } from './node-config.ts';
 import type { ClusterSituation, SeenNode } from './situation.ts';
@@ -25,8 +26,9 @@ export const NODE_GATES: readonly NodeGate[] = [
   },
   {
     because: 'a cluster can be changed only while it runs on all of its nodes',
-    check: ({ address, facts }) =>
-      facts.units.get('corosync.service')?.active === 'active' ? null : corosyncDown(address),
+    check: (node) =>
+      configOutdated(node) ??
+      (node.facts.units.get('corosync.service')?.active === 'active' ? null : corosyncDown(node.address)),
   },
   {
     because: 'the other nodes have given up on a node whose corosync hangs, and it cannot be controlled',
@@ -105,6 +107,16 @@ export const beingEdited = (path: string | undefined, address: string): Finding 
 export const corosyncDown = (address: string): Finding => {
   const message = `corosync does not run on ${address}. Start it, and wait until all nodes are online.`;
   return error('corosync_down', address, message);
+};
+
+/** Starting corosync does not help on a node that has missed a change of corosync.conf. */
+export const configOutdated = ({ address, facts: { versionExit } }: SeenNode): Finding | null => {
+  if (!versionExit) return null;
+  const advice =
+    'Run a reconcile job, or retry the job that is frozen. Either gives the node the current file and starts corosync.';
+  return error('config_outdated', address, `${describeVersionExit(address, versionExit)} ${advice}`, {
+    ...versionExit,
+  });
 };
 
 export const corosyncHung = (address: string): Finding => {

@@ -16,6 +16,7 @@ export const STEP_WORDS: Readonly<Record<string, readonly [title: string, undo?:
   'write-config': ['Write the new corosync.conf', 'Restore the previous text'],
   reload: ['Reload corosync.conf', 'Reload the previous text'],
   'await-config': ['Wait until corosync runs the new file'],
+  'rejoin-node': ['Give the node the current corosync.conf, and start corosync'],
   'keep-config': ['Confirm the new corosync.conf'],
   'cancel-timer': ['Remove the restore timer of a job that was given up'],
   'start-qdevice': ['Start corosync-qdevice', 'Stop it, if the cluster has quorum without it'],

@@ -24,8 +24,10 @@ describe('what the scripts do to daemons', () => {
   const UNITS = ['corosync-qdevice.service', 'umpire-agent.service'];
   /** Restarts sbd and Pacemaker, and only if the request asks for it. */
   const FOR_SBD = 'set-sbd-timeout.sh';
+  /** Starts a corosync that has exited by itself. */
+  const FOR_REJOIN = 'rejoin-node.sh';
   const onNodes = Object.values(SCRIPTS).filter(
-    ({ name }) => ![...ON_THE_ARBITER, ...RESTARTS, FOR_SBD].includes(name),
+    ({ name }) => ![...ON_THE_ARBITER, ...RESTARTS, FOR_SBD, FOR_REJOIN].includes(name),
   );
 
   it.each(onNodes.map(({ name, text }) => [name, text]))(
@@ -38,6 +40,14 @@ describe('what the scripts do to daemons', () => {
       expect(units.filter((unit) => !UNITS.includes(unit?.split('/').at(-1) ?? ''))).toEqual([]);
     },
   );
+
+  it('rejoin-node.sh stops nothing, and starts corosync only if it has exited because of its version', () => {
+    const text = textOf(FOR_REJOIN);
+    const verbs = [...text.matchAll(/^[^#\n]*\bsystemctl (?:-q )?([\w-]+)/gm)].map(([, verb]) => verb);
+    expect(new Set(verbs)).toEqual(new Set(['show', 'is-enabled', 'reset-failed', 'start']));
+    expect(text.match(/systemctl start corosync\.service/g)).toHaveLength(1);
+    expect(text).toMatch(/if \[ -n "\$\(version_exit\)" \]; then\n.*\n *systemctl start corosync\.service\n *fi/);
+  });
 
   it.each([
     ['restart-qdevice.sh', textOf('restart-qdevice.sh')],

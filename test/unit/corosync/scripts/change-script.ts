@@ -1,9 +1,12 @@
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const CHANGE = await readFile(new URL('../../../../src/corosync/scripts/change.sh', import.meta.url), 'utf8');
+const read = (name: string): Promise<string> =>
+  readFile(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8');
+const CHANGE = `${await read('count-votes')}\n${await read('change')}`;
 
 export interface Ended {
   readonly exitCode: number;
@@ -35,10 +38,22 @@ export class ScriptHost implements AsyncDisposable {
     return this.program('corosync-quorumtool', line);
   }
 
-  /** Makes `corosync-quorumtool` print this text. */
-  async prints(text: string): Promise<void> {
+  /** Makes `corosync-quorumtool` print this text. cmap has the same members, unless `joined` says how many are left. */
+  async prints(text: string, joined = Number(/^Nodes: +(\d+)/m.exec(text)?.[1] ?? 0)): Promise<void> {
+    const members = Array.from({ length: joined }, (_, at) => `runtime.members.${at + 1}.status (str) = joined\n`);
     await writeFile(join(this.directory, 'view'), text);
+    await writeFile(join(this.directory, 'members'), members.join(''));
     await this.quorumtool(`cat ${this.directory}/view`);
+    const cmapctl = join(this.directory, 'corosync-cmapctl');
+    if (!existsSync(cmapctl)) await this.cmapctl('exit 1');
+  }
+
+  /** Makes `corosync-cmapctl` run this line of shell, for anything but the members. */
+  cmapctl(line: string): Promise<void> {
+    return this.program(
+      'corosync-cmapctl',
+      `[ "$1" != runtime.members. ] || exec cat ${this.directory}/members\n${line}`,
+    );
   }
 
   /** The content of a file in /run/umpire; null if it is missing. */

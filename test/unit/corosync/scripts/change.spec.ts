@@ -118,6 +118,11 @@ describe('demand_votes, the final check on the node,', () => {
     expect(await seeing({ quorum: 2 }, '5')).toMatchObject(REFUSED);
   });
 
+  it('does not count a node that corosync-quorumtool still lists while corosync waits for the device', async () => {
+    await host.prints(printQuorumStatus(status(), FORMAT), 2);
+    expect(await host.run('demand_votes 3; echo passed', ...OURS)).toMatchObject(REFUSED);
+  });
+
   it('refuses if corosync itself blocks activity', async () => {
     const flags = status().flags.filter((flag) => flag !== 'Quorate');
     expect(await seeing({ activityBlocked: true, flags }, '3')).toMatchObject(REFUSED);

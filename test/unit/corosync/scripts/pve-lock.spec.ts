@@ -38,6 +38,13 @@ describe('corosync.conf on Proxmox VE', () => {
     expect(existsSync(lock())).toBe(false);
   });
 
+  it('is left alone if a node is lost while the writes before the rename wait (invariant 4)', async () => {
+    await host.program('sync', `sed -i 1d ${host.directory}/members`);
+    expect((await swap()).stderr).toContain('votes_missing');
+    expect(await readFile(inPve('corosync.conf'), 'utf8')).toBe('old');
+    expect([lock(), inPve('corosync.conf.new')].filter((path) => existsSync(path))).toEqual([]);
+  });
+
   it('is left alone while another tool holds the lock, and pmxcfs is asked to release a stale one', async () => {
     await mkdir(lock(), { recursive: true });
     expect((await swap()).stderr).toContain('config_being_edited');

@@ -15,7 +15,7 @@ let host: ScriptHost;
 beforeEach(async () => {
   host = await ScriptHost.make();
   await host.program('sha256sum', `echo '${HASH}  -'`);
-  await host.program('corosync-cmapctl', "echo 'totem.config_version (u64) = 8'");
+  await host.cmapctl("echo 'totem.config_version (u64) = 8'");
   await host.program('corosync-cfgtool', `echo reloaded >>${host.directory}/reloads`);
   await writeFile(join(host.directory, 'corosync.conf'), '');
 });
