@@ -33,6 +33,7 @@ import { DeleteInstance, RecordRetirement, StopInstance } from './retire-instanc
 import { CancelTimer } from './give-up/cancel-timer.ts';
 import { RevokeAgents } from './steps/revoke-agents.ts';
 import { SetAsideDatabase } from './offboard/set-aside-database.ts';
+import { EnableQdevice, EnableQnetd } from './steps/enable-at-boot.ts';
 import { StartQnetd } from './steps/run-qnetd.ts';
 import { StartQdevice, HoldQdevice, StopQdevice } from './steps/qdevice.ts';
 import { GuardDevices } from './move/guard-devices.ts';
@@ -67,6 +68,8 @@ export const STEP_PROVIDERS = [
   CancelTimer,
   RejoinNode,
   StartQnetd,
+  EnableQnetd,
+  EnableQdevice,
   ProbeQnetd,
   ConfirmVote,
   RecordOnboarding,

@@ -15,6 +15,7 @@ import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { JobKindName } from '../changes/job-requests.schema.ts';
+import { prepareCommand } from '../changes/prepare-arbiter/rules/command.ts';
 import { gatherFacts } from '../changes/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { fingerprintOfKey } from '../platform/crypto/ssh-keys.ts';
@@ -116,6 +117,7 @@ export class CheckArbiter {
         },
         firewall: { ...(await this.firewalls.of(instance)), nodes: connecting },
         rotation: jobRequest('rotate', arbiter, instance),
+        repair: prepareCommand(arbiter.name, instance.customerId),
       },
     };
   }

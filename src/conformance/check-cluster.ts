@@ -77,6 +77,7 @@ export class CheckCluster {
         database: await this.installed.read(session, database),
         instance: { host, port: instance.port },
         rotation: `POST /v1/jobs {"kind": "rotate", "clusterId": "${cluster.id}"}`,
+        repair: `umpire reconcile ${cluster.id}`,
       },
     };
   }

@@ -59,7 +59,7 @@ export class InstanceContents {
     return sha256(JSON.stringify([issuer?.id, trusted, listed, ids, firewalled, admit]));
   }
 
-  /** The certificate in the host's database, if that was built for a standby and has not served yet. */
+  /** The certificate in the host's database, if it is not on record as installed: that of a standby, or of a job that was given up. */
   async standbyCertificate({ database }: ArbiterFacts): Promise<Certificate | null> {
     const built = await this.certificates.allOfJob(this.database.read, EVERYTHING, builderOf(database) ?? '');
     return built.find(({ purpose, state }) => purpose === 'server' && state === 'issued') ?? null;

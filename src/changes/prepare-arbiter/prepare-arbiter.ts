@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import type { ArbiterFacts } from '../../corosync/facts/arbiter-facts.ts';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
+import type { Arbiter } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { awaitsNewHost } from '../../inventory/arbiters/rules/former-host.ts';
 import { hasError, info, type Finding } from '../../kernel/finding.ts';
@@ -13,11 +14,12 @@ import { customerOption } from '../instance-of-job.ts';
 import type { JobKind, PlanRequest } from '../job-kind.ts';
 import { probeArbiter } from '../probe-hosts.ts';
 import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../rules/jobs/plan.ts';
+import { enableQnetd } from '../steps/enable-at-boot.ts';
 import { proveQnetd } from '../steps/probe-qnetd.ts';
 import { startQnetd } from '../steps/run-qnetd.ts';
 import { InstanceContents } from './instance-contents.ts';
 import { recordPreparation } from './record-preparation.ts';
-import { obstaclesOf, servesOurs } from './rules/obstacles.ts';
+import { clientsOf, mayServeClusters, obstaclesOf, servesOurs, unknownCertificate } from './rules/obstacles.ts';
 
 const options = z.strictObject(customerOption);
 type Request = PlanRequest<z.output<typeof options>>;
@@ -51,6 +53,8 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     const isServing = seen.prepared && !awaitsNewHost(instance) && servesOurs(found.facts);
     const isReady = isServing && !(await this.contents.standbyCertificate(found.facts));
     if (!isReady) return this.planStart(request, found.facts, findings);
+    const unit = found.facts.units.get(seen.place.unit);
+    if (unit && unit.enabled !== 'enabled') return { steps: inStages(enabling(arbiter)), findings, quorum: null };
     const message = `"${arbiter.name}" is already prepared, so there is nothing to do.`;
     return { steps: [], findings: [...findings, info('already_prepared', arbiter.name, message)], quorum: null };
   }
@@ -61,7 +65,27 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     const before = await this.newHost.beforeStart(request);
     if (!before.ok) return refusal(before.findings);
     const { stage, otherHost } = before.value;
-    return { steps: await this.stepsFor(request, facts, stage), findings, quorum: null, otherHost };
+    const { arbiter, instance } = request.target;
+    const isServing = mayServeClusters(facts, placeOf(instance).unit);
+    const unrecorded = isServing ? await this.contents.standbyCertificate(facts) : null;
+    if (!unrecorded && clientsOf(facts) > 0) return refusal([unknownCertificate(arbiter.name)]);
+    const steps = await (unrecorded ? this.adopt(request, unrecorded.id, stage) : this.stepsFor(request, facts, stage));
+    return { steps, findings, quorum: null, otherHost };
+  }
+
+  /** A job that was given up, or that a restore has forgotten, has started this qnetd. It keeps running with its certificate. */
+  private async adopt(request: Request, keptCertificateId: string, beforeStart: Stage): Promise<PlannedStep[]> {
+    const { arbiter, instance } = request.target;
+    const { id, name, address } = arbiter;
+    const replacedId = instance.state === 'prepared' ? instance.serverCertificateId : null;
+    return inStages(
+      ...(await this.contents.revocationStages(instance, arbiter)),
+      await this.contents.firewallStage(request, arbiter),
+      beforeStart,
+      [proveQnetd(name, id, { address, port: instance.port, keptCertificateId })],
+      enabling(arbiter),
+      [recordPreparation(name, { instanceId: instance.id, keptCertificateId, replacedId })],
+    );
   }
 
   private async stepsFor(request: Request, facts: ArbiterFacts, beforeStart: Stage): Promise<PlannedStep[]> {
@@ -76,10 +100,13 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
       packages,
       ...contents,
       beforeStart,
-      [startQnetd(name, id, { ...before, quietStock, address })],
+      unit?.enabled.startsWith('masked') ? enabling(arbiter) : [],
+      [startQnetd(name, id, { ...before, wasOurs: servesOurs(facts), quietStock, address })],
       [proveQnetd(name, id, { address, port: instance.port, keptCertificateId })],
       tidying,
       [recordPreparation(name, { instanceId: instance.id, keptCertificateId, replacedId })],
     );
   }
 }
+
+const enabling = ({ id, name, address }: Arbiter): Stage => [enableQnetd(name, id, { address })];

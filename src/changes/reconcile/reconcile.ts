@@ -17,6 +17,7 @@ import { gateFindings } from '../rules/gates/gates.ts';
 import { seenNodes } from '../rules/gates/situation.ts';
 import { inStages, refusal, type Plan, type Stage } from '../rules/jobs/plan.ts';
 import { distrustCertificates } from '../steps/distrust-certificates.ts';
+import { enableQdevice } from '../steps/enable-at-boot.ts';
 import { recordRotation } from '../steps/record-rotation.ts';
 import { deviceStages } from './device-stages.ts';
 import { InspectCluster, type Inspection } from './inspect-cluster.ts';
@@ -24,6 +25,7 @@ import { reconcileOptions, type ReconcileOptions } from './reconcile-options.ts'
 import { recordNodes } from './record-nodes.ts';
 import { recordReconciliation } from './record-reconciliation.ts';
 import { retireStockQnetd } from './retire-stock-qnetd.ts';
+import { nodesToEnable } from './rules/boot.ts';
 import { decideReconciliation } from './rules/decide.ts';
 import { noInstance, stillConnected } from './rules/rules.ts';
 import type { DeviceWork } from './rules/situation.ts';
@@ -119,12 +121,17 @@ const planWork = (
     [records, unused, work.start, work.stop, watchdogs.before, watchdogs.after.flat()].every(
       ({ length }) => length === 0,
     );
-  if (isRight) return { steps: inStages(arrivalStage(target)), findings: [nothingToDo(found.name)] };
+  const enabling = nodesToEnable(nodes, work).map(({ address, id }) => enableQdevice(address, id));
+  if (isRight) {
+    const findings = enabling.length > 0 ? [] : [nothingToDo(found.name)];
+    return { steps: inStages(enabling, arrivalStage(target)), findings };
+  }
   const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to, watchdogs };
   const left = cluster.nodes.filter(({ id }) => !nodes.some((node) => node.id === id));
   return {
     steps: inStages(
       records.length > 0 ? [recordNodes(found)] : [],
+      enabling,
       ...deviceStages(scene, work, ...recordStages(target, found, work, unused)),
       usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter)] : [],
     ),

@@ -5,9 +5,11 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 
 export interface RunInput {
-  /** The previous state of Debian's own unit, for the undo. A customer's instance does not need this. */
+  /** The previous state of the unit, for the undo. */
   readonly wasEnabled: boolean;
   readonly wasActive: boolean;
+  /** Whether it already ran with the settings of this service. Missing in old jobs. */
+  readonly wasOurs?: boolean;
   /** Whether to stop Debian's service, which nobody should use if all customers have instances of their own. */
   readonly quietStock?: boolean;
   /** What the nodes have as `host:`. Missing in old jobs. */
@@ -38,9 +40,11 @@ export class StartQnetd implements Step<RunInput> {
     else await startInstance(host(), qnetd, input);
   }
 
+  /** Never stops a qnetd that ran before the job, because clusters may depend on it even if none is connected now. */
   async undo({ host, qnetd, input }: StepWork<RunInput>): Promise<void> {
-    if (qnetd.key === STOCK_INSTANCE.key)
-      await host().change(SCRIPTS.stopQnetd, { args: [yes(input.wasEnabled), yes(input.wasActive)] });
+    const isStock = qnetd.key === STOCK_INSTANCE.key;
+    if (input.wasActive && (input.wasOurs || !isStock)) return;
+    if (isStock) await host().change(SCRIPTS.stopQnetd, { args: [yes(input.wasEnabled), yes(input.wasActive)] });
     else await host().change(SCRIPTS.stopInstance, { args: [qnetd.key] });
   }
 }

@@ -4,6 +4,7 @@ import { Nickname } from '../../corosync/qnetd/nss.ts';
 import { isVerified, plainAddress } from '../../votes/rules/addresses.ts';
 import { unauthorisedClients, type RegisteredCluster } from '../../votes/rules/imposters.ts';
 import type { Instant } from '../../kernel/time.ts';
+import { QNETD_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeign, noStock, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
 import { failed, met, metIf, unknown, unreached, type Check, type Evidence, type Verdict } from './check.ts';
 import type { InstanceProbe } from './instance-probe.ts';
@@ -27,6 +28,8 @@ export interface InstanceSeen {
   readonly firewall: FirewallSeen;
   /** The API request for a new server certificate. */
   readonly rotation: string;
+  /** The command that prepares the instance. */
+  readonly repair: string;
   readonly now: Instant;
 }
 
@@ -234,6 +237,7 @@ export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
     // Each restart costs its clusters their vote for seconds, which may be too short for any other alert.
     check: steadyVerdict,
   },
+  QNETD_STARTS_AT_BOOT,
 ];
 
 /** The checks that apply to one instance. */

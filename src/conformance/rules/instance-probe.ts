@@ -9,6 +9,7 @@ import { hardwareIdsOf } from '../../corosync/facts/guests.ts';
 import { hostFacts, type HostFacts } from '../../corosync/facts/host-facts.ts';
 import { answer, base64Answer, section, type Sections } from '../../corosync/facts/sections.ts';
 import { instant } from '../../kernel/time.ts';
+import { bootObstaclesOf, type BootObstacle } from './boot-check.ts';
 
 /** The output of look-conformance-instance.sh. */
 export interface InstanceProbe extends Pick<HostFacts, 'machineId' | 'addresses' | 'packages'> {
@@ -28,6 +29,8 @@ export interface InstanceProbe extends Pick<HostFacts, 'machineId' | 'addresses'
   /** How often systemd has restarted it by itself, and for how many seconds it has been running. */
   readonly restarts: number | null;
   readonly ageS: number | null;
+  /** What would keep it from starting at boot; null if that could not be read. */
+  readonly bootObstacles: readonly BootObstacle[] | null;
   readonly status: ToolReading<QnetdStatus>;
   readonly clusters: ToolReading<readonly QnetdCluster[]>;
 }
@@ -48,6 +51,7 @@ export const instanceProbe = (sections: Sections, subject: string): InstanceProb
     openFiles: countIn(answer(sections, 'openFiles')),
     restarts: countIn(answer(sections, 'restarts')),
     ageS: countIn(answer(sections, 'age')),
+    bootObstacles: bootObstaclesOf(sections),
     status: qnetdStatusTool.parse(section(sections, 'status'), subject),
     clusters: qnetdListTool.parse(section(sections, 'clients'), subject),
   };

@@ -6,6 +6,7 @@ import { deviceFor } from '../../votes/rules/arithmetic.ts';
 import { plainAddress } from '../../votes/rules/addresses.ts';
 import { sbdTimeouts } from '../../corosync/sbd/outlasts-device.ts';
 import type { Instant } from '../../kernel/time.ts';
+import { DEVICE_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeignCa, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
 import { failed, met, metIf, unknown, unreached, type Check, type Verdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
@@ -24,6 +25,8 @@ export interface NodeSeen {
   readonly arbiter: Pick<InstanceProbe, 'addresses' | 'machineId' | 'hardwareIds'> | { readonly unreachable: Finding };
   /** The API request for new certificates. */
   readonly rotation: string;
+  /** The command that reconciles the cluster. */
+  readonly repair: string;
   readonly now: Instant;
 }
 
@@ -162,6 +165,7 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
     // The owner of such a CA could pose as the arbiter.
     check: ({ database }) => noForeignCa(database),
   },
+  DEVICE_STARTS_AT_BOOT,
   {
     code: 'device_as_counted',
     title: 'Algorithm and votes of the device match the number of nodes',

@@ -7,6 +7,7 @@ import { runningNodesOf } from '../../corosync/facts/running-nodes.ts';
 import { answer, base64Answer, listing, type Sections } from '../../corosync/facts/sections.ts';
 import { sbdFacts, type SbdFacts } from '../../corosync/sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
+import { bootObstaclesOf, type BootObstacle } from './boot-check.ts';
 
 /** The output of look-conformance-node.sh. */
 export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId' | 'addresses' | 'packages'> {
@@ -19,6 +20,8 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly isPveClusterStopped: boolean;
   /** Octal mode of the private key's file. */
   readonly keyMode: string | null;
+  /** What would keep the device from starting at boot; null if that could not be read. */
+  readonly bootObstacles: readonly BootObstacle[] | null;
   /** null if no sbd can reset the node when it loses quorum. */
   readonly sbd: SbdFacts | null;
 }
@@ -31,6 +34,7 @@ export const nodeProbe = (sections: Sections, askedAt: Instant): NodeProbe => {
     isPveClusterStopped: isPveClusterStopped(sections),
     running: cmapOf(answer(sections, 'cmap')),
     keyMode: /^([0-7]{3,4}) \S*\/key4\.db$/m.exec(answer(sections, 'modes') ?? '')?.[1] ?? null,
+    bootObstacles: bootObstaclesOf(sections),
     sbd: sbdFacts(sections),
   };
 };

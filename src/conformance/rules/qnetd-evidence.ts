@@ -21,6 +21,7 @@ const VISIBLE: Readonly<Record<string, Visibility>> = {
   server_certificate_valid: { whenShared: true, evidence: ['database', 'origin', 'ends', 'revoked'] },
   room_left: { whenShared: false, evidence: ['clients', 'most'] },
   runs_steadily: { whenShared: true, evidence: ['restarts'] },
+  qnetd_starts_at_boot: { whenShared: true, evidence: ['unit', 'obstacles'] },
   split_decided: { whenShared: true, evidence: ['testedAt'] },
   standby_ready: { whenShared: true, evidence: ['testedAt'] },
   port_open_to_nodes_only: { whenShared: false, evidence: ['port', 'expected', 'shutOut', 'names'] },

@@ -12,6 +12,8 @@ files() {
 }
 units() {
   systemctl show -p Id,ActiveState,SubState,UnitFileState corosync.service corosync-qdevice.service
+  # `show` misses links that were added or removed without telling systemd. This reads the disk, and the last value counts.
+  printf 'UnitFileState=%s\n' "$(systemctl is-enabled corosync-qdevice.service 2>/dev/null)"
 }
 # Needed to test a certificate against qnetd without the device (try-certificate.sh).
 means() { command -v tstclnt && command -v perl; }

@@ -21,6 +21,7 @@ section identity identity
 section openFiles open_files
 section restarts systemctl show -p NRestarts --value "$qnetd_unit"
 section age age
+section boot boot_obstacles "$qnetd_unit"
 section arguments arguments
 section environment environment
 section packages packages libnss3

@@ -10,6 +10,7 @@ section packages packages corosync corosync-qdevice
 section config base64 -w0 /etc/corosync/corosync.conf
 section cmap corosync-cmapctl quorum.device. nodelist.
 section modes modes
+section boot boot_obstacles corosync-qdevice.service corosync.service
 section sbd sbd_state
 if is_proxmox; then section pveStopped pve_cluster_is_stopped; fi
 if [ -d /etc/pve/nodes ]; then section guests guests; fi

@@ -8,5 +8,7 @@ drop_guard
 # This arbiter serves none of our clusters yet, so any clients were here before us. We must not cost them their vote.
 clients=$(qnetd_count)
 [ "${clients:-0}" -eq 0 ] || exit 0
+# One that ran before and does not answer may have clients too.
+[ "$2" = no ] || [ -n "$clients" ] || ! systemctl -q is-active "$qnetd_unit" || exit 0
 if [ "$2" = yes ]; then systemctl restart "$qnetd_unit" || true; else systemctl stop "$qnetd_unit" 2>/dev/null || true; fi
 systemctl reset-failed "$qnetd_unit" 2>/dev/null || true

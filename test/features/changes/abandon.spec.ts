@@ -153,6 +153,15 @@ describe('a frozen job that is given up', () => {
     expect(app.hosts.cluster.distrusted.size).toBe(4);
   });
 
+  it('leaves a qnetd running that has clients and its certificate, and prepare-arbiter records it without a restart', async () => {
+    await onboard();
+    await abandon(await frozenAt(ofArbiter('rotate'), 'probe-qnetd'));
+    const { body } = await app.admin.post('/v1/jobs').send({ ...ofArbiter('prepare-arbiter'), dryRun: true });
+    expect(body).toMatchObject({
+      steps: ['probe-qnetd', 'enable-qnetd', 'record-preparation'].map((name) => ({ name })),
+    });
+  });
+
   it('has its restore timers removed by the next job, before that changes anything', async () => {
     const { id, finding } = await abandon(await frozenAt(ofCluster('onboard'), 'keep-config'));
     expect(finding?.message).toContain(`"umpire reconcile ${app.clusterId}"`);

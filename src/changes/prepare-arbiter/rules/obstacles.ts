@@ -1,4 +1,5 @@
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
+import { STOCK_INSTANCE } from '../../../corosync/qnetd/instance-place.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { hostFindings } from '../../rules/gates/host-gates.ts';
 import type { ArbiterFound } from '../../rules/gates/situation.ts';
@@ -18,12 +19,30 @@ export const arbiterHostFindings = (facts: ArbiterFacts, name: string): Finding[
   return findings;
 };
 
+export const clientsOf = ({ status }: ArbiterFacts): number =>
+  status.kind === 'known' ? status.value.connectedClients : 0;
+
+/** Whether clusters may depend on this qnetd, even if none is connected now. A standby's copy runs for a test, but never starts at boot. */
+export const mayServeClusters = (facts: ArbiterFacts, unit: string): boolean =>
+  servesOurs(facts) && (clientsOf(facts) > 0 || facts.units.get(unit)?.enabled === 'enabled');
+
+export const unknownCertificate = (name: string): Finding => {
+  const message = `qnetd on "${name}" has clients, and a certificate that the records do not expect there. Preparing it would restart it. Run "umpire api POST restore", which makes the records follow the hosts.`;
+  return error('arbiter_in_use', name, message);
+};
+
+const waysAround = ({ place, port }: ArbiterFound): string =>
+  place.key === STOCK_INSTANCE.key
+    ? 'Give each customer a qnetd of its own (options: {"customerId": …}), and adopt their clusters with reconcile jobs (options: {"to": "own"}).'
+    : `Port ${port} is taken by a qnetd of another installation, such as one whose key file was lost. Delete the entries of this customer’s clusters, restart the service with a range in UMPIRE_QNETD_PORTS that this host does not use yet, and register them again.`;
+
 /** Why an instance cannot be prepared now. */
-export const obstaclesOf = (facts: ArbiterFacts, { name, prepared }: ArbiterFound): Finding[] => {
+export const obstaclesOf = (facts: ArbiterFacts, found: ArbiterFound): Finding[] => {
+  const { name, prepared } = found;
   const findings = arbiterHostFindings(facts, name);
-  const clients = facts.status.kind === 'known' ? facts.status.value.connectedClients : 0;
+  const clients = clientsOf(facts);
   if (clients > 0 && !(prepared && servesOurs(facts))) {
-    const message = `${clients} clients are connected to qnetd on this host, which does not use certificates of this service. Preparing it would lock them out. Give each customer a qnetd of its own (options: {"customerId": …}), and adopt their clusters with reconcile jobs (options: {"to": "own"}).`;
+    const message = `${clients} clients are connected to qnetd on this host, which does not use certificates of this service. Preparing it would lock them out. ${waysAround(found)}`;
     findings.push(error('arbiter_in_use', name, message, { clients }));
   }
   return findings;

@@ -40,6 +40,8 @@ export const STEP_WORDS: Readonly<Record<string, readonly [title: string, undo?:
   'distrust-authority': ['Stop trusting the CA', 'Trust it again'],
   'delete-authority': ['Delete the CA from the host'],
   'start-qnetd': ['Start qnetd', 'Stop it, if it was not running before'],
+  'enable-qnetd': ['Make qnetd start at boot'],
+  'enable-qdevice': ['Make corosync-qdevice start at boot'],
   'probe-qnetd': ['Check that qnetd answers with its certificate'],
   'note-clients': ['Note who is connected to qnetd'],
   'replace-server-certificate': ['Restart qnetd with the new certificate', 'Restart it with the old one'],

@@ -24,6 +24,8 @@ const REST_ON: Readonly<Record<string, readonly string[]>> = {
   'instance identity': ['process_unprivileged'],
   'instance environment': ['trust_restorable'],
   'instance restarts': ['runs_steadily'],
+  'instance boot': ['qnetd_starts_at_boot'],
+  'node boot': ['device_starts_at_boot'],
   'instance status': ['client_certificates_demanded'],
   'node config': ['tls_in_config', 'device_points_at_instance', 'device_as_counted'],
   'node cmap': ['tls_in_corosync', 'device_points_at_instance'],

@@ -47,7 +47,7 @@ describe('a customer’s view of the qnetd that serves it', () => {
   it('has only the process checks of a shared instance, which do not depend on other customers', () => {
     expect(codes(checksOfQnetd(kept(ofInstance(instanceSeen())), { name: NAME, isShared: true }))).toEqual([
       ...['tls_demanded', 'client_certificates_demanded', 'process_unprivileged', 'trust_restorable'],
-      ...['database_ours', 'no_stock_certificate', 'server_certificate_valid', 'runs_steadily'],
+      ...['database_ours', 'no_stock_certificate', 'server_certificate_valid', 'runs_steadily', 'qnetd_starts_at_boot'],
     ]);
   });
 

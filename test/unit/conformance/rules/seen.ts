@@ -86,6 +86,7 @@ export const INSTANCE_SECTIONS: Readonly<Record<string, ToolOutput>> = {
   openFiles: output('4096'),
   restarts: output('0'),
   age: output('600'),
+  boot: output('ready'),
   environment: output('NSS_DISABLE_PKIX_VERIFY=1'),
   packages: output('libnss3 installed 2:3.110-1+deb13u5\n'),
 };
@@ -125,6 +126,7 @@ export const NODE_SECTIONS: Readonly<Record<string, ToolOutput>> = {
   packages: output('corosync-qdevice installed 3.0.3-1\n'),
   config: output(base64(CONFIG)),
   cmap: output('quorum.device.net.host (str) = 10.77.0.2\nquorum.device.net.tls (str) = required\n'),
+  boot: output('ready'),
   modes: output('770 /etc/corosync/qdevice/net/nssdb\n660 /etc/corosync/qdevice/net/nssdb/key4.db\n'),
 };
 
@@ -156,6 +158,7 @@ export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSee
     place: placeOf({ customerId: null, port: 5403 }),
     now: NOW,
     rotation: 'POST /v1/jobs {}',
+    repair: 'umpire prepare north',
     firewall: { port: 5403, admit: [], command: 'umpire firewall north', nodes: [] },
     facts: {
       ...probe,
@@ -187,6 +190,7 @@ export const nodeSeen = (change: SectionsOf = {}, more: Partial<NodeSeen> = {}):
   address: '10.77.1.1',
   now: NOW,
   rotation: 'POST /v1/jobs {}',
+  repair: 'umpire reconcile c1',
   instance: { host: '10.77.0.2', port: 5403 },
   probe: nodeProbe(sections(NODE_SECTIONS, change), NOW),
   arbiter: { addresses: ['10.77.0.2'], machineId: 'a'.repeat(32), hardwareIds: ['bc:24:11:00:00:01'] },

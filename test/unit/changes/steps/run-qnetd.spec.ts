@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import type { StepWork } from '../../../../src/changes/step.ts';
+import { StartQnetd, type RunInput } from '../../../../src/changes/steps/run-qnetd.ts';
+import { placeOf } from '../../../../src/corosync/qnetd/instance-place.ts';
+import type { Script } from '../../../../src/platform/ssh/script.ts';
+
+it.each([
+  ['a customer’s qnetd that ran before', 'c', { wasActive: true }, []],
+  ['a customer’s qnetd that the job started', 'c', { wasActive: false }, ['stop-instance.sh']],
+  ['a shared qnetd that ran with our settings', null, { wasActive: true, wasOurs: true }, []],
+  ['Debian’s qnetd, whose settings it restores', null, { wasActive: true, wasOurs: false }, ['stop-qnetd.sh']],
+])('the undo of start-qnetd for %s', async (_, customerId, before, expected) => {
+  const ran: string[] = [];
+  const host = () => ({ change: ({ name }: Script) => Promise.resolve(ran.push(name)) });
+  const work = { host, qnetd: placeOf({ customerId, port: 5410 }), input: { wasEnabled: true, ...before } };
+  await new StartQnetd().undo(work as unknown as StepWork<RunInput>);
+  expect(ran).toEqual(expected);
+});
