@@ -19,7 +19,9 @@ export const sealingKey = async (kekFile: string, database: Database): Promise<S
   const sealedBy = [...(await new SealedStore().byKey(database.read)).keys()];
   const found = readKekFile(kekFile);
   if (!found && sealedBy.length > 0) {
-    throw new KekFileUnusable(`${kekFile} is missing, but the database has secrets that only this key can open`);
+    throw new KekFileUnusable(
+      `${kekFile} is missing, but the database has secrets that only this key can open. If no copy exists, see "If the key file is lost" in docs/backups.md`,
+    );
   }
   const file = found ?? makeKekFile(kekFile);
   const keyring = new FileKeyring(kekFile, file);

@@ -13,7 +13,7 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { encodePem } from '../platform/crypto/pem.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import type { Transaction } from '../platform/database/database.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
 
 /** Whose certificate it is, and in which state it was found. */
 export type Place = Pick<Certificate, 'purpose' | 'customerId' | 'arbiterId' | 'clusterId' | 'nodeId' | 'jobId'> & {
@@ -48,6 +48,8 @@ export class AdoptCertificates {
     const change = {
       ...signed,
       state: place.state,
+      // The certificate of a promoted standby belongs to its arbiter from then on.
+      ...(place.purpose === 'server' && { arbiterId: place.arbiterId, nodeId: place.nodeId }),
       revokedAt: known?.revokedAt ?? (place.state === 'revoked' ? now : null),
     };
     const fresh = {
@@ -72,11 +74,11 @@ export class AdoptCertificates {
   }
 
   async issuerOf(
-    tx: Transaction,
+    session: Session,
     instanceId: string,
     { der }: SeenCertificate,
   ): Promise<CertificateAuthority | undefined> {
-    return (await this.certificates.generationsOf(tx, instanceId)).find(({ pem }) => isIssuedBy(der, pem));
+    return (await this.certificates.generationsOf(session, instanceId)).find(({ pem }) => isIssuedBy(der, pem));
   }
 
   /**

@@ -17,11 +17,13 @@ import type { Transaction } from '../platform/database/database.ts';
 import { KeepStates } from '../votes/keep-states.ts';
 import { deviceFor } from '../votes/rules/arithmetic.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
+import { AdoptDependencies } from './adopt-dependencies.ts';
 import { adopted, differs } from './rules/differences.ts';
+import { configuredQnetd } from './rules/named-qnetds.ts';
 import type { SeenCluster, SeenNode } from './survey-hosts.ts';
 
-const whereOf = ({ quorum: { device } }: ConfView): string | null =>
-  device?.net ? `${device.net.host.toLowerCase()}:${device.net.port}` : null;
+/** An instance with the address of its present host. */
+export type PlacedInstance = QnetdInstance & { readonly address: string };
 
 /** Makes the records of a cluster say what its nodes have: whether a device, from which qnetd, and with which certificates. */
 @Injectable()
@@ -31,23 +33,23 @@ export class AdoptCluster {
     private readonly arbiters: ArbitersStore,
     private readonly store: CertificatesStore,
     private readonly certificates: AdoptCertificates,
+    private readonly dependencies: AdoptDependencies,
     private readonly votes: KeepStates,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   /** @param instances the prepared ones, by address and port */
-  async run(
-    tx: Transaction,
-    { cluster, nodes }: SeenCluster,
-    instances: ReadonlyMap<string, QnetdInstance>,
-  ): Promise<Finding[]> {
+  async run(tx: Transaction, seen: SeenCluster, instances: ReadonlyMap<string, PlacedInstance>): Promise<Finding[]> {
+    const { cluster, nodes } = seen;
     const [first] = nodes;
     if (!first) return [];
     const { name } = cluster;
     const { view } = first;
-    const where = whereOf(view);
-    if (nodes.some((node) => whereOf(node.view) !== where))
+    const where = configuredQnetd(view);
+    // Nodes that name the old and the new host of one instance are between two steps of following it.
+    const meant = (qnetd: string | null): string | null => instances.get(qnetd ?? '')?.id ?? qnetd;
+    if (nodes.some((node) => meant(configuredQnetd(node.view)) !== meant(where)))
       return [
         differs(name, 'Its nodes disagree on the device. Make corosync.conf the same on all, and compare again.'),
       ];
@@ -71,6 +73,7 @@ export class AdoptCluster {
       ...(await this.move(tx, cluster, instance)),
       ...(await this.onboard(tx, cluster, nodes, view)),
       ...(await this.adoptCertificates(tx, cluster, nodes, instance)),
+      ...(await this.dependencies.run(tx, seen, instance, instance.address)),
       ...(hasChanged
         ? [differs(name, 'Its name or its nodes have changed. Run a reconcile job after the release.')]
         : []),

@@ -4,6 +4,7 @@ import { CertificatesStore } from '../certificates/certificates.store.ts';
 import { caKeyMissing, readCaName } from '../certificates/rules/found-authority.ts';
 import type { SeenCertificate } from '../certificates/seen-certificates.ts';
 import { isIssuedBy } from '../certificates/x509/describe-certificate.ts';
+import { prepareCommand } from '../changes/prepare-arbiter/rules/command.ts';
 import { Nickname } from '../corosync/qnetd/nss.ts';
 import { isStandIn } from '../corosync/qnetd/voting.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
@@ -44,10 +45,6 @@ export class AdoptInstances {
     clusters: readonly SeenCluster[],
   ): Promise<Finding[]> {
     const subject = `${arbiter.name}:${seen.port}`;
-    if (arbiter.standbyFor !== null)
-      return [
-        differs(subject, 'This standby serves. If it was promoted, promote it again, so that the records follow.'),
-      ];
     const server = seen.certificates.find(({ nickname }) => nickname === Nickname.qnetdCert);
     const shortId = readCaName(server?.description.issuer ?? '')?.shortId;
     const recorded = await this.arbiters.instancesOf(tx, EVERYTHING, arbiter.id);
@@ -81,7 +78,7 @@ export class AdoptInstances {
       return [
         differs(
           subject,
-          'This qnetd is no longer on its host, but has clusters. Rebuild the arbiter where it runs now.',
+          `This qnetd has clusters, but its host does not start it. After the release, run "${prepareCommand(arbiter.name, instance.customerId)}".`,
         ),
       ];
     if (!seen) {

@@ -3,14 +3,19 @@ import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
+import { FailoverModule } from '../failover/failover.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
+import { AdoptArbiters } from './adopt-arbiters.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import { AdoptCluster } from './adopt-cluster.ts';
+import { AdoptDependencies } from './adopt-dependencies.ts';
 import { AdoptInstances } from './adopt-instances.ts';
+import { AdoptPromotion } from './adopt-promotion.ts';
+import { AdoptRebuild } from './adopt-rebuild.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
 import { CompareHosts } from './compare-hosts.ts';
 import { HistoryMarks } from './history-marks.ts';
@@ -23,12 +28,13 @@ import { SurveyHosts } from './survey-hosts.ts';
 @Module({
   imports: [
     ...[CustomersModule, HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule],
-    ...[FreezeModule, JobsModule, CampaignsModule],
+    ...[FreezeModule, JobsModule, CampaignsModule, FailoverModule],
   ],
   controllers: [RestoreController],
   providers: [
     ...[RegularBackups, RestoresStore, HistoryMarks, NoticeRestore, CompareHosts, SurveyHosts],
     ...[AdoptCertificates, AdoptInstances, AdoptCluster, AdoptRevocations],
+    ...[AdoptArbiters, AdoptPromotion, AdoptRebuild, AdoptDependencies],
   ],
 })
 export class BackupsModule {}

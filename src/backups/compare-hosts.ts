@@ -8,7 +8,7 @@ import {
 import { AuditStore } from '../audit/audit.store.ts';
 import { LeaseKeeper } from '../changes/lease-keeper.ts';
 import { Leases } from '../changes/leases.ts';
-import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
@@ -21,12 +21,15 @@ import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { WatchVotes } from '../votes/watch-votes.ts';
-import { AdoptCluster } from './adopt-cluster.ts';
+import { AdoptArbiters, type AdoptedArbiter, type Comparison } from './adopt-arbiters.ts';
+import { AdoptCluster, type PlacedInstance } from './adopt-cluster.ts';
 import { AdoptInstances } from './adopt-instances.ts';
+import type { SurveyedHost } from './adopt-promotion.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
 import type { Restore } from './restore.entity.ts';
 import { RestoresStore } from './restores.store.ts';
 import { adopted, listed, NOT_ON_HOSTS, notCompared } from './rules/differences.ts';
+import { qnetdAt } from './rules/named-qnetds.ts';
 import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
 
 const CLUSTERS_AT_ONCE = 24;
@@ -50,6 +53,7 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly hosts: ReadHosts,
     private readonly survey: SurveyHosts,
     private readonly instances: AdoptInstances,
+    private readonly adoptArbiters: AdoptArbiters,
     private readonly adoptCluster: AdoptCluster,
     private readonly revocations: AdoptRevocations,
     private readonly leases: Leases,
@@ -88,18 +92,37 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
 
   private async compare(stop: AbortSignal): Promise<Finding[]> {
     const findings: Finding[] = [];
-    /** One thing that cannot be adopted does not keep the others from it. */
-    const adopt = async (subject: string, work: (tx: Transaction) => Promise<Finding[]>): Promise<void> => {
+    const report: Comparison['report'] = (...found) => void findings.push(...found);
+    const adopt: Comparison['adopt'] = async (subject, work) => {
       stop.throwIfAborted();
-      findings.push(...(await this.database.write(work).catch((thrown: unknown) => this.failed(subject, thrown))));
+      report(...(await this.database.write(work).catch((thrown: unknown) => this.failed(subject, thrown))));
     };
-    const arbiters = new Map<Arbiter, SeenArbiter>();
+    const { hosts, clusters } = await this.surveyAll(stop);
+    const comparison = { clusters, stop, report, adopt };
+    for (const { unread } of clusters) report(...unread);
+    const arbiters = new Map<string, AdoptedArbiter>();
+    for (const recorded of hosts.filter(({ host }) => host.standbyFor === null)) {
+      const standby = hosts.find(({ host }) => host.standbyFor === recorded.host.id);
+      arbiters.set(recorded.host.id, await this.adoptArbiters.run(recorded, standby, comparison));
+    }
+    const places = await this.preparedByPlace();
+    // The others are compared once a person has confirmed the new host of their arbiter.
+    for (const seen of clusters.filter(({ cluster }) => arbiters.get(cluster.arbiterId) !== 'unconfirmed'))
+      await adopt(seen.cluster.name, (tx) => this.adoptCluster.run(tx, seen, places));
+    for (const arbiter of arbiters.values())
+      if (typeof arbiter === 'object') await this.compareRecorded(arbiter.host, arbiter.seen, comparison);
+    const read = hosts.flatMap((one) => (one.read.ok ? [one.read.value] : []));
+    const serving = [...arbiters.values()].flatMap((one) => (typeof one === 'object' ? [one.seen] : []));
+    await adopt('service', (tx) => this.raiseFences(tx, [...new Set([...read, ...serving])], clusters));
+    return findings;
+  }
+
+  private async surveyAll(stop: AbortSignal): Promise<{ hosts: SurveyedHost[]; clusters: SeenCluster[] }> {
+    const hosts: SurveyedHost[] = [];
     const clusters: SeenCluster[] = [];
-    for (const arbiter of await this.arbiters.all(this.database.read)) {
-      const seen = await this.survey.arbiter(arbiter, stop);
-      if (seen.ok) arbiters.set(arbiter, seen.value);
-      else findings.push(notCompared(arbiter.name, seen.findings[0]));
-      for (const { id } of await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.id)) {
+    for (const host of await this.arbiters.all(this.database.read)) {
+      hosts.push({ host, read: await this.survey.arbiter(host, stop) });
+      for (const { id } of await this.arbiters.instancesOf(this.database.read, EVERYTHING, host.id)) {
         const served = await this.clusters.ofInstance(this.database.read, EVERYTHING, id);
         await this.repeat.each(
           served,
@@ -108,24 +131,22 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
         );
       }
     }
-    findings.push(...clusters.flatMap(({ unread }) => unread));
-    for (const [arbiter, { instances }] of arbiters)
-      for (const seen of instances)
-        await adopt(arbiter.name, (tx) => this.instances.found(tx, arbiter, seen, clusters));
-    const places = await this.preparedByPlace();
-    for (const seen of clusters) await adopt(seen.cluster.name, (tx) => this.adoptCluster.run(tx, seen, places));
-    for (const [arbiter, seen] of arbiters) {
-      for (const instance of [...places.values()].filter(({ arbiterId }) => arbiterId === arbiter.id)) {
-        const there = seen.instances.find(({ port }) => port === instance.port);
-        await adopt(arbiter.name, (tx) => this.instances.recorded(tx, arbiter, instance, there));
-        const read =
-          there &&
-          (await this.hosts.one(arbiter, stop, (host) => this.revocations.run(host, arbiter, instance, there)));
-        if (read) findings.push(...(read.ok ? read.value : [notCompared(arbiter.name, read.findings[0])]));
-      }
+    return { hosts, clusters };
+  }
+
+  private async compareRecorded(
+    arbiter: Arbiter,
+    seen: SeenArbiter,
+    { stop, report, adopt }: Comparison,
+  ): Promise<void> {
+    const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.id);
+    for (const instance of instances.filter(({ state }) => state === 'prepared')) {
+      const there = seen.instances.find(({ port }) => port === instance.port);
+      await adopt(arbiter.name, (tx) => this.instances.recorded(tx, arbiter, instance, there));
+      if (!there) continue;
+      const read = await this.hosts.one(arbiter, stop, (host) => this.revocations.run(host, arbiter, instance, there));
+      report(...(read.ok ? read.value : [notCompared(arbiter.name, read.findings[0])]));
     }
-    await adopt('service', (tx) => this.raiseFences(tx, [...arbiters.values()], clusters));
-    return findings;
   }
 
   /** A node is believed only about its own cluster. */
@@ -143,10 +164,15 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
       : [];
   }
 
-  private async preparedByPlace(): Promise<ReadonlyMap<string, QnetdInstance>> {
+  /** Each instance by its address and port, also by those of the hosts that it has left. */
+  private async preparedByPlace(): Promise<ReadonlyMap<string, PlacedInstance>> {
     const addresses = new Map((await this.arbiters.all(this.database.read)).map(({ id, address }) => [id, address]));
     const prepared = await this.arbiters.preparedInstances(this.database.read);
-    return new Map(prepared.map((instance) => [`${addresses.get(instance.arbiterId)}:${instance.port}`, instance]));
+    const placed = prepared.map((instance) => ({ ...instance, address: addresses.get(instance.arbiterId) ?? '' }));
+    const former = placed.flatMap((one) =>
+      one.formerHosts.map(({ address }) => [qnetdAt(address, one.port), one] as const),
+    );
+    return new Map([...former, ...placed.map((one) => [qnetdAt(one.address, one.port), one] as const)]);
   }
 
   private failed(subject: string, thrown: unknown): Finding[] {

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, Not } from 'typeorm';
+import { Between, IsNull, Not } from 'typeorm';
+import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { Restore } from './restore.entity.ts';
 
@@ -20,6 +21,11 @@ export class RestoresStore {
       where: { noticedAt: Not(IsNull()) },
       order: { noticedAt: 'DESC', id: 'DESC' },
     });
+  }
+
+  /** Whether a restore was noticed in this period. */
+  anyBetween(session: Session, from: Instant, to: Instant): Promise<boolean> {
+    return session.manager.existsBy(Restore, { noticedAt: Between(from, to) });
   }
 
   async put(tx: Transaction, restore: Restore): Promise<void> {

@@ -18,6 +18,7 @@ import type { Finding, Result } from '../kernel/finding.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { notCompared } from './rules/differences.ts';
+import { qnetdAt } from './rules/named-qnetds.ts';
 
 export interface SeenInstance extends InstanceTrace {
   readonly database: string;
@@ -32,6 +33,8 @@ export interface SeenArbiter extends Pick<Traces, 'fences'> {
 export interface SeenNode extends Pick<Traces, 'fences'> {
   readonly node: Node;
   readonly view: ConfView;
+  /** The address and port that its running device asks; null if that is not known. */
+  readonly runningQnetd: string | null;
   readonly identity: Pick<Node, 'nodeId' | 'name' | 'machineId'>;
   readonly certificate: SeenCertificate | null;
   /** The job that built its database. */
@@ -97,6 +100,8 @@ export class SurveyHosts {
     return {
       node,
       view,
+      runningQnetd:
+        facts.device.kind === 'known' ? qnetdAt(facts.device.value.net.host, facts.device.value.net.port) : null,
       identity: { nodeId, name, machineId: facts.machineId },
       certificate: certificates.find(({ nickname }) => nickname === Nickname.clusterCert) ?? null,
       jobId: builderOf(facts.database),

@@ -17,6 +17,6 @@ import { TestArbiters } from './test-arbiters.ts';
   imports: [HostsModule, ArbitersModule, ClustersModule, FreezeModule, JobsModule, CampaignsModule],
   controllers: [FailoverController],
   providers: [ArbiterTestsStore, TestArbiters, OldHost, PlanReplacement, ReplaceHost, RefuseOldHosts],
-  exports: [ArbiterTestsStore, TestArbiters, RefuseOldHosts],
+  exports: [ReplaceHost, ArbiterTestsStore, TestArbiters, RefuseOldHosts],
 })
 export class FailoverModule {}

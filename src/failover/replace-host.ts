@@ -13,7 +13,7 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { HostKeys } from '../inventory/hosts/host-keys.ts';
 import type { HostChange } from '../inventory/hosts/hosts.schema.ts';
 import { HostsStore } from '../inventory/hosts/hosts.store.ts';
-import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
+import { findFromEarlierAttempt, theServiceAsCaller, type Caller } from '../kernel/caller.ts';
 import { conflict, notFound, refused } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
@@ -69,12 +69,41 @@ export class ReplaceHost {
     return this.run(caller, id, asked, async (arbiter) => {
       const standby = await this.store.standbyOf(this.database.read, id);
       if (!standby) throw refused([noStandby(arbiter.name)]);
-      const [old, host] = [await this.hostOf(arbiter), await this.hostOf(standby)];
       const keyThere = await this.hostKeys.read({ address: arbiter.address, port: standby.sshPort });
-      if (keyThere !== host.hostKeyFingerprint)
-        return { host, standby, alsoSave: (await this.arbiters.draftChange(caller, standby, old)).save };
-      return { host: { ...host, address: old.address }, standby, alsoSave: (tx) => this.dissolve(tx, caller, standby) };
+      const takesAddress = keyThere === (await this.hostOf(standby)).hostKeyFingerprint;
+      return this.asSuccessor(caller, arbiter, standby, takesAddress);
     });
+  }
+
+  /** Stores a promotion that the hosts have been through, but a restored database has not. @returns the arbiter with its new host */
+  async recordPromotion(arbiter: Arbiter, standby: Arbiter, takesAddress: boolean): Promise<Arbiter> {
+    const caller = theServiceAsCaller('');
+    const { instances } = await this.serviceOf(caller, arbiter.id);
+    const old = { address: arbiter.address, hostKey: (await this.hostOf(arbiter)).hostKeyFingerprint };
+    const { host, alsoSave } = await this.asSuccessor(caller, arbiter, standby, takesAddress);
+    const { arbiter: next, save } = await this.arbiters.draftChange(caller, arbiter, host);
+    const isReturn = instances.some(({ formerHosts }) =>
+      formerHosts.some(({ kind, address }) => kind === 'left' && address === next.address),
+    );
+    await this.database.write(async (tx) => {
+      await save(tx);
+      await alsoSave?.(tx);
+      await this.replacement.run(tx, arbiter.id, { old, newAddress: next.address, isReturn });
+      for (const instance of instances) await this.servers.discardUnconfirmed(tx, instance);
+      await this.tests.forget(tx, instances);
+    });
+    return next;
+  }
+
+  private async asSuccessor(
+    caller: Caller,
+    arbiter: Arbiter,
+    standby: Arbiter,
+    takesAddress: boolean,
+  ): Promise<Successor> {
+    const [old, host] = [await this.hostOf(arbiter), await this.hostOf(standby)];
+    if (!takesAddress) return { host, standby, alsoSave: (await this.arbiters.draftChange(caller, standby, old)).save };
+    return { host: { ...host, address: old.address }, standby, alsoSave: (tx) => this.dissolve(tx, caller, standby) };
   }
 
   private async run(

@@ -1,4 +1,7 @@
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
+import { quoted } from '../../kernel/shell-word.ts';
+
+const COMPARE_AGAIN = '"umpire api POST restore"';
 
 /** Something that the records now have as the hosts have it. */
 export const adopted = (subject: string, what: string): Finding => info('restore_adopted', subject, what);
@@ -12,6 +15,27 @@ export const notCompared = (subject: string, cause: Finding | undefined): Findin
     subject,
     `${subject} could not be compared, so its records may be out of date. ${cause?.message ?? 'See the log of the service.'}`,
     { cause: cause?.code ?? '' },
+  );
+
+/** The arbiter was rebuilt on a host whose key nobody has confirmed to this database. @param key null if the host does not answer */
+export const unknownHost = (arbiter: { id: string; name: string }, address: string, key: string | null): Finding => {
+  const { id, name } = arbiter;
+  if (key === null)
+    return differs(
+      name,
+      `The clusters of "${name}" now use ${address}, which does not answer on SSH. Make it reachable, then run ${COMPARE_AGAIN}.`,
+    );
+  const confirm = `umpire api PATCH arbiters/${id} address=${quoted(address)} hostKeyFingerprint=${key}`;
+  return differs(
+    name,
+    `Since the backup, "${name}" has got another host, at ${address}. Check on its console that ssh-keygen -lf lists the host key ${key}. Then run "${confirm}" and ${COMPARE_AGAIN}. This changes no host.`,
+  );
+};
+
+export const leftBehind = (cluster: { id: string; name: string }, address: string): Finding =>
+  differs(
+    cluster.name,
+    `It still depends on ${address}, the old host of its arbiter, so qnetd is left running there. After the release, run "umpire reconcile ${cluster.id}".`,
   );
 
 export const jobFromBackup = (kind: string, jobId: string): Finding =>

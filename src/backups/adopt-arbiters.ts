@@ -1,0 +1,68 @@
+import { Injectable } from '@nestjs/common';
+import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
+import type { Finding } from '../kernel/finding.ts';
+import type { Transaction } from '../platform/database/database.ts';
+import { AdoptInstances } from './adopt-instances.ts';
+import { AdoptPromotion, type SurveyedHost } from './adopt-promotion.ts';
+import { AdoptRebuild } from './adopt-rebuild.ts';
+import { notCompared } from './rules/differences.ts';
+import type { SeenArbiter, SeenCluster } from './survey-hosts.ts';
+
+/** One comparison of all hosts with the records. */
+export interface Comparison {
+  readonly clusters: readonly SeenCluster[];
+  readonly stop: AbortSignal;
+  readonly report: (...findings: readonly Finding[]) => void;
+  /** Changes the records in a transaction of its own. One thing that cannot be adopted does not keep the others from it. */
+  readonly adopt: (subject: string, work: (tx: Transaction) => Promise<Finding[]>) => Promise<void>;
+}
+
+/** The outcome for an arbiter: the host that serves it, or why that is not known. */
+export type AdoptedArbiter = { readonly host: Arbiter; readonly seen: SeenArbiter } | 'unread' | 'unconfirmed';
+
+/** Makes the records say which host serves an arbiter now, and what runs there. */
+@Injectable()
+export class AdoptArbiters {
+  constructor(
+    private readonly instances: AdoptInstances,
+    private readonly promotion: AdoptPromotion,
+    private readonly rebuild: AdoptRebuild,
+  ) {}
+
+  async run(
+    recorded: SurveyedHost,
+    standby: SurveyedHost | undefined,
+    comparison: Comparison,
+  ): Promise<AdoptedArbiter> {
+    const { clusters, stop, report, adopt } = comparison;
+    const { host: before, read: readBefore } = recorded;
+    // The promotion is judged by the records as they were restored, but stored last: until then the old host may have been given another
+    // certificate, which nodes have to refuse.
+    const promotion = standby && (await this.promotion.find(recorded, standby, clusters, stop));
+    if (readBefore.ok) {
+      await adopt(before.name, (tx) => this.rebuild.recordTakeOver(tx, before, readBefore.value));
+      await this.adoptInstances(before, readBefore.value, comparison);
+    }
+    const promoted = promotion && (await this.promotion.store(before, promotion));
+    if (promoted) report(promoted.finding);
+    const { host, read } = promoted ? promoted.arbiter : recorded;
+    if (promoted && read.ok) await this.adoptInstances(host, read.value, comparison);
+    const advice = await this.rebuild.advise({ host, read }, promoted ? before : standby?.host, clusters);
+    if (advice) {
+      report(advice);
+      return 'unconfirmed';
+    }
+    // The old host of a promotion is usually dead, and the promotion has said what it is now.
+    for (const one of promoted ? [] : [recorded, standby])
+      if (one && !one.read.ok) report(notCompared(one.host.name, one.read.findings[0]));
+    return read.ok ? { host, seen: read.value } : 'unread';
+  }
+
+  private async adoptInstances(
+    host: Arbiter,
+    { instances }: SeenArbiter,
+    { clusters, adopt }: Comparison,
+  ): Promise<void> {
+    for (const seen of instances) await adopt(host.name, (tx) => this.instances.found(tx, host, seen, clusters));
+  }
+}
