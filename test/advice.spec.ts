@@ -36,6 +36,7 @@ const IN_SUITES = Object.entries({
   'power-cuts.spec.ts': 'config_outdated node_rejoins node_cannot_rejoin',
   'real-files.spec.ts': 'quorum_section_missing arbiter_is_a_guest',
   'reconcile.spec.ts': 'awaiting_replacement',
+  'recovery.spec.ts': 'qnetd_starts_at_boot device_starts_at_boot',
   'records.spec.ts': 'authorized_keys_not_written',
   'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
   'regained-trust.spec.ts': 'trust_restorable',

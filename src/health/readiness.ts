@@ -1,6 +1,8 @@
-import { Injectable } from '@nestjs/common';
+import { statfs } from 'node:fs/promises';
+import { Inject, Injectable } from '@nestjs/common';
 import { error, type Finding } from '../kernel/finding.ts';
 import { withinMs } from '../platform/clock/within.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
 
@@ -13,12 +15,18 @@ interface Probe {
 /** For all probes together. */
 const TIMEOUT_MS = 3_000;
 
+const MIN_FREE_BYTES = 2 ** 20;
+
 /** Whether the service is ready to work. */
 @Injectable()
 export class Readiness {
   private readonly probes: readonly Probe[];
 
-  constructor(database: Database, queue: WorkQueue) {
+  constructor(
+    database: Database,
+    queue: WorkQueue,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {
     this.probes = [
       { name: 'database', check: () => database.ping() },
       { name: 'queue', check: () => answers(queue) },
@@ -31,8 +39,19 @@ export class Readiness {
 
   /** @returns a finding for everything that is unavailable */
   async failures(): Promise<readonly Finding[]> {
-    const findings = await Promise.all(this.probes.map(failureOf));
+    const findings = await Promise.all([...this.probes.map(failureOf), this.lackOfSpace()]);
     return findings.filter((finding) => finding !== null);
+  }
+
+  /** The embedded database still answers on a full disk, but cannot store anything. */
+  private async lackOfSpace(): Promise<Finding | null> {
+    if (this.config.databaseUrl !== null) return null;
+    const disk = await withinMs(TIMEOUT_MS, statfs(this.config.dataDirectory)).catch(() => null);
+    // Some file systems report no size.
+    if (!disk || disk.blocks === 0) return null;
+    const freeBlocks = process.getuid?.() === 0 ? disk.bfree : disk.bavail;
+    if (freeBlocks * disk.bsize >= MIN_FREE_BYTES) return null;
+    return error('unusable', 'database', 'The disk of the database is full, so nothing can be stored. Make room.');
   }
 }
 

@@ -1,8 +1,9 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
+import { COMMAND } from '../cli/user.ts';
 import type { Client, Finding } from './client.ts';
-import type { Service } from './service.ts';
+import { TOKEN, type Service } from './service.ts';
 
 const CLI = new URL('../../dist/src/cli.js', import.meta.url).pathname;
 
@@ -28,3 +29,12 @@ export const comparison = async (client: Client): Promise<RestoreView> => {
 
 export const release = async (client: Client): Promise<void> =>
   expect(await client.ask('DELETE', '/v1/freeze', undefined, { 'if-match': '*' })).toMatchObject({ status: 204 });
+
+/** Runs each `umpire` command that a piece of advice quotes, in a shell and exactly as it is printed. */
+export const runAdvised = async ({ client, dataDirectory }: Service, advice: string): Promise<void> => {
+  const lines = [...advice.matchAll(/"(umpire [^"]+)"/g)].map(([, line]) => line);
+  expect(lines, advice).not.toEqual([]);
+  const env = { HOME: dataDirectory, UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN };
+  const umpireAlias = `umpire() { '${process.execPath}' '${COMMAND}' --yes "$@"; }`;
+  for (const line of lines) await promisify(execFile)('/bin/sh', ['-c', `${umpireAlias}; ${line}`], { env });
+};

@@ -69,7 +69,12 @@ export const startConformanceApp = async (start?: Start): Promise<ConformanceApp
     hosts.cluster.databases.set(address, line('Cluster Cert', 'u,u,u', own?.pem ?? ''));
     const cmap = `quorum.device.net.host (str) = ${ARBITER_ADDRESS}\nquorum.device.net.tls (str) = required\n`;
     const packages = output('corosync-qdevice installed 3.0.3-1\n');
-    hosts.printed.set(address, { packages, cmap: output(cmap), modes: output('660 /db/key4.db\n') });
+    hosts.printed.set(address, {
+      packages,
+      cmap: output(cmap),
+      modes: output('660 /db/key4.db\n'),
+      boot: output('ready'),
+    });
   }
   // The arbiter was never prepared here, so any certificate from its CA will do.
   hosts.cluster.databases.set(ARBITER_ADDRESS, line('QNetd Cert', 'u,u,u', issued[0]?.pem ?? ''));

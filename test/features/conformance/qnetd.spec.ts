@@ -45,7 +45,7 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
 
     const [ours, theirs] = [await app.shown('clusters'), await app.shown('clusters', customer)];
     expect(theirs).toMatchObject({ state: 'not-conformant', qnetd: { name: `north:${own.port}`, shared: false } });
-    expect(ofQnetd(theirs)).toHaveLength(13);
+    expect(ofQnetd(theirs)).toHaveLength(14);
     const port = { code: 'port_open_to_nodes_only', result: 'failed' };
     expect(ofQnetd(ours)).toContainEqual(expect.objectContaining({ ...port, mend: expect.stringMatching(/^POST /) }));
     expect(ofQnetd(theirs)).toContainEqual(expect.objectContaining({ ...port, mend: null }));

@@ -1,0 +1,248 @@
+import { copyFile, mkdtemp, rm, rmdir, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import Sqlite from 'better-sqlite3';
+import { expect, it } from 'vitest';
+import { command } from '../lab/command.ts';
+import type { LabHost } from '../lab/host.ts';
+import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from './arbiter-life.ts';
+import type { Finding, JobView } from './client.ts';
+import { Inventory } from './inventory.ts';
+import { comparison, release, runAdvised, type RestoreView } from './restoring.ts';
+import { Service } from './service.ts';
+import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
+import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
+
+const CLUSTERS = ['duo', 'pair'];
+const SOON = { timeout: 150_000, interval: 500 };
+const QNETDS = ['corosync-qnetd', `umpire-qnetd@${OWN}`];
+
+interface CheckView {
+  readonly code: string;
+  readonly result: string;
+  readonly mend: string;
+}
+
+describeWorld('Recovery', {}, (world) => {
+  const ids = { duo: '', pair: '' };
+  /** Selects the qnetd of pair's customer. duo uses the shared one. */
+  let own = {};
+
+  const nodes = (): LabHost[] => CLUSTERS.flatMap((name) => world().lab.cluster(name).nodes);
+  const path = (rest = ''): string => `/v1/arbiters/${world().inventory.arbiterId}${rest}`;
+  const done = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done');
+  const ofArbiter = (kind: string, options = {}) => ({ kind, arbiterId: world().inventory.arbiterId, options });
+  const planned = (request: object) =>
+    world().client.post<{ findings: Finding[]; steps: unknown[] }>('/v1/jobs', { ...request, dryRun: true });
+  const processesOf = async (host: LabHost, units: readonly string[]): Promise<string> =>
+    (await host.run(['systemctl', 'show', '-p', 'MainPID', '--value', ...units])).stdout;
+  const failedChecks = async (kind: 'arbiters' | 'clusters', id: string): Promise<CheckView[]> =>
+    (await world().client.checked<{ checks: CheckView[] }>(kind, id)).checks.filter(
+      ({ code, result }) => code === `${kind === 'arbiters' ? 'qnetd' : 'device'}_starts_at_boot` && result !== 'met',
+    );
+
+  const file = (name: string): string => join(world().service.dataDirectory, `${name}.sqlite`);
+  const backUp = async (name: string): Promise<void> => {
+    const database = new Sqlite(file('umpire'), { readonly: true });
+    await database.backup(file(name));
+    database.close();
+  };
+  const restore = async (name: string): Promise<RestoreView> => {
+    const { service, client } = world();
+    await service.kill();
+    await copyFile(file(name), file('umpire'));
+    for (const rest of ['-wal', '-shm']) await rm(`${file('umpire')}${rest}`, { force: true });
+    await service.restart({ UMPIRE_START_FROZEN: 'yes' });
+    await client.post('/v1/restore');
+    return comparison(client);
+  };
+  const toDo = ({ unresolved }: RestoreView): Finding[] =>
+    unresolved.filter(({ code }) => code !== 'restore_cannot_know');
+  /** The records match the hosts: no job finds anything to change. */
+  const expectNothingToDo = async (): Promise<void> => {
+    const preparations = [{}, own].map((options) => ofArbiter('prepare-arbiter', options));
+    const reconciliations = Object.values(ids).map((clusterId) => ({ kind: 'reconcile', clusterId }));
+    for (const request of [...preparations, ...reconciliations])
+      expect(await planned(request), JSON.stringify(request)).toMatchObject({ allowed: true, steps: [] });
+  };
+
+  it('begins with a shared qnetd and one of a customer, each with a cluster', async () => {
+    const { inventory } = world();
+    const other = await inventory.another('Other Ltd');
+    own = { customerId: other.customerId };
+    done(await inventory.prepareArbiter());
+    done(await other.prepareArbiter('per-customer'));
+    [ids.duo, ids.pair] = [await inventory.register('duo'), await other.register('pair')];
+    for (const job of await Promise.all(Object.values(ids).map((id) => inventory.onboard(id)))) done(job);
+    await backUp('without-standby');
+  });
+
+  it('reports daemons that would not start after a reboot, and its advice enables them without a restart', async () => {
+    const { lab, inventory, service } = world();
+    const [one, other] = [lab.host('duo-1'), lab.host('pair-1')];
+    const failed = async (): Promise<CheckView[]> => [
+      ...(await failedChecks('arbiters', inventory.arbiterId)),
+      ...(await failedChecks('clusters', ids.duo)),
+      ...(await failedChecks('clusters', ids.pair)),
+    ];
+    const processes = async (): Promise<string[]> => [
+      await processesOf(lab.arbiter, QNETDS),
+      ...(await Promise.all([one, other].map((node) => processesOf(node, ['corosync-qdevice'])))),
+    ];
+    const before = await processes();
+    await lab.arbiter.run(`systemctl mask ${QNETDS[0]}; rm /etc/systemd/system/*.wants/${QNETDS[1]}.service`);
+    await one.run('rm /etc/systemd/system/*.wants/corosync-qdevice.service');
+    await other.run('systemctl disable corosync-qdevice; systemctl mask corosync-qdevice');
+    const found = await failed();
+    const expected = ['qnetd_starts_at_boot', 'device_starts_at_boot'].flatMap((code) => [code, code]);
+    expect(found.map(({ code }) => code)).toEqual(expected);
+    for (const { mend } of found) await runAdvised(service, mend);
+    expect(await failed()).toEqual([]);
+    expect(await processes()).toEqual(before);
+
+    const rebooted = [lab.arbiter, one, other];
+    await Promise.all(rebooted.map((host) => host.powerOff()));
+    await Promise.all(rebooted.map((host) => host.powerOn()));
+    await untilVoted(nodes());
+  });
+
+  it('reports a condition that would keep a device from starting', async () => {
+    const node = world().lab.host('duo-2');
+    const dropIn = '/etc/systemd/system/corosync-qdevice.service.d/site.conf';
+    await node.run(
+      `mkdir -p $(dirname ${dropIn}); printf '[Unit]\\nConditionPathExists=/nowhere\\n' >${dropIn}; systemctl daemon-reload`,
+    );
+    const found = await failedChecks('clusters', ids.duo);
+    await node.run(`rm ${dropIn}; systemctl daemon-reload`);
+    expect(found).toMatchObject([{ evidence: { obstacles: ['condition-failed'] } }]);
+  });
+
+  it('has its standby promoted after a backup, and one cluster cannot follow', async () => {
+    const { lab, client, inventory } = world();
+    const standby = { name: 'standby', credentialId: inventory.credentialId, standbyFor: inventory.arbiterId };
+    await client.post('/v1/arbiters', { ...standby, ...hostOf(lab.spareArbiter) });
+    await expect.poll(() => client.get<TestsView>(path('/tests')), SOON).toMatchObject({ standby: { ready: true } });
+    await backUp('with-standby');
+    await lab.refuse('pair-2', 22);
+    const promote = (dryRun: boolean) => client.post<Replacement>(path('/promote-standby'), { dryRun });
+    await expect.poll(() => promote(true), SOON).toMatchObject({ allowed: true });
+    await campaignDone(client, (await promote(false)).campaignId);
+    await lab.heal();
+    expect([await clientsOf(lab.spareArbiter, SHARED), await clientsOf(lab.arbiter, OWN)].flat()).toHaveLength(4);
+  });
+
+  it('adopts the promotion after a restore, and keeps the old host for that cluster (invariant 25)', async () => {
+    const { lab, client, service } = world();
+    const serving = async (): Promise<string[]> => [
+      await processesOf(lab.spareArbiter, QNETDS),
+      await processesOf(lab.arbiter, QNETDS.slice(1)),
+    ];
+    const before = await serving();
+    const [advice, ...more] = toDo(await restore('with-standby'));
+    expect([advice?.subject, more]).toEqual(['pair', []]);
+    expect(await client.get(path())).toMatchObject({ address: lab.spareArbiter.address });
+    await release(client);
+    expect(codesOf((await planned(ofArbiter('sync-standby', own))).findings)).toContain('standby_in_use');
+    expect(await serving()).toEqual(before);
+    await watched(world(), CLUSTERS, () => runAdvised(service, advice?.message ?? ''));
+    expect(await clientsOf(lab.spareArbiter, OWN)).toHaveLength(2);
+    await expectNothingToDo();
+    expect((await serving())[0]).toEqual(before[0]);
+  });
+
+  it('adopts a host that the backup does not know, as after a rebuild, once its key is confirmed', async () => {
+    const { lab, client, service } = world();
+    const before = await processesOf(lab.spareArbiter, QNETDS);
+    const [advice, ...more] = toDo(await restore('without-standby'));
+    expect(more).toEqual([]);
+    expect(advice?.message).toContain(lab.spareArbiter.fingerprint);
+    await runAdvised(service, advice?.message ?? '');
+    expect(toDo(await comparison(client))).toEqual([]);
+    await release(client);
+    await expectNothingToDo();
+    expect(await processesOf(lab.spareArbiter, QNETDS)).toEqual(before);
+    await backUp('rebuilt');
+  });
+
+  it('adopts a promotion in which the standby took the address of the arbiter', async () => {
+    const { lab, client, inventory } = world();
+    const [old, next] = [lab.spareArbiter, lab.arbiter];
+    await lab.reset('arbiter');
+    const standby = { name: 'standby', credentialId: inventory.credentialId, standbyFor: inventory.arbiterId };
+    const { id } = await client.post<{ id: string }>('/v1/arbiters', { ...standby, ...hostOf(next) });
+    await expect.poll(() => client.get<TestsView>(path('/tests')), SOON).toMatchObject({ standby: { ready: true } });
+    await backUp('before-take-over');
+    await old.powerOff();
+    await next.run(`ip addr add ${old.address}/16 dev eth0`);
+    await command(lab.network.inController(['ip', 'neigh', 'flush', 'all']));
+    for (const node of nodes()) await node.run('ip neigh flush all');
+    const promote = (dryRun: boolean) =>
+      client.post<Replacement>(path('/promote-standby'), { oldHostIsOff: true, dryRun });
+    await expect.poll(() => promote(true), SOON).toMatchObject({ allowed: true });
+    await campaignDone(client, (await promote(false)).campaignId);
+    await untilVoted(nodes());
+
+    const before = await processesOf(next, QNETDS);
+    expect(toDo(await restore('before-take-over'))).toEqual([]);
+    expect(await client.ask('GET', `/v1/arbiters/${id}`)).toMatchObject({ status: 404 });
+    await release(client);
+    await expectNothingToDo();
+
+    // A backup that lacks this standby sees what it would see after a rebuild at the same address.
+    const [advice, ...more] = toDo(await restore('rebuilt'));
+    expect(more).toEqual([]);
+    await runAdvised(world().service, advice?.message ?? '');
+    const second = await comparison(client);
+    expect(toDo(second)).toEqual([]);
+    expect(second.adopted.map(({ message }) => message)).toContain(
+      `Another host has taken the address ${old.address}.`,
+    );
+    await release(client);
+    await expectNothingToDo();
+    expect(await processesOf(next, QNETDS)).toEqual(before);
+  });
+
+  it('lets a new installation adopt a cluster after the key file is lost', async () => {
+    const { lab, service } = world();
+    await service.stop();
+    // The hosts would wait two minutes for the old installation.
+    for (const host of [lab.arbiter, ...nodes()]) await host.run('rm -f /run/umpire/change');
+    const next = await Service.start();
+    try {
+      const { client } = next;
+      const inventory = await Inventory.begin(client, lab, { isolation: 'per-customer' });
+      const early = await inventory.register('pair');
+      const preparation = { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId, dryRun: true };
+      const options = { customerId: inventory.customerId };
+      expect(await client.post('/v1/jobs', { ...preparation, options })).toMatchObject({
+        findings: [{ code: 'arbiter_in_use', message: expect.stringContaining('UMPIRE_QNETD_PORTS') as string }],
+      });
+      await client.ask('DELETE', `/v1/clusters/${early}`, undefined, { 'if-match': '*' });
+      await next.restart({ UMPIRE_QNETD_PORTS: '6000-6499' });
+      const clusterId = await inventory.register('pair');
+      done(await inventory.prepareArbiter());
+      await watched(world(), ['pair'], async () => done(await client.run({ kind: 'reconcile', clusterId })));
+      expect(await clientsOf(lab.arbiter, 6000)).toHaveLength(2);
+    } finally {
+      await next.stop();
+    }
+  });
+
+  it('is not ready while the disk of its database is full', async () => {
+    const dataDirectory = await mkdtemp(join(tmpdir(), 'umpire-small-'));
+    await command(['mount', '-t', 'tmpfs', '-o', 'size=32m', 'tmpfs', dataDirectory]);
+    const service = await Service.start({ dataDirectory });
+    try {
+      const status = async (): Promise<number> => (await service.client.ask('GET', '/readyz')).status;
+      const filler = join(dataDirectory, 'filler');
+      await expect(writeFile(filler, Buffer.alloc(2 ** 25))).rejects.toThrow('ENOSPC');
+      expect(await status()).toBe(503);
+      await rm(filler);
+      expect(await status()).toBe(200);
+    } finally {
+      await service.kill();
+      await command(['umount', dataDirectory]);
+      await rmdir(dataDirectory);
+    }
+  });
+});
