@@ -1,11 +1,13 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Client, Finding, JobView, VoteView } from '../e2e/client.ts';
+import { untilFormed } from '../lab/formation.ts';
 import { hostProblems } from './host-problems.ts';
+import type { Round } from './round.ts';
 import type { Site } from './site.ts';
 
 /** Longer than Umpire waits for a command on a host that has lost power, and then takes to undo the job. */
 const PATIENCE_MS = 240_000;
-const RETRIES = 2;
+const REJOIN_MS = 20_000;
 /** Reading the hosts is the expensive part of a round. */
 const AGAIN_MS = 2_000;
 
@@ -44,12 +46,11 @@ export class Operator {
   readonly actions: string[] = [];
   readonly #site: Site;
   readonly #clusterId: string;
-  readonly #isLeaving: boolean;
+  readonly #round: Round;
   readonly #retried: string[] = [];
 
-  /** @param isLeaving whether the cluster may end without a device */
-  constructor(site: Site, clusterId: string, isLeaving: boolean) {
-    this.#isLeaving = isLeaving;
+  constructor(site: Site, clusterId: string, round: Round) {
+    this.#round = round;
     this.#site = site;
     this.#clusterId = clusterId;
   }
@@ -57,6 +58,8 @@ export class Operator {
   /** @returns what is still wrong when the patience ends; nothing if the cluster is healthy */
   async recover(): Promise<string[]> {
     const deadline = performance.now() + PATIENCE_MS;
+    // A node that cannot rejoin by itself is for Umpire to repair.
+    await untilFormed(this.#site.nodes, REJOIN_MS).catch(() => undefined);
     for (;;) {
       const isBusy = !(await isIdle(this.#site.client));
       const problems = isBusy ? ['a job or a campaign is still running'] : await this.#act();
@@ -73,7 +76,7 @@ export class Operator {
     const stopped = (await itemsOf<Campaign>(client, '/v1/campaigns')).find(({ state }) => state === 'stopped');
     if (stopped) return this.#post('resume campaign', `/v1/campaigns/${stopped.id}/resume`, {});
     const cluster = await client.get<Cluster>(`/v1/clusters/${this.#clusterId}`);
-    if (this.#isLeaving && cluster.state !== 'onboarded')
+    if (this.#round.operation === 'offboarding' && cluster.state !== 'onboarded')
       return cluster.nodes.some(({ leftovers }) => leftovers) ? this.#request('offboard') : hostProblems(nodes, false);
     const plan = await client.post<Plan>('/v1/jobs', { ...this.#job('reconcile'), dryRun: true });
     if (!plan.allowed) return plan.findings.filter(({ severity }) => severity === 'error').map(describe);
@@ -83,7 +86,7 @@ export class Operator {
   }
 
   async #resume({ id, kind, finding }: Job): Promise<string[]> {
-    const action = this.#retried.filter((retried) => retried === id).length < RETRIES ? 'retry' : 'abandon';
+    const action = this.#retried.filter((retried) => retried === id).length < this.#round.retries ? 'retry' : 'abandon';
     this.#retried.push(id);
     const problems = await this.#post(`${action} ${kind}`, `/v1/jobs/${id}/${action}`, {});
     return [...problems, ...(finding ? [describe(finding)] : [])];

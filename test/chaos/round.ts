@@ -55,8 +55,10 @@ export interface Round {
   readonly faults: readonly PlannedFault[];
   /** The indexes of the nodes on one side of a link cut, and of the final split. */
   readonly half: readonly number[];
-  /** How long the job may react to the last fault before the cluster is split. */
+  /** How long the job may react to the last fault before the cluster is split. The longest time lets it give up on a host. */
   readonly reactionMs: number;
+  /** How often the operator retries a frozen job before giving it up. */
+  readonly retries: number;
 }
 
 type Weighted<Item> = readonly (readonly [item: Item, weight: number])[];
@@ -152,7 +154,8 @@ export const roundOf = (seed: number): Round => {
     half: shuffled(indexes, chance)
       .slice(0, Math.floor(shape.nodes / 2))
       .toSorted((one, other) => one - other),
-    reactionMs: oneOf([0, 2_000, 5_000, 10_000], chance),
+    reactionMs: oneOf([0, 0, 2_000, 2_000, 5_000, 10_000, 10_000, 70_000], chance),
+    retries: oneOf([0, 2, 2], chance),
   };
 };
 

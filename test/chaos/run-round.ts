@@ -62,7 +62,7 @@ const play = async (site: Site, stages: Stages, round: Round, progress: Progress
   progress.times['requested'] = Date.now();
 
   const injector = new Injector(round.faults.map((planned) => ({ ...planned, ...faultOf(site, round, planned) })));
-  const operator = new Operator(site, ids.clusterId, round.operation === 'offboarding');
+  const operator = new Operator(site, ids.clusterId, round);
   const operationEnd = Promise.withResolvers<void>();
   const injected = injector.run(operationEnd.promise);
   site.onMoment = (moment) => injector.onMoment(moment);
