@@ -91,7 +91,7 @@ type Window = readonly [step: string, momentsPerNode: number];
 
 const START = '';
 const HAND_OVER: Weighted<Window> = [
-  [['hand-over', 8], 5],
+  [['hand-over', 9], 5],
   [['write-config', 7], 2],
   [[START, 26], 2],
 ];
