@@ -77,12 +77,15 @@ const play = async (site: Site, stages: Stages, round: Round, progress: Progress
 
   const reactionEnd = Date.now() + round.reactionMs;
   await Promise.race([untilIdle(site, () => Date.now() > reactionEnd).catch(() => undefined), pause(round.reactionMs)]);
+  const quietMs = round.shape.defaultTimeouts ? 10_000 : 3_000;
   await injector.end(({ endsBeforeSplit }) => endsBeforeSplit === true);
   await lab.arbiter.powerOn();
+  // Devices that connect to a qnetd just while their cluster splits can both have its vote for one poll, whatever Umpire does.
+  if (round.faults.some(({ name }) => name.endsWith('arbiter-power-cut'))) await pause(quietMs);
   const [half, otherHalf] = halvesOf(site, round);
   await lab.partition(namesOf(half), namesOf(otherHalf));
   progress.times['split'] = Date.now();
-  const views = await watch.untilSplit(half, round.shape.defaultTimeouts ? 10_000 : 3_000);
+  const views = await watch.untilSplit(half, quietMs);
   progress.quorate = views.filter(({ isQuorate }) => isQuorate).map(({ node }) => node);
   if (watch.violations.size > 0) return [];
 
