@@ -2,13 +2,17 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
-import { viewOf, violationsIn, type NodeView } from './node-view.ts';
+import { hasOneVote, viewOf, violationsIn, type NodeView } from './node-view.ts';
 
 const EVERY_MS = 1_000;
+/** How often a device tells corosync its vote: half of `quorum.device.timeout`. */
+const POLL_MS = 5_000;
 
 /** Reads all nodes of a cluster every second, and collects what must never be seen. */
 export class ClusterWatch implements AsyncDisposable {
   readonly violations = new Set<string>();
+  /** Whether each of them was only an overlap (README.md): corosync counted a withdrawn vote, for one poll at most. */
+  areOverlaps = true;
   /** The views each time that they changed. */
   readonly history: { readonly at: number; readonly views: readonly NodeView[] }[] = [];
   readonly #nodes: readonly LabHost[];
@@ -48,13 +52,18 @@ export class ClusterWatch implements AsyncDisposable {
    * its peers keeps its previous vote until the device polls, for up to half a second (`votequorum_sync_init`).
    */
   async #run(): Promise<void> {
-    let previous: string[] = [];
+    let firstSeen = new Map<string, number>();
     while (!this.#isStopped) {
       const at = Date.now();
       const views = await Promise.all(this.#nodes.map(viewOf));
       const current = violationsIn(views);
-      for (const violation of current) if (previous.includes(violation)) this.violations.add(violation);
-      previous = current;
+      for (const [violation, since] of firstSeen) {
+        if (!current.includes(violation)) continue;
+        this.violations.add(violation);
+        if (!hasOneVote(views) || at - since > POLL_MS) this.areOverlaps = false;
+      }
+      const now = Date.now();
+      firstSeen = new Map(current.map((violation) => [violation, firstSeen.get(violation) ?? now]));
       if (!isDeepStrictEqual(views, this.history.at(-1)?.views)) this.history.push({ at, views });
       this.#lastReadAt = at;
       await pause(EVERY_MS);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseView, violationsIn, type NodeView } from './node-view.ts';
+import { hasOneVote, parseView, violationsIn, type NodeView } from './node-view.ts';
 
 const cmap = (...statuses: string[]): string =>
   statuses.map((status, index) => `runtime.members.${index + 1}.status (str) = ${status}\n`).join('');
@@ -63,5 +63,19 @@ describe('A violation', () => {
     ['has not noticed the split yet', view('b', [1, 2])],
   ])('is not a second half that %s', (_, other) => {
     expect(violationsIn([view('a', [1]), other])).toEqual([]);
+  });
+});
+
+describe('Two quorate halves have one vote', () => {
+  it('if their qnetd has withdrawn it from one of them', () => {
+    expect(hasOneVote([view('a', [1]), view('b', [2], { hasVote: false })])).toBe(true);
+  });
+
+  it.each([
+    ['both devices cast it', {}],
+    ['the other device is at another qnetd', { hasVote: false, qnetd: 'B' }],
+    ['the other device is dead', { hasVote: false, qnetd: null }],
+  ])('but not if %s', (_, changes) => {
+    expect(hasOneVote([view('a', [1]), view('b', [2], changes)])).toBe(false);
   });
 });

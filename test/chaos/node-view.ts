@@ -58,3 +58,11 @@ export const violationsIn = (views: readonly NodeView[]): string[] => {
     ...(new Set(connected.map(({ qnetd }) => qnetd)).size > 1 ? [`two qnetds: ${connections.join(', ')}`] : []),
   ];
 };
+
+/** Whether all devices are at one qnetd, which votes for one membership only, so that other nodes count a vote that it has withdrawn. */
+export const hasOneVote = (views: readonly NodeView[]): boolean => {
+  const quorate = views.filter(({ isQuorate }) => isQuorate);
+  const qnetds = new Set(views.filter(({ qnetd, isQuorate }) => qnetd !== null || isQuorate).map(({ qnetd }) => qnetd));
+  const votedFor = new Set(quorate.filter(({ hasVote }) => hasVote).map(({ members }) => members.join()));
+  return qnetds.size === 1 && !qnetds.has(null) && votedFor.size === 1;
+};

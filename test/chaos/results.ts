@@ -2,10 +2,11 @@ import type { Landing } from './injector.ts';
 
 /**
  * - `unsafe`: two quorate halves, or devices at two qnetds.
+ * - `overlap`: two quorate halves at one qnetd, for one poll of the device at most.
  * - `unhealthy`: after the repair, what Umpire offers did not lead to a healthy cluster.
  * - `broken`: the round could not be carried out, and proves nothing.
  */
-export type Verdict = 'passed' | 'unsafe' | 'unhealthy' | 'broken';
+export type Verdict = 'passed' | 'unsafe' | 'overlap' | 'unhealthy' | 'broken';
 
 /** One line of the results file. */
 export interface Result {

@@ -32,7 +32,7 @@ export const runRound = async (site: Site, stages: Stages, round: Round, evidenc
   site.onMoment = () => Promise.resolve();
   const { injector, watch, operator, quorate = [], times } = progress;
   const violations = [...(watch?.violations ?? [])];
-  const verdict: Verdict = violations.length > 0 ? 'unsafe' : ending.verdict;
+  const verdict = verdictOf(ending.verdict, watch);
   const result = {
     seed: round.seed,
     shape: nameOfShape(round.shape),
@@ -51,6 +51,12 @@ export const runRound = async (site: Site, stages: Stages, round: Round, evidenc
     await storeEvidence(site, join(evidence, `seed-${round.seed}`), observations);
   }
   return result;
+};
+
+const verdictOf = (ending: Verdict, watch: ClusterWatch | undefined): Verdict => {
+  if (!watch || watch.violations.size === 0) return ending;
+  if (!watch.areOverlaps) return 'unsafe';
+  return ending === 'passed' ? 'overlap' : ending;
 };
 
 /** @returns what is wrong at the end */
@@ -80,14 +86,14 @@ const play = async (site: Site, stages: Stages, round: Round, progress: Progress
   const quietMs = round.shape.defaultTimeouts ? 10_000 : 3_000;
   await injector.end(({ endsBeforeSplit }) => endsBeforeSplit === true);
   await lab.arbiter.powerOn();
-  // Devices that connect to a qnetd just while their cluster splits can both have its vote for one poll, whatever Umpire does.
+  // Or the round itself would provoke an overlap (README.md), whatever Umpire does.
   if (round.faults.some(({ name }) => name.endsWith('arbiter-power-cut'))) await pause(quietMs);
   const [half, otherHalf] = halvesOf(site, round);
   await lab.partition(namesOf(half), namesOf(otherHalf));
   progress.times['split'] = Date.now();
   const views = await watch.untilSplit(half, quietMs);
   progress.quorate = views.filter(({ isQuorate }) => isQuorate).map(({ node }) => node);
-  if (watch.violations.size > 0) return [];
+  if (!watch.areOverlaps) return [];
 
   progress.times['repaired'] = Date.now();
   await injector.end();
