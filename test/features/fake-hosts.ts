@@ -365,6 +365,7 @@ export class FakeHosts {
       }
       case 'reload.sh':
         if (has !== first) return refusing('config_changed');
+        if (node.runningVersion === second) return told('');
         // Like demand_votes: each node has one vote, and all must be online if that is required.
         if (this.cluster.online < Math.max(...args.slice(2, 4).map(Number))) return refusing('votes_missing');
         for (const each of this.cluster.nodes)

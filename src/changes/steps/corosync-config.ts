@@ -222,8 +222,11 @@ export class ReloadConfig implements Step<WriteInput> {
     return change.dropsNodes === true;
   }
 
-  async do({ host, input: { change } }: StepWork<WriteInput>): Promise<void> {
+  async do({ host, hostId, hostOf, input: { change } }: StepWork<WriteInput>): Promise<void> {
     await reload(host(), change);
+    // If this node has booted from the new file, it had nothing to reload, and so has not told the others.
+    for (const other of change.nodes.filter((node) => node.hostId !== hostId).map((node) => hostOf(node.hostId)))
+      if ((await runningVersion(other)) !== change.after.version) await reload(other, change);
   }
 }
 

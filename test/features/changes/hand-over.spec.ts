@@ -55,6 +55,15 @@ describe('a hand-over (invariant 32)', () => {
     expectSettledAt(next);
   });
 
+  it('reloads the other node if the first one has booted from the new corosync.conf', async () => {
+    once('reload.sh', FIRST, () => {
+      for (const node of app.hosts.cluster.nodes.slice(0, 1))
+        Object.assign(node, { runningVersion: versionIn(node.config), named: next });
+    });
+    expect(await move()).toMatchObject({ state: 'done' });
+    expectSettledAt(next);
+  });
+
   it('goes back by another hand-over if the new qnetd gives no vote', async () => {
     app.hosts.before('start-qdevice.sh', () => (devices().includes(OLD) ? undefined : refusing('vote_not_cast')));
     expect(await move()).toMatchObject({ state: 'undone', finding: { code: 'vote_not_cast' } });
