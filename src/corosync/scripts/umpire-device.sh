@@ -78,11 +78,22 @@ hold() {
   systemctl stop "$unit" || refuse qdevice_not_stopped 'systemctl stop corosync-qdevice failed'
 }
 
+# corosync announces the node's votes after each change of a quorum.* key in cmap. If the link has failed and corosync has not noticed yet,
+# that message arrives after qnetd has decided the split, and makes the losing half quorate until its device polls again, 5 s later. A new
+# token shows that the ring works, or that a new one has formed.
+tokens() { timeout -s KILL 2 corosync-cmapctl -m stats -g stats.srp.orf_token_rx 2>/dev/null; }
+await_token() {
+  seen=$(tokens) || return 0
+  deadline=$(($(date +%s) + 20))
+  while [ "$(tokens)" = "$seen" ] && [ "$(date +%s)" -lt "$deadline" ]; do sleep 0.05; done
+}
+
 # systemd runs this before each start of the device, which then reads its address from cmap. Setting it there needs no quorum, unlike
 # writing corosync.conf on Proxmox VE.
 set_address() {
   [ -e "$home/umpire-side" ] || return 0
   read -r host port tls <"$home/umpire-side"
+  await_token
   corosync-cmapctl -s quorum.device.net.host str "$host" && corosync-cmapctl -s quorum.device.net.port str "$port" &&
     corosync-cmapctl -s quorum.device.net.tls str "$tls"
 }

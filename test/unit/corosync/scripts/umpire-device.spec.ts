@@ -24,7 +24,12 @@ beforeEach(async () => {
     `case "$*" in show*) exec cat ${path('pid')} ;; *KILL*) echo 0 >${path('pid')} ;; esac
      [ "$1" != kill ] || shift 2; echo "$1${isHeld}" >>${path('log')}`,
   );
-  await host.program('corosync-cmapctl', `echo "$*" >>${path('log')}; cat ${path('members')}`);
+  // The token comes round at every third look.
+  await host.program(
+    'corosync-cmapctl',
+    `echo "$*" >>${path('log')}
+     case $* in *token*) echo $(($(grep -c token ${path('log')}) / 3)) ;; *) cat ${path('members')} ;; esac`,
+  );
   await host.program('corosync-qdevice-tool', 'exit 3');
 });
 afterEach(() => host[Symbol.asyncDispose]());
@@ -72,6 +77,12 @@ describe('umpire-device (invariant 32)', () => {
       'port str 5410',
       'tls str required',
     ]);
+  });
+
+  it('changes cmap only after corosync has received another token', async () => {
+    await order(null, 'release', 2, ...NEW);
+    await order(null, 'set-address');
+    expect((await log()).slice(-6, -3)).toEqual(Array(3).fill('-m stats -g stats.srp.orf_token_rx'));
   });
 
   it.each<[string, number | null, (string | number)[]]>([
