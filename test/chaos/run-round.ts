@@ -87,7 +87,7 @@ const play = async (site: Site, stages: Stages, round: Round, progress: Progress
   await injector.end(({ endsBeforeSplit }) => endsBeforeSplit === true);
   await lab.arbiter.powerOn();
   // Or the round itself would provoke an overlap (README.md), whatever Umpire does.
-  if (round.faults.some(({ name }) => name.endsWith('arbiter-power-cut'))) await pause(quietMs);
+  if (round.faults.some(({ name }) => name.endsWith('power-cut'))) await pause(quietMs);
   const [half, otherHalf] = halvesOf(site, round);
   await lab.partition(namesOf(half), namesOf(otherHalf));
   progress.times['split'] = Date.now();

@@ -31,6 +31,9 @@ const shellFiles = (): string[] => [
   ...globSync('.ci/run', { cwd: PROJECT }),
 ];
 
+/** A move and two promotions on plain corosync, and two adoptions and an off-boarding on Proxmox VE. 8, 29 and 350 have found faults. */
+const CHAOS_SEEDS = ['29', '8', '350', '14', '619', '10'];
+
 /** All parts, each kind in the order in which it runs: those aside, and those that need the machine for themselves. */
 export const allParts = (): Part[] => [
   { name: 'typecheck', argv: tool('@typescript/native/bin/tsc', '--noEmit'), needs: [], limitMinutes: 10, aside: true },
@@ -59,6 +62,12 @@ export const allParts = (): Part[] => [
   { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 15 },
   { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'other-release', 'build'], limitMinutes: 150 },
   { name: 'faults', argv: script('faults/run.ts', 'ci'), needs: ['lab', 'servers', 'build'], limitMinutes: 120 },
+  {
+    name: 'chaos',
+    argv: script('chaos/run.ts', '--labs', '2', '--seed', ...CHAOS_SEEDS),
+    needs: ['lab', 'build'],
+    limitMinutes: 30,
+  },
 ];
 
 /** The requested parts, or the unknown names. */
