@@ -3,7 +3,8 @@ import { deviceStateOf, type ConfigEdit } from '../reconcile/rules/situation.ts'
 import type { SeenNode } from '../rules/gates/situation.ts';
 import type { Stage } from '../rules/jobs/plan.ts';
 import type { ConfigChange } from '../steps/config-change.ts';
-import { awaitConfig, guardConfig, reloadConfig, writeConfig } from '../steps/corosync-config.ts';
+import { awaitConfig, guardConfig, writeConfig } from '../steps/corosync-config.ts';
+import { reloadConfig } from '../steps/reload-config.ts';
 import { handOverDevices } from './hand-over-devices.ts';
 import type { HandedNode } from './node-orders.ts';
 import { finishDevice, prepareDevice } from './prepare-device.ts';

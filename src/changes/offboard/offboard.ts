@@ -21,7 +21,8 @@ import { arbiterGone, clusterOf, type JobKind, type PlanRequest } from '../job-k
 import { probeCluster } from '../probe-hosts.ts';
 import { planClearing } from '../plan-clearing.ts';
 import { clearLeftovers } from '../steps/clear-leftovers.ts';
-import { awaitConfig, guardConfig, reloadConfig, writeConfig } from '../steps/corosync-config.ts';
+import { awaitConfig, guardConfig, writeConfig } from '../steps/corosync-config.ts';
+import { reloadConfig } from '../steps/reload-config.ts';
 import { distrustCertificates } from '../steps/distrust-certificates.ts';
 import { recordOffboarding } from './record-offboarding.ts';
 import { keepConfig } from '../steps/restore-timer.ts';

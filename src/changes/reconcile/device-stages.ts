@@ -10,7 +10,8 @@ import type { SeenNode } from '../rules/gates/situation.ts';
 import type { Stage } from '../rules/jobs/plan.ts';
 import { configChange, restoreTimer, type ConfigChange } from '../steps/config-change.ts';
 import { confirmVote } from '../steps/confirm-vote.ts';
-import { awaitConfig, guardConfig, reloadConfig, writeConfig } from '../steps/corosync-config.ts';
+import { awaitConfig, guardConfig, writeConfig } from '../steps/corosync-config.ts';
+import { reloadConfig } from '../steps/reload-config.ts';
 import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
 import { admitNodes } from '../steps/firewall.ts';
 import {

@@ -164,7 +164,7 @@ const putBack = async (
   await swap(session, change, found, target, String(change.votesRestored));
 };
 
-interface WriteInput {
+export interface WriteInput {
   readonly change: ConfigChange;
 }
 
@@ -199,34 +199,6 @@ export class WriteConfig implements Step<WriteInput, Written> {
     else if (writtenOn(change).includes(node))
       await swap(host(), change, change.before.sha256, change.after, votesToReload(change));
     return { written: true };
-  }
-}
-
-export const reloadConfig = (change: ConfigChange) => {
-  const first = change.nodes[0];
-  return change.master || !first ? [] : [planned('reload', first.subject, first.hostId, { change })];
-};
-
-/** Makes corosync read the new configuration. One command reloads it on all nodes. */
-@Injectable()
-export class ReloadConfig implements Step<WriteInput> {
-  readonly name = 'reload';
-  /** See GuardConfig. */
-  readonly undo = null;
-
-  touchesQuorum(direction: 'do' | 'undo'): boolean {
-    return direction === 'do';
-  }
-
-  lowersQuorum({ change }: WriteInput): boolean {
-    return change.dropsNodes === true;
-  }
-
-  async do({ host, hostId, hostOf, input: { change } }: StepWork<WriteInput>): Promise<void> {
-    await reload(host(), change);
-    // If this node has booted from the new file, it had nothing to reload, and so has not told the others.
-    for (const other of change.nodes.filter((node) => node.hostId !== hostId).map((node) => hostOf(node.hostId)))
-      if ((await runningVersion(other)) !== change.after.version) await reload(other, change);
   }
 }
 
