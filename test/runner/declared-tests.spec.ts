@@ -16,6 +16,7 @@ describe('A declared test', () => {
   it.each([
     "it('a', () => {});",
     "it('a', () => {}, 5_000);",
+    "it('a', body, 5_000);",
     "it.concurrent.each([1])('a', { timeout: 5 }, () => {});",
     "describe.skipIf(labObstacle() !== null)('a', () => { it('b', () => {}); });",
     "onEachDatabase('a', (start) => { it('b', () => {}); });",

@@ -29,7 +29,7 @@ const testsIn = (node: ts.Node, outer: DeclaredTest): DeclaredTest[] => {
   if (ts.isCallExpression(node) && node.arguments[0] && isTitle(node.arguments[0])) {
     const [name = '', ...modifiers] = calleeOf(node.expression);
     const title = node.arguments[0];
-    const rest = node.arguments.slice(1);
+    const rest = node.arguments.slice(1).filter((argument) => !ts.isNumericLiteral(argument));
     const options = name === 'describeWorld' ? [] : rest.slice(0, -1);
     const isPlain = modifiers.every((modifier) => MODIFIERS.includes(modifier)) && options.every(selectsNothing);
     const inner = {
