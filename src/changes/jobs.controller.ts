@@ -212,7 +212,8 @@ export class JobsController {
   private async *eventsOf(caller: Caller, id: string, after: number, signal: AbortSignal): AsyncGenerator<ServerEvent> {
     for await (const { sequence, kind, data } of this.stream.of(id, after, signal, () => caller.isStillValid())) {
       // Events that older versions stored lack some fields, and are sent as they are.
-      const complete = jobEventSchema.safeParse({ event: kind, data }).data?.data ?? data;
+      const stored = kind === 'job' ? { actions: [], ...data } : data;
+      const complete = jobEventSchema.safeParse({ event: kind, data: stored }).data?.data ?? data;
       yield { id: String(sequence), event: kind, data: await this.names.fill(caller.scope, complete) };
     }
   }
