@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
@@ -43,6 +43,19 @@ describe('corosync.conf on Proxmox VE', () => {
     expect((await swap()).stderr).toContain('votes_missing');
     expect(await readFile(inPve('corosync.conf'), 'utf8')).toBe('old');
     expect([lock(), inPve('corosync.conf.new')].filter((path) => existsSync(path))).toEqual([]);
+  });
+
+  it.each([
+    ['takes over the lock that it could not release itself', () => Promise.resolve(), 0],
+    ['does not take over that lock once another tool has it', () => utimes(lock(), 1, 1), 70],
+  ])('%s', async (_, meanwhile, exitCode) => {
+    await host.program('rmdir', 'exit 1');
+    await swap();
+    await rm(join(host.directory, 'rmdir'));
+    await writeFile(inPve('corosync.conf'), 'old');
+    await meanwhile();
+    expect(await swap()).toMatchObject({ exitCode });
+    expect(existsSync(lock())).toBe(exitCode !== 0);
   });
 
   it('is left alone while another tool holds the lock, and pmxcfs is asked to release a stale one', async () => {
