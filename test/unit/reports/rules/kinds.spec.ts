@@ -12,6 +12,7 @@ import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import { JOB_KINDS } from '../../../../src/changes/job-requests.schema.ts';
 import type { ReportDocument } from '../../../../src/reports/rules/document.ts';
 import { certificates, configuration, jobs, report, reports } from './world.ts';
+import { OLD_HOST_CHECK } from '../../../../src/conformance/rules/old-host-check.ts';
 import { TEST_CHECKS } from '../../../../src/conformance/rules/test-checks.ts';
 
 const figures = ({ summary }: ReportDocument): Record<string, unknown> =>
@@ -131,6 +132,7 @@ describe('a conformance report', () => {
       ...ARBITER_CHECKS,
       ...INSTANCE_CHECKS,
       ...Object.values(TEST_CHECKS),
+      OLD_HOST_CHECK,
       ...NODE_CHECKS,
       ...CLUSTER_CHECKS,
     ];
