@@ -4,12 +4,14 @@ import { CLUSTER_CHECKS, NODE_CHECKS } from '../../../conformance/rules/node-che
 import type { ReportLanguage } from '../report-kind.ts';
 import { DE_CHECKS } from './de-checks.ts';
 import { FR_CHECKS } from './fr-checks.ts';
+import { OLD_HOST_CHECK } from '../../../conformance/rules/old-host-check.ts';
 import { TEST_CHECKS } from '../../../conformance/rules/test-checks.ts';
 
 const CHECKS = [
   ...ARBITER_CHECKS,
   ...INSTANCE_CHECKS,
   ...Object.values(TEST_CHECKS),
+  OLD_HOST_CHECK,
   ...NODE_CHECKS,
   ...CLUSTER_CHECKS,
 ];
