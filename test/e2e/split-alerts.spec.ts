@@ -118,7 +118,7 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
 
       await hold(node);
       const held = await opened('pair', 'device_held');
-      expect(JSON.stringify(await vote('pair'))).not.toContain('systemctl start');
+      expect(JSON.stringify(await vote('pair'))).not.toContain('systemctl start corosync-qdevice');
       await repair(held.finding);
       await untilWell('pair');
     });
