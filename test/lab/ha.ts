@@ -14,6 +14,12 @@ export async function startHa(nodes: readonly LabHost[]): Promise<void> {
   for (const node of nodes) await until(`HA runs on ${node.name}`, async () => (await haStateOn(node)) !== null);
 }
 
+/** Takes HA away again, with the state that it has stored. */
+export async function removeHa(nodes: readonly LabHost[]): Promise<void> {
+  for (const node of nodes) await node.run('rm /usr/sbin/ha-manager && systemctl stop pve-ha.service');
+  await nodes[0]?.run('rm -rf /etc/pve/ha /etc/pve/nodes/*/lrm_status*');
+}
+
 /** The state that HA has stored, as a node sees it; null if there is none. */
 export async function haStateOn(node: LabHost): Promise<HaState | null> {
   const { stdout } = await node.run('cat /etc/pve/ha/manager_status', { allowFailure: true });

@@ -1,7 +1,6 @@
-import { startHa } from '../../lab/ha.ts';
+import { removeHa, startHa } from '../../lab/ha.ts';
 import type { Chapter } from './describe-advice.ts';
 import { RECONCILE } from '../advice.ts';
-import { onAll } from '../life/living-cluster.ts';
 import { inTurn, nodeRuns, onNodes, shadowed, type Action, type Fault } from './faults.ts';
 import { arbiterJob, call, clusterJob, offboard, planOf, reconcile, succeeds } from './requests.ts';
 
@@ -64,7 +63,7 @@ export const PROXMOX: readonly Chapter[] = [
         advice: { ha_not_armed: /run "ha-manager crm-command arm-ha"/ },
       },
     ],
-    finish: ({ cluster }) => onAll(cluster.hosts, 'rm /usr/sbin/ha-manager'),
+    finish: ({ cluster }) => removeHa(cluster.hosts),
   },
   {
     name: 'it is registered as a plain cluster',
