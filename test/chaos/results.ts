@@ -25,6 +25,9 @@ export interface Result {
   readonly phases: Readonly<Record<string, number>>;
 }
 
+/** corosync causes an overlap by itself, whoever set up the device (test/lab/overlap.spec.ts). */
+export const hasFailed = ({ verdict }: Result): boolean => verdict !== 'passed' && verdict !== 'overlap';
+
 export const lineOf = ({ seed, shape, operation, faults, actions, verdict, problems, seconds }: Result): string => {
   const landed = faults.map(({ name, step }) => `${name} in ${step}`).join(', ');
   const then = actions.length > 0 ? `; then ${[...new Set(actions)].join(', ')}` : '';
@@ -34,7 +37,7 @@ export const lineOf = ({ seed, shape, operation, faults, actions, verdict, probl
 
 export const summaryOf = (results: readonly Result[]): string => {
   const faults = results.flatMap((result) => result.faults);
-  const failures = results.filter(({ verdict }) => verdict !== 'passed');
+  const remarkable = results.filter(({ verdict }) => verdict !== 'passed');
   return [
     `${results.length} rounds, ${faults.length} faults`,
     `verdicts: ${counted(results.map(({ verdict }) => verdict))}`,
@@ -44,7 +47,7 @@ export const summaryOf = (results: readonly Result[]): string => {
     `faults by step: ${counted(faults.map(({ step }) => step))}`,
     `during the split: ${counted(results.filter(({ verdict }) => verdict !== 'broken').map(({ quorate }) => (quorate.length > 0 ? 'quorum' : 'no quorum')))}`,
     `rounds that needed: ${counted(results.flatMap(({ actions }) => [...new Set(actions)]))}`,
-    ...failures.map(lineOf),
+    ...remarkable.map(lineOf),
   ].join('\n');
 };
 

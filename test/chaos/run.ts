@@ -4,7 +4,7 @@ import { Command, InvalidArgumentError } from 'commander';
 import { labObstacle } from '../lab/lab.ts';
 import { PROJECT } from '../machine/build.ts';
 import { ChaosLab } from './chaos-lab.ts';
-import { lineOf, summaryOf, type Result } from './results.ts';
+import { hasFailed, lineOf, summaryOf, type Result } from './results.ts';
 import { RoundQueue } from './round-queue.ts';
 import { nameOfShape, roundOf, type Round } from './round.ts';
 
@@ -90,4 +90,4 @@ await Promise.all(
   Array.from({ length: flags.labs }, (_, index) => runLabs(`chaos${process.pid}l${index.toString(36)}`)),
 );
 say(`\n${summaryOf(results)}\nresults and evidence: ${resolve(flags.out)}`);
-process.exitCode = stop.signal.aborted ? 130 : results.every(({ verdict }) => verdict === 'passed') ? 0 : 1;
+process.exitCode = stop.signal.aborted ? 130 : results.some(hasFailed) ? 1 : 0;

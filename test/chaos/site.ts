@@ -57,7 +57,7 @@ export class Site {
     service = await Service.start({
       main: MAIN,
       dataDirectory: this.#data,
-      env: { CHAOS_DIST: this.#dist, UMPIRE_START_FROZEN: 'no' },
+      env: { CHAOS_DIST: this.#dist, UMPIRE_START_FROZEN: 'no', UMPIRE_RESUME_JOBS: 'yes' },
       listener: (report) => (service ? answer(report as Reached) : void early.push(report as Reached)),
     });
     this.#service = service;

@@ -101,7 +101,7 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
       expect((await type('umpire vote duo')).out).toMatch(/^✖ lost[^]*Split brain: stop duo-1 now/);
       expect((await type('umpire status')).out).toMatch(/✖ lost +duo .*Split brain: stop duo-1 now/);
       await lab.host('duo-1').run(quotedIn(finding) ?? '', { allowFailure: true });
-      await expect.poll(() => lab.host('duo-1').pid(), PATIENCE).toBeNull();
+      await vi.waitFor(async () => expect(await lab.host('duo-1').pid()).toBeNull(), PATIENCE);
       await lab.rejoin(['duo-1'], ['duo-2']);
       await lab.host('duo-1').powerOn();
       await untilWell('duo');

@@ -80,12 +80,12 @@ hold() {
 
 # corosync announces the node's votes after each change of a quorum.* key in cmap. If the link has failed and corosync has not noticed yet,
 # that message arrives after qnetd has decided the split, and makes the losing half quorate until its device polls again, 5 s later. A new
-# token shows that the ring works, or that a new one has formed.
+# token shows that the ring works, or that a new one has formed. The change has to follow it as closely as possible.
 tokens() { timeout -s KILL 2 corosync-cmapctl -m stats -g stats.srp.orf_token_rx 2>/dev/null; }
 await_token() {
   seen=$(tokens) || return 0
   deadline=$(($(date +%s) + 20))
-  while [ "$(tokens)" = "$seen" ] && [ "$(date +%s)" -lt "$deadline" ]; do sleep 0.05; done
+  while [ "$(tokens)" = "$seen" ] && [ "$(date +%s)" -lt "$deadline" ]; do sleep 0.01; done
 }
 
 # systemd runs this before each start of the device, which then reads its address from cmap. Setting it there needs no quorum, unlike
@@ -94,8 +94,7 @@ set_address() {
   [ -e "$home/umpire-side" ] || return 0
   read -r host port tls <"$home/umpire-side"
   await_token
-  corosync-cmapctl -s quorum.device.net.host str "$host" && corosync-cmapctl -s quorum.device.net.port str "$port" &&
-    corosync-cmapctl -s quorum.device.net.tls str "$tls"
+  printf 'quorum.device.net.%s str %s\n' host "$host" port "$port" tls "$tls" | corosync-cmapctl -p /dev/stdin
 }
 
 # Arguments: HOST PORT. A device that does not answer is left running.

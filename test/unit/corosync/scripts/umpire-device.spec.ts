@@ -28,7 +28,7 @@ beforeEach(async () => {
   await host.program(
     'corosync-cmapctl',
     `echo "$*" >>${path('log')}
-     case $* in *token*) echo $(($(grep -c token ${path('log')}) / 3)) ;; *) cat ${path('members')} ;; esac`,
+     case $* in *token*) echo $(($(grep -c token ${path('log')}) / 3)) ;; -p*) cat >>${path('log')} ;; *) cat ${path('members')} ;; esac`,
   );
   await host.program('corosync-qdevice-tool', 'exit 3');
 });
@@ -72,7 +72,7 @@ describe('umpire-device (invariant 32)', () => {
     expect(await log()).toEqual([]);
     await order(null, 'release', 2, ...NEW);
     await order(null, 'set-address');
-    expect((await log()).slice(-3).map((line) => line.replace('-s quorum.device.net.', ''))).toEqual([
+    expect((await log()).slice(-3).map((line) => line.replace('quorum.device.net.', ''))).toEqual([
       'host str 10.0.0.2',
       'port str 5410',
       'tls str required',
@@ -82,7 +82,7 @@ describe('umpire-device (invariant 32)', () => {
   it('changes cmap only after corosync has received another token', async () => {
     await order(null, 'release', 2, ...NEW);
     await order(null, 'set-address');
-    expect((await log()).slice(-6, -3)).toEqual(Array(3).fill('-m stats -g stats.srp.orf_token_rx'));
+    expect((await log()).slice(-7, -4)).toEqual(Array(3).fill('-m stats -g stats.srp.orf_token_rx'));
   });
 
   it.each<[string, number | null, (string | number)[]]>([
