@@ -24,6 +24,11 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'advice-votes': { clusters: ['life:2'], arbiter: 'fresh' },
   'advice-records': { clusters: ['life:2:pve'], arbiter: 'fresh', spareArbiter: true },
   'advice-members': { clusters: ['life:4'], arbiter: 'fresh' },
+  'split-brain-proxmox': {
+    clusters: ['a', 'b', 'c', 'd'].map((name) => `${name}:2:pve`),
+    arbiter: 'stock',
+    spareArbiter: true,
+  },
   'power-cuts': { clusters: ['pve:2:pve', 'duo:2'], arbiter: 'fresh' },
   'advice-sbd': { clusters: ['life:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
   'what-if': { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
@@ -113,6 +118,7 @@ export const QUICK: readonly string[] = [
   'backup',
   'recovery',
   'sbd',
+  'split-brain-proxmox',
   'power-cuts',
   'debian-13',
 ];
