@@ -20,6 +20,7 @@ import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
 import { InstancesSource } from './sources/instances.ts';
 import { JobsSource } from './sources/jobs.ts';
+import { RegisteredClustersSource } from './sources/registered-clusters.ts';
 import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
 import { SendAlertNotice } from './send-alert-notice.ts';
@@ -45,7 +46,8 @@ import { TicketsController } from './tickets/tickets.controller.ts';
   controllers: [AlertsController, AlertRulesController, TicketsController],
   providers: [
     ...[AlertsStore, Alerts, AlertRulesStore, AlertRules, WatchedStore],
-    ...[VotesSource, InstancesSource, JobsSource, CertificatesSource, ConformanceSource, UnwatchedSource],
+    ...[VotesSource, RegisteredClustersSource, InstancesSource],
+    ...[JobsSource, CertificatesSource, ConformanceSource, UnwatchedSource],
     ...[KeepAlerts, SendAlertNotice, EvaluateSubject, WatchAlerts, RepeatAlerts, SendHeartbeat, HearTickets],
   ],
   exports: [AlertsStore, KeepAlerts],

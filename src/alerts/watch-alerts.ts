@@ -18,6 +18,7 @@ import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
 import { InstancesSource } from './sources/instances.ts';
 import { JobsSource } from './sources/jobs.ts';
+import { RegisteredClustersSource } from './sources/registered-clusters.ts';
 import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
 
@@ -36,6 +37,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
 
   constructor(
     private readonly votes: VotesSource,
+    registered: RegisteredClustersSource,
     instances: InstancesSource,
     jobs: JobsSource,
     certificates: CertificatesSource,
@@ -46,7 +48,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {
-    const sources = [votes, instances, jobs, certificates, conformance, unwatched];
+    const sources = [votes, registered, instances, jobs, certificates, conformance, unwatched];
     this.loops = sources.map((source) => this.loopOver(source));
   }
 

@@ -22,6 +22,7 @@ import { JudgeVotes } from './judge-votes.ts';
 import { JudgedClusters } from './judged-clusters.ts';
 import { KeepReadings } from './keep-readings.ts';
 import type { RawReading } from './raw-reading.ts';
+import { ReadingSessions } from './reading-sessions.ts';
 import { nodeSource, stockSource, type InstanceSource, type NewReading } from './source.ts';
 
 /**
@@ -47,6 +48,7 @@ interface AskedInstance {
 @Injectable()
 export class ReadVotes {
   constructor(
+    private readonly sessions: ReadingSessions,
     private readonly readings: KeepReadings,
     private readonly judge: JudgeVotes,
     private readonly judged: JudgedClusters,
@@ -79,23 +81,19 @@ export class ReadVotes {
 
   /**
    * Reads some nodes of a cluster.
-   * @returns whether each of them was reached, by its id
+   * @returns those that answered
    */
-  async ofNodes(
-    cluster: ClusterWithNodes,
-    nodes: readonly Node[],
-    sessionOf: (node: Node) => HostSession,
-  ): Promise<ReadonlyMap<string, boolean>> {
+  async ofNodes(cluster: ClusterWithNodes, nodes: readonly Node[]): Promise<Node[]> {
     // Each reading is stored as soon as it arrives, so that it does not wait for a node that does not answer.
     const reached = await Promise.all(
       nodes.map(async (node) => {
-        const reading = await this.probeNode(node, sessionOf(node));
+        const reading = await this.probeNode(node, this.sessions.to(node));
         await this.readings.run([reading]);
-        return [node.id, wasReached(reading)] as const;
+        return wasReached(reading) ? [node] : [];
       }),
     );
     if (!this.judged.isJudged(cluster)) await this.readings.rejudge([cluster.id]);
-    return new Map(reached);
+    return reached.flat();
   }
 
   /**

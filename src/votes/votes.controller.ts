@@ -24,7 +24,7 @@ import {
   voteSchema,
 } from './votes.schema.ts';
 import { VotesStore } from './votes.store.ts';
-import { WatchVotes } from './watch-votes.ts';
+import { WatchRegistered } from './watch-registered.ts';
 
 @Controller('v1/clusters/:id')
 export class VotesController {
@@ -34,7 +34,7 @@ export class VotesController {
     private readonly votes: VotesStore,
     private readonly outages: OutagesStore,
     private readonly judge: JudgeVotes,
-    private readonly watch: WatchVotes,
+    private readonly watch: WatchRegistered,
   ) {}
 
   @Get('vote')

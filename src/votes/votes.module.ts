@@ -17,6 +17,7 @@ import { NewestViews } from './newest-views.ts';
 import { OutagesStore } from './outages/outages.store.ts';
 import { PruneHistory } from './prune-history.ts';
 import { ReadVotes } from './read-votes.ts';
+import { ReadingSessions } from './reading-sessions.ts';
 import { RecordClientAddresses } from './record-client-addresses.ts';
 import { ReportPace } from './report-pace.ts';
 import { ReportSequences } from './report-sequences.ts';
@@ -27,6 +28,7 @@ import { StoppedUnits } from './stopped-units.ts';
 import { VotesStore } from './votes.store.ts';
 import { WatchClosely } from './watch-closely.ts';
 import { WatchFreshness } from './watch-freshness.ts';
+import { WatchRegistered } from './watch-registered.ts';
 import { WatchVotes } from './watch-votes.ts';
 
 @Module({
@@ -35,13 +37,14 @@ import { WatchVotes } from './watch-votes.ts';
   providers: [
     StoppedUnits,
     ...[VotesStore, FreshnessStore, OutagesStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
-    ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadVotes],
+    ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadingSessions, ReadVotes],
     ...[PortFirewalls, TraceFirewall, WatchFirewalls],
-    ...[WatchVotes, WatchClosely, WatchFreshness, PruneHistory, ReportSequences, TakeReport],
+    ...[WatchVotes, WatchRegistered, WatchClosely, WatchFreshness, PruneHistory, ReportSequences, TakeReport],
   ],
   exports: [
     ReadVotes,
     WatchVotes,
+    WatchRegistered,
     WatchClosely,
     VotesStore,
     PruneHistory,

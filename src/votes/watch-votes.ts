@@ -1,29 +1,21 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Inject, Injectable, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
-import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
-import { ReachHosts, type HostRef } from '../inventory/hosts/reach-hosts.ts';
-import { HostSession } from '../inventory/hosts/host-session.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { WorkQueue, type WorkContext, type WorkOutcome } from '../platform/queue/queue.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
-import { ConnectionPool } from './connection-pool.ts';
 import { WatchFirewalls } from './firewall/watch-firewalls.ts';
-import { JudgeVotes } from './judge-votes.ts';
 import { ReadVotes } from './read-votes.ts';
-import { voteState } from './rules/judge-vote.ts';
-import { needsSecondReading } from './rules/split-brain.ts';
-import { isFresh, type VoteEvidence } from './rules/views.ts';
+import { ReadingSessions } from './reading-sessions.ts';
 import { UnreachableHosts } from './unreachable-hosts.ts';
 import { VotesStore } from './votes.store.ts';
+import { WatchRegistered } from './watch-registered.ts';
 
 const LOOK_AT_ARBITER = 'look-at-arbiter';
 const LOOK_AT_NODES = 'look-at-nodes';
-const LOOK_AT_STOCK_QNETD = 'look-at-stock-qnetd';
 
 /**
  * Reading a host is mostly waiting, and one that drops packets takes ten seconds. The limits are high enough that healthy hosts never
@@ -40,9 +32,7 @@ const SOON_MS = 2_000;
 
 /** Regularly reads every arbiter with its prepared instances (by default every 5 s) and the nodes of every onboarded cluster (every 60 s). */
 @Injectable()
-export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
-  private readonly connections: ConnectionPool;
-  private readonly stopping = new AbortController();
+export class WatchVotes implements OnModuleInit {
   private readonly unreachable = new UnreachableHosts();
   private readonly yielder = new EventLoopYielder();
 
@@ -50,17 +40,14 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
-    reach: ReachHosts,
+    private readonly sessions: ReadingSessions,
     private readonly votes: ReadVotes,
     private readonly states: VotesStore,
-    private readonly judge: JudgeVotes,
+    private readonly registered: WatchRegistered,
     private readonly firewalls: WatchFirewalls,
     private readonly queue: WorkQueue,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) clock: Clock,
-  ) {
-    this.connections = new ConnectionPool((host) => reach.connections([host]), clock, config.cadence.nodesEveryMs);
-  }
+  ) {}
 
   onModuleInit(): void {
     this.queue.register({
@@ -73,16 +60,12 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
       concurrency: NODES_AT_ONCE,
       process: (id, context) => this.readNodes(id, context),
     });
-    this.queue.register({
-      name: LOOK_AT_STOCK_QNETD,
-      concurrency: ARBITERS_AT_ONCE,
-      process: (id) => this.readStockQnetd(id),
-    });
   }
 
   /** Adapts the schedules to the registered arbiters and clusters. Runs at boot, every minute and after each job. */
   async schedule(): Promise<void> {
-    await this.connections.closeIdle();
+    await this.sessions.closeIdle();
+    await this.registered.schedule();
     const { arbiterEveryMs, nodesEveryMs } = this.config.cadence;
     const instances = await this.arbiters.preparedInstances(this.database.read);
     const arbiterIds = new Set(instances.map(({ arbiterId }) => arbiterId));
@@ -105,7 +88,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
   async soon(clusterId: string): Promise<void> {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
     if (cluster?.state !== 'onboarded') return;
-    const { signal } = this.stopping;
+    const { signal } = this.sessions;
     await wait(SOON_MS, undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return;
     await this.nodesNow(clusterId);
@@ -121,19 +104,6 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
     await this.queue.wake(LOOK_AT_NODES, clusterId);
   }
 
-  /** The views of a cluster that is not onboarded, as last read. If that was long ago, it is read in the background. */
-  async onRequest(cluster: ClusterWithNodes): Promise<VoteEvidence> {
-    const evidence = await this.judge.asFound(cluster);
-    const isRecent = evidence.nodes.some((view) => isFresh(view, evidence.at, this.config.cadence.nodesEveryMs));
-    if (!isRecent) void this.nodesNow(cluster.id);
-    return evidence;
-  }
-
-  async onApplicationShutdown(): Promise<void> {
-    this.stopping.abort();
-    await this.connections.closeAll();
-  }
-
   private async readArbiter(arbiterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
     const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiterId);
@@ -143,7 +113,7 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
       return 'done';
     }
     if (beat && !this.unreachable.isDue(arbiter.id)) return 'done';
-    const { wasReached, unsettled } = await this.votes.ofInstances(prepared, this.session(arbiter));
+    const { wasReached, unsettled } = await this.votes.ofInstances(prepared, this.sessions.to(arbiter));
     this.unreachable.record(arbiter.id, wasReached);
     // The views of the nodes should be as recent as the change that the arbiter shows.
     for (const clusterId of unsettled) await this.nodesNow(clusterId);
@@ -153,51 +123,20 @@ export class WatchVotes implements OnModuleInit, OnApplicationShutdown {
   private async readNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
     await this.yielder.yieldIfDue();
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
-    if (cluster?.state === 'registered' && !beat) return this.readRegistered(cluster);
     if (cluster?.state !== 'onboarded') {
       await this.queue.cancel(LOOK_AT_NODES, clusterId);
       return 'done';
     }
     const nodes = cluster.nodes.filter((node) => !beat || this.unreachable.isDue(node.id));
-    const reached = await this.votes.ofNodes(cluster, nodes, (node) => this.session(node));
-    for (const [nodeId, wasReached] of reached) this.unreachable.record(nodeId, wasReached);
+    const answering = await this.votes.ofNodes(cluster, nodes);
+    for (const node of nodes) this.unreachable.record(node.id, answering.includes(node));
     if ((await this.states.awaitingSecondReading(this.database.read, [clusterId])).length > 0) {
       await this.arbiterNow(cluster.arbiterId);
-      await this.readAgain(cluster, reached);
+      // Waiting for a node that did not answer would only delay the alert about a split brain.
+      await this.votes.ofNodes(cluster, answering);
     }
-    await Promise.all(nodes.map((node) => this.connections.release(node)));
+    await this.sessions.release(nodes);
     await this.firewalls.traceIfNeeded(cluster);
     return 'done';
-  }
-
-  /** Confirms or refutes a split brain. Waiting for a node that did not answer would only delay that. */
-  private async readAgain(cluster: ClusterWithNodes, reached: ReadonlyMap<string, boolean>): Promise<void> {
-    const nodes = cluster.nodes.filter(({ id }) => reached.get(id));
-    await this.votes.ofNodes(cluster, nodes, (node) => this.session(node));
-  }
-
-  /** Goes on for as long as the nodes show a device. One that a job is just setting up is not foreign. */
-  private async readRegistered(cluster: ClusterWithNodes): Promise<WorkOutcome> {
-    if (cluster.jobId !== null) return 'done';
-    const reached = await this.votes.ofNodes(cluster, cluster.nodes, (node) => this.session(node));
-    if (needsSecondReading(voteState(await this.judge.asFound(cluster)))) await this.readAgain(cluster, reached);
-    await Promise.all(cluster.nodes.map((node) => this.connections.release(node)));
-    const { inventory, arbiter } = await this.judge.asFound(cluster);
-    if (!inventory.isForeign) return 'done';
-    // The delay merges the requests of an arbiter's clusters.
-    if (!arbiter) await this.queue.wake(LOOK_AT_STOCK_QNETD, cluster.arbiterId, { delayMs: SOON_MS });
-    return { againInMs: this.config.cadence.nodesEveryMs };
-  }
-
-  /** Goes on for as long as it runs and a cluster may need it. */
-  private async readStockQnetd(arbiterId: string): Promise<WorkOutcome> {
-    const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
-    if (!arbiter || !(await this.clusters.hasRegistered(this.database.read, EVERYTHING, arbiterId))) return 'done';
-    const isRunning = await this.votes.ofStockQnetd(arbiterId, this.session(arbiter));
-    return isRunning ? { againInMs: this.config.cadence.arbiterEveryMs } : 'done';
-  }
-
-  private session(host: HostRef): HostSession {
-    return new HostSession(host.id, host.address, this.connections.to(host), null, this.stopping.signal);
   }
 }

@@ -220,6 +220,9 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
         const inUse = await refused(world(), { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId }, hosts);
         expect(codesOf(inUse)).toEqual(['arbiter_in_use']);
         expect(inUse[0]?.message).toMatch(/Preparing it would lock them out/);
+        await lab.arbiter.run('systemctl stop corosync-qnetd');
+        const unseen = await refused(world(), { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId }, hosts);
+        expect(unseen).toMatchObject([{ code: 'arbiter_in_use', params: { clusters: ['other'] } }]);
       });
     } finally {
       await Promise.all([lab.reset('arbiter'), lab.reset('other')]);

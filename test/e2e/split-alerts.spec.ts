@@ -1,76 +1,19 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { COMMAND, User } from '../cli/user.ts';
-import type { LabHost } from '../lab/host.ts';
 import { quotedIn } from './advice.ts';
-import type { Finding } from './client.ts';
-import type { AlertView } from './watched-alerts.ts';
+import { hold, PATIENCE, startOtherQnetd, twoVoteAlerts, useOtherQnetd } from './two-vote-alerts.ts';
 import { describeWorld, stepsOf } from './world.ts';
 
 const PORT = 8750;
-const OTHER_QNETD = 5999;
-const HOLD = '/etc/corosync/qdevice/umpire-hold';
-const PATIENCE = { timeout: 120_000, interval: 200 };
-const RULES = ['split_brain', 'two_qnetds', 'device_held'];
-const SHELL = [
-  'sh',
-  '-c',
-  'node=$0 command=$1; umpire() { "$node" "$command" "$@"; }; eval "$2"',
-  process.execPath,
-  COMMAND,
-];
-
-interface Alert extends AlertView {
-  readonly severity: string;
-  readonly summary: string;
-}
-
-const useOtherQnetd = (node: LabHost) =>
-  node.run(`corosync-cmapctl -s quorum.device.net.port str ${OTHER_QNETD} && systemctl restart corosync-qdevice`);
-
-/** As a hand-over leaves it, five minutes later. */
-const hold = (node: LabHost) => node.run(`touch -d '5 minutes ago' ${HOLD} && systemctl stop corosync-qdevice`);
 
 describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` } }, (world) => {
   const ids = new Map<string, string>();
   const idOf = (cluster: string): string => ids.get(cluster) ?? '';
-
-  const alertsOf = async (cluster: string, query = ''): Promise<Alert[]> => {
-    const { items } = await world().client.get<{ items: Alert[] }>(`/v1/alerts?clusterId=${idOf(cluster)}${query}`);
-    return items.filter(({ rule }) => RULES.includes(rule));
-  };
-  const opened = (cluster: string, rule: string): Promise<Alert & { readonly finding: Finding }> =>
-    vi.waitFor(async () => {
-      const alert = (await alertsOf(cluster, '&state=open')).find((one) => one.rule === rule);
-      const [finding] = alert?.findings ?? [];
-      return alert && finding
-        ? { ...alert, finding }
-        : expect.fail(`no ${rule}: ${JSON.stringify(await vote(cluster))}`);
-    }, PATIENCE);
-  const vote = (cluster: string) => world().client.vote(idOf(cluster));
-  const untilWell = (cluster: string) =>
-    vi.waitFor(async () => {
-      expect((await vote(cluster)).state).toBe('ok');
-      expect(await alertsOf(cluster, '&state=open')).toEqual([]);
-    }, PATIENCE);
-
-  /** Runs a line in a shell, as a person who copies it would. */
-  const type = async (line: string) => {
-    const { client } = world();
-    using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: client.token }, SHELL);
-    return await user.run(line);
-  };
-  const repair = async (finding: Finding): Promise<void> => {
-    const { exitCode, out, err } = await type(`${quotedIn(finding)} -y`);
-    expect(exitCode, out + err).toBe(0);
-  };
+  const { vote, alertsOf, opened, untilWell, type, repair, resolveAtOnce } = twoVoteAlerts(world, idOf);
 
   beforeAll(async () => {
     const { inventory, client, lab } = world();
     expect((await inventory.prepareArbiter()).state).toBe('done');
-    // It has the same CA, like the old host after a promotion.
-    await lab.arbiter.run(
-      `systemd-run -q --unit other corosync-qnetd -f -p ${OTHER_QNETD} -S lock_file=/run/other.pid,local_socket_file=/run/other.sock`,
-    );
+    await startOtherQnetd(lab.arbiter);
     await Promise.all(
       lab.clusters.map(async ({ name }) => {
         ids.set(name, await inventory.register(name));
@@ -79,11 +22,7 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
         await untilWell(name);
       }),
     );
-    for (const rule of RULES) {
-      const { body } = await client.ask('GET', `/v1/alert-rules/${rule}`);
-      const { enabled, severity, afterSeconds } = body;
-      await client.ask('PUT', `/v1/alert-rules/${rule}`, { enabled, severity, afterSeconds, resolveAfterSeconds: 0 });
-    }
+    await resolveAtOnce();
     const to = new Date(Date.now() + 3_600_000).toISOString();
     const window = { customerId: inventory.customerId, from: new Date().toISOString(), to, reason: 'new switches' };
     await client.post('/v1/maintenance-windows', window);

@@ -47,11 +47,15 @@ describeWorld('Proxmox VE whose link fails during a hand-over', { isolation: 'pe
 
   const expectOneQuorateHalf = async (jobId: string, watch: ClusterWatch, half: LabHost): Promise<void> => {
     const { client } = world();
-    const hasStopped = async (): Promise<boolean> => !watch.areOverlaps || (await client.job(jobId)).state !== 'running';
+    const hasStopped = async (): Promise<boolean> =>
+      !watch.areOverlaps || (await client.job(jobId)).state !== 'running';
     await until('the job has stopped', hasStopped, PATIENCE);
     const views = await watch.untilSplit([half], QUIET_MS);
     const seen = [...watch.violations, stepsOf(await client.job(jobId))].join('\n');
-    expect(views.filter(({ isQuorate }) => isQuorate), seen).toHaveLength(1);
+    expect(
+      views.filter(({ isQuorate }) => isQuorate),
+      seen,
+    ).toHaveLength(1);
     // The cut may hit the instant in which corosync announces its votes (test/lab/overlap.spec.ts).
     expect(watch.areOverlaps, seen).toBe(true);
   };

@@ -1,13 +1,13 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
-import { isMissingView } from '../../votes/rules/sight-rules.ts';
-import { hasStopped, isSplitSuspected } from '../../votes/rules/split-brain.ts';
+import { hasStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { AlertRuleName } from './rule.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
 import { bad, verdictFrom, withCodes, type Symptom, type Verdict } from './symptom.ts';
+import { ARBITER_UNSEEN_CODES, twoVoteSymptoms } from './two-vote-symptoms.ts';
 
 export interface JudgedVote {
   readonly clusterName: string;
@@ -22,8 +22,6 @@ export interface JudgedVote {
 }
 
 const MEMBERSHIP_CODES = ['unexpected_member', 'configured_nodes_differ', 'parity_flipped', 'node_is_another'];
-/** Without the arbiter's list of clients, nothing says that there are no unknown ones. */
-const ARBITER_UNSEEN_CODES = ['arbiter_not_read', 'arbiter_view_stale', 'arbiter_unreadable', 'qnetd_down'];
 
 /** Without qnetd there is no vote, whatever the nodes last reported. */
 const isVoteAbsent = ({ state, presence, findings }: JudgedVote): boolean =>
@@ -50,12 +48,6 @@ const unknownSummary = ({ clusterName: name, findings }: JudgedVote): string =>
   isUnproven(findings.map(({ code }) => code))
     ? `Umpire cannot tell whether cluster ${name} has its vote.`
     : `Cluster ${name} is quorate, but a report is missing, so Umpire cannot tell whether it has its vote.`;
-
-/** A pager may show nothing but the summary. */
-const splitSummary = (name: string, [finding]: readonly Finding[]): string => {
-  const stop = finding?.params['stop'];
-  return `Cluster ${name} has a split brain.${Array.isArray(stop) ? ` Stop ${stop.join(', ')} now.` : ''}`;
-};
 
 export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   const { clusterName: name, state, since, presence, findings, judgedAt } = vote;
@@ -85,28 +77,8 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
     ? `Cluster ${name} is running without the arbiter’s vote. ${survives(vote)}`
     : `Cluster ${name} has lost the arbiter’s vote.`;
   const atRisk = isKnown ? `Cluster ${name} is at risk. ${survives(vote)}` : `Cluster ${name} is at risk.`;
-  const split = withCodes(findings, ['two_quorate_partitions']);
-  const apart = withCodes(findings, ['nodes_on_two_qnetds']);
-  const held = withCodes(findings, ['device_held']);
-  const nodeUnseen = findings.some((finding) => isMissingView(finding) && !ARBITER_UNSEEN_CODES.includes(finding.code));
-  // A node that has gone silent may still be quorate, or vote elsewhere.
-  const twoVotesUnclear = state === 'unknown' || nodeUnseen || isSplitSuspected(vote);
   return [
-    symptom(verdictFrom(split, twoVotesUnclear), 'split_brain', judgedAt, splitSummary(name, split), split),
-    symptom(
-      verdictFrom(apart, twoVotesUnclear || split.length > 0),
-      'two_qnetds',
-      judgedAt,
-      `The nodes of cluster ${name} use different qnetds. A cut between them causes a split brain.`,
-      apart,
-    ),
-    symptom(
-      verdictFrom(held, state === 'unknown' || nodeUnseen),
-      'device_held',
-      judgedAt,
-      `A quorum device of cluster ${name} stays held.`,
-      held,
-    ),
+    ...twoVoteSymptoms(vote, details),
     symptom(lost, 'vote_lost', since, `Cluster ${name} has lost its quorum.`),
     { ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent), hasFigures: true },
     symptom(fatal, 'next_failure_fatal', judgedAt, `One more failure would stop cluster ${name}.`),

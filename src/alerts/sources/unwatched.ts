@@ -7,6 +7,7 @@ import type { AlertSource } from '../alert-source.ts';
 import { AlertsStore } from '../alerts.store.ts';
 import { WatchedStore } from '../watched.store.ts';
 import { InstancesSource } from './instances.ts';
+import { RegisteredClustersSource } from './registered-clusters.ts';
 import { VotesSource } from './votes.ts';
 
 /** Resolves the alerts of clusters and instances that are no longer monitored. They have no row that could be due. */
@@ -20,8 +21,9 @@ export class UnwatchedSource implements AlertSource {
     private readonly alerts: AlertsStore,
     votes: VotesSource,
     instances: InstancesSource,
+    registered: RegisteredClustersSource,
   ) {
-    this.rules = [...new Set([...votes.rules, ...instances.rules])];
+    this.rules = [...new Set([...votes.rules, ...instances.rules])].filter((rule) => !registered.rules.includes(rule));
   }
 
   async due(session: Session): Promise<readonly AlertSubject[]> {

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
+import { TWO_VOTE_RULES } from '../rules/two-vote-symptoms.ts';
 import { voteSymptoms } from '../rules/vote-symptoms.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
@@ -15,7 +16,7 @@ import { WatchedStore } from '../watched.store.ts';
 export class VotesSource implements AlertSource {
   readonly everyMs = 2 * SECOND_MS;
   readonly rules: readonly AlertRuleName[] = [
-    ...(['split_brain', 'two_qnetds', 'device_held'] as const),
+    ...TWO_VOTE_RULES,
     ...(['vote_lost', 'vote_absent', 'next_failure_fatal', 'vote_at_risk', 'vote_unknown'] as const),
     ...(['imposter', 'membership_differs'] as const),
   ];

@@ -9,6 +9,8 @@ import { answer, section, type Sections } from './sections.ts';
 export interface ArbiterFacts extends HostFacts {
   /** What exists at the path of qnetd's NSS database: nothing, a directory, a database, or a link to one created by this service. */
   readonly database: string;
+  /** The clusters for which `corosync-qnetd-certutil` has left a file in that database. They need this qnetd even while switched off. */
+  readonly certifiedByStockTools: readonly string[];
   /** The open file limit of qnetd's unit; each client needs one. Null if unknown or unlimited. */
   readonly openFiles: number | null;
   /** The MAC addresses and the machine UUID of the host. */
@@ -25,6 +27,7 @@ const openFilesIn = (sections: Sections): number | null => {
 export const arbiterFacts = (sections: Sections, askedAt: Instant, subject: string): ArbiterFacts => ({
   ...hostFacts(sections, askedAt, { status: 'qnetd', clients: 'qnetd' }),
   database: answer(sections, 'database') ?? 'unknown',
+  certifiedByStockTools: answer(sections, 'certified')?.match(/(?<=^cluster-).+(?=\.crt$)/gm) ?? [],
   openFiles: openFilesIn(sections),
   hardwareIds: hardwareIdsOf(sections),
   status: qnetdStatusTool.parse(section(sections, 'status'), subject),

@@ -15,6 +15,7 @@ section addresses ip -o addr show scope global
 section packages packages corosync corosync-qnetd libnss3-tools nftables
 section units units
 section database nss_database "$qnetd_database"
+section certified find "$qnetd_database/" -maxdepth 1 -name 'cluster-*.crt' -printf '%f\n'
 section openFiles systemctl show -p LimitNOFILESoft --value "$qnetd_unit"
 section status corosync-qnetd-tool -p "$qnetd_socket" -s -v
 section clients corosync-qnetd-tool -p "$qnetd_socket" -l -v

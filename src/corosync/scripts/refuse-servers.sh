@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Makes a node's NSS database distrust server certificates, whoever signed them. A running device does so from its next handshake on.
+# Makes a node's NSS database distrust server certificates, even those of a trusted CA. A running device does so from its next handshake on.
 # Arguments: DATABASE. Payload: one line for each certificate, with its nickname and its DER in base64.
 database=$1
 nss() {

@@ -110,6 +110,18 @@ export class ClustersStore {
     return (await rowsAside<{ id: string }>(session, sql, [customerOf(scope)], 'slow')).map((row) => row.id);
   }
 
+  async registeredIds(session: Session, scope: Scope): Promise<string[]> {
+    const where = { state: 'registered', ...ownedBy(scope) } as const;
+    return (await session.manager.find(Cluster, { select: { id: true }, where })).map(({ id }) => id);
+  }
+
+  /** The registered clusters with a reconcile job that has not ended. */
+  async idsInAdoption(session: Session, scope: Scope): Promise<string[]> {
+    const sql = `SELECT c.id FROM clusters c JOIN jobs j ON j.id = c.job_id
+      WHERE c.state = 'registered' AND j.kind = 'reconcile' AND c.customer_id = COALESCE(?, c.customer_id)`;
+    return (await plainRows(session, sql, [customerOf(scope)])).map((row) => String(row['id']));
+  }
+
   /** The names that belong only to onboarded clusters which no other job is changing. */
   async settledNames(session: Session, scope: Scope, jobId: string): Promise<string[]> {
     const sql = `SELECT name FROM clusters WHERE customer_id = COALESCE(?, customer_id) GROUP BY name

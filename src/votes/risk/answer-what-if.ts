@@ -5,7 +5,7 @@ import type { Caller } from '../../kernel/caller.ts';
 import { invalid, conflict, notFound } from '../../kernel/refusal.ts';
 import { JudgeVotes } from '../judge-votes.ts';
 import { answerWhatIf, type WhatIfAnswer } from '../rules/what-if-answer.ts';
-import { WatchVotes } from '../watch-votes.ts';
+import { WatchRegistered } from '../watch-registered.ts';
 import { failureIn, type WhatIfQuery } from './what-if.schema.ts';
 
 @Injectable()
@@ -14,7 +14,7 @@ export class AnswerWhatIf {
     private readonly database: Database,
     private readonly clusters: ClustersStore,
     private readonly judge: JudgeVotes,
-    private readonly watch: WatchVotes,
+    private readonly watch: WatchRegistered,
   ) {}
 
   /**

@@ -2,7 +2,11 @@ import { comesFrom } from './addresses.ts';
 import { deviceFor, type Device } from './arithmetic.ts';
 import { valueOf, weigh, type World } from './evidence.ts';
 import { clientsOf, inventoryIds } from './rule.ts';
-import { isFresh, type InventoryNode, type VoteEvidence } from './views.ts';
+import { isFresh, type InventoryNode, type NodeView, type VoteEvidence } from './views.ts';
+
+/** Whether the node had a device when it was read, running or not. */
+export const showsDevice = (view: NodeView): boolean =>
+  'quorum' in view && (view.device.kind === 'known' || view.deviceIsConfigured === true);
 
 const runningDevice = ({ nodes, reference }: World): Device | null => {
   const [daemon] = nodes.flatMap((node) => valueOf(node.device) ?? []);

@@ -34,7 +34,7 @@ export const arbiterUnreadable = ({ code: reason }: Pick<Finding, 'code'>): Vote
     { reason },
   );
 
-/** Adds the command that starts qnetd. Whoever stopped it may have disabled it too. */
+/** Adds the command that starts qnetd. It may have been disabled too. */
 export const withStartAdvice = <Found extends Finding>(finding: Found, unit: string | undefined): Found =>
   unit === undefined
     ? finding

@@ -95,6 +95,7 @@ describe('the plan to prepare an arbiter', () => {
       },
       'arbiter_in_use',
     ],
+    ['a stock qnetd whose clusters are switched off', { certified: told('cluster-duo.crt\n') }, 'arbiter_in_use'],
   ])('is refused for %s', async (_, sections, code) => {
     app = await startJobsApp({ prepared: false });
     shows(sections);

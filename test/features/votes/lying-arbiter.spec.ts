@@ -18,7 +18,7 @@ beforeAll(async () => {
   well = await newest();
   // Hours pass here, and a regular check would return something other than the test's readings.
   vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue({ wasReached: false, unsettled: [] });
-  vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue(new Map());
+  vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue([]);
 });
 afterAll(async () => {
   await app.close();

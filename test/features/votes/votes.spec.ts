@@ -39,7 +39,7 @@ describe('the vote of a cluster that was never read', () => {
     // Not even a queue that hangs delays the answer.
     wake.mockReturnValueOnce(new Promise(() => undefined));
     await voteOf(app);
-    expect(wake).toHaveBeenCalledWith('look-at-nodes', app.clusterId);
+    expect(wake).toHaveBeenCalledWith('look-at-registered', app.clusterId);
   });
 
   it('has no history', async () => {

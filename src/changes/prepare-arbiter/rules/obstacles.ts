@@ -36,6 +36,11 @@ const waysAround = ({ place, port }: ArbiterFound): string =>
     ? 'Give each customer a qnetd of its own (options: {"customerId": …}), and adopt their clusters with reconcile jobs (options: {"to": "own"}).'
     : `Port ${port} is taken by a qnetd of another installation, such as one whose key file was lost. Delete the entries of this customer’s clusters, restart the service with a range in UMPIRE_QNETD_PORTS that this host does not use yet, and register them again.`;
 
+const neededByStockClusters = ({ certifiedByStockTools: clusters }: ArbiterFacts, found: ArbiterFound): Finding => {
+  const message = `qnetd on this host has certified clusters with the stock tools (${clusters.toSorted().join(', ')}). They may only be switched off, and preparing it would lock them out. ${waysAround(found)} If they no longer use it, delete their files cluster-NAME.crt in ${found.place.database} instead.`;
+  return error('arbiter_in_use', found.name, message, { clusters });
+};
+
 /** Why an instance cannot be prepared now. */
 export const obstaclesOf = (facts: ArbiterFacts, found: ArbiterFound): Finding[] => {
   const { name, prepared } = found;
@@ -44,6 +49,6 @@ export const obstaclesOf = (facts: ArbiterFacts, found: ArbiterFound): Finding[]
   if (clients > 0 && !(prepared && servesOurs(facts))) {
     const message = `${clients} clients are connected to qnetd on this host, which does not use certificates of this service. Preparing it would lock them out. ${waysAround(found)}`;
     findings.push(error('arbiter_in_use', name, message, { clients }));
-  }
+  } else if (facts.certifiedByStockTools.length > 0) findings.push(neededByStockClusters(facts, found));
   return findings;
 };

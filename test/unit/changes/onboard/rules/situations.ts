@@ -88,6 +88,7 @@ const arbiterFacts = (): ArbiterFacts => {
     ...hostFacts(999, ARBITER.address),
     units: new Map([['corosync-qnetd.service', { active: 'active', enabled: 'enabled' }]]),
     database: 'link nssdb.umpire-1',
+    certifiedByStockTools: [],
     openFiles: 1024,
     hardwareIds: [ARBITER_MAC],
     status: arbiter.status,

@@ -1,0 +1,121 @@
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Database } from '../platform/database/database.ts';
+import { WorkQueue, type WorkOutcome } from '../platform/queue/queue.ts';
+import { JudgeVotes } from './judge-votes.ts';
+import { ReadVotes } from './read-votes.ts';
+import { ReadingSessions } from './reading-sessions.ts';
+import { showsDevice } from './rules/foreign-device.ts';
+import { voteState } from './rules/judge-vote.ts';
+import { needsSecondReading } from './rules/split-brain.ts';
+import { isFresh, type VoteEvidence } from './rules/views.ts';
+
+const LOOK_AT_REGISTERED = 'look-at-registered';
+const LOOK_AT_STOCK_QNETD = 'look-at-stock-qnetd';
+/** Reading a host is mostly waiting. */
+const AT_ONCE = 200;
+/** Merges the requests of an arbiter's clusters. */
+const STOCK_QNETD_DELAY_MS = 2_000;
+
+/**
+ * Reads clusters that are only registered: once on request, and regularly while they have another tool's device or are being adopted.
+ * Their states are not stored.
+ */
+@Injectable()
+export class WatchRegistered implements OnModuleInit {
+  /** The clusters that this process reads regularly. */
+  private readonly watched = new Set<string>();
+  private readonly newlyRead = new Set<string>();
+  private hasResumed = false;
+
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
+    private readonly sessions: ReadingSessions,
+    private readonly votes: ReadVotes,
+    private readonly judge: JudgeVotes,
+    private readonly queue: WorkQueue,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  onModuleInit(): void {
+    this.queue.register({ name: LOOK_AT_REGISTERED, concurrency: AT_ONCE, process: (id) => this.readCluster(id) });
+    this.queue.register({ name: LOOK_AT_STOCK_QNETD, concurrency: AT_ONCE, process: (id) => this.readStockQnetd(id) });
+  }
+
+  /** Begins to watch the clusters that are being adopted, and after a restart those that had a device. */
+  async schedule(): Promise<void> {
+    const adopted = await this.clusters.idsInAdoption(this.database.read, EVERYTHING);
+    for (const id of [...adopted, ...(this.hasResumed ? [] : await this.lastSeenWithDevice())]) {
+      if (!this.watched.has(id) && !(await this.queue.wake(LOOK_AT_REGISTERED, id)).ok) return;
+      this.watched.add(id);
+    }
+    this.hasResumed = true;
+  }
+
+  /** The views of a cluster as last read. If that was long ago, it is read in the background. */
+  async onRequest(cluster: ClusterWithNodes): Promise<VoteEvidence> {
+    const evidence = await this.judge.asFound(cluster);
+    const isRecent = evidence.nodes.some((view) => isFresh(view, evidence.at, this.config.cadence.nodesEveryMs));
+    if (!isRecent) void this.queue.wake(LOOK_AT_REGISTERED, cluster.id);
+    return evidence;
+  }
+
+  /** The ids of the clusters that were read since the last call. */
+  takeNewlyRead(): string[] {
+    const ids = [...this.newlyRead];
+    this.newlyRead.clear();
+    return ids;
+  }
+
+  private async lastSeenWithDevice(): Promise<string[]> {
+    const registered = await this.clusters.registeredIds(this.database.read, EVERYTHING);
+    const ids: string[] = [];
+    for (const cluster of await this.clusters.findAll(this.database.read, EVERYTHING, registered)) {
+      const { nodes } = await this.judge.asFound(cluster);
+      if (nodes.some(showsDevice)) ids.push(cluster.id);
+    }
+    return ids;
+  }
+
+  private async readCluster(id: string): Promise<WorkOutcome> {
+    const cluster = await this.clusters.find(this.database.read, EVERYTHING, id);
+    if (cluster?.state === 'registered' && (await this.readAndContinue(cluster))) {
+      this.watched.add(id);
+      return { againInMs: this.config.cadence.nodesEveryMs };
+    }
+    this.watched.delete(id);
+    return 'done';
+  }
+
+  /** @returns whether the cluster has to be read again */
+  private async readAndContinue(cluster: ClusterWithNodes): Promise<boolean> {
+    const { id, jobId, nodes, arbiterId } = cluster;
+    const isAdopted =
+      jobId !== null && (await this.clusters.idsInAdoption(this.database.read, EVERYTHING)).includes(id);
+    // A device that an onboarding is just setting up is not another tool's.
+    if (jobId !== null && !isAdopted) return this.watched.has(id);
+    const answering = await this.votes.ofNodes(cluster, nodes);
+    if (needsSecondReading(voteState(await this.judge.asFound(cluster)))) await this.votes.ofNodes(cluster, answering);
+    await this.sessions.release(nodes);
+    const { inventory, arbiter } = await this.judge.asFound(cluster);
+    const isWatched = this.watched.has(id);
+    if (inventory.isForeign || isWatched) this.newlyRead.add(id);
+    if (inventory.isForeign && !arbiter)
+      await this.queue.wake(LOOK_AT_STOCK_QNETD, arbiterId, { delayMs: STOCK_QNETD_DELAY_MS });
+    // A node that does not answer may still have its device.
+    return inventory.isForeign || isAdopted || (isWatched && answering.length < nodes.length);
+  }
+
+  /** Goes on for as long as it runs and a cluster may need it. */
+  private async readStockQnetd(arbiterId: string): Promise<WorkOutcome> {
+    const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
+    if (!arbiter || !(await this.clusters.hasRegistered(this.database.read, EVERYTHING, arbiterId))) return 'done';
+    const isRunning = await this.votes.ofStockQnetd(arbiterId, this.sessions.to(arbiter));
+    return isRunning ? { againInMs: this.config.cadence.arbiterEveryMs } : 'done';
+  }
+}
