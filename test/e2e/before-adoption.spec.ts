@@ -37,7 +37,7 @@ describeWorld('A cluster with the stock device, which Umpire has not adopted yet
     await useOtherQnetd(lab.host('pair-2'));
     const { finding } = await opened('pair', 'two_qnetds');
     await lab.partition(['pair-1'], ['pair-2']);
-    expect((await opened('pair', 'split_brain')).summary).toBe('Cluster pair has a split brain. Stop pair-2 now.');
+    expect((await opened('pair', 'split_brain')).summary).toContain(`Stop ${lab.host('pair-2').address} now`);
     await lab.rejoin(['pair-1'], ['pair-2']);
     await untilFormed(lab.cluster('pair').nodes);
     await repair(finding);

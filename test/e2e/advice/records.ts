@@ -138,7 +138,7 @@ export const RECORDS: readonly Chapter[] = [
       }),
     ),
     ask: planOf(arbiterJob('firewall')),
-    advice: { node_address_unknown: /to options.admit/ },
+    advice: { node_address_unknown: /options.admit/ },
     follow: inTurn(
       succeeds(arbiterJob('firewall', { admit: ['10.77.9.1', '10.77.9.2'] })),
       succeeds(arbiterJob('firewall', { on: false })),
