@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import Sqlite from 'better-sqlite3';
 import { Service } from '../e2e/service.ts';
+import { until } from '../lab/waiting.ts';
 import { chanceOf } from './chance.ts';
 
 const WRITERS = 8;
-/** The delay between the service being ready and the kill. */
+/** The delay between the first acknowledged write and the kill. */
 const LIVES_MS = { least: 50, most: 600 };
 
 export interface DurabilityOptions {
@@ -45,9 +46,11 @@ export const surviveKills = async (options: DurabilityOptions): Promise<Durabili
   let done = 0;
   try {
     while (done < kills && !stop?.aborted) {
+      const before = acknowledged.size;
       const writing = Promise.all(
         Array.from({ length: WRITERS }, (_, writer) => write(service, `${done}-${writer}`, acknowledged)),
       );
+      await until('a write is acknowledged', () => acknowledged.size > before, { everyMs: 5 });
       await pause(LIVES_MS.least + chance() * (LIVES_MS.most - LIVES_MS.least));
       await service.kill();
       await writing;
