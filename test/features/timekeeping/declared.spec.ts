@@ -50,6 +50,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'votes/take-report.ts': COMPARED,
   'votes/watch-closely.ts': INTERVAL,
   'votes/watch-freshness.ts': STORED,
+  'votes/watch-registered.ts': QUEUE,
   'votes/watch-votes.ts': QUEUE,
 };
 

@@ -7,7 +7,7 @@ import { JudgedClusters } from '../../../src/votes/judged-clusters.ts';
 import { TestClock } from '../app.ts';
 
 const clusterOf = (id: string, instanceId: string): ClusterWithNodes =>
-  ({ id, instanceId, name: id, version: 1, device: null, nodes: [] }) as unknown as ClusterWithNodes;
+  ({ id, instanceId, name: id, version: 1, device: null, nodes: [], dependencies: [] }) as unknown as ClusterWithNodes;
 
 let clock: TestClock;
 let judged: JudgedClusters;
