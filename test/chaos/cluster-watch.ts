@@ -55,7 +55,7 @@ export class ClusterWatch implements AsyncDisposable {
     let firstSeen = new Map<string, number>();
     while (!this.#isStopped) {
       const at = Date.now();
-      const views = await Promise.all(this.#nodes.map(viewOf));
+      const views = await Promise.all(this.#nodes.map((node) => viewOf(node, this.#nodes.length)));
       const current = violationsIn(views);
       for (const [violation, since] of firstSeen) {
         if (!current.includes(violation)) continue;

@@ -13,13 +13,23 @@ export interface NodeView {
   readonly hasVote: boolean;
 }
 
-/** The tools wait for a daemon that hangs or was stopped by a signal. The membership is read before and after the quorum. */
-const READ = `members() { timeout 3 corosync-cmapctl runtime.members. || [ $? != 124 ] || echo hangs; }
-members; echo ===; timeout 3 corosync-quorumtool -s; echo ===; members; echo ===; timeout 1 corosync-qdevice-tool -s -v`;
+/**
+ * The tools wait for a daemon that hangs or was stopped by a signal. The membership is read before and after the quorum.
+ * @param unlessMembers reading the quorum is expensive, and is left out if the node has so many members
+ */
+const reading = (unlessMembers: number | null): string => `
+members() { timeout 3 corosync-cmapctl runtime.members. || [ $? != 124 ] || echo hangs; }
+before=$(members); echo "$before"; echo ===
+if [ "$(echo "$before" | grep -c ' = joined$')" = ${unlessMembers} ]; then echo ===; echo "$before"
+else timeout 3 corosync-quorumtool -s; echo ===; members; fi
+echo ===; timeout 1 corosync-qdevice-tool -s -v`;
 
-/** A node without power has an empty view. */
-export const viewOf = async (host: LabHost): Promise<NodeView> => {
-  const { stdout } = await host.run(READ, { allowFailure: true }).catch(() => ({ stdout: '' }));
+/**
+ * A node without power has an empty view.
+ * @param nodeCount if given, a node that sees all nodes counts as unsettled. It cannot be in one of two quorate halves.
+ */
+export const viewOf = async (host: LabHost, nodeCount: number | null = null): Promise<NodeView> => {
+  const { stdout } = await host.run(reading(nodeCount), { allowFailure: true }).catch(() => ({ stdout: '' }));
   return parseView(host.name, stdout);
 };
 
