@@ -49,7 +49,9 @@ describeWorld('Proxmox VE whose link fails during a hand-over', { isolation: 'pe
     const { client } = world();
     const hasStopped = async (): Promise<boolean> =>
       !watch.areOverlaps || (await client.job(jobId)).state !== 'running';
-    await until('the job has stopped', hasStopped, PATIENCE);
+    await until('the job has stopped', hasStopped, PATIENCE).catch(async () =>
+      expect.fail(`the job goes on:\n${stepsOf(await client.job(jobId))}`),
+    );
     const views = await watch.untilSplit([half], QUIET_MS);
     const seen = [...watch.violations, stepsOf(await client.job(jobId))].join('\n');
     expect(

@@ -47,7 +47,8 @@ export class HandOverDevices implements Step<Input, Order> {
     if (work.output === null) return;
     await handOverTo('previous', work);
     await onEach(work.input.nodes, async ({ hostId, was, votes }) => {
-      if (was === 'voting') await startDevice(work.hostOf(hostId));
+      // In a split cluster, each attempt would wait in vain on the losing half.
+      if (was === 'voting') await startDevice(work.hostOf(hostId), votes);
       if (was === 'stopped') await work.hostOf(hostId).change(SCRIPTS.stopQdevice, { args: [String(votes)] });
     });
   }

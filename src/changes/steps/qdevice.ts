@@ -11,9 +11,13 @@ interface Input {
 /** A first connection takes less than a second. If it is lost, the next attempt follows after at most 8 s (measured). */
 export const VOTE_S = 40;
 
-/** Starts the device, now and at boot, and waits for its vote. If it already runs, this only checks the vote. */
-export const startDevice = async (host: HostSession): Promise<void> => {
-  await host.change(SCRIPTS.startQdevice, { args: [String(VOTE_S)], timeoutMs: (VOTE_S + 15) * 1000 });
+/**
+ * Starts the device, now and at boot, and waits for its vote. If it already runs, this only checks the vote.
+ * @param votes if the node sees fewer, this fails without waiting
+ */
+export const startDevice = async (host: HostSession, votes?: number): Promise<void> => {
+  const args = [VOTE_S, votes ?? []].flat().map(String);
+  await host.change(SCRIPTS.startQdevice, { args, timeoutMs: (VOTE_S + 15) * 1000 });
 };
 
 export const startQdevice = (subject: string, hostId: string, input: Input) =>
