@@ -98,7 +98,8 @@ const play = async (site: Site, stages: Stages, round: Round, progress: Progress
   progress.times['repaired'] = Date.now();
   await injector.end();
   await lab.heal();
-  return operator.recover();
+  // Without the await, the watch would end before the recovery.
+  return await operator.recover();
 };
 
 const untilIdle = async ({ client }: Site, isLate: () => boolean): Promise<void> => {

@@ -31,8 +31,8 @@ const shellFiles = (): string[] => [
   ...globSync('.ci/run', { cwd: PROJECT }),
 ];
 
-/** A move and two promotions on plain corosync, and two adoptions and an off-boarding on Proxmox VE. 8, 29 and 350 have found faults. */
-const CHAOS_SEEDS = ['29', '8', '350', '14', '619', '10'];
+/** A move and two promotions on plain corosync, two adoptions on Proxmox VE, and an off-boarding on each. The first four have found faults. */
+const CHAOS_SEEDS = ['29', '8', '350', '121', '14', '619', '10'];
 
 /** All parts, each kind in the order in which it runs: those aside, and those that need the machine for themselves. */
 export const allParts = (): Part[] => [

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { planned, type Step, type StepWork } from '../step.ts';
 import type { ConfigChange } from '../steps/config-change.ts';
-import { configStateOf } from '../steps/corosync-config.ts';
+import { configStateOf } from '../steps/running-config.ts';
 import { disarm, keep } from '../steps/restore-timer.ts';
 
 export interface TimerInput {

@@ -1,7 +1,8 @@
 import type { HostSession } from '../../inventory/hosts/host-session.ts';
-import { votesToReload, type ConfigChange } from '../steps/config-change.ts';
-import { awaitRunning, reload, swap, writtenOn } from '../steps/corosync-config.ts';
+import { votesToReload, type ConfigChange, type ConfigNode } from '../steps/config-change.ts';
+import { reload, swap, writtenOn } from '../steps/corosync-config.ts';
 import { onEach } from '../steps/on-each.ts';
+import { ensureRunning } from '../steps/running-config.ts';
 
 /** For each thing that happens while no device runs. If a node dies then, corosync on the others waits 30 s for their devices. */
 const IN_GAP_S = 7;
@@ -13,6 +14,7 @@ export const loadConfig = async (hostOf: (hostId: string) => HostSession, change
   await onEach(writtenOn(change), ({ hostId }) =>
     swap(hostOf(hostId), change, before.sha256, after, votesToReload(change), timeoutMs),
   );
-  if (!change.master) await onEach(nodes.slice(0, 1), ({ hostId }) => reload(hostOf(hostId), change, timeoutMs));
-  await onEach(nodes, ({ hostId }) => awaitRunning(hostOf(hostId), after, IN_GAP_S));
+  const reloadOn = ({ hostId }: ConfigNode): Promise<string> => reload(hostOf(hostId), change, timeoutMs);
+  if (!change.master) await onEach(nodes.slice(0, 1), reloadOn);
+  await onEach(nodes, (node) => ensureRunning(hostOf(node.hostId), after, () => reloadOn(node), IN_GAP_S));
 };

@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { Step, StepWork } from '../step.ts';
 import type { ConfigChange } from '../steps/config-change.ts';
-import { GuardConfig, runningVersion, type Guarded } from '../steps/corosync-config.ts';
+import { GuardConfig, type Guarded } from '../steps/corosync-config.ts';
+import { runningVersion } from '../steps/running-config.ts';
 import { startDevice } from '../steps/qdevice.ts';
 
 /**

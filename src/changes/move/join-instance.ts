@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { Step, StepWork } from '../step.ts';
 import type { ConfigText } from '../steps/config-change.ts';
-import { awaitRunning } from '../steps/corosync-config.ts';
+import { awaitRunning } from '../steps/running-config.ts';
 import type { NssPlace } from '../steps/host-certificate.ts';
 import { StartQdevice } from '../steps/qdevice.ts';
 

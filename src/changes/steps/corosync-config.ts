@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { answer, section } from '../../corosync/facts/sections.ts';
 import { HostRefusal, type HostSession } from '../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { rejoinNodes } from '../rejoin/rejoin-nodes.ts';
@@ -16,9 +15,7 @@ import {
   type ConfigText,
 } from './config-change.ts';
 import { armAndWrite, disarm } from './restore-timer.ts';
-
-/** pmxcfs writes the local files and reloads within about 1.2 s (measured). A busy node may take longer. */
-const SETTLE_S = 20;
+import { configStateOf, ensureRunning, type ConfigState } from './running-config.ts';
 
 /** The nodes on which a file is written: all of them, or only the first one if there is a master copy. */
 export const writtenOn = (change: ConfigChange): readonly ConfigNode[] =>
@@ -44,35 +41,6 @@ export const swap = (
     payload: { PAYLOAD_CONFIG: to.base64 },
     timeoutMs,
   });
-
-export const awaitRunning = (
-  session: HostSession,
-  text: Pick<ConfigText, 'sha256' | 'version'>,
-  seconds = SETTLE_S,
-): Promise<string> =>
-  session.wait(SCRIPTS.awaitConfig, [text.sha256, text.version, String(seconds)], (seconds + 5) * 1000);
-
-/** The SHA-256 of a node's files, and the version that its corosync runs. */
-export interface ConfigState {
-  readonly file: string | null;
-  readonly running: string | null;
-  readonly master: string | null;
-}
-
-export const configStateOf = async (session: HostSession): Promise<ConfigState> => {
-  const sections = await session.read(SCRIPTS.configState);
-  const running = section(sections, 'running');
-  return {
-    file: answer(sections, 'file'),
-    // A file without a version counts as 0.
-    running: running.exitCode === 0 ? (running.stdout.trim().split(' = ')[1] ?? '0') : null,
-    master: answer(sections, 'master'),
-  };
-};
-
-/** null if corosync does not answer. */
-export const runningVersion = async (session: HostSession): Promise<string | null> =>
-  (await configStateOf(session)).running;
 
 /** The output once files may have been written. */
 export interface Guarded {
@@ -131,12 +99,13 @@ export const restoreConfig = async ({
     await putBack(hostOf(node.hostId), input, node, state, target);
   }
   if (!spread) return;
-  const first = input.nodes[0];
-  if (!input.master && first)
-    await hostOf(first.hostId).change(SCRIPTS.reload, {
+  const reloadOn = ({ hostId }: ConfigNode): Promise<string> =>
+    hostOf(hostId).change(SCRIPTS.reload, {
       args: [target.sha256, target.version, String(input.votesRestored), '0', '-'],
     });
-  await everywhere(input, (node) => awaitRunning(hostOf(node.hostId), target));
+  const [first] = input.nodes;
+  if (!input.master && first) await reloadOn(first);
+  await everywhere(input, (node) => ensureRunning(hostOf(node.hostId), target, () => reloadOn(node)));
 };
 
 /** Whether corosync runs anything but the old text on this node, or is about to. */
@@ -218,6 +187,6 @@ export class AwaitConfig implements Step<WriteInput> {
   readonly undo = null;
 
   async do({ host, input: { change } }: StepWork<WriteInput>): Promise<void> {
-    await awaitRunning(host(), change.after);
+    await ensureRunning(host(), change.after, () => reload(host(), change));
   }
 }

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { planned, type Step, type StepWork } from '../step.ts';
 import type { ConfigChange } from './config-change.ts';
-import { reload, runningVersion, type WriteInput } from './corosync-config.ts';
+import { reload, type WriteInput } from './corosync-config.ts';
 
 export const reloadConfig = (change: ConfigChange) => {
   const first = change.nodes[0];
@@ -23,10 +23,7 @@ export class ReloadConfig implements Step<WriteInput> {
     return change.dropsNodes === true;
   }
 
-  async do({ host, hostId, hostOf, input: { change } }: StepWork<WriteInput>): Promise<void> {
+  async do({ host, input: { change } }: StepWork<WriteInput>): Promise<void> {
     await reload(host(), change);
-    // If this node has booted from the new file, it had nothing to reload, and so has not told the others.
-    for (const other of change.nodes.filter((node) => node.hostId !== hostId).map((node) => hostOf(node.hostId)))
-      if ((await runningVersion(other)) !== change.after.version) await reload(other, change);
   }
 }

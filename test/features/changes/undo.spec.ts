@@ -19,6 +19,24 @@ const cluster = async () => (await app.admin.get(`/v1/clusters/${app.clusterId}`
 const changesSince = (count: number) =>
   app.hosts.changes.slice(count).map(({ address, script }) => `${address} ${script}`);
 
+describe('an undo whose reload reaches only one node', () => {
+  it('reloads the other one too', async () => {
+    app.hosts.before('start-qdevice.sh', () => {
+      app.hosts.before(
+        'reload.sh',
+        () => {
+          const first = app.hosts.cluster.node('10.77.1.1');
+          first.runningVersion = versionIn(first.config);
+        },
+        '10.77.1.1',
+      );
+      return refusing('qdevice_not_started');
+    });
+    expect(await app.ended(await app.onboard())).toMatchObject({ state: 'undone' });
+    for (const node of app.hosts.cluster.nodes) expect(node.runningVersion).toBe(versionIn(node.config));
+  });
+});
+
 describe('a job that fails before the configuration is written', () => {
   it('ends undone with the reason, and with every file byte for byte as it was (invariant 9)', async () => {
     let refused = 0;
