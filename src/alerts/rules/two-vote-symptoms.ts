@@ -26,7 +26,7 @@ const splitSummary = (name: string, [finding]: readonly Finding[]): string => {
 
 export const twoVoteSymptoms = (vote: Vote, details: Symptom['details'] = {}): readonly Symptom[] => {
   const { clusterName: name, state, findings, judgedAt: since } = vote;
-  const symptom = (rule: AlertRuleName, found: readonly Finding[], isUnclear: boolean, summary: string): Symptom => ({
+  const symptom = (found: readonly Finding[], rule: AlertRuleName, isUnclear: boolean, summary: string): Symptom => ({
     rule,
     verdict: verdictFrom(found, isUnclear),
     since,
@@ -42,16 +42,16 @@ export const twoVoteSymptoms = (vote: Vote, details: Symptom['details'] = {}): r
   const isBlind = isNodeUnseen || isStateUnknown;
   const isUnclear = isBlind || isSplitSuspected(vote);
   return [
-    symptom('split_brain', split, isUnclear, splitSummary(name, split)),
+    symptom(split, 'split_brain', isUnclear, splitSummary(name, split)),
     symptom(
-      'two_qnetds',
       withCodes(findings, ['nodes_on_two_qnetds']),
+      'two_qnetds',
       isUnclear || split.length > 0,
       `The nodes of cluster ${name} use different qnetds. A cut between them causes a split brain.`,
     ),
     symptom(
-      'device_held',
       withCodes(findings, ['device_held']),
+      'device_held',
       isBlind,
       `A quorum device of cluster ${name} stays held.`,
     ),
