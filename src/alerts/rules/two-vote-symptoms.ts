@@ -16,6 +16,8 @@ interface Vote {
   readonly state: State;
   readonly findings: readonly Finding[];
   readonly judgedAt: Instant;
+  /** Whether the cluster is only registered. */
+  readonly isRegistered?: boolean;
 }
 
 /** A pager may show nothing but the summary. */
@@ -37,7 +39,8 @@ export const twoVoteSymptoms = (vote: Vote, details: Symptom['details'] = {}): r
   const split = withCodes(findings, ['two_quorate_partitions']);
   const isNodeUnseen = findings.some((one) => isMissingView(one) && !ARBITER_UNSEEN_CODES.includes(one.code));
   // Another tool's device may use a qnetd that Umpire never reads, and its state then stays unknown.
-  const isStateUnknown = state === 'unknown' && withCodes(findings, ['arbiter_not_read']).length === 0;
+  const usesUnreadQnetd = vote.isRegistered === true && withCodes(findings, ['arbiter_not_read']).length > 0;
+  const isStateUnknown = state === 'unknown' && !usesUnreadQnetd;
   // A node that has gone silent may still be quorate, or vote elsewhere.
   const isBlind = isNodeUnseen || isStateUnknown;
   const isUnclear = isBlind || isSplitSuspected(vote);

@@ -41,7 +41,8 @@ export class RegisteredClustersSource implements AlertSource {
     // It has not been read since its off-boarding.
     if (evidence.nodes.length === 0) return null;
     const { customerId, arbiterId, name: clusterName } = cluster;
-    const symptoms = twoVoteSymptoms({ ...(await this.judge.stateOf(cluster, evidence)), clusterName, judgedAt: now });
+    const vote = await this.judge.stateOf(cluster, evidence);
+    const symptoms = twoVoteSymptoms({ ...vote, clusterName, judgedAt: now, isRegistered: true });
     return { customerId, clusterId: id, arbiterId, jobId: null, symptoms };
   }
 }
