@@ -47,6 +47,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'reports/work-reports.ts': QUEUE,
   'timekeeping/watch-clock.ts': COMPARED,
   'votes/judge-instances.ts': COMPARED,
+  'votes/newest-view.ts': 'it holds only the times of past readings, and the next reading replaces those in the future',
   'votes/take-report.ts': COMPARED,
   'votes/watch-closely.ts': INTERVAL,
   'votes/watch-freshness.ts': STORED,
