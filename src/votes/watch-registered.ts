@@ -95,10 +95,10 @@ export class WatchRegistered implements OnModuleInit {
   /** @returns whether the cluster has to be read again */
   private async readAndContinue(cluster: ClusterWithNodes): Promise<boolean> {
     const { id, jobId, nodes, arbiterId } = cluster;
-    const isAdopted =
+    const isBeingAdopted =
       jobId !== null && (await this.clusters.idsInAdoption(this.database.read, EVERYTHING)).includes(id);
     // A device that an onboarding is just setting up is not another tool's.
-    if (jobId !== null && !isAdopted) return this.watched.has(id);
+    if (jobId !== null && !isBeingAdopted) return this.watched.has(id);
     const answering = await this.votes.ofNodes(cluster, nodes);
     if (needsSecondReading(voteState(await this.judge.asFound(cluster)))) await this.votes.ofNodes(cluster, answering);
     await this.sessions.release(nodes);
@@ -108,7 +108,7 @@ export class WatchRegistered implements OnModuleInit {
     if (inventory.isForeign && !arbiter)
       await this.queue.wake(LOOK_AT_STOCK_QNETD, arbiterId, { delayMs: STOCK_QNETD_DELAY_MS });
     // A node that does not answer may still have its device.
-    return inventory.isForeign || isAdopted || (isWatched && answering.length < nodes.length);
+    return inventory.isForeign || isBeingAdopted || (isWatched && answering.length < nodes.length);
   }
 
   /** Goes on for as long as it runs and a cluster may need it. */

@@ -37,7 +37,7 @@ const waysAround = ({ place, port }: ArbiterFound): string =>
     : `Port ${port} is taken by a qnetd of another installation, such as one whose key file was lost. Delete the entries of this customer’s clusters, restart the service with a range in UMPIRE_QNETD_PORTS that this host does not use yet, and register them again.`;
 
 const neededByStockClusters = ({ certifiedByStockTools: clusters }: ArbiterFacts, found: ArbiterFound): Finding => {
-  const message = `qnetd on this host has certified clusters with the stock tools (${clusters.toSorted().join(', ')}). They may only be switched off, and preparing it would lock them out. ${waysAround(found)} If they no longer use it, delete their files cluster-NAME.crt in ${found.place.database} instead.`;
+  const message = `qnetd on this host has certified clusters with the stock tools (${clusters.toSorted().join(', ')}). None is connected now, but preparing it would lock them out when they return. ${waysAround(found)} If they no longer use it, delete their files cluster-NAME.crt in ${found.place.database} instead.`;
   return error('arbiter_in_use', found.name, message, { clusters });
 };
 
