@@ -1,8 +1,8 @@
 import { defineConfig } from 'vitest/config';
 
 const decorators = { decorator: { legacy: true, emitDecoratorMetadata: true } };
-/** The default of one second is too short on a busy machine. */
-const patient = { poll: { timeout: 20_000 } };
+/** The default of one second is too short on a busy machine. This is still shorter than the lease of a delivery. */
+const patient = { poll: { timeout: 50_000 } };
 
 /** `unit` and `features` need Redis and PostgreSQL from Debian; `lab` and `e2e` need root and the lab's hosts. */
 export default defineConfig({

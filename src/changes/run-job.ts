@@ -1,7 +1,9 @@
-import { Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { nextMove, type Move } from './rules/jobs/progress.ts';
+import { waitsForHosts } from './rules/jobs/resumption.ts';
 import { ServiceFrozen } from './freeze/service-frozen.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
 import { WorkQueue, type WorkContext, type WorkOutcome } from '../platform/queue/queue.ts';
 import { stoppedByFreeze, stuck, targetGone } from './rules/jobs/frozen.ts';
 import { CutOff } from './interruption.ts';
@@ -47,6 +49,7 @@ export class RunJob implements OnModuleInit {
     private readonly steps: Steps,
     private readonly ends: JobEnds,
     private readonly leftovers: JobLeftovers,
+    @Inject(CONFIG) private readonly config: Config,
   ) {}
 
   onModuleInit(): void {
@@ -126,7 +129,10 @@ export class RunJob implements OnModuleInit {
       case 'turn-back':
         return journal.turn({ kind: 'turned-back' }, firstFinding(journal.steps, 'failed'));
       case 'end':
-        if (move.as === 'frozen') return journal.turn({ kind: 'ended' }, stuck(journal.status));
+        if (move.as === 'frozen') {
+          const resumesByItself = this.config.resumesJobs && waitsForHosts(journal.status);
+          return journal.turn({ kind: 'ended' }, stuck(journal.status, resumesByItself));
+        }
         await journal.turn({ kind: 'ended' }, null, async (tx) => {
           if (move.as === 'done') await this.leftovers.supersedeCertificates(tx, journal.job);
           await this.context.release(tx, journal.job);

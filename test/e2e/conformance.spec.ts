@@ -189,6 +189,13 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     ['tls_in_config', edited('tls: required', 'tls: on')],
     ['tls_in_corosync', () => second().run('corosync-cmapctl -s quorum.device.net.tls str on')],
     ['device_points_at_instance', edited(/host: .*/, 'host: 10.77.0.99')],
+    [
+      'device_points_at_instance',
+      () =>
+        second().run(
+          `echo "$(corosync-cmapctl -g quorum.device.net.host | cut -d' ' -f4) $(corosync-cmapctl -g quorum.device.net.port | cut -d' ' -f4) required" >/etc/corosync/qdevice/umpire-side`,
+        ),
+    ],
     ['device_as_counted', edited('algorithm: ffsplit', 'algorithm: lms')],
   ])('%s of a node fails, and passes after the suggested reconcile job', async (code, breaks) => {
     await breaks();

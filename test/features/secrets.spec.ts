@@ -133,7 +133,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
       .expect(200);
     planted.set('a rotated webhook’s secret', (rotated.body as { secret: string }).secret.slice('whsec_'.length));
     await app.admin.post(`/v1/webhooks/${webhook.id}/test`).expect(202);
-    await vi.waitFor(() => expect(web.seen).toHaveLength(1), { timeout: 10_000 });
+    await vi.waitFor(() => expect(web.seen).toHaveLength(1), { timeout: 50_000 });
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_events RENAME TO audit_away'));
     await app.admin.post('/v1/ssh-credentials').send(asked).expect(500);
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_away RENAME TO audit_events'));

@@ -66,7 +66,7 @@ export const configUnreadable = (change: ConfigChange, { subject }: ConfigNode):
   error('config_unreadable', subject, `${configPathOf(change)} on ${subject} cannot be read.`);
 
 export const changedByHand = ({ subject }: ConfigNode): Finding => {
-  const message = `Someone else edited corosync.conf on ${subject} during this change. Their edit was kept.`;
+  const message = `Someone else edited corosync.conf on ${subject} during this change. Umpire does not overwrite the edit, so a retry fails until it is reverted. To keep it, give this job up, then reconcile the cluster.`;
   return error('config_changed', subject, message);
 };
 

@@ -48,7 +48,12 @@ const tlsRunning = ({ probe: { running } }: NodeSeen): Verdict => {
   return metIf(tls === 'required', fix, { tls });
 };
 
-const pointsAtInstance = ({ probe: { config, running }, instance }: NodeSeen): Verdict => {
+const pointsAtInstance = ({ probe: { config, running, hasStoredSide }, instance, repair }: NodeSeen): Verdict => {
+  if (hasStoredSide)
+    return failed(
+      `A hand-over was not finished, so the device ignores corosync.conf. Run a reconcile job: "${repair}".`,
+      { hasStoredSide },
+    );
   if (config === null || running === null) return unknown({ ...NO_CONFIG, ...NOT_RUNNING });
   const net = config.quorum.device?.net ?? null;
   const evidence = {

@@ -15,6 +15,8 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly config: ConfView | null;
   /** The running values of `quorum.device.…`, by key; null if they could not be read. */
   readonly running: ReadonlyMap<string, string> | null;
+  /** Whether an unfinished hand-over tells the device where to connect, instead of corosync.conf. */
+  readonly hasStoredSide: boolean;
   /** The guests of the whole Proxmox VE cluster; null if they could not be read. */
   readonly guests: readonly Guest[] | null;
   readonly isPveClusterStopped: boolean;
@@ -33,6 +35,7 @@ export const nodeProbe = (sections: Sections, askedAt: Instant): NodeProbe => {
     guests: guestsOf(sections),
     isPveClusterStopped: isPveClusterStopped(sections),
     running: cmapOf(answer(sections, 'cmap')),
+    hasStoredSide: answer(sections, 'side') !== null,
     keyMode: /^([0-7]{3,4}) \S*\/key4\.db$/m.exec(answer(sections, 'modes') ?? '')?.[1] ?? null,
     bootObstacles: bootObstaclesOf(sections),
     sbd: sbdFacts(sections),

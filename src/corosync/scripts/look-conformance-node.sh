@@ -9,6 +9,7 @@ section addresses ip -o addr show scope global
 section packages packages corosync corosync-qdevice
 section config base64 -w0 /etc/corosync/corosync.conf
 section cmap corosync-cmapctl quorum.device. nodelist.
+section side test -e /etc/corosync/qdevice/umpire-side
 section modes modes
 section boot boot_obstacles corosync-qdevice.service corosync.service
 section sbd sbd_state

@@ -120,7 +120,7 @@ describe('event streams', () => {
       const [token, path] = [await tokenOf(customerId), row.at(world.theirs)];
       expect([await open(token, 20, path), await open(token, 1, path)]).toEqual([[200], [429]]);
       requests.at(-2)?.destroy();
-      await expect.poll(() => open(token, 1, path), { timeout: 20_000 }).toEqual([200]);
+      await expect.poll(() => open(token, 1, path)).toEqual([200]);
     }
   });
 

@@ -214,7 +214,7 @@ onEachDatabase('alerts', (start) => {
     await app.vote(ABSENT);
     const passed = app.pass(600);
     try {
-      await expect.poll(() => rules(), { timeout: 15_000 }).toContain('vote_absent');
+      await expect.poll(() => rules()).toContain('vote_absent');
     } finally {
       resolve([]);
       await passed;

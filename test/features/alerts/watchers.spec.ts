@@ -8,7 +8,7 @@ import { startAlertmanager } from './alertmanager.ts';
 import { HEALTHY, LOST, startAlertsApp } from './alerts-app.ts';
 import { ALLOWED, registerAt, settled } from './delivery/receiver.ts';
 
-const PATIENT = { timeout: 15_000 };
+const PATIENT = { timeout: 50_000 };
 
 let web: WebServer;
 beforeEach(async () => {

@@ -72,9 +72,7 @@ onEachDatabase('a completely rewritten audit log whose checkpoint rows were dele
       told.push(detail);
       return Promise.resolve();
     });
-    await expect
-      .poll(() => told, { timeout: 10_000 })
-      .toEqual([expect.stringContaining('checkpoint-000000000301.txt')]);
+    await expect.poll(() => told).toEqual([expect.stringContaining('checkpoint-000000000301.txt')]);
     expect(app.logged()).toContain('checkpoint-000000000301.txt in UMPIRE_AUDIT_CHECKPOINT_DIR');
     await refused('checkpoint-000000000301.txt');
     expect((await app.admin.get('/v1/audit/checkpoints').expect(200)).body).toMatchObject({ items: [] });

@@ -85,6 +85,6 @@ onEachDatabase('a long-running export of the audit log', (start) => {
     const { token } = await app.tokenFor({ scopes: ['read'], customerId: other });
     expect((await begun(token)).statusCode).toBe(200);
     open.shift()?.destroy();
-    await expect.poll(async () => (await begun(first.token)).statusCode, { timeout: 20_000 }).toBe(200);
+    await expect.poll(async () => (await begun(first.token)).statusCode).toBe(200);
   });
 });

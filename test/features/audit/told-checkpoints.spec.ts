@@ -34,7 +34,7 @@ describe('a stored checkpoint of the audit log', () => {
     await app.umpire.app.get(KeepCheckpoints).run();
     const kept = ((await app.admin.get('/v1/audit/checkpoints').expect(200)).body as { items: { text: string }[] })
       .items;
-    await expect.poll(() => web.seen.length, { timeout: 12_000 }).toBe(2 * kept.length);
+    await expect.poll(() => web.seen.length).toBe(2 * kept.length);
     expect(kept).toHaveLength(1);
     expect(new Set(web.seen.map(({ path }) => path))).toEqual(new Set(['/of-the-customer', '/of-the-msp']));
     const told = web.seen.map(({ body }) => JSON.parse(body) as { type: string; data: { checkpoint: string } });
@@ -46,7 +46,7 @@ describe('a stored checkpoint of the audit log', () => {
     const before = web.seen.length;
     await app.database.write((tx) => tx.manager.query("UPDATE audit_events SET data = '{}' WHERE seq = 1"));
     app.clock.advance(DAY_MS);
-    await expect.poll(() => web.seen.length, { timeout: 12_000 }).toBe(before + 1);
+    await expect.poll(() => web.seen.length).toBe(before + 1);
     const { path, body } = web.seen.at(-1) ?? { path: '', body: '' };
     expect(path).toBe('/all-it-says');
     expect(JSON.parse(body)).toMatchObject({

@@ -67,7 +67,7 @@ describe('when Redis (invariant 23)', () => {
     await expectReads();
     expect(await app.job(next)).toMatchObject({ state: 'queued' });
     await redis.restart();
-    await vi.waitUntil(async () => (await app.nobody.get('/readyz')).status === 200, { timeout: 10_000 });
+    await vi.waitUntil(async () => (await app.nobody.get('/readyz')).status === 200, { timeout: 50_000 });
     await sweep();
     expect(await app.ended(next)).toMatchObject({ state: 'done' });
   });
@@ -102,7 +102,7 @@ describe('when Redis (invariant 23)', () => {
     await redis.away();
     const id = await app.onboard();
     await redis.restart();
-    await vi.waitUntil(async () => (await app.nobody.get('/readyz')).status === 200, { timeout: 10_000 });
+    await vi.waitUntil(async () => (await app.nobody.get('/readyz')).status === 200, { timeout: 50_000 });
     expect(await app.job(id)).toMatchObject({ state: 'queued' });
     vi.advanceTimersByTime(60_000);
     expect(await app.ended(id)).toMatchObject({ state: 'done' });

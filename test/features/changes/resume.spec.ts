@@ -6,7 +6,7 @@ import { startJobsApp, type JobsApp } from './jobs-app.ts';
 
 let app: JobsApp;
 beforeAll(async () => {
-  app = await startJobsApp();
+  app = await startJobsApp({ app: { config: { resumesJobs: true } } });
 });
 afterAll(() => app.close());
 
@@ -18,7 +18,10 @@ it('a job that froze because a node was away ends by itself when the node is bac
       : app.hosts.connect(target, options);
   app.hosts.before('complete-database.sh', () => void down.add(2), addressOf(2));
   const id = await app.onboard();
-  expect(await app.ended(id)).toMatchObject({ state: 'frozen', finding: { code: 'job_frozen' } });
+  expect(await app.ended(id)).toMatchObject({
+    state: 'frozen',
+    finding: { code: 'job_frozen', message: expect.stringMatching(/10\.77\.1\.2.*continues by itself/) },
+  });
   const retries = async (): Promise<unknown[]> => {
     await app.umpire.app.get(ResumeJobs, { strict: false }).now();
     return (await app.admin.get('/v1/audit/events?kind=job.retried').expect(200)).body.items;

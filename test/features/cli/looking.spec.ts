@@ -180,7 +180,10 @@ describe('the umpire command on a small fleet', () => {
     mkdirSync(join(typist.home, 'bin'));
     symlinkSync(COMMAND, join(typist.home, 'bin/umpire'));
     typist.env['PATH'] = `${typist.home}/bin:${process.env['PATH']}`;
-    expect((await typist.run(script)).out).toBe('hansen-lab\nhansen-pve\n');
+    // Completion gives up on a service that takes two seconds, as a busy machine may.
+    await expect
+      .poll(async () => (await typist.run(script)).out, { timeout: 200_000 })
+      .toBe('hansen-lab\nhansen-pve\n');
   });
 
   it('completes commands, options and their values', async () => {

@@ -27,7 +27,7 @@ describe('while somebody follows the votes, the arbiter', () => {
     const count = vi.spyOn(VotesStore.prototype, 'countStates');
     const roundsBegin = async (rounds: number): Promise<void> => {
       count.mockClear();
-      await expect.poll(() => count.mock.calls.length, { timeout: 20_000 }).toBeGreaterThanOrEqual(rounds);
+      await expect.poll(() => count.mock.calls.length).toBeGreaterThanOrEqual(rounds);
     };
     const checksInNextRounds = async (): Promise<unknown[]> => {
       await roundsBegin(1);

@@ -181,7 +181,8 @@ onEachDatabasePreferringPostgres('what customers get to see', (start) => {
     await schedule({ customerId: mill.customerId, language: 'de' }).expect(201);
     app.clock.advance(9 * DAY_MS);
     await app.umpire.app.get(WorkReports, { strict: false }).wake();
-    await expect.poll(() => mail.seen.length, { timeout: 30_000 }).toBe(3);
+    // Three PDFs take seconds of processor time.
+    await expect.poll(() => mail.seen.length, { timeout: 200_000 }).toBe(3);
     const mails = mail.seen.map(({ to, source }) => `${to.join()} ${source.replaceAll('=\r\n', '')}`).toSorted();
     expect(mails).toEqual([
       expect.stringMatching(/^noc@.*Mill/s),

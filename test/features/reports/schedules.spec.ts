@@ -122,7 +122,7 @@ onEachDatabase('a report schedule', (start) => {
     expect(report).toMatchObject({ customerId, from: '2026-11-01T00:00:00.000Z', to: '2026-12-01T00:00:00.000Z' });
     const path = `${PATH}/${report?.id}`;
     const { fileName, sha256 } = await ended(app.admin, path);
-    await expect.poll(() => [mail.seen.length, web.seen.length], { timeout: 8_000 }).toEqual([1, 1]);
+    await expect.poll(() => [mail.seen.length, web.seen.length]).toEqual([1, 1]);
     const { bytes } = await fileOf(app.admin, path);
     const [message] = mail.seen;
     expect(message?.to).toEqual(['it@eloi.example']);
@@ -152,7 +152,7 @@ onEachDatabase('a report schedule', (start) => {
     const back = instead(app, () => Promise.reject(new ReportFailure(tooLarge('50,000 rows'))));
     app.clock.advance(DAY_MS);
     await pass();
-    await expect.poll(() => [mail.seen.length, web.seen.length], { timeout: 8_000 }).toEqual(before.map((n) => n + 1));
+    await expect.poll(() => [mail.seen.length, web.seen.length]).toEqual(before.map((n) => n + 1));
     back();
     const notice = await app.database.read.manager.findOneByOrFail(NoticeRow, { event: 'report.failed' });
     expect(notice.subject).toMatch(/^Échec du rapport – Changements: Hôpital Saint-Éloi, 1er\sdéc\.\s2026 – /);

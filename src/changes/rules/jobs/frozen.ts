@@ -26,7 +26,7 @@ export const stuckSteps = ({ direction, steps }: ReportedJob): ReportedStep[] =>
  * An undo failed, or a step past the point of no return. The job keeps its target locked.
  * The finding keeps the reason for the undo, which the steps may no longer say.
  */
-export const stuck = (job: ReportedJob): Finding => {
+export const stuck = (job: ReportedJob, resumesByItself = false): Finding => {
   const [{ name, subject, finding: cause } = { name: '?', subject: 'job', finding: null }] = stuckSteps(job);
   const what =
     job.direction === 'backward'
@@ -34,7 +34,12 @@ export const stuck = (job: ReportedJob): Finding => {
       : `"${name}" on ${subject} failed, and the job can no longer be undone.`;
   const reason = job.finding;
   const kept = reason && { reason: reason.code, reasonSubject: reason.subject, reasonMessage: reason.message };
-  const message = `${what} ${cause?.message ?? ''} The job is frozen until this is fixed.`;
+  // A step of the whole cluster fails on one of its hosts, which the message of an SSH failure does not name.
+  const host = cause && cause.subject !== subject && !cause.message.includes(cause.subject) ? `${cause.subject}: ` : '';
+  const outlook = resumesByItself
+    ? 'The job is frozen, and continues by itself once all its hosts answer.'
+    : 'The job is frozen until this is fixed.';
+  const message = `${what} ${host}${cause?.message ?? ''} ${outlook}`;
   return withWaysOut(job, error('job_frozen', subject, message, { step: name, cause: cause?.code ?? '', ...kept }));
 };
 

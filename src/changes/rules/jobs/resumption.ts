@@ -24,9 +24,8 @@ export interface FrozenJob extends ReportedJob {
   readonly automaticRetries?: number | null;
 }
 
-/** Whether the job froze only because a host was away, and has an automatic retry left. */
+/** Whether the job is stuck only because a host was away, and has an automatic retry left. */
 export const waitsForHosts = (job: FrozenJob): boolean => {
-  if (job.state !== 'frozen' || job.finding?.code !== 'job_frozen') return false;
   const causes = stuckSteps(job).map(({ finding }) => finding?.code ?? '');
   const hasRetryLeft = (job.automaticRetries ?? 0) < PAUSES_MS.length;
   return hasRetryLeft && causes.length > 0 && causes.every((code) => HOST_AWAY.has(code));
@@ -34,4 +33,7 @@ export const waitsForHosts = (job: FrozenJob): boolean => {
 
 /** Whether to retry the job now, provided that its hosts answer. */
 export const isRetryDue = (job: FrozenJob, now: Instant): boolean =>
-  waitsForHosts(job) && hasElapsed(job.endedAt ?? now, PAUSES_MS[job.automaticRetries ?? 0] ?? 0, now);
+  job.state === 'frozen' &&
+  job.finding?.code === 'job_frozen' &&
+  waitsForHosts(job) &&
+  hasElapsed(job.endedAt ?? now, PAUSES_MS[job.automaticRetries ?? 0] ?? 0, now);

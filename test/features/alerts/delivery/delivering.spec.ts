@@ -39,10 +39,9 @@ onEachDatabase('notices for webhooks', (start) => {
     await web.close();
   });
 
-  const seen = (count: number) => expect.poll(() => web.seen.length, { timeout: 12_000 }).toBe(count);
+  const seen = (count: number) => expect.poll(() => web.seen.length).toBe(count);
   const stateOf = async (id: string) => (await deliveriesOf(app, `/v1/webhooks/${id}`)).map(({ state }) => state);
-  const becomes = (id: string, ...states: string[]) =>
-    expect.poll(() => stateOf(id), { timeout: 8_000 }).toEqual(states);
+  const becomes = (id: string, ...states: string[]) => expect.poll(() => stateOf(id)).toEqual(states);
 
   it('arrive signed, in the format of Standard Webhooks', async () => {
     const hook = await registerAt(app, web);
@@ -157,7 +156,7 @@ onEachDatabase('notices for webhooks', (start) => {
     await enqueue(app);
     const begunAt = app.clock.now();
     for (let attempt = 1; (await stateOf(hook.id))[0] === 'pending'; attempt += 1) {
-      await expect.poll(async () => (await deliveriesOf(app, path))[0]?.log.length, { timeout: 8_000 }).toBe(attempt);
+      await expect.poll(async () => (await deliveriesOf(app, path))[0]?.log.length).toBe(attempt);
       const next = (await deliveriesOf(app, path))[0]?.nextAttemptAt;
       if (next) app.clock.advance(Date.parse(next) - app.clock.now());
     }

@@ -35,7 +35,7 @@ describe('notices by e-mail', () => {
   const add = async (asked: object): Promise<string> =>
     ((await app.admin.post('/v1/mail-recipients').send(asked).expect(201)).body as { id: string }).id;
   const remove = (id: string) => app.admin.delete(`/v1/mail-recipients/${id}`).set('If-Match', '*').expect(204);
-  const seen = (count: number) => expect.poll(() => mail.seen.length, { timeout: 8_000 }).toBe(count);
+  const seen = (count: number) => expect.poll(() => mail.seen.length).toBe(count);
 
   it('reach the right mailboxes', async () => {
     const customerId = await app.customer('Acme');
@@ -64,7 +64,7 @@ describe('notices by e-mail', () => {
     const test = await app.admin.post(`${path}/test`).expect(202);
     expect(test.headers['location']).toBe(`${path}/deliveries/${(test.body as { id: string }).id}`);
     const log = async () => (await deliveriesOf(app, path))[0]?.log ?? [];
-    await expect.poll(async () => (await log()).length, { timeout: 8_000 }).toBe(1);
+    await expect.poll(async () => (await log()).length).toBe(1);
     expect((await log())[0]).toMatchObject({ status: 451, answer: expect.stringContaining('greylisted') as string });
     mail.refuse = null;
     app.clock.advance(MINUTE_MS);
@@ -79,7 +79,7 @@ describe('notices by e-mail', () => {
     const path = `/v1/mail-recipients/${id}`;
     mail.refuse = { code: 550, words: 'no such mailbox' };
     await enqueue(app);
-    await expect.poll(async () => (await deliveriesOf(app, path))[0]?.state, { timeout: 8_000 }).toBe('failed');
+    await expect.poll(async () => (await deliveriesOf(app, path))[0]?.state).toBe('failed');
     const [failed] = await deliveriesOf(app, path);
     expect(failed?.log).toMatchObject([{ status: 550, finding: { code: 'mail_refused' } }]);
     mail.refuse = null;

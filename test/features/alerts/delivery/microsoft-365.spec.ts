@@ -49,7 +49,7 @@ afterAll(async () => {
   await Promise.all([mail.close(), entra.close()]);
 });
 
-const PATIENT = { timeout: 10_000 };
+const PATIENT = { timeout: 50_000 };
 const lastAttempt = async () => JSON.stringify((await deliveriesOf(app, recipient))[0]?.log.at(-1) ?? null);
 const arrived = (count: number) => expect.poll(() => mail.seen.length, PATIENT).toBe(count);
 

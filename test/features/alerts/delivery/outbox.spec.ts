@@ -42,9 +42,7 @@ describe('pending deliveries survive a restart', () => {
     const second = await restarted(first);
     web.answer = (response) => void response.writeHead(204).end();
     second.clock.advance(10 * SECOND_MS);
-    await expect
-      .poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state, { timeout: 5_000 })
-      .toBe('delivered');
+    await expect.poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state).toBe('delivered');
     expect(web.seen).toHaveLength(2);
   });
 
@@ -59,9 +57,7 @@ describe('pending deliveries survive a restart', () => {
     expect(performance.now() - before).toBeLessThan(6_000);
     web.answer = (response) => void response.writeHead(204).end();
     const second = await start({ dataDirectory: first.config.dataDirectory, clock: first.clock });
-    await expect
-      .poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state, { timeout: 5_000 })
-      .toBe('delivered');
+    await expect.poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state).toBe('delivered');
     expect((await deliveriesOf(second, `/v1/webhooks/${id}`))[0]).toMatchObject({ attempts: 1, sequence: 1 });
   });
 
@@ -70,9 +66,7 @@ describe('pending deliveries survive a restart', () => {
     web.answer = (response) => void response.writeHead(500).end();
     const { id } = await registerAt(app, web);
     await enqueue(app);
-    await expect
-      .poll(async () => (await deliveriesOf(app, `/v1/webhooks/${id}`))[0]?.log.length, { timeout: 5_000 })
-      .toBe(1);
+    await expect.poll(async () => (await deliveriesOf(app, `/v1/webhooks/${id}`))[0]?.log.length).toBe(1);
     web.answer = (response) => void response.writeHead(204).end();
     const dueAt = plus(app.clock.now(), 60 * SECOND_MS);
     await app.database.write((tx) => tx.manager.update(Delivery, { targetId: id }, { claim: 'of-the-dead', dueAt }));
@@ -83,9 +77,7 @@ describe('pending deliveries survive a restart', () => {
     const first = await start();
     const id = await killWithOneInHand(first);
     const second = await restarted(first);
-    await expect
-      .poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state, { timeout: 5_000 })
-      .toBe('delivered');
+    await expect.poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state).toBe('delivered');
   });
 
   describe('with several processes on PostgreSQL', () => {
@@ -102,7 +94,7 @@ describe('pending deliveries survive a restart', () => {
         const second = await start({ config: { databaseUrl, kekFile: first.config.kekFile }, clock: first.clock });
         const hooks = await Promise.all(['a', 'b', 'c', 'd'].map((name) => registerAt(first, web, { name })));
         await Promise.all(Array.from({ length: 40 }, (_, n) => enqueue(n % 2 ? first : second, { data: { n } })));
-        await expect.poll(() => web.seen.length, { timeout: 20_000 }).toBe(160);
+        await expect.poll(() => web.seen.length).toBe(160);
         await new Promise((resolve) => setTimeout(resolve, 1_500));
         expect(web.seen).toHaveLength(160);
         for (const { id } of hooks) {
@@ -123,7 +115,7 @@ describe('pending deliveries survive a restart', () => {
         await new Promise((resolve) => setTimeout(resolve, 1_500));
         expect(web.seen).toHaveLength(1);
         second.clock.advance(SECOND_MS);
-        await expect.poll(() => web.seen.length, { timeout: 5_000 }).toBe(2);
+        await expect.poll(() => web.seen.length).toBe(2);
         await expect.poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state).toBe('delivered');
       });
 

@@ -61,7 +61,7 @@ describe('the URL and the credential of a webhook', () => {
     const path = `/v1/webhooks/${id}`;
     const { body: test } = await app.admin.post(`${path}/test`).expect(202);
     const log = async () => (await shown(app.admin, `${path}/deliveries/${test.id}`)).log;
-    await expect.poll(log, { timeout: 20_000 }).toMatchObject([{ finding: { code: 'seal_broken' } }]);
+    await expect.poll(log).toMatchObject([{ finding: { code: 'seal_broken' } }]);
     await patch(app.admin, path, { name: 'other' }).expect(400);
     expect((await patch(app.admin, path, { url: urlWith('new') }).expect(200)).body.url).toBe(urlWith('new'));
   });

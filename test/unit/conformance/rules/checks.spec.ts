@@ -325,6 +325,7 @@ describe('a node', () => {
       ['failed device_points_at_instance'],
       { config: configWith('host: 10.77.0.2', 'host: 10.77.0.9') },
     ],
+    ['a hand-over was given up', ['failed device_points_at_instance'], { side: output('') }],
     ['two nodes use lms', ['failed device_as_counted'], { config: configWith('ffsplit', 'lms') }],
     ['the device has two votes', ['failed device_as_counted'], { config: configWith('votes: 1', 'votes: 2') }],
     ['the key is world-readable', ['failed key_file_private'], { modes: output('664 /db/key4.db') }],

@@ -12,7 +12,7 @@ import {
 import { stoppedByFreeze, stuck, targetGone } from '../../../../../src/changes/rules/jobs/frozen.ts';
 import { givenUp, type GivenUpJob } from '../../../../../src/changes/rules/jobs/given-up.ts';
 import { advance, type Progress } from '../../../../../src/changes/rules/jobs/progress.ts';
-import { isRetryDue, PAUSES_MS, waitsForHosts } from '../../../../../src/changes/rules/jobs/resumption.ts';
+import { isRetryDue, PAUSES_MS } from '../../../../../src/changes/rules/jobs/resumption.ts';
 import { error } from '../../../../../src/kernel/finding.ts';
 import type { Instant } from '../../../../../src/kernel/time.ts';
 import { job, legalEvents } from './job-worlds.ts';
@@ -121,7 +121,9 @@ describe('in the random lives of jobs of every kind', () => {
   });
 
   it('a job continues by itself only if absent hosts alone stopped it, a limited number of times, with growing pauses', () => {
-    const waiting = ALL.map((one) => ({ ...one, endedAt: 0 as Instant })).filter(waitsForHosts);
+    const waiting = ALL.map((one) => ({ ...one, endedAt: 0 as Instant })).filter((one) =>
+      isRetryDue(one, 0 as Instant),
+    );
     expect(waiting.length).toBeGreaterThan(10);
     for (const one of waiting) {
       expect(one).toMatchObject({ state: 'frozen', finding: { code: 'job_frozen' } });
