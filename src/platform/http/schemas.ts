@@ -23,6 +23,21 @@ export const label = z
   .max(200)
   .refine((name) => flawInName(name) === null, { error: ({ input }) => flawInName(String(input)) ?? undefined });
 
+export const actionSchema = z
+  .object({
+    command: z.string().describe('Can be pasted into a shell as it is.'),
+    hosts: z.array(z.string()).describe('The hosts on which root runs the command. Empty for the `umpire` command.'),
+    request: z
+      .object({
+        method: z.enum(['POST', 'PATCH', 'DELETE']),
+        path: z.string(),
+        body: z.record(z.string(), z.unknown()),
+      })
+      .nullable()
+      .describe('Does the same as the command. null if the service cannot do it, or needs more from the user.'),
+  })
+  .meta({ id: 'Action', description: 'A remedy with its real values.' });
+
 const remedy = z.string().nullable().default(null).describe('What to do about it.');
 const withRemedy = <T extends { code: string }>(found: T): T => ({ ...found, remedy: remedyFor(found.code) });
 
