@@ -1,3 +1,5 @@
+import type { FindingCode } from './findings/catalogue.ts';
+
 /**
  * Problems are data: a stable code, a severity, a subject and the figures behind it. Only `message` is text for users. Findings know nothing
  * of HTTP.
@@ -7,7 +9,7 @@ type Severity = 'error' | 'warning' | 'info';
 export type Params = Readonly<Record<string, string | number | boolean | readonly string[] | readonly number[]>>;
 
 export interface Finding {
-  /** Stable, machine-readable, `snake_case`; callers may switch on it. */
+  /** Stable, machine-readable, `snake_case`; callers may switch on it. A stored finding can have a code that is no longer declared. */
   readonly code: string;
   readonly severity: Severity;
   /** What it is about: the address of a node, the name of a cluster, the path of a field. */
@@ -19,7 +21,7 @@ export interface Finding {
 
 const finding =
   (severity: Severity) =>
-  (code: string, subject: string, message: string, params: Params = {}): Finding => ({
+  (code: FindingCode, subject: string, message: string, params: Params = {}): Finding => ({
     code,
     severity,
     subject,

@@ -1,4 +1,5 @@
 import type { Finding } from './finding.ts';
+import type { FindingCode } from './findings/catalogue.ts';
 
 /** Why a request was refused. */
 export type RefusalReason =
@@ -21,7 +22,7 @@ export class Refusal extends Error {
   constructor(
     readonly reason: RefusalReason,
     /** Stable, machine-readable, `snake_case`; callers may switch on it. */
-    readonly code: string,
+    readonly code: FindingCode,
     readonly detail: string,
     readonly findings: readonly Finding[] = [],
     /** After how many seconds the same request may succeed, if known. */
@@ -33,7 +34,7 @@ export class Refusal extends Error {
 
 const because =
   (reason: RefusalReason) =>
-  (code: string, detail: string, findings: readonly Finding[] = []): Refusal =>
+  (code: FindingCode, detail: string, findings: readonly Finding[] = []): Refusal =>
     new Refusal(reason, code, detail, findings);
 
 /** Also used for resources outside the caller's scope, so that the caller cannot tell whether they exist. */
@@ -61,9 +62,9 @@ export const unauthenticated = because('unauthenticated');
 export const forbidden = because('forbidden');
 
 /** The caller sends too many requests. @param seconds after which it may try again */
-export const tooOften = (code: string, detail: string, seconds: number): Refusal =>
+export const tooOften = (code: FindingCode, detail: string, seconds: number): Refusal =>
   new Refusal('too-often', code, detail, [], Math.max(1, Math.ceil(seconds)));
 
 /** A required component is unavailable. @param seconds after which the caller may try again */
-export const unavailable = (code: string, detail: string, seconds: number): Refusal =>
+export const unavailable = (code: FindingCode, detail: string, seconds: number): Refusal =>
   new Refusal('unavailable', code, detail, [], seconds);

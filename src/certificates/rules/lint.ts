@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { sameBytes } from './bytes.ts';
 import { COMMON_NAME, type CertificateReading, type NameReading } from './certificate-reading.ts';
 import type { CertificateOrder } from './order.ts';
@@ -32,7 +33,7 @@ export interface LintCase {
 }
 
 interface Lint {
-  readonly code: string;
+  readonly code: FindingCode;
   readonly holds: (certificate: LintCase) => boolean;
   readonly broken: string;
 }

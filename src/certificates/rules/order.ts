@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { iso } from '../../kernel/time.ts';
 import type { KeyFamily, Profile } from './profile.ts';
 import type { SerialNumber } from './serial.ts';
@@ -30,7 +31,7 @@ export interface CertificateOrder {
 export const judgeOrder = (order: CertificateOrder, profile: Profile, issuer: Validity | null): readonly Finding[] => {
   const { notBefore, notAfter } = order.validity;
   const refusals: Finding[] = [];
-  const refuse = (code: string, message: string): void => {
+  const refuse = (code: FindingCode, message: string): void => {
     const params = { notBefore: iso(notBefore), notAfter: iso(notAfter), serial: order.serial };
     refusals.push(error(code, order.commonName, message, params));
   };

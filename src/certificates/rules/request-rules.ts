@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 
 /** A parsed public key. Curves have OpenSSL's names. */
 export type PublicKeyReading =
@@ -18,7 +19,7 @@ export interface PresentedRequest {
 export const MAX_REQUEST_BYTES = 16 * 1_024;
 
 interface KeyRule {
-  readonly code: string;
+  readonly code: FindingCode;
   readonly allows: (key: PublicKeyReading) => boolean;
   readonly refusal: string;
 }

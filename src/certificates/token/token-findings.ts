@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 
 /** How `pkcs11-tool` failed. */
 export interface ToolFailure {
@@ -18,7 +19,7 @@ const ACCEPTS_NO_PIN = ['CKR_PIN_LOCKED', 'CKR_PIN_EXPIRED', 'CKR_USER_PIN_NOT_I
 /** Explains a failure of `pkcs11-tool`, and what to do. */
 export const tokenFinding = ({ spawnError, isTooSlow, stderr }: ToolFailure, token: string): Finding => {
   const returnValue = RETURN_VALUE.exec(stderr)?.[0] ?? null;
-  const finding = (code: string, message: string): Finding =>
+  const finding = (code: FindingCode, message: string): Finding =>
     error(code, token, message, returnValue === null ? {} : { returnValue });
   if (spawnError === 'ENOENT') {
     return finding('token_tool_missing', 'The program pkcs11-tool is missing. Install the package opensc.');

@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 
 /** `unknown`: the host could not be read, or its output was not understood. That never counts as `met` (invariant 21). */
 export const CHECK_RESULTS = ['met', 'failed', 'unknown'] as const;
@@ -23,7 +24,7 @@ export const metIf = (holds: boolean, mend: string, evidence: Evidence): Verdict
 /** A rule that hosts must meet. */
 export interface Check<Seen> {
   /** Stable. Describes what is true if the check is met. */
-  readonly code: string;
+  readonly code: FindingCode;
   readonly title: string;
   readonly check: (seen: Seen) => Verdict;
 }

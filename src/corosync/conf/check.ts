@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { cmapOf } from './cmap.ts';
 import type { NetDevice } from './net-device.ts';
 import { errorAt } from './parse-faults.ts';
@@ -21,7 +22,7 @@ interface Candidate extends Intent {
 }
 
 interface Rule {
-  readonly code: string;
+  readonly code: FindingCode;
   readonly subject: string;
   readonly forbids: (candidate: Candidate) => boolean;
   readonly because: string;

@@ -1,4 +1,5 @@
 import { error, type Finding, type Params } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { invisibleIn, slipIn } from './slips.ts';
 
 const NAME_CHARACTERS = 'Letters, digits, ".", "_", "-", "/" and ":" are allowed, three characters at least.';
@@ -36,8 +37,13 @@ const WORDS = {
 export type Fault = keyof typeof WORDS;
 
 /** An error about one line of corosync.conf, counted from 1. */
-export const errorAt = (code: string, subject: string, line: number, message: string, params: Params = {}): Finding =>
-  error(code, subject, `Line ${line} of corosync.conf: ${message}`, { ...params, line });
+export const errorAt = (
+  code: FindingCode,
+  subject: string,
+  line: number,
+  message: string,
+  params: Params = {},
+): Finding => error(code, subject, `Line ${line} of corosync.conf: ${message}`, { ...params, line });
 
 /** The finding for a file that is refused at this line. */
 export const explain = (fault: Fault, line: number, words: string = WORDS[fault]): Finding =>

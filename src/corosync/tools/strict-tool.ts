@@ -1,4 +1,5 @@
 import { error, type Finding, type Params } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { excerpt } from './escaped-text.ts';
 import { LineReader, Unreadable } from './line-reader.ts';
 import { wasKilled, type Tool } from './tool.ts';
@@ -16,12 +17,12 @@ export const OUTPUT_LIMIT: OutputLimit = { characters: 1024 * 1024, lines: 20_00
 /** What makes one tool different from another. */
 interface StrictTool<T> {
   /** The prefix of its finding codes: `<code>_unreadable` and `<code>_down`. */
-  readonly code: string;
+  readonly code: 'quorumtool' | 'qdevice' | 'qnetd' | 'pvecm';
   readonly command: readonly string[];
   /** The name of the daemon, for messages. */
   readonly daemon: string;
   /** The code of the finding for a hanging daemon. */
-  readonly hungCode: string;
+  readonly hungCode: FindingCode;
   /** True only if the tool explicitly reports that the daemon does not run. */
   saysDown(output: ToolOutput): boolean;
   /** Explains an output that cannot be parsed, if its cause is a known one. */

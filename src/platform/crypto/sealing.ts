@@ -1,5 +1,6 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import type { Kek, Keyring } from './kek.ts';
 import { randomNonce } from './random.ts';
 import { Secret } from './secret.ts';
@@ -71,5 +72,5 @@ const decrypt = (bytes: Buffer, nonce: Buffer, place: Place, kek: Kek): string =
 const boundTo = ({ table, column, id }: Place, kek: Kek): Buffer =>
   Buffer.from(JSON.stringify([VERSION, kek.id, table, column, id]), 'utf8');
 
-const refuse = (code: string, { table, column, id }: Place, why: string) =>
+const refuse = (code: FindingCode, { table, column, id }: Place, why: string) =>
   fail(error(code, `${table}.${column}`, `A stored secret cannot be opened. ${why}`, { id }));

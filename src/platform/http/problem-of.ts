@@ -1,8 +1,9 @@
 import { HttpException } from '@nestjs/common';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { Refusal } from '../../kernel/refusal.ts';
 import { Problem, problemOfRefusal } from './problem.ts';
 
-const CODES: Readonly<Record<number, string>> = {
+const CODES: Readonly<Record<number, FindingCode>> = {
   400: 'bad_request',
   401: 'unauthorized',
   403: 'forbidden',

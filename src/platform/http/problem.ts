@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import type { Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import type { Refusal, RefusalReason } from '../../kernel/refusal.ts';
 import { problemSchema } from './schemas.ts';
 
@@ -7,7 +8,7 @@ import { problemSchema } from './schemas.ts';
 export class Problem extends Error {
   constructor(
     readonly status: number,
-    readonly code: string,
+    readonly code: FindingCode,
     readonly detail: string,
     readonly findings: readonly Finding[] = [],
     /** For `Retry-After`, in seconds. */
@@ -35,7 +36,7 @@ export const problemOfRefusal = ({ reason, code, detail, findings, retryAfter }:
   new Problem(STATUSES[reason], code, detail, findings, retryAfter);
 
 /** `unknown_field` reads "Unknown field". */
-export const titleOf = (code: string): string => code.charAt(0).toUpperCase() + code.slice(1).replaceAll('_', ' ');
+export const titleOf = (code: FindingCode): string => code.charAt(0).toUpperCase() + code.slice(1).replaceAll('_', ' ');
 
 export const documentOf = (problem: Problem, requestId: string): z.output<typeof problemSchema> =>
   problemSchema.parse({

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { remedyFor } from '../../kernel/findings/catalogue.ts';
 import { flawInName } from '../../kernel/one-line.ts';
-import { remedyFor } from './remedies.ts';
 
 /** Small schemas that the resources' schemas share. */
 export const uuid = z.uuid().toLowerCase();

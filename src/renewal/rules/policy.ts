@@ -1,6 +1,7 @@
 import { certificateProfile, usualValidityMinutes, type Profile } from '../../certificates/rules/profile.ts';
 import type { Validity } from '../../certificates/rules/validity.ts';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { DAY_MS, MINUTE_MS } from '../../kernel/time.ts';
 
 /** Certificates that are renewed automatically. A CA is rolled over by a campaign instead. */
@@ -60,7 +61,7 @@ export const renewalPolicy = (kind: RenewedKind, settings: RenewalSettings): Res
   return succeed({ kind, profile: profile.value, renewBeforeMs: Math.round(renewBeforeMs) } as RenewalPolicy);
 };
 
-const badWindow = (code: string, kind: RenewedKind, why: string, settings: RenewalSettings) => {
+const badWindow = (code: FindingCode, kind: RenewedKind, why: string, settings: RenewalSettings) => {
   const { validityMinutes, renewBeforeMinutes } = settings;
   const { min, max } = windowBounds(validityMinutes);
   return error(

@@ -1,6 +1,7 @@
 import type { QnetdClient, QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import { isStandIn } from '../../corosync/qnetd/voting.ts';
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { comesFrom, isVerified, plainAddress, shareOneAddress, UNLESS_TRANSLATED } from './addresses.ts';
 
 /** A registered cluster that may connect to an instance. */
@@ -28,7 +29,7 @@ interface Claim {
 
 const identityOf = ({ client, listed }: Claim): string => `node ${client.nodeId} of "${listed.name}"`;
 
-const found = (code: string, finding: typeof error, { client, listed }: Claim, text: string): Finding =>
+const found = (code: FindingCode, finding: typeof error, { client, listed }: Claim, text: string): Finding =>
   finding(code, listed.name, `The client at ${client.address}:${client.port} ${text}`, {
     cluster: listed.name,
     nodeId: client.nodeId,

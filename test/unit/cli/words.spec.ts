@@ -8,7 +8,7 @@ import { milliseconds } from '../../../src/cli/command.ts';
 import { Stop } from '../../../src/cli/exit.ts';
 import { readFleet } from '../../../src/cli/fleet/fleet-file.ts';
 import { tally } from '../../../src/cli/terminal/tally.ts';
-import { remedyFor } from '../../../src/platform/http/remedies.ts';
+import { remedyFor } from '../../../src/kernel/findings/catalogue.ts';
 
 describe('the picture of a vote', () => {
   it.each([

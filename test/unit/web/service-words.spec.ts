@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ALERT_RULES } from '../../../src/alerts/rules/rule.ts';
 import { STEP_WORDS } from '../../../src/changes/rules/jobs/step-words.ts';
-import { remedyFor } from '../../../src/platform/http/remedies.ts';
+import { remedyFor } from '../../../src/kernel/findings/catalogue.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { MINOR_EVENTS } from '../../../web/words/service/events.ts';
 import { words as french } from '../../../web/words/service/french.ts';

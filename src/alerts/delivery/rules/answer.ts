@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
+import type { FindingCode } from '../../../kernel/findings/catalogue.ts';
 import type { FormatName } from './receivers/format.ts';
 import { fitted } from './receivers/text.ts';
 
@@ -21,7 +22,7 @@ export const meaningOf = (
   { name, format }: { readonly name: string; readonly format: FormatName },
 ): { readonly finding: Finding | null; readonly retry: 'later' | 'never' | 'gone' } => {
   if (status >= 200 && status <= 299) return { finding: null, retry: 'later' };
-  const finding = (code: string, message: string): Finding => error(code, name, message, { status });
+  const finding = (code: FindingCode, message: string): Finding => error(code, name, message, { status });
   if (status === GONE) {
     const message = 'The receiver answered 410 (Gone), so the webhook was disabled.';
     return { finding: finding('webhook_gone', message), retry: 'gone' };

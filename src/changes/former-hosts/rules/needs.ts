@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
+import type { FindingCode } from '../../../kernel/findings/catalogue.ts';
 import { quoted } from '../../../kernel/shell-word.ts';
 
 /** A cluster that may still ask a qnetd for its vote. */
@@ -23,7 +24,12 @@ export const needsOf = <Need extends NamedNeed>(needs: readonly Need[], instance
 const MAX_NAMED = 5;
 
 /** @param qnetd what is needed, as the object of a sentence */
-export const stillNeeded = (code: string, subject: string, qnetd: string, needs: readonly NamedNeed[]): Finding[] => {
+export const stillNeeded = (
+  code: FindingCode,
+  subject: string,
+  qnetd: string,
+  needs: readonly NamedNeed[],
+): Finding[] => {
   const clusters = [...new Map(needs.map(({ cluster }) => [cluster.id, cluster])).values()];
   if (clusters.length === 0) return [];
   const names = clusters.slice(0, MAX_NAMED).map(({ name }) => name);

@@ -1,0 +1,38 @@
+import { each, type Declarations } from './declaration.ts';
+
+export const AGENTS = {
+  invalid_report_target: {
+    remedy: '`options.reportTo` is `https://HOST`, perhaps with `:PORT` and a path; no user, query or fragment.',
+  },
+  report_target_in_the_open: {
+    remedy: 'With http to a name or a public address, anybody on the way could read the tokens. Use an https URL.',
+  },
+  report_target_in_clear: {
+    remedy:
+      'A warning: http to a private address. That is fine in a network that only you use; otherwise put TLS in front of the service.',
+  },
+  agent_installed: { remedy: 'Run `remove-agent` first. A new agent gets new tokens.' },
+  curl_missing: { remedy: 'curl was there when the job was planned, and is now missing. Try again.' },
+  agent_not_written: {
+    remedy:
+      "The agent's files could not be written on that node: check free space and mounts. Nothing of it remains there.",
+  },
+  agent_not_started: {
+    remedy: '`systemctl status umpire-agent` while it is tried, or `journalctl -u umpire-agent` after.',
+  },
+  agent_not_heard: {
+    remedy:
+      'The service received no report from that node. The message has what curl said there: `(6)` the name does not resolve, `(7)` or `(28)` no connection, `(60)` the node does not trust the certificate, 404 or 502 a proxy.',
+  },
+  agent_heard_elsewhere: {
+    remedy:
+      "Something other than this service answered the node's report. Check where `reportTo` leads from that node.",
+  },
+  ...each(['agent_not_stopped', 'agent_not_removed'], {
+    remedy: '`systemctl status umpire-agent`, `mount` on that node; then run `remove-agent` again.',
+  }),
+  agent_left_behind: {
+    remedy:
+      'The token is refused, but the files are still on the node. Fix `params.cause`, then run `remove-agent` again.',
+  },
+} satisfies Declarations;

@@ -1,0 +1,114 @@
+import { each, type Declarations } from './declaration.ts';
+
+export const ARBITER = {
+  arbiter_not_prepared: { remedy: 'Run a `prepare-arbiter` job first.' },
+  already_prepared: { remedy: 'Nothing to do: it has a certificate from Umpire and demands TLS.' },
+  arbiter_is_a_guest: {
+    remedy:
+      'The arbiter is a guest of the cluster (`params.guest`). Use an arbiter outside it. If that guest is only an old copy, delete it or change its MAC addresses and UUID.',
+    see: ['onboarding.md#an-arbiter-inside-its-cluster'],
+  },
+  arbiter_is_a_node: { remedy: 'The arbiter runs corosync, or is a node of this cluster. Use a separate host.' },
+  arbiter_in_use: {
+    remedy:
+      'Its qnetd has clients with certificates of another CA, and preparing it would lock them out. Prepare a qnetd for each customer instead (`customerId`), and adopt their clusters with `reconcile` jobs (`"to": "own"`). If it is a customer\'s qnetd already, it belongs to another installation: use other ports. If it is this installation\'s, the records are out of date: `umpire api POST restore`.',
+    see: ['backups.md#if-the-key-file-is-lost'],
+  },
+  arbiter_full: {
+    remedy:
+      "Its qnetd can hardly open more connections, and a full one does not let clients reconnect. Use another arbiter. Debian's own unit allows 1024 files: a drop-in with `LimitNOFILE=4096` makes room after its next restart (which clusters can afford that). The limit is 4,000 clients for each qnetd.",
+    see: ['risk.md#may-qnetd-be-stopped'],
+  },
+  ...each(['arbiter_tls_not_required', 'arbiter_accepts_plaintext'], {
+    remedy:
+      'qnetd accepts clients without TLS. Put `COROSYNC_QNETD_OPTIONS="-s req"` into `/etc/default/corosync-qnetd`, and read arbiter.md before you restart it.',
+    see: ['arbiter.md#restarting-it'],
+  }),
+  arbiter_asks_no_certificate: { remedy: "Something added `-c off` to qnetd's options. Remove it." },
+  arbiter_certificate_differs: {
+    remedy:
+      "Another certificate answers on qnetd's port than the one that was installed. `ss -ltnp` on the arbiter shows what listens there.",
+  },
+  name_taken: {
+    remedy:
+      'This name, in any letter case, is already used on this arbiter. Rename one cluster, or use another arbiter. For an arbiter: choose another name.',
+  },
+  qnetd_restarting: {
+    remedy:
+      'qnetd crashed or was restarted a moment ago. See `journalctl -u corosync-qnetd -t corosync-qnetd`, and try again after it has run for a minute.',
+  },
+  qnetd_hung: {
+    remedy:
+      'qnetd runs but does not answer. See its journal. A restart takes the vote from every cluster for seconds, so check first.',
+    see: ['risk.md#may-qnetd-be-stopped'],
+  },
+  qnetd_in_use: {
+    remedy:
+      'Clients connected in the meantime, or qnetd does not say whether it has any. So it was not restarted, and the job was undone. `corosync-qnetd-tool -l` shows who they are.',
+  },
+  options_not_written: {
+    remedy:
+      '`/etc/default/corosync-qnetd` could not be saved or written, and is unchanged. Usually the disk is full: free some space, then try again.',
+  },
+  qnetd_not_started: { remedy: 'See `journalctl -t corosync-qnetd` on the arbiter. The reason is only in syslog.' },
+  qnetd_privileged: { remedy: "qnetd runs as root. Restore Debian's unit, which has `User=coroqnetd`." },
+  qnetd_timeout: {
+    remedy:
+      "The service cannot reach qnetd's port on the arbiter: `params` and `GET /v1/arbiters/{id}` have it (5410 and up, or 5403 if shared). Open it in every firewall, for the service and for the nodes.",
+  },
+  qnetd_refused: { remedy: 'Nothing listens on the port. `systemctl status corosync-qnetd`.' },
+  qnetd_unreachable: { remedy: "The arbiter's name does not resolve, or there is no route to it." },
+  qnetd_closed: { remedy: 'qnetd closed the connection. See its journal, and check any firewall or proxy in between.' },
+  qnetd_error: { remedy: 'qnetd refused the test. See its journal and its version; Umpire is tested with 3.0.3.' },
+  qnetd_tls_failed: {
+    remedy:
+      'The TLS handshake with qnetd failed. Check what listens on its port (`ss -ltnp`), and its certificate: `certutil -L -d /etc/corosync/qnetd/nssdb`.',
+  },
+  not_qnetd: { remedy: "Something else listens on qnetd's port." },
+  arbiter_port_closed: {
+    remedy:
+      "A node cannot connect to the qnetd that the job needs. The message has the port and the reason. If it names Umpire's own firewall, run its command. Otherwise open that port between the nodes and the arbiter: each customer's qnetd has its own. `corosync.conf` was not changed.",
+  },
+  arbiter_address_loopback: {
+    remedy:
+      "The arbiter's address is written to the nodes, so it must lead from them to the arbiter. Change it on the arbiter's page, or with `umpire api PATCH arbiters/ID address=ADDRESS`. If it is a name, also check `/etc/hosts` on the node.",
+  },
+  arbiter_not_gone: {
+    remedy:
+      'The arbiter answers, so the steps on it are needed too: leave `arbiterGone` out. If it was cut off a moment ago, try again after half a minute.',
+  },
+  arbiter_left_behind: {
+    remedy:
+      'Nothing to do now. If that host ever comes back, delete `params.database` there before it is on the network.',
+  },
+  instance_not_named: {
+    remedy: 'This arbiter has a qnetd for each customer. Name one: `"options": {"customerId": "…"}`.',
+  },
+  instance_not_there: {
+    remedy:
+      'For `move`: run a `prepare-arbiter` job for this customer first. With `"to": "shared"`: this arbiter has no shared qnetd.',
+  },
+  name_not_confirmed: { remedy: "Erasure: send the customer's name as `GET /v1/customers/{id}` shows it." },
+  ...each(['cluster_still_there', 'instance_still_there', 'job_still_there'], {
+    remedy: 'Erasure: first remove what the finding names.',
+    see: ['erasure.md'],
+  }),
+  instance_in_use: {
+    remedy:
+      '`retire-instance`: off-board and delete its clusters, or `move` them; `GET /v1/arbiters/{id}/clients` names who is connected. If the message names clusters that still depend on the qnetd or its host, run `umpire reconcile CLUSTER` for each.',
+  },
+  database_not_deleted: {
+    remedy:
+      'The directory still holds a private key. Check whether the file system on that host is read-only, and what is mounted there.',
+  },
+  instance_kept: {
+    remedy:
+      'The job is done, but the directory still exists. Delete it by hand: it holds the key of a qnetd that no longer runs.',
+  },
+  already_there: { remedy: 'Nothing to do: that qnetd already serves the cluster.' },
+  no_port_left: { remedy: 'Widen `UMPIRE_QNETD_PORTS` and restart the service, or use another arbiter.' },
+  unit_not_written: { remedy: "Check the arbiter's disk: `df /etc /var`." },
+  qnetd_not_stopped: {
+    remedy: '`systemctl status` of the unit on the arbiter says why. Try again when it has stopped.',
+  },
+} satisfies Declarations;

@@ -1,0 +1,80 @@
+import { AGENTS } from './agents.ts';
+import { API } from './api.ts';
+import { API_ACCESS } from './api-access.ts';
+import { API_CONFLICTS } from './api-conflicts.ts';
+import { ARBITER } from './arbiter.ts';
+import { CAMPAIGNS } from './campaigns.ts';
+import { CERTIFICATES } from './certificates.ts';
+import { CHANGED_CLUSTER } from './changed-cluster.ts';
+import { CONFORMANCE } from './conformance.ts';
+import { COROSYNC_CONF } from './corosync-conf.ts';
+import type { Declaration } from './declaration.ts';
+import { FAILOVER } from './failover.ts';
+import { HOSTS } from './hosts.ts';
+import { KEYS } from './keys.ts';
+import { NODE_COUNT } from './node-count.ts';
+import { NODES } from './nodes.ts';
+import { NOTIFICATIONS } from './notifications.ts';
+import { OFFBOARDING } from './offboarding.ts';
+import { RECORDS } from './records.ts';
+import { REPORTS } from './reports.ts';
+import { RESTARTS } from './restarts.ts';
+import { REVOCATION } from './revocation.ts';
+import { SERVICE } from './service.ts';
+import { SSH } from './ssh.ts';
+import { STEPS } from './steps.ts';
+import { TOOLS } from './tools.ts';
+import { VOTE_ARBITER } from './vote-arbiter.ts';
+import { VOTE_NODES } from './vote-nodes.ts';
+import { VOTES } from './votes.ts';
+import { WATCHDOGS } from './watchdogs.ts';
+
+/** Every code of a finding or a refusal is declared once, in the file of its subject. */
+export const SUBJECTS = {
+  NODES,
+  WATCHDOGS,
+  CHANGED_CLUSTER,
+  OFFBOARDING,
+  ARBITER,
+  FAILOVER,
+  COROSYNC_CONF,
+  NODE_COUNT,
+  HOSTS,
+  SSH,
+  RECORDS,
+  STEPS,
+  CAMPAIGNS,
+  CONFORMANCE,
+  VOTES,
+  VOTE_ARBITER,
+  VOTE_NODES,
+  RESTARTS,
+  TOOLS,
+  CERTIFICATES,
+  KEYS,
+  REVOCATION,
+  AGENTS,
+  NOTIFICATIONS,
+  REPORTS,
+  API,
+  API_ACCESS,
+  API_CONFLICTS,
+  SERVICE,
+};
+
+type CodesOf<Subject> = Subject extends unknown ? keyof Subject : never;
+export type FindingCode = CodesOf<(typeof SUBJECTS)[keyof typeof SUBJECTS]>;
+
+const DECLARATIONS: ReadonlyMap<string, Declaration> = new Map(
+  Object.values(SUBJECTS).flatMap((subject) => Object.entries<Declaration>(subject)),
+);
+
+export const isFindingCode = (code: string): code is FindingCode => DECLARATIONS.has(code);
+
+/** What to do about a finding or a refusal. null only for a code that an older version stored. */
+export const remedyFor = (code: string): string | null => {
+  const declaration = DECLARATIONS.get(code);
+  if (!declaration) return null;
+  const pages = declaration.see?.map((page) => `docs/${page}`);
+  return pages ? `${declaration.remedy} See ${pages.join(' and ')}.` : declaration.remedy;
+};

@@ -1,0 +1,61 @@
+import { each, type Declarations } from './declaration.ts';
+
+export const CHANGED_CLUSTER = {
+  ...each(['change_planned', 'nothing_to_do', 'device_already_removed'], {
+    remedy: 'Nothing. They describe the plan.',
+  }),
+  config_outdated: {
+    remedy:
+      'The node missed a change of `corosync.conf`, and its corosync exits at every start. Run `umpire reconcile CLUSTER`, or `umpire retry` if a job is frozen: both bring it back. The vote reports this as `corosync_down`.',
+    see: ['reconcile.md#a-node-that-missed-a-change'],
+  },
+  node_rejoins: { remedy: 'The job only brings that node back. Run another one if the vote is not `ok` afterwards.' },
+  node_cannot_rejoin: {
+    remedy:
+      'Umpire cannot prove that the repair is safe; the message says why. Copy `/etc/corosync/corosync.conf` from a member, then run `systemctl reset-failed; systemctl restart corosync` on the node. Start `corosync-qdevice` if the cluster has a device.',
+  },
+  node_absent: { remedy: 'Bring the node back. If it is switched off for good, name it in `deadNodes`.' },
+  dead_node_online: { remedy: 'Take the node out of `deadNodes`, or switch it off and wait 15 s for qnetd to notice.' },
+  ...each(['node_not_found', 'cluster_not_found'], {
+    remedy:
+      'The findings before this one say why a login failed. If a node has a new SSH address, send it in `addresses`.',
+  }),
+  credential_not_own: {
+    remedy:
+      "Only the provider can confirm the host key of a node that uses the provider's SSH credential. Ask the provider to confirm it or to run the job.",
+  },
+  awaiting_replacement: {
+    remedy: 'Remove the dead node, add the new one, and run another job.',
+    see: ['reconcile.md#a-dead-node'],
+  },
+  node_left: {
+    remedy: 'Unless it belongs to another cluster, keep corosync on that machine from starting with its old file.',
+  },
+  device_provisional: { remedy: 'Run another `reconcile` job when the nodes have changed.' },
+  rename_pending: { remedy: 'Do the next step, which the message names.', see: ['reconcile.md#renaming'] },
+  hand_over_too_slow: {
+    remedy:
+      'The node did not confirm in time that its device has ended, so the hand-over was given up. Check that the node is up and not overloaded, then try again.',
+    see: ['hand-over.md'],
+  },
+  hand_over_superseded: {
+    remedy: 'Someone is finishing the hand-over by hand. Let them finish, then try again.',
+    see: ['hand-over.md#if-the-service-never-returns'],
+  },
+  hand_over_not_stored: { remedy: 'Free some space in `/etc` and `/usr/local` on that node, then try again.' },
+  previous_qnetd_away: {
+    remedy:
+      'The job cannot go back, because the qnetd that the cluster had before does not answer. The cluster keeps its vote at the new one. Start the previous qnetd and retry the job, or give the job up and run a reconcile job.',
+    see: ['reconcile.md'],
+  },
+  planned_by_earlier_version: {
+    remedy: 'The job was begun before the upgrade, and has been undone. Request it again.',
+  },
+  device_timeout_too_short: {
+    remedy: 'Remove `quorum.device.timeout`, reload, and restart corosync-qdevice on one node after the other.',
+  },
+  stock_qnetd_kept: {
+    remedy:
+      'Adopt its other clusters: `ls /etc/corosync/qnetd/nssdb/cluster-*.crt` on the arbiter lists all that it has certified. If none of the others exists any more, run `systemctl disable --now corosync-qnetd` and delete `/etc/corosync/qnetd/nssdb`.',
+  },
+} satisfies Declarations;

@@ -1,0 +1,19 @@
+/** What the catalogue knows about a code. */
+export interface Declaration {
+  /** What to do about it. It must be understandable alone. Backticks mark what is typed. */
+  readonly remedy: string;
+  /** Pages of the manual that say more, relative to `docs/`. */
+  readonly see?: readonly string[];
+  /** The HTTP status of a refusal, for the reference page. */
+  readonly status?: number;
+}
+
+/** By code. A code is `snake_case`, and never changes its meaning, because programs switch on it. */
+export type Declarations = Readonly<Record<string, Declaration>>;
+
+/** Declares several codes that have the same remedy. */
+export const each = <Code extends string>(
+  codes: readonly Code[],
+  declaration: Declaration,
+): Record<NoInfer<Code>, Declaration> =>
+  Object.fromEntries(codes.map((code) => [code, declaration])) as Record<Code, Declaration>;

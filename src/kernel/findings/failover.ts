@@ -1,0 +1,47 @@
+import { type Declarations } from './declaration.ts';
+
+export const FAILOVER = {
+  old_host_unconfirmed: {
+    remedy:
+      'The new host takes the address of the old one, which must not vote any more. Switch it off, keep it off, and repeat the request with `"oldHostIsOff": true`. If SSH still reaches it at another address, send `oldHostAddress` instead.',
+  },
+  old_host_still_votes: {
+    remedy:
+      'A node is still connected to the old host, so it is not off. Switch it off. Nodes take up to 20 s to notice.',
+  },
+  old_host_stopped: {
+    remedy: 'qnetd on the old host will be stopped for good. A move campaign would cost no vote.',
+    see: ['failover.md#move-it'],
+  },
+  old_host_certificate_ends: {
+    remedy:
+      'Nodes cannot refuse an expired certificate, so the old host could vote beside the new one. Switch it off, keep it off, and run `umpire reconcile CLUSTER --old-host-is-off`.',
+    see: ['security.md#replaced-arbiters'],
+  },
+  new_host_certificate_ends: { remedy: 'The same for the new host. Run `umpire rotate ARBITER` first.' },
+  no_standby: {
+    remedy: 'Register a second arbiter with `standbyFor`, or rebuild instead.',
+    see: ['failover.md#rebuild-it'],
+  },
+  standby_port_closed: {
+    remedy: 'Open the port of the standby for the nodes in every firewall between them. Then run a `sync-standby` job.',
+  },
+  standby_test_failed: {
+    remedy:
+      'The message says why the standby failed its last test. Repair that, and run `umpire test-standby ARBITER`, which works while the arbiter is dead. To promote it as it is, send `"ignoreFailedTests": true`.',
+  },
+  standby_in_use: {
+    remedy:
+      'The named clusters have not left the host that is now the standby. Keep it running. Run `umpire reconcile CLUSTER` for each when all its nodes are online.',
+    see: ['failover.md#a-cluster-that-was-left-behind'],
+  },
+  standby_has_address: {
+    remedy:
+      "The arbiter's address leads to the standby, so its copy is not started for a test. Promote the standby, or take the address away.",
+  },
+  proof_failed: {
+    remedy:
+      'qnetd accepted the stand-in cluster, but did not give the vote to exactly one side. See its journal, restart it, and run a `prove-arbiter` job.',
+    see: ['arbiter.md#restarting-it'],
+  },
+} satisfies Declarations;

@@ -1,0 +1,100 @@
+import { type Declarations } from './declaration.ts';
+
+export const NODES = {
+  already_onboarded: {
+    remedy:
+      'Nothing to do: the cluster has its device. A `verify` job checks its vote, and a `reconcile` job repairs it.',
+  },
+  not_onboarded: { remedy: 'A `verify` or `offboard` job needs a cluster that is onboarded. Run `onboard` first.' },
+  corosync_down: {
+    remedy:
+      'Start corosync on that node and wait until all nodes are back. If the cluster has a device, start `corosync-qdevice` afterwards: starting corosync does not start it.',
+  },
+  corosync_hung: {
+    remedy:
+      'corosync runs but does not answer, and the other nodes have given it up. See `journalctl -u corosync`. Restart it only if the other nodes are quorate without it: `systemctl kill -s KILL corosync; systemctl restart corosync`. A plain restart waits for the hung daemon.',
+  },
+  not_quorate: { remedy: 'Bring the other nodes back first.' },
+  wait_for_all_pending: {
+    remedy: 'After a full stop, corosync waits until it has seen every node once. Start the missing nodes.',
+  },
+  qdevice_hung: {
+    remedy:
+      'corosync-qdevice runs but does not answer. See `journalctl -u corosync-qdevice`, and run `systemctl restart corosync-qdevice` while all nodes are online.',
+  },
+  membership_differs: {
+    remedy: 'Bring all nodes online. If nodes have joined, left or died, run a reconcile job.',
+    see: ['reconcile.md'],
+  },
+  not_one_cluster: {
+    remedy:
+      "Change nothing on these hosts: one of them may belong to another customer. Find out which record is wrong, and run `umpire reconcile` with `--address` and `--host-keys` of the right node. If they are one cluster after all, a firewall between them admits corosync's port only from certain source ports: admit any.",
+    see: ['safety.md#one-running-cluster'],
+  },
+  membership_not_tested: {
+    remedy:
+      'Install `perl-base` on the node. In a container, give it the capability `CAP_NET_RAW`. If corosync did not list its members, see `journalctl -u corosync`.',
+  },
+  views_differ: {
+    remedy:
+      'Wait some seconds and try again. If it persists, check the network between the nodes: `corosync-cfgtool -s`.',
+  },
+  configs_differ: { remedy: 'Make `corosync.conf` the same on all nodes, byte for byte, then `corosync-cfgtool -R`.' },
+  versions_differ: {
+    remedy:
+      'The nodes run different versions of the configuration. Compare `corosync-cmapctl -g totem.config_version` on each, fix it, then try again.',
+  },
+  config_not_running: {
+    remedy:
+      'corosync runs another version, name or node address than its file has. Apply the edit as the message says, or undo it. In a job: corosync did not load the new version in time, and the job undoes it.',
+  },
+  config_unreadable: {
+    remedy:
+      '`/etc/corosync/corosync.conf`, or the version that corosync runs, cannot be read. Check that the file exists. For `/etc/pve/corosync.conf`, check that `pve-cluster` runs.',
+  },
+  config_being_edited: {
+    remedy:
+      "Somebody has the file open, left a `.new` or swap file, or Proxmox VE's tools have locked it (`/etc/pve/priv/lock/file-corosync_conf`). Finish the edit or remove that file (`params.path`).",
+  },
+  config_changed: {
+    remedy: 'Somebody edited `corosync.conf` during the job, and their edit stays. Talk to them, then try again.',
+    see: ['jobs.md#frozen'],
+  },
+  config_restored: {
+    remedy:
+      "The node took the change back by itself, because it was not confirmed in time (the nodes' own way back). The job undoes the rest. Find out why it was so slow, then try again.",
+    see: ['onboarding.md#the-nodes-own-way-back'],
+  },
+  restore_due: {
+    remedy:
+      'The job reached the reload so late that the nodes were about to take the change back. It undoes itself. Try again, with a higher `restoreAfterSeconds` if the hosts are that slow.',
+  },
+  restore_not_armed: {
+    remedy:
+      'The node could not set the timer that would take the change back. Check `systemctl status` and free disk space there. Nothing was reloaded.',
+  },
+  device_already_there: {
+    remedy: 'The cluster has a device from another tool. Run a `reconcile` job, which adopts it.',
+  },
+  foreign_nss_database: {
+    remedy: 'Umpire did not create `/etc/corosync/qdevice/net/nssdb`. Run a `reconcile` job, which replaces it.',
+  },
+  same_machine: {
+    remedy:
+      'Two registered addresses lead to one machine, or to clones with the same machine id. Correct the registration, or run `rm -f /etc/machine-id /var/lib/dbus/machine-id; systemd-machine-id-setup` on the clone.',
+  },
+  same_node_id: { remedy: 'Two nodes report the same node id. Correct `nodelist`, or the registration.' },
+  pve_cluster_stopped: {
+    remedy:
+      '`pve-cluster` is not running on that node, so `/etc/pve` is empty. Run `systemctl start pve-cluster` there. If it fails, `journalctl -u pve-cluster` says why.',
+  },
+  not_pve: {
+    remedy: 'Registered as `pve`, but there is no `/etc/pve/corosync.conf`. Run a reconcile job.',
+    see: ['reconcile.md'],
+  },
+  is_pve: { remedy: 'It is a Proxmox VE node, but not registered as one. Run a reconcile job.', see: ['reconcile.md'] },
+  pve_not_in_step: {
+    remedy:
+      '`/etc/pve/corosync.conf` is read-only or differs from the local file. See `pvecm status` and `systemctl status pve-cluster`.',
+  },
+} satisfies Declarations;

@@ -1,0 +1,104 @@
+import { each, type Declarations } from './declaration.ts';
+
+export const OFFBOARDING = {
+  absent_node_online: { remedy: 'A node in `absentNodes` is a member of the cluster. Leave it out.' },
+  absent_node_unknown: { remedy: "`absentNodes` takes ids of this cluster's nodes: `GET /v1/clusters/{id}`." },
+  device_differs: {
+    remedy:
+      'The device in `corosync.conf` has another arbiter, algorithm or option than was written. Run a `reconcile` job.',
+  },
+  node_left_behind: {
+    remedy:
+      'The dead node still has its device, key and certificate. Keep corosync stopped on it. When it is back, run another `offboard` job.',
+  },
+  leftovers_kept: {
+    remedy:
+      'The cluster is off-boarded, but something remains on this node (`leftovers` in `GET /v1/clusters/{id}`). Fix `params.cause`, then run another `offboard` job.',
+  },
+  no_whole_node: {
+    remedy: 'No off-boarded node runs corosync, so none has the present `corosync.conf`. Start the cluster.',
+  },
+  node_apart: {
+    remedy:
+      'The node that came back runs the old configuration, separately from the others. Run `systemctl stop corosync-qdevice corosync` there, then try again.',
+  },
+  leftover_config_differs: {
+    remedy:
+      'Somebody edited `corosync.conf` on the node that came back. Copy the file from another node, then try again.',
+  },
+  corosync_to_be_started: { remedy: 'When the job is done: `systemctl start corosync` on that node.' },
+  certificate_still_accepted: {
+    remedy:
+      'The arbiter accepted a certificate that it was told to refuse, and the job was undone. Check which NSS database qnetd reads: `-S nss_db_dir` in `/etc/default/corosync-qnetd`.',
+  },
+  certificate_still_refused: {
+    remedy:
+      "The job was undone up to here, and the arbiter's database trusts the node's certificate again, but qnetd still refuses it. Restart that qnetd when all its clusters are whole, then `POST …/retry`.",
+    see: ['risk.md#may-qnetd-be-stopped', 'arbiter.md#trusting-a-certificate-again'],
+  },
+  ...each(['certificate_not_distrusted', 'certificate_still_distrusted'], {
+    remedy:
+      "`certutil` failed on the arbiter's database. The transcript has its output. Is `/etc/corosync/qnetd` full or read-only?",
+  }),
+  certificate_not_accepted: {
+    remedy:
+      "qnetd refuses a node's new certificate. The job was undone, and no vote was lost. Check with `certutil -L` whether its database still trusts the instance's CA, and see `journalctl -t corosync-qnetd`.",
+    see: ['rotation.md#the-proof'],
+  },
+  certificate_not_proven: {
+    remedy:
+      'Testing the new certificate against qnetd did not finish (no connection, or qnetd hangs), and the job was undone. Fix this, then try again. Do not restart the device meanwhile, because it may not get its vote back.',
+  },
+  proof_by_restart: {
+    remedy:
+      'For information: this node lacks the tools for the handshake, so its device will be restarted. To avoid that, install `libnss3-tools` with `tstclnt`.',
+  },
+  proof_not_possible: {
+    remedy:
+      'The node lacks `tstclnt` or Perl for the handshake: install them, or leave `proof` out. For an arbiter only a restart proves its certificate: leave `proof` out.',
+  },
+  nss_database_changed: {
+    remedy:
+      'A revocation or a person changed the live NSS database while its copy was being prepared. The job was undone. Try again.',
+  },
+  database_not_copied: {
+    remedy:
+      'The NSS database could not be copied, or the copy lacks an entry. The transcript says which. If somebody changed the database during the job, try again. Otherwise check the disk.',
+  },
+  database_not_swapped: {
+    remedy:
+      'A link beside the NSS database could not be created, or the saved copy could not be written back. Is the file system full or read-only? Then retry.',
+  },
+  old_database_kept: {
+    remedy:
+      'A warning: the host did not let the old NSS database be deleted. The next rotation deletes it. Or `rm -r` the directories that the live link does not point to.',
+  },
+  clients_changed: {
+    remedy:
+      'Between the check of all clusters and the restart of qnetd, a client connected, disconnected or lost sight of a node. Try again when it is quiet: `corosync-qnetd-tool -l -v`.',
+  },
+  client_certificate_ended: {
+    remedy:
+      "For a `rotate` of the arbiter: a connected node's certificate has expired, or its CA is no longer trusted, so qnetd would refuse it after the restart. Rotate that cluster first. Its new certificates need no restart.",
+  },
+  revoked_client_connected: {
+    remedy:
+      'A warning for a `rotate` of the arbiter: this node is still connected with a revoked certificate, and the restart ends its connection. If it should keep its vote, rotate its cluster first.',
+  },
+  clients_not_back: {
+    remedy:
+      'After the restart of qnetd, not everybody is back with the vote they had; the message names them. The job restores the old certificate. See `journalctl -t corosync-qnetd`, and those nodes.',
+  },
+  refusal_not_proven: {
+    remedy:
+      'The certificate is distrusted, but the test proved nothing: the node did not reach the arbiter, or was refused before. `params` has both results. Check with `certutil -L` on the arbiter.',
+  },
+  qdevice_not_held: {
+    remedy:
+      'systemd did not accept a drop-in for corosync-qdevice. Run `systemctl daemon-reload` on that node to see why. If `systemctl cat corosync-qdevice` shows a drop-in that sets `Restart=`, remove that.',
+  },
+  packages_needed: {
+    remedy:
+      'Purging would also remove packages that were installed later. Remove those first, or leave the packages: they do no harm.',
+  },
+} satisfies Declarations;

@@ -1,0 +1,56 @@
+import { each, type Declarations } from './declaration.ts';
+
+export const REVOCATION = {
+  revoked_but_connected: {
+    remedy:
+      "The node's certificate was revoked, but its connection, and so its vote, continues. Switch the node off, or cut it off from the arbiter. If it should stay, rotate its cluster.",
+    see: ['revocation.md#when-is-it-out'],
+  },
+  ...each(['certificate_not_of_cluster', 'already_revoked'], {
+    remedy: '`GET /v1/clusters/{id}/certificates` lists which certificates can be revoked, and which already are.',
+  }),
+  certificate_not_revocable: { remedy: "It is qnetd's own certificate, was never given out, or has expired." },
+  no_connection_to_end: { remedy: 'Nobody is connected with this certificate. Revoke it without `now`.' },
+  refusal_cannot_be_tried: {
+    remedy:
+      "No reachable node has this certificate, so the refusal was not tested. The certificate is on the arbiter's list all the same.",
+    see: ['revocation.md#looking-by-hand'],
+  },
+  revocation_not_proven: {
+    remedy:
+      'The certificate is on the list, but the test proved nothing: the node went away, or was refused before. Check by hand.',
+    see: ['revocation.md#looking-by-hand'],
+  },
+  revocation_not_effective: {
+    remedy:
+      'qnetd still accepted the certificate 2 minutes after the list was published, and the job was undone. Does qnetd read another database (`-S nss_db_dir`)?',
+  },
+  connection_not_ended: {
+    remedy:
+      'The revocation with `now` is done, and new handshakes are refused, but the open connection may continue (`params.cause` says why). Switch the node off, or cut it off from the arbiter.',
+    see: ['revocation.md#when-is-it-out'],
+  },
+  connection_still_listed: {
+    remedy:
+      'qdevice was restarted, but qnetd still lists its connection. Check `corosync-qnetd-tool -l` on the arbiter: qnetd may hang.',
+  },
+  crl_not_read: {
+    remedy:
+      "`crlutil` could not read the arbiter's list of revoked certificates. The transcript has its output. Nothing was changed. Is `libnss3-tools` installed? Can `certutil -L` read the database?",
+  },
+  crl_not_ours: {
+    remedy:
+      "The arbiter has a list with a higher number than Umpire's, and Umpire's CA did not sign it. Nothing was changed. Find out who put it there, delete it with `crlutil -D`, and revoke again.",
+  },
+  crl_overtaken: {
+    remedy:
+      "Other jobs changed the arbiter's list of revoked certificates five times in a row. Try again. If it persists, a second copy of this service is working there.",
+  },
+  ...each(['crl_not_published', 'crl_not_withdrawn'], {
+    remedy:
+      "`crlutil` failed on the arbiter's database. The transcript has its output. Is `libnss3-tools` installed? Is the file system full or read-only?",
+  }),
+  ...each(['revocation_list_refused', 'revocation_list_unreadable', 'revocation_list_failed'], {
+    remedy: 'A list of revoked certificates could not be created, and nothing was published. Report it.',
+  }),
+} satisfies Declarations;

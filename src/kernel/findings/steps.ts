@@ -1,0 +1,81 @@
+import { each, type Declarations } from './declaration.ts';
+
+export const STEPS = {
+  job_frozen: {
+    remedy:
+      'An undo failed, or a step past the point of no return. The message says which, and on which host, and `params.reasonMessage` why the job is being undone. Fix the cause, then `umpire retry`. If it cannot be fixed, `umpire abandon`.',
+    see: ['jobs.md#frozen'],
+  },
+  votes_missing: {
+    remedy: "Just before the change, the node did not see enough votes without the device's. Bring all nodes online.",
+  },
+  run_not_written: { remedy: '`df /run` on that host: it is full or read-only. Nothing was changed.' },
+  fenced: {
+    remedy:
+      "Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, the service's clock is behind. Correct it, then `POST /v1/jobs/{id}/retry`.",
+  },
+  change_in_progress: {
+    remedy:
+      'Another job is using the cluster, its arbiter or the host. Wait for it (`params.jobId`). The message says how it can be ended, which a frozen job needs.',
+  },
+  packages_unavailable: {
+    remedy: 'apt failed. Try `apt-get update && apt-get install corosync-qdevice libnss3-tools` on the host.',
+  },
+  stage_not_writable: { remedy: '`/etc/corosync` cannot be written. Is the file system read-only?' },
+  stage_missing: { remedy: 'Somebody deleted the prepared NSS database. Try again.' },
+  key_not_made: { remedy: '`certutil` failed. The transcript has its output.' },
+  ...each(['certificate_not_installed', 'certificate_not_valid'], {
+    remedy: "NSS does not accept the certificate. Check the host's clock, then the transcript.",
+  }),
+  config_not_written: {
+    remedy: 'The file could not be replaced. Check disk space and permissions, and whether `/etc/pve` has quorum.',
+  },
+  reload_failed: { remedy: 'corosync did not load the new file. `journalctl -u corosync` on that node may say why.' },
+  qdevice_not_started: {
+    remedy:
+      'See `journalctl -u corosync-qdevice` on that node. If the service could not be enabled, check `df -i /etc`.',
+  },
+  qdevice_not_stopped: {
+    remedy: '`systemctl stop corosync-qdevice` failed during an undo. Stop it by hand only if all nodes are online.',
+  },
+  vote_not_cast: {
+    remedy:
+      "The device started, but did not cast its vote within 40 s. On the node: `nc -vz ARBITER PORT`, with the port from `corosync.conf`. Then see qnetd's journal: only there is it said whether the certificate was refused.",
+  },
+  vote_not_confirmed: {
+    remedy:
+      'Within 40 s, nodes and arbiter did not both report `ok` twice in a row. `params.codes` says what was found: see vote states.',
+    see: ['reference/findings.md#vote-states'],
+  },
+  ...each(['firewall_admits', 'no_firewall'], {
+    remedy: 'Nothing to do: this says whom the port will admit, or that it admits everybody already.',
+  }),
+  firewall_shuts_out: {
+    remedy:
+      'The firewall would shut out somebody who is connected. `GET /v1/arbiters/{id}/clients` says who. Register them, revoke their certificate, or, if it is one of your nodes behind an address translation (`client_from_elsewhere`), add its address with `--admit` (`options.admit`).',
+    see: ['arbiter.md#a-firewall-for-its-port'],
+  },
+  node_address_unknown: {
+    remedy:
+      'A node is registered by name, but firewall rules need addresses. Add its address with `--admit` (`options.admit`).',
+  },
+  firewall_list_full: {
+    remedy:
+      "Replace the list with `--admit-only`, using ranges. If a site's address keeps changing, switch the firewall off.",
+  },
+  ...each(['nft_missing', 'firewall_not_put', 'firewall_not_dropped'], {
+    remedy: 'The message has the output of nft or systemd. The port is unchanged: `nft list ruleset` on the arbiter.',
+  }),
+  qnetd_silent: { remedy: 'qnetd says how many clients it has, but not which. Try again.' },
+  command_failed: { remedy: 'A script ended with an unexpected exit code. The transcript has all of its output.' },
+  step_crashed: { remedy: 'A bug in the service. Its log has the details. Report it.' },
+  illegal_job_event: { remedy: 'A bug in the service. Report it.' },
+  unit_not_enabled: {
+    remedy:
+      'The unit is still not enabled after it was unmasked and linked. Check `systemctl cat` for it on the host, reinstall its package if the file is missing, and request the job again.',
+  },
+  job_target_gone: {
+    remedy:
+      'The cluster or qnetd that the job is about was deleted. `params.steps` names what the job had begun, and its transcript what it did. Nothing is undone automatically. End the job with `umpire abandon`.',
+  },
+} satisfies Declarations;

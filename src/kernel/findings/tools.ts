@@ -1,0 +1,17 @@
+import { each, type Declarations } from './declaration.ts';
+
+export const TOOLS = {
+  ...each(['quorumtool_unreadable', 'quorumtool_down'], {
+    remedy: 'Run `corosync-quorumtool -s` as root on the node.',
+  }),
+  qnetd_unreadable: { remedy: 'Run `corosync-qnetd-tool -s -v` and `-l -v` on the arbiter.' },
+  ...each(['pvecm_unreadable', 'pvecm_down'], { remedy: 'Run `pvecm status` there.' }),
+  corosync_out_of_reach: {
+    remedy: '`corosync-quorumtool` cannot reach corosync: it is not running, or the SSH user may not ask it.',
+  },
+  qnetd_list_contradicts_status: {
+    remedy:
+      "The list of clusters does not match qnetd's own count. Try again. If it persists, a client's name is imitating lines of the list.",
+  },
+  qnetd_list_unconfirmed: { remedy: 'qnetd listed no clusters, and its own count is unknown. Try again.' },
+} satisfies Declarations;

@@ -1,0 +1,71 @@
+import { each, type Declarations } from './declaration.ts';
+
+export const VOTE_ARBITER = {
+  uses_former_host: {
+    remedy:
+      'The cluster was left behind at the former host of its arbiter. Keep that host running, or start it. Run `umpire reconcile CLUSTER` when all nodes are online.',
+    see: ['failover.md#a-cluster-that-was-left-behind'],
+  },
+  ...each(['arbiter_not_read', 'arbiter_view_stale'], {
+    remedy:
+      'The service cannot reach the arbiter over SSH. The votes themselves may be fine: if nothing else is wrong, the state is `unknown` and not `at-risk`.',
+  }),
+  arbiter_unreadable: {
+    remedy:
+      'The arbiter was not reached, or its answer cannot be used: see `params.reason`. `qnetd_hung`: qnetd did not answer within 3 s. `ssh_command_timeout`: the host did not answer within 5 s, for example without power or network.',
+  },
+  qnetd_down: {
+    remedy:
+      "qnetd does not run: no cluster gets its vote. Run the command in the message on the arbiter: the unit is `umpire-qnetd@PORT` for a customer's own qnetd, and `corosync-qnetd` for the shared one. No node needs a restart.",
+  },
+  firewall_drops_node: { remedy: 'Run a command from the message. Umpire never admits an address by itself.' },
+  firewall_may_drop_node: {
+    remedy: 'Look again in half a minute, or switch the firewall off with the command in the message.',
+  },
+  firewall_behind_nat: {
+    remedy: "Switch the firewall off, unless the site's address is fixed. The message has both commands.",
+  },
+  cluster_absent_at_arbiter: {
+    remedy:
+      "No node is connected. Check the connection from the nodes to qnetd's port on the arbiter, then the certificates.",
+    see: ['certificates.md#looking-by-hand'],
+  },
+  cluster_listed_twice: { remedy: 'The list cannot be trusted. Run `corosync-qnetd-tool -l -v` yourself.' },
+  cluster_name_collision: {
+    remedy:
+      'Two names on this arbiter differ only in letter case. If both clusters are yours, rename one. Otherwise somebody has a certificate of your cluster: revoke it.',
+  },
+  arbiter_device_differs: { remedy: 'Somebody changed the algorithm in `corosync.conf`. Run a `reconcile` job.' },
+  ...each(['unexpected_client', 'unexpected_member'], {
+    remedy:
+      'This node is not registered. If it has joined the cluster, run a `reconcile` job. Disconnect any other client.',
+  }),
+  client_from_elsewhere: {
+    remedy:
+      "A client connects from an address that its node does not have. If packets are translated on the way (VPN, NAT), all clients of the cluster come from one address, and this is only an info. Otherwise somebody has the node's certificate: find out who is at `params.addresses`. Bring all nodes back first, because a cluster with one node left needs this vote. Then rotate the cluster, and revoke the old certificate. Until a node was checked over SSH, only its registered address is known.",
+  },
+  client_of_unknown_cluster: {
+    remedy:
+      'On an arbiter: a cluster is connected that is not registered on this instance. Register it, or revoke its certificate.',
+  },
+  client_appears_twice: {
+    remedy:
+      "On an arbiter: somebody connects from a node's address as another node or cluster, or two clients use one node id. Find out what runs on those hosts.",
+  },
+  client_absent: {
+    remedy: 'That node is not connected to the arbiter. Check its corosync-qdevice, then the connection.',
+  },
+  client_duplicated: { remedy: 'Two machines use one node id. Take one away.' },
+  client_undecided: {
+    remedy:
+      'The arbiter waits for the membership to settle. If it takes longer than a minute, compare node lists and ring ids.',
+  },
+  client_vote_refused: {
+    remedy:
+      'NACK: another part of the cluster has the vote, or this one is too small. Check the network between the nodes.',
+  },
+  views_disagree: {
+    remedy:
+      'Node and arbiter contradict each other. If it lasts, the node is connected to another arbiter. `corosync-qdevice-tool -sv` on the node shows which.',
+  },
+} satisfies Declarations;

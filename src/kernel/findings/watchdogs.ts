@@ -1,0 +1,44 @@
+import { each, type Declarations } from './declaration.ts';
+
+export const WATCHDOGS = {
+  sbd_timeout_too_short: {
+    remedy:
+      'With a device, sbd resets every node whose watchdog timeout is shorter than the device\'s `sync_timeout` (30 s by default). Request an `onboard` or `reconcile` job with `"adjustSbd": true`.',
+    see: ['watchdogs.md'],
+  },
+  sbd_settings_not_applied: {
+    remedy: 'sbd started before its settings were last changed. `"adjustSbd": true` restarts it safely.',
+  },
+  sbd_not_adjustable: {
+    remedy: 'Remove the obstacle that the message names, or set the timeouts by hand.',
+    see: ['watchdogs.md#by-hand'],
+  },
+  ...each(['sbd_timeout_raised', 'sbd_timeout_restored', 'sbd_timeout_kept'], {
+    remedy: 'What the job does with the timeouts of sbd and Pacemaker. Long timeouts are safe, but delay recovery.',
+  }),
+  sbd_needs_both_nodes: {
+    remedy:
+      'With `two_node`, sbd must run on both nodes. Start Pacemaker on the other one. If its timeout is too short for that, first run `reconcile` with `adjustSbd`.',
+  },
+  sbd_settings_changed: {
+    remedy:
+      'Someone changed `/etc/default/sbd` or a fencing timeout during the job, and their edit stays. Request the job again. If it is frozen, revert the edit and retry.',
+  },
+  ...each(['sbd_not_restarted', 'pacemaker_not_settled', 'pacemaker_not_changed', 'two_node_not_set'], {
+    remedy:
+      'See `crm_mon -1` and `journalctl -u sbd -u pacemaker -u corosync` on that node. If the job is frozen, Pacemaker may be in maintenance mode until you retry it.',
+  }),
+  ...each(['ha_disarmed_meanwhile', 'ha_stays_armed', 'ha_already_disarmed'], {
+    remedy: 'What the job does with HA on Proxmox VE.',
+    see: ['watchdogs.md#ha-on-proxmox-ve'],
+  }),
+  ha_state_unknown: {
+    remedy:
+      'HA\'s status files in `/etc/pve` cannot be read, so HA may be armed. Check `ha-manager status` and try again, or request the job with `"disarmHa": false` to leave HA as it is.',
+  },
+  ha_not_disarmed: {
+    remedy:
+      'Wait until `ha-manager status` shows no migration or recovery, or request the job with `"disarmHa": false`.',
+  },
+  ha_not_armed: { remedy: "Run `ha-manager crm-command arm-ha` on a node, or wait for the nodes' timers." },
+} satisfies Declarations;
