@@ -4,7 +4,6 @@ WORKDIR /build
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts
 COPY nest-cli.json tsconfig.json tsconfig.build.json rolldown.config.ts ./
-COPY docs docs
 COPY client client
 COPY web web
 COPY migrations migrations
@@ -19,7 +18,6 @@ RUN apt-get update && apt-get install -y --no-install-recommends opensc && rm -r
 COPY --from=build /build/package.json ./
 COPY --from=build /build/node_modules node_modules
 COPY --from=build /build/dist dist
-COPY --from=build /build/docs docs
 COPY --from=build /build/src/node.sh src/node.sh
 RUN ln -s /umpire/dist/umpire.cjs /usr/local/bin/umpire
 RUN install -d -o node -g node -m 0700 /data

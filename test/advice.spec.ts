@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { remedyFor, SUBJECTS } from '../src/kernel/findings/catalogue.ts';
 import { OF_THE_ARBITER } from './e2e/arbiter-situations.ts';
 import { BAD_WORLDS } from './e2e/bad-worlds.ts';
 import { OF_A_CLUSTER } from './e2e/cluster-situations.ts';
@@ -7,6 +8,7 @@ import { DEGRADED_WORLDS } from './e2e/degraded-worlds.ts';
 import { FAULTY_FILES } from './e2e/faulty-files.ts';
 import { MISHAPS } from './e2e/life/mishaps.ts';
 import { CHAPTERS } from './e2e/advice/chapters.ts';
+import { NOT_TESTABLE } from './e2e/advice/not-testable.ts';
 
 const textOf = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const wordsOf = (text: string): string[] => text.match(/\w+/g) ?? [];
@@ -69,27 +71,22 @@ const WITHOUT_ADVICE = wordsOf(`already_onboarded already_prepared already_there
   older_job_under_way`);
 
 /** These are about the service, its own keys or the form of a request, and not about hosts, clusters or votes. */
-const OTHER_SECTIONS = /^(Notifications|Reports|The API's own answers|The service itself)\n/;
+const OTHER_SUBJECTS = new Set(['NOTIFICATIONS', 'REPORTS', 'API', 'API_ACCESS', 'API_CONFLICTS', 'SERVICE']);
 const OTHER_CODES = /^(token|kek|seal|signer|signing|ssh_key|invalid|renewal_window|policy|schedule|unknown_time)_/;
 
-const ROWS = textOf('../docs/troubleshooting.md')
-  .split(/^## /m)
-  .filter((section) => !OTHER_SECTIONS.test(section))
-  .flatMap((section) => section.match(/^\| `.*/gm) ?? []);
-const codesIn = (rows: readonly string[]): string[] => rows.flatMap((row) => wordsOf(row.split('|')[1] ?? ''));
-
-const CODES = [...new Set(codesIn(ROWS))].filter((code) => !OTHER_CODES.test(code));
-const NOT_TESTABLE = codesIn(ROWS.filter((row) => /\*Not testable: .+\*/.test(row)));
+const CODES = Object.entries(SUBJECTS)
+  .filter(([subject]) => !OTHER_SUBJECTS.has(subject))
+  .flatMap(([, declarations]) => Object.keys(declarations))
+  .filter((code) => !OTHER_CODES.test(code));
 
 describe('the advice of a finding about hosts, clusters or votes', () => {
-  it('is followed by a test, or its row says why it cannot be', () => {
-    const settled = [...FOLLOWED, ...WITHOUT_ADVICE, ...NOT_TESTABLE];
+  it('is followed by a test, or it is said why it cannot be', () => {
+    const settled = [...FOLLOWED, ...WITHOUT_ADVICE, ...Object.values(NOT_TESTABLE).flat()];
     expect(CODES.filter((code) => !settled.includes(code))).toEqual([]);
   });
 
-  it('is quoted correctly by the tests that follow its row', () => {
-    const says = (code: string, words: string) =>
-      ROWS.some((row) => codesIn([row]).includes(code) && row.includes(words));
+  it('is quoted correctly by the tests that follow it', () => {
+    const says = (code: string, words: string) => remedyFor(code)?.includes(words);
     expect(ADVICE.filter(([code, words]) => typeof words === 'string' && !says(code, words))).toEqual([]);
   });
 

@@ -54,7 +54,6 @@ describe('the image', () => {
       'tsconfig.json',
       'tsconfig.build.json',
       'rolldown.config.ts',
-      'docs',
       'client',
       'src',
       'migrations',
@@ -68,7 +67,6 @@ describe('the image', () => {
       '/build/package.json',
       '/build/node_modules',
       '/build/dist',
-      '/build/docs',
       '/build/src/node.sh',
     ]);
   });

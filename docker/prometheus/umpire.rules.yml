@@ -145,7 +145,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Many operations of Umpire at {{ $labels.instance }} over SSH are failing'
-          description: 'umpire_ssh_failures_total has the codes; docs/troubleshooting.md says what each means.'
+          description: 'umpire_ssh_failures_total has the codes; docs/reference/findings.md says what each means.'
 
       - alert: UmpireBackupOverdue
         expr: umpire_backup_overdue_seconds > 3600

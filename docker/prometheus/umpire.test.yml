@@ -231,7 +231,7 @@ tests:
           - exp_labels: { severity: warning, instance: 'w3:8750', job: umpire }
             exp_annotations:
               summary: 'Many operations of Umpire at w3:8750 over SSH are failing'
-              description: 'umpire_ssh_failures_total has the codes; docs/troubleshooting.md says what each means.'
+              description: 'umpire_ssh_failures_total has the codes; docs/reference/findings.md says what each means.'
       - eval_time: 25m
         alertname: UmpireBackupOverdue
         exp_alerts:

@@ -9,8 +9,8 @@ type Severity = 'error' | 'warning' | 'info';
 export type Params = Readonly<Record<string, string | number | boolean | readonly string[] | readonly number[]>>;
 
 export interface Finding {
-  /** Stable, machine-readable, `snake_case`; callers may switch on it. A stored finding can have a code that is no longer declared. */
-  readonly code: string;
+  /** Stable; callers may switch on it. A finding that an older version stored can have a code that is no longer declared. */
+  readonly code: FindingCode;
   readonly severity: Severity;
   /** What it is about: the address of a node, the name of a cluster, the path of a field. */
   readonly subject: string;

@@ -5,7 +5,7 @@ import { stepsOf, type World } from './world.ts';
 
 /**
  * Finding codes, each with the words that a test acts on: a pattern for the finding's message, or a quotation from its row in
- * docs/troubleshooting.md, which test/advice.spec.ts checks.
+ * the remedy in the catalogue, which test/advice.spec.ts checks.
  */
 export type Advice = Readonly<Record<string, RegExp | string>>;
 

@@ -48,7 +48,7 @@ export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
             <Message code={code} message={message} />
             {remedy && severity !== 'info' && !isForPrograms(remedy) && (
               <small>
-                <Said text={remedy} />
+                <Said text={remedy} code={`remedy:${code}`} />
               </small>
             )}
           </p>

@@ -31,7 +31,7 @@ export interface Check<Seen> {
 
 /** The result of a check. */
 export interface CheckedNow {
-  readonly code: string;
+  readonly code: FindingCode;
   readonly title: string;
   readonly result: CheckResult;
   /** The host or the qnetd instance. */

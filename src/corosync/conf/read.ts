@@ -49,7 +49,7 @@ const ONE_WORD = [
   { keys: /^nodelist\.node\.\d+\.ring[0-7]_addr$/, code: 'node_address_not_allowed' },
   { keys: /^quorum\.provider$/, code: 'provider_not_votequorum' },
   { keys: /^quorum\.device\.(model|heuristics\.mode|net\.\w+)$/, code: 'device_value_not_allowed' },
-];
+] as const;
 
 const slipsIn = (cmap: Cmap): readonly Finding[] =>
   [...cmap].flatMap(([path, { text, line }]) => {

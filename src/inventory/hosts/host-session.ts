@@ -1,5 +1,6 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import { readSections, type Sections } from '../../corosync/facts/sections.ts';
+import { isFindingCode } from '../../kernel/findings/catalogue.ts';
 import { randomNonceText } from '../../platform/crypto/random.ts';
 import type { HostConnections } from '../../platform/ssh/host-connections.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
@@ -111,8 +112,8 @@ export class HostSession {
 }
 
 const refusalOf = ({ exitCode, stderr }: FinishedCommand, subject: string): Finding | null => {
-  const match = exitCode === REFUSED ? REFUSAL.exec(stderr) : null;
-  return match?.[1] && match[2] ? error(match[1], subject, `${subject}: ${match[2]}.`) : null;
+  const [, code = '', sentence = ''] = (exitCode === REFUSED && REFUSAL.exec(stderr)) || [];
+  return isFindingCode(code) ? error(code, subject, `${subject}: ${sentence}.`) : null;
 };
 
 /** The finding of work on a host that failed. Anything else is thrown again. */

@@ -47,7 +47,7 @@ export const API_ACCESS = {
   too_many_requests: { status: 429, remedy: 'Wait, then try again.' },
   too_many_streams: {
     status: 429,
-    remedy: 'Close event streams that you no longer need. The limits are in access.md.',
+    remedy: 'Close event streams that you no longer need.',
     see: ['access.md#limits'],
   },
   rate_limited: {

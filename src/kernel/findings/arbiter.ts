@@ -21,7 +21,7 @@ export const ARBITER = {
   },
   ...each(['arbiter_tls_not_required', 'arbiter_accepts_plaintext'], {
     remedy:
-      'qnetd accepts clients without TLS. Put `COROSYNC_QNETD_OPTIONS="-s req"` into `/etc/default/corosync-qnetd`, and read arbiter.md before you restart it.',
+      'qnetd accepts clients without TLS. Put `COROSYNC_QNETD_OPTIONS="-s req"` into `/etc/default/corosync-qnetd`, and check which clusters need their vote before you restart it.',
     see: ['arbiter.md#restarting-it'],
   }),
   arbiter_asks_no_certificate: { remedy: "Something added `-c off` to qnetd's options. Remove it." },

@@ -26,7 +26,7 @@ export const CERTIFICATES = {
   },
   handshake_failed: {
     remedy:
-      'Node and arbiter did not accept each other in a test, and the change was undone. Compare `certutil -L` on both with rollover.md.',
+      'Node and arbiter did not accept each other in a test, and the change was undone. Compare `certutil -L` on both.',
     see: ['rollover.md#the-jobs'],
   },
   old_ca_kept: {

@@ -39,7 +39,7 @@ export const NOTIFICATIONS = {
   webhook_secret_unreadable: {
     remedy:
       'The stored secret cannot be decrypted (the finding says why: certificates and keys). Rotate it with `overlapHours: 0`.',
-    see: ['reference/findings.md#certificates-and-keys'],
+    see: ['reference/findings.md#keys'],
   },
   mail_limit_reached: {
     remedy:

@@ -3,7 +3,7 @@ import { each, type Declarations } from './declaration.ts';
 export const RESTARTS = {
   restart_loses_quorum: {
     remedy:
-      "In `restart-impact`, and for a `rotate` of the arbiter that waits for it: the cluster needs the arbiter's vote. Bring its nodes back before you stop qnetd. See risk.md.",
+      "In `restart-impact`, and for a `rotate` of the arbiter that waits for it: the cluster needs the arbiter's vote. Bring its nodes back before you stop qnetd.",
     see: ['risk.md#may-qnetd-be-stopped'],
   },
   restart_impact_unknown: {

@@ -1,9 +1,8 @@
-import type { Finding } from '../../kernel/finding.ts';
 import type { VoteFindingCode } from './vote-finding.ts';
 import type { State } from './vote-state.ts';
 
 interface Found {
-  readonly findings: readonly Pick<Finding, 'code'>[];
+  readonly findings: readonly { readonly code: string }[];
 }
 
 const has = ({ findings }: Found, code: VoteFindingCode): boolean => findings.some((one) => one.code === code);

@@ -4,7 +4,6 @@ import { Campaign, CampaignMember } from '../../../src/renewal/campaigns/campaig
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { SightedCertificate } from '../../../src/certificates/sighted-certificate.entity.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
-import { error } from '../../../src/kernel/finding.ts';
 import { DAY_MS, HOUR_MS, plus } from '../../../src/kernel/time.ts';
 import { Job, JobEvent, JobStep, TranscriptEntry } from '../../../src/changes/job.entity.ts';
 import { Delivery, NoticeRow } from '../../../src/alerts/delivery/delivery.entity.ts';
@@ -13,6 +12,7 @@ import { insertRows } from '../../../src/platform/database/rows.ts';
 import type { Transaction } from '../../../src/platform/database/database.ts';
 import { Renewal } from '../../../src/renewal/renewal.entity.ts';
 import { Report, ReportPart } from '../../../src/reports/report.entity.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import type { TestApp } from '../app.ts';
 import { putState, putTransition, takeForOnboarded } from '../vote-rows.ts';
 
@@ -44,7 +44,7 @@ export interface OwnRows {
 /** Inserts the rows that the service would create: jobs, certificates, alerts and so on. */
 export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> => {
   const { low } = whose;
-  const finding = error('node_offline', `${low}-1`, `A node of ${low} is away.`);
+  const finding = anyError('node_offline', `${low}-1`, `A node of ${low} is away.`);
   await takeForOnboarded(app, whose.clusterId);
   await app.database.write((tx) => numberNodes(tx, whose.clusterId));
   await putState(app, whose, 'at-risk', { findings: [finding] });
@@ -81,7 +81,7 @@ const numberNodes = async (tx: Transaction, clusterId: string): Promise<void> =>
 const putJob = async (tx: Transaction, { clock }: TestApp, whose: Whose, { jobId }: OwnRows): Promise<void> => {
   const { low, customerId, clusterId, arbiterId } = whose;
   const at = clock.now();
-  const finding = error('host_unreachable', `${low}-1`, `${low}-1 could not be reached.`);
+  const finding = anyError('host_unreachable', `${low}-1`, `${low}-1 could not be reached.`);
   await insertRows(tx, Job, {
     id: jobId,
     kind: 'verify',

@@ -4,7 +4,7 @@ import { MaintenanceWindowRow } from '../../../src/inventory/maintenance/mainten
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import type { MaintenanceWindow } from '../../../src/inventory/maintenance/rules/window.ts';
-import { error, type Finding } from '../../../src/kernel/finding.ts';
+import type { Finding } from '../../../src/kernel/finding.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import type { Notice } from '../../../src/alerts/delivery/rules/notice.ts';
 import { EnqueueNotice } from '../../../src/alerts/delivery/enqueue-notice.ts';
@@ -12,6 +12,7 @@ import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { InstanceStateRow, VoteStateRow } from '../../../src/votes/vote.entity.ts';
 import { WatchVotes } from '../../../src/votes/watch-votes.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { startApp, type TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
@@ -38,7 +39,7 @@ export interface ShownAlert {
   readonly version: number;
 }
 
-export const found = (...codes: string[]): Finding[] => codes.map((code) => error(code, 'duo', 'A message.'));
+export const found = (...codes: string[]): Finding[] => codes.map((code) => anyError(code, 'duo', 'A message.'));
 
 export const HEALTHY: Partial<VoteStateRow> = { state: 'ok', presence: 'present', findings: [] };
 export const AT_RISK: Partial<VoteStateRow> = {

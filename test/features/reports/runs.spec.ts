@@ -77,7 +77,7 @@ onEachDatabase('a running report', (start) => {
     let goOn = (): void => undefined;
     instead(app, async () => {
       await new Promise<void>((resolve) => (goOn = resolve));
-      throw new ReportFailure({ code: 'late', severity: 'error', subject: '', message: '', params: {} });
+      throw new ReportFailure({ code: 'report_too_large', severity: 'error', subject: '', message: '', params: {} });
     });
     const path = await ask(app.admin, CHANGES);
     await eventually(

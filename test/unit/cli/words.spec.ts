@@ -8,7 +8,6 @@ import { milliseconds } from '../../../src/cli/command.ts';
 import { Stop } from '../../../src/cli/exit.ts';
 import { readFleet } from '../../../src/cli/fleet/fleet-file.ts';
 import { tally } from '../../../src/cli/terminal/tally.ts';
-import { remedyFor } from '../../../src/kernel/findings/catalogue.ts';
 
 describe('the picture of a vote', () => {
   it.each([
@@ -51,11 +50,6 @@ describe('a plan', () => {
     ]);
     expect(change?.diff).toContain('   key: (hidden)\n-  config_version: 1\n+  config_version: 2\n');
   });
-});
-
-it('a remedy is the text of the manual, with its links written out', () => {
-  expect(remedyFor('membership_differs')).toMatch(/run a reconcile \(docs\/reconcile\.md\) job\.$/);
-  expect(remedyFor('precondition_required')).toBe('Send `If-Match` with the ETag that you read.');
 });
 
 it('a stream of events is read the same wherever its chunks end', async () => {

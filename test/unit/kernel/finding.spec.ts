@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { error, fail, hasError, info, succeed, warning, type Finding } from '../../../src/kernel/finding.ts';
 
 const anyFinding: fc.Arbitrary<Finding> = fc.record({
-  code: fc.stringMatching(/^[a-z_]{1,12}$/),
+  code: fc.constantFrom('clock_skew', 'disk_full'),
   severity: fc.constantFrom('error' as const, 'warning' as const, 'info' as const),
   subject: fc.string(),
   message: fc.string(),
@@ -26,7 +26,7 @@ describe('a finding', () => {
   });
 
   it('has no parameters by default', () => {
-    expect(info('c', 's', 'm').params).toEqual({});
+    expect(info('clock_skew', 's', 'm').params).toEqual({});
   });
 });
 
@@ -42,13 +42,13 @@ describe('a list of findings', () => {
 
 describe('a result', () => {
   it('is either a value with findings', () => {
-    const said = [warning('w', 's', 'm')];
+    const said = [warning('clock_skew', 's', 'm')];
     expect(succeed(7, said)).toEqual({ ok: true, value: 7, findings: said });
     expect(succeed(undefined)).toEqual({ ok: true, value: undefined, findings: [] });
   });
 
   it('or all the reasons for the failure', () => {
-    const reasons = [error('a', 's', 'm'), error('b', 's', 'm')];
+    const reasons = [error('clock_skew', 's', 'm'), error('disk_full', 's', 'm')];
     expect(fail(...reasons)).toEqual({ ok: false, findings: reasons });
   });
 });

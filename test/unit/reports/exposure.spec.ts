@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { error } from '../../../src/kernel/finding.ts';
 import { exposureOf, type Candidate } from '../../../src/reports/exposure/rules/exposure.ts';
+import { anyError } from '../any-finding.ts';
 
 type Vote = NonNullable<Candidate['vote']>;
 
@@ -11,7 +11,7 @@ const pair = (findings: string[], vote: Partial<Vote> = {}, more: Partial<Candid
   isArbiterInside: false,
   vote: {
     ...{ state: 'at-risk', presence: 'absent', lossesWithArbiter: 1, lossesWithoutArbiter: 0, ...vote },
-    findings: findings.map((text) => error(text.split(' ')[0] ?? '', text.split(' ')[1] ?? 'duo', '')),
+    findings: findings.map((text) => anyError(text.split(' ')[0] ?? '', text.split(' ')[1] ?? 'duo', '')),
   },
   ...more,
 });

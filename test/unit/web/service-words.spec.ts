@@ -14,9 +14,9 @@ const texts = new Set([
   ...Object.values(STEP_WORDS).flat(),
   ...Object.values(MINOR_EVENTS),
   ...ALERT_RULES.flatMap(({ why, remedy }) => [why, remedy]),
-  // The dashboard does not show a remedy that points to a field of the API.
-  ...[...VOTE_FINDING_CODES, ...ODD_RISKS].map(remedyFor).filter((remedy) => !remedy?.includes('`params.')),
 ]);
+// The dashboard does not show a remedy that points to a field of the API.
+const codes = new Set([...VOTE_FINDING_CODES, ...ODD_RISKS].filter((code) => !remedyFor(code)?.includes('`params.')));
 
 describe('the fixed texts of the service', () => {
   it('do not name a finding after the check that it has failed', () => {
@@ -29,5 +29,10 @@ describe('the fixed texts of the service', () => {
   it.each(['de', 'fr'])('are all translated into %s', (language) => {
     const dictionary = JSON.parse(read(`web/words/service/${language}.json`)) as Record<string, string>;
     expect(new Set(Object.keys(dictionary))).toEqual(texts);
+  });
+
+  it.each(['de', 'fr'])('include the remedies about votes in %s', (language) => {
+    const remedies = JSON.parse(read(`web/words/service/${language}-remedies.json`)) as Record<string, string>;
+    expect(new Set(Object.keys(remedies))).toEqual(codes);
   });
 });

@@ -115,7 +115,7 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
                     }
                   />
                   <span>
-                    <Said text={remedy} />
+                    <Said text={remedy} code={`remedy:${code}`} />
                     <small lang="en">{message}</small>
                   </span>
                 </label>

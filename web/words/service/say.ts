@@ -3,7 +3,7 @@ import { language } from '../translate.ts';
 
 const DICTIONARIES = { de: () => import('./german.ts'), fr: () => import('./french.ts') };
 
-/** By English text, or by code for what the reports name too. */
+/** By English text, or by code for remedies and for what the reports name too. */
 const dictionary = signal(new Map<string, string>());
 let isAsked = false;
 

@@ -1,4 +1,5 @@
 import { error, warning, type Finding } from '../../../kernel/finding.ts';
+import { isFindingCode } from '../../../kernel/findings/catalogue.ts';
 import { waysOut, type JobStatus } from './actions.ts';
 import type { StepProgress } from './progress.ts';
 
@@ -45,7 +46,9 @@ export const stuck = (job: ReportedJob, resumesByItself = false): Finding => {
 
 /** Once the undo continues, the advice to retry gives way to the reason for the undo. */
 export const reasonForUndo = ({ params: { reason, reasonSubject, reasonMessage } }: Finding): Finding | null =>
-  typeof reason === 'string' ? error(reason, String(reasonSubject), String(reasonMessage)) : null;
+  typeof reason === 'string' && isFindingCode(reason)
+    ? error(reason, String(reasonSubject), String(reasonMessage))
+    : null;
 
 /** The steps that may have had an effect that is still there. */
 export const begunSteps = <Step extends StepProgress>(steps: readonly Step[]): Step[] =>

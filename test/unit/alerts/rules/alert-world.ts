@@ -4,8 +4,8 @@ import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/ru
 import { alertRule } from '../../../../src/alerts/rules/rule.ts';
 import type { RuleInForce } from '../../../../src/alerts/rules/settings.ts';
 import type { Symptom, Verdict } from '../../../../src/alerts/rules/symptom.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import { instant, plus, SECOND_MS, type Instant } from '../../../../src/kernel/time.ts';
+import { anyError } from '../../any-finding.ts';
 
 export const BEGIN = instant(Date.parse('2026-11-22T10:00:00.000Z'));
 export const at = (seconds: number): Instant => plus(BEGIN, seconds * SECOND_MS);
@@ -23,7 +23,7 @@ export const symptomAt = (verdict: Verdict, since: Instant, codes: readonly stri
   verdict,
   since,
   summary: 'Cluster duo is at risk.',
-  findings: codes.map((code) => error(code, '10.77.1.2', 'A message.')),
+  findings: codes.map((code) => anyError(code, '10.77.1.2', 'A message.')),
   details: {},
 });
 

@@ -8,8 +8,8 @@ import {
 import { instanceSymptoms, type JudgedInstance } from '../../../../src/alerts/rules/instance-symptoms.ts';
 import { jobSymptoms } from '../../../../src/alerts/rules/job-symptoms.ts';
 import type { Symptom } from '../../../../src/alerts/rules/symptom.ts';
-import { error, info, warning } from '../../../../src/kernel/finding.ts';
 import { DAY_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
+import { anyError, anyInfo, anyWarning } from '../../any-finding.ts';
 import { at } from './alert-world.ts';
 
 const verdicts = (symptoms: readonly Symptom[]) =>
@@ -30,8 +30,8 @@ describe('symptoms of a qnetd instance', () => {
     judgedAt: at(7),
     ...change,
   });
-  const strangers = error('unexpected_client', 'north', 'A message.');
-  const plaintext = warning('arbiter_accepts_plaintext', 'north', 'A message.');
+  const strangers = anyError('unexpected_client', 'north', 'A message.');
+  const plaintext = anyWarning('arbiter_accepts_plaintext', 'north', 'A message.');
 
   it.each<[string, Partial<JudgedInstance>, object]>([
     ['ok', {}, { arbiter_unreachable: 'fine', arbiter_degraded: 'fine', imposter: 'fine' }],
@@ -42,7 +42,7 @@ describe('symptoms of a qnetd instance', () => {
     ],
     [
       'reachable with an unreliable client list: unauthorised clients cannot be ruled out',
-      { condition: 'degraded', clients: null, findings: [error('arbiter_unreadable', 'north', 'A message.')] },
+      { condition: 'degraded', clients: null, findings: [anyError('arbiter_unreadable', 'north', 'A message.')] },
       { arbiter_unreachable: 'fine', arbiter_degraded: 'bad', imposter: 'unclear' },
     ],
     [
@@ -62,7 +62,7 @@ describe('symptoms of a qnetd instance', () => {
     ],
     [
       'only an informational finding',
-      { condition: 'degraded', findings: [info('a_a', 'north', 'A message.')] },
+      { condition: 'degraded', findings: [anyInfo('a_a', 'north', 'A message.')] },
       { arbiter_unreachable: 'fine', arbiter_degraded: 'fine', imposter: 'fine' },
     ],
   ])('%s', (_, change, expected) => {
@@ -124,7 +124,7 @@ describe('symptoms of certificates', () => {
   });
 
   it('warn in the last quarter of the renewal window, and say why the renewal failed', () => {
-    const refusal = warning('membership_differs', 'a', 'A node is away.');
+    const refusal = anyWarning('membership_differs', 'a', 'A node is away.');
     const renewal = { windowMs: 8 * DAY_MS, finding: refusal };
     const soon = (days: number) =>
       the(
@@ -172,7 +172,7 @@ describe('symptoms of certificates', () => {
 });
 
 describe('symptoms of a job', () => {
-  const finding = error('job_frozen', '10.77.1.1', 'A message.');
+  const finding = anyError('job_frozen', '10.77.1.1', 'A message.');
 
   it.each(['queued', 'running', 'done', 'undone', 'cancelled'] as const)('%s: nothing', (state) => {
     expect(verdicts(jobSymptoms({ jobKind: 'onboard', subject: 'cluster duo', state, finding, since: at(0) }))).toEqual(

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Verdict } from '../../../../src/alerts/rules/symptom.ts';
 import { voteSymptoms, type JudgedVote } from '../../../../src/alerts/rules/vote-symptoms.ts';
-import { error, info } from '../../../../src/kernel/finding.ts';
 import { VOTE_FINDING_CODES } from '../../../../src/votes/rules/vote-finding.ts';
+import { anyError, anyInfo } from '../../any-finding.ts';
 import { at } from './alert-world.ts';
 
-const found = (...codes: string[]) => codes.map((code) => error(code, 'duo', 'A message.'));
+const found = (...codes: string[]) => codes.map((code) => anyError(code, 'duo', 'A message.'));
 
 const vote = (change: Partial<JudgedVote> = {}): JudgedVote => ({
   clusterName: 'duo',
@@ -216,7 +216,7 @@ describe('for any state and findings', () => {
   });
 
   it('informational findings alone give no bad verdict', () => {
-    expect(notFine(vote({ findings: [info('quorum_in_transition', 'duo', 'A message.')] }))).toEqual({});
+    expect(notFine(vote({ findings: [anyInfo('quorum_in_transition', 'duo', 'A message.')] }))).toEqual({});
   });
 });
 
@@ -229,6 +229,6 @@ describe('an unknown client', () => {
     'client_appears_twice',
   ])('is reported at once for %s, unless the finding is only informational', (code) => {
     expect(notFine(vote({ state: 'at-risk', findings: found(code) }))).toMatchObject({ imposter: 'bad' });
-    expect(notFine(vote({ findings: [info(code, 'duo', 'A message.')] }))).toEqual({});
+    expect(notFine(vote({ findings: [anyInfo(code, 'duo', 'A message.')] }))).toEqual({});
   });
 });

@@ -8,12 +8,13 @@ import {
   needsRecheck,
   type KeptCheck,
 } from '../../../../src/conformance/rules/judge.ts';
+import type { FindingCode } from '../../../../src/kernel/findings/catalogue.ts';
 import { HOUR_MS, instant, MINUTE_MS } from '../../../../src/kernel/time.ts';
 
 const at = (hour: number) => instant(hour * HOUR_MS);
 /** `unreached`: unknown because its host was not reached. */
 type Outcome = CheckResult | 'unreached';
-const check = (outcome: Outcome, code = 'a_a'): CheckedNow => ({
+const check = (outcome: Outcome, code: FindingCode = 'clock_right'): CheckedNow => ({
   code,
   title: 'A title',
   subject: 'north',
@@ -41,9 +42,9 @@ describe('the history of a check', () => {
   it('records a change for a different or a first result', () => {
     const { kept } = keepChecks(at(0), [check('met')], []);
     expect(keepChecks(at(1), [check('met')], kept).changes).toEqual([]);
-    expect(keepChecks(at(1), [check('failed'), check('met', 'b_b')], kept).changes).toEqual([
-      { code: 'a_a', subject: 'north', from: 'met', to: 'failed' },
-      { code: 'b_b', subject: 'north', from: null, to: 'met' },
+    expect(keepChecks(at(1), [check('failed'), check('met', 'room_left')], kept).changes).toEqual([
+      { code: 'clock_right', subject: 'north', from: 'met', to: 'failed' },
+      { code: 'room_left', subject: 'north', from: null, to: 'met' },
     ]);
   });
 });
@@ -66,8 +67,8 @@ describe('the alert', () => {
       rule: 'not_conformant',
       verdict: 'bad',
       since: at(1),
-      findings: [{ code: 'a_a', subject: 'north', message: 'Not met: A title. Fix it.' }],
-      details: { conformance: { failed: [{ code: 'a_a', subject: 'north', title: 'A title' }] } },
+      findings: [{ code: 'clock_right', subject: 'north', message: 'Not met: A title. Fix it.' }],
+      details: { conformance: { failed: [{ code: 'clock_right', subject: 'north', title: 'A title' }] } },
     });
   });
 
@@ -84,8 +85,10 @@ describe('the alert', () => {
         verdict: 'bad',
         since: at(1),
         summary: 'Arbiter north may not be conformant: 1 check can no longer be judged.',
-        findings: [{ code: 'a_a', message: expect.stringContaining('a program is asked') as string }],
-        details: { conformance: { failed: [], unknown: [{ code: 'a_a', subject: 'north', title: 'A title' }] } },
+        findings: [{ code: 'clock_right', message: expect.stringContaining('a program is asked') as string }],
+        details: {
+          conformance: { failed: [], unknown: [{ code: 'clock_right', subject: 'north', title: 'A title' }] },
+        },
       },
     ]);
   });
@@ -104,7 +107,7 @@ describe('the alert', () => {
 
 describe('the alert that sbd resets the nodes', () => {
   const ofSbd = (...outcomes: Outcome[]) => {
-    const checks = after(...outcomes).map((kept) => ({ ...kept, code: 'sbd_outlasts_device' }));
+    const checks = after(...outcomes).map((kept) => ({ ...kept, code: 'sbd_outlasts_device' as const }));
     const judged = { owner: 'Cluster duo', checks, checkedAt: at(9) };
     return [ownRuleSymptom(judged, 'sbd_resets_nodes'), conformanceSymptoms(judged)[0]?.verdict] as const;
   };

@@ -3,7 +3,7 @@ import { runChecks, type CheckedNow } from '../../../../src/conformance/rules/ch
 import { INSTANCE_CHECKS } from '../../../../src/conformance/rules/instance-checks.ts';
 import { keepChecks, type KeptCheck } from '../../../../src/conformance/rules/judge.ts';
 import { checksOfQnetd, forCustomer } from '../../../../src/conformance/rules/qnetd-evidence.ts';
-import { error } from '../../../../src/kernel/finding.ts';
+import { anyError } from '../../any-finding.ts';
 import { arbiterSeen, certificate, instanceSeen, NOW, ofArbiter, ofInstance, rules, rulesetOf } from './seen.ts';
 
 const NAME = 'north:5403';
@@ -67,7 +67,7 @@ describe('a customer’s view of the qnetd that serves it', () => {
   });
 
   it('says that the arbiter was unreachable, but leaves out the error message', () => {
-    const unreachable = error('qnetd_not_understood', 'north', 'It printed "globex".');
+    const unreachable = anyError('qnetd_not_understood', 'north', 'It printed "globex".');
     const [first] = kept(runChecks(INSTANCE_CHECKS, NAME, { unreachable })).map(forCustomer);
     expect(first?.evidence).toEqual({ finding: 'qnetd_not_understood' });
   });

@@ -3,8 +3,8 @@ import { brokenStandby } from '../../../../src/failover/rules/broken-standby.ts'
 import { classifySuccession } from '../../../../src/failover/rules/succession.ts';
 import { testedOn } from '../../../../src/failover/rules/test-result.ts';
 import type { Dependency } from '../../../../src/inventory/arbiters/rules/dependency.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import { instant } from '../../../../src/kernel/time.ts';
+import { anyError } from '../../any-finding.ts';
 
 describe('a new host, while a cluster is left behind at A and B serves', () => {
   const former = { address: 'A', hostKey: 'a', certificateId: 'a1' };
@@ -39,7 +39,7 @@ describe('a standby is known to be broken', () => {
     ['not if it has the address already', 'standby_has_address', 's', false],
     ['not if an earlier standby failed', 'standby_port_closed', 'other', false],
   ])('%s', (_, code, standbyId, isBroken) => {
-    const result = { jobId: 'j', finding: code ? error(code, '', '') : null, at: instant(0) };
+    const result = { jobId: 'j', finding: code ? anyError(code, '', '') : null, at: instant(0) };
     const findings = brokenStandby({
       arbiter: 'north',
       standby: { id: 's', name: 'south' },

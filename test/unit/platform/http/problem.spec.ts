@@ -1,10 +1,10 @@
 import { BadRequestException, InternalServerErrorException, NotFoundException } from '@nestjs/common';
 import { describe, expect, it } from 'vitest';
-import { error, info } from '../../../../src/kernel/finding.ts';
 import { refused } from '../../../../src/kernel/refusal.ts';
 import { documentOf, Problem, problemOfRefusal, titleOf } from '../../../../src/platform/http/problem.ts';
 import { problemOf } from '../../../../src/platform/http/problem-of.ts';
 import { problemSchema } from '../../../../src/platform/http/schemas.ts';
+import { anyError, anyInfo } from '../../any-finding.ts';
 
 describe('problems', () => {
   it('are RFC 9457 documents with a stable code and the request id', () => {
@@ -22,7 +22,7 @@ describe('problems', () => {
   });
 
   it('include all findings, and omit the field if there are none', () => {
-    const findings = [info('note', 'a', 'By the way.'), error('too_few', 'b', 'Too few.', { have: 1 })];
+    const findings = [anyInfo('note', 'a', 'By the way.'), anyError('too_few', 'b', 'Too few.', { have: 1 })];
     const document = documentOf(problemOfRefusal(refused(findings)), 'r-1');
     expect(document.findings).toEqual(findings.map((finding) => Object.assign({ remedy: null }, finding)));
     expect(document.detail).toBe('Too few.');

@@ -1,4 +1,5 @@
 import type { CheckResult } from '../../../../src/conformance/rules/check.ts';
+import type { FindingCode } from '../../../../src/kernel/findings/catalogue.ts';
 import { PresenceBars } from '../../../../src/reports/rules/chart-bars.ts';
 import type { Body, ReportDocument, ReportFrame } from '../../../../src/reports/rules/document.ts';
 import { accessBody } from '../../../../src/reports/rules/kinds/access.ts';
@@ -174,7 +175,7 @@ export const configuration = (): ChangeInReport[] =>
 
 /** The third cluster has deviated since the tenth, the fifth was never checked, and the arbiter's port is open to everyone. */
 export const conformance = (): ConformanceData => {
-  const check = (host: string, code: string, result: CheckResult = 'met'): CheckInReport => ({
+  const check = (host: string, code: FindingCode, result: CheckResult = 'met'): CheckInReport => ({
     host,
     code,
     result,

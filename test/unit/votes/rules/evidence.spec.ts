@@ -26,7 +26,7 @@ describe('several views of one node', () => {
     address: second.address,
     at: NOW,
     unreachable: {
-      code: 'ssh_timeout',
+      code: 'ssh_connect_timeout',
       severity: 'error',
       subject: second.address,
       message: 'It did not answer.',
@@ -129,7 +129,13 @@ describe('the list of the arbiter and its status', () => {
   it('a status that is down or unreadable overrides the list', () => {
     const beside = (kind: 'down' | 'unknown'): VoteEvidence => {
       const evidence = world({ nodeCount: 2 });
-      const finding = { code: 'qnetd', severity: 'error', subject: 'arbiter', message: 'No.', params: {} } as const;
+      const finding = {
+        code: 'qnetd_down',
+        severity: 'error',
+        subject: 'arbiter',
+        message: 'No.',
+        params: {},
+      } as const;
       return { ...evidence, arbiter: evidence.arbiter && { ...evidence.arbiter, status: { kind, finding } } };
     };
     expect(codesOf(beside('down'))).toContain('qnetd_down');

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { QnetdClient, QnetdCluster } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import { unauthorisedClientsIn } from '../../../../src/alerts/rules/strangers.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { unauthorisedClients, type RegisteredCluster } from '../../../../src/votes/rules/imposters.ts';
 import { instanceState, type InstanceSight } from '../../../../src/votes/rules/instance-state.ts';
 import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { anyError } from '../../any-finding.ts';
 import {
   addressOf,
   CLUSTER,
@@ -62,13 +62,13 @@ describe('an instance', () => {
   });
 
   it('is unreachable if it could not be read', () => {
-    const finding = error('ssh_timeout', 'arbiter', 'No answer.');
+    const finding = anyError('ssh_timeout', 'arbiter', 'No answer.');
     const sight: InstanceSight = { reading: { kind: 'unknown', finding }, unreachable: finding };
     expect(instanceState(sight, registered)).toEqual({ state: 'unreachable', findings: [finding], clients: null });
   });
 
   it('is degraded if qnetd is down, and its clients are unknown', () => {
-    const finding = error('qnetd_down', 'arbiter', 'Down.');
+    const finding = anyError('qnetd_down', 'arbiter', 'Down.');
     const sight: InstanceSight = { reading: { kind: 'down', finding }, status: { kind: 'down', finding } };
     expect(instanceState(sight, registered)).toEqual({ state: 'degraded', findings: [finding], clients: null });
   });

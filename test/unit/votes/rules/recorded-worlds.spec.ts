@@ -38,7 +38,13 @@ const nodeView = (recording: Recording, address: string, deviceIsConfigured?: bo
         id: address,
         address,
         at: NOW,
-        unreachable: { code: 'ssh_timeout', severity: 'error', subject: address, message: 'No answer.', params: {} },
+        unreachable: {
+          code: 'ssh_connect_timeout',
+          severity: 'error',
+          subject: address,
+          message: 'No answer.',
+          params: {},
+        },
       };
 
 const judge = (

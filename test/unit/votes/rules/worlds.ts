@@ -1,4 +1,3 @@
-import { error } from '../../../../src/kernel/finding.ts';
 import type { ClusterName, NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import type { Hold } from '../../../../src/corosync/tools/device-hold.ts';
@@ -17,6 +16,7 @@ import {
 import type { Partition } from '../../../../src/votes/rules/device-vote.ts';
 import type { NodeView, VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { problemsIn, whatIf } from '../../../../src/votes/rules/what-if.ts';
+import { anyError } from '../../any-finding.ts';
 
 /**
  * Builds the views that the real tools would show for a cluster's physical condition. Faults that no physical condition
@@ -42,7 +42,7 @@ export const addressOf = (id: number): string => `10.77.1.${id}`;
 const upTo = (count: number): NodeId[] => Array.from({ length: count }, (_, index) => (index + 1) as NodeId);
 
 export const known = <T>(value: T): ToolReading<T> => ({ kind: 'known', value });
-const told = (code: string) => error(code, 'subject', 'It was so.');
+const told = (code: string) => anyError(code, 'subject', 'It was so.');
 
 const ringOf = (partition: Partition): RingId => ({
   representative: Math.min(...partition),

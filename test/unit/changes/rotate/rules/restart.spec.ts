@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { error } from '../../../../../src/kernel/finding.ts';
 import type { GlancedNode } from '../../../../../src/changes/rules/gates/step-gates.ts';
 import { deviceFor, quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
 import { restartFindings } from '../../../../../src/changes/rotate/rules/restart.ts';
+import { anyError } from '../../../any-finding.ts';
 import { known, world, type Condition } from '../../../votes/rules/worlds.ts';
 
-const AWAY = { unreachable: error('ssh_unreachable', '10.77.1.9', 'Away.') };
+const AWAY = { unreachable: anyError('ssh_unreachable', '10.77.1.9', 'Away.') };
 
 /** The result of probing every node of a cluster in this condition. */
 const looked = (condition: Condition): GlancedNode[] =>
@@ -74,7 +74,7 @@ describe('qnetd may be restarted with a connected cluster', () => {
 
   it('never if one node’s view cannot be read', () => {
     const [first, ...others] = looked({ nodeCount: 4 });
-    const finding = error('quorum_unreadable', '', 'It printed what it never prints.');
+    const finding = anyError('quorum_unreadable', '', 'It printed what it never prints.');
     const nodes = [
       { ...first, address: '', found: { facts: { quorum: { kind: 'unknown', finding }, config: null, signs: [] } } },
     ];

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { QuorumStatus } from '../../../../../src/corosync/tools/quorumtool.ts';
 import type { SignKind } from '../../../../../src/corosync/facts/signs.ts';
-import { error } from '../../../../../src/kernel/finding.ts';
 import { readSections } from '../../../../../src/corosync/facts/sections.ts';
 import {
   nodeGlance,
@@ -11,6 +10,7 @@ import {
   type GlancedNode,
   type NodeGlance,
 } from '../../../../../src/changes/rules/gates/step-gates.ts';
+import { anyError } from '../../../any-finding.ts';
 import { NONCE, report, told } from '../../../corosync/facts/frames.ts';
 import { known, world } from '../../../votes/rules/worlds.ts';
 
@@ -39,8 +39,8 @@ const seeing = (change: (status: QuorumStatus) => Partial<QuorumStatus>): Break 
     quorum: quorum.kind === 'known' ? known({ ...quorum.value, ...change(quorum.value) }) : quorum,
   }));
 const showing = (kind: SignKind, detail: string): Break => second(() => ({ signs: [{ kind, detail }] }));
-const unreachable = error('ssh_connect_timeout', '10.77.1.2', 'It did not answer.');
-const unread = (code: string, kind: 'down' | 'unknown') => ({ kind, finding: error(code, '', 'It says nothing.') });
+const unreachable = anyError('ssh_connect_timeout', '10.77.1.2', 'It did not answer.');
+const unread = (code: string, kind: 'down' | 'unknown') => ({ kind, finding: anyError(code, '', 'It says nothing.') });
 
 const ROWS: readonly (readonly [string, string, Break])[] = [
   [

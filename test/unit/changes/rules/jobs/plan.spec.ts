@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { error, info, warning } from '../../../../../src/kernel/finding.ts';
 import { inStages, isAllowed, refusal } from '../../../../../src/changes/rules/jobs/plan.ts';
+import { anyError, anyInfo, anyWarning } from '../../../any-finding.ts';
 
 const step = (name: string) => ({ name, subject: name, hostId: null, input: {} });
 
@@ -29,17 +29,17 @@ describe('a plan', () => {
 
   it('is allowed if no finding is an error', () => {
     expect(isAllowed({ ...plan, findings: [] })).toBe(true);
-    expect(isAllowed({ ...plan, findings: [info('i', 's', 'm'), warning('w', 's', 'm')] })).toBe(true);
+    expect(isAllowed({ ...plan, findings: [anyInfo('i', 's', 'm'), anyWarning('w', 's', 'm')] })).toBe(true);
   });
 
   it('is refused by a single error among many findings', () => {
-    expect(isAllowed({ ...plan, findings: [info('i', 's', 'm'), error('e', 's', 'm'), warning('w', 's', 'm')] })).toBe(
-      false,
-    );
+    expect(
+      isAllowed({ ...plan, findings: [anyInfo('i', 's', 'm'), anyError('e', 's', 'm'), anyWarning('w', 's', 'm')] }),
+    ).toBe(false);
   });
 
   it('that is refused has its reasons and no steps (invariant 3)', () => {
-    const reasons = [error('e', 's', 'm')];
+    const reasons = [anyError('e', 's', 'm')];
     expect(refusal(reasons)).toEqual({ steps: [], findings: reasons, quorum: null });
     expect(isAllowed(refusal(reasons))).toBe(false);
   });

@@ -13,8 +13,8 @@ import { stoppedByFreeze, stuck, targetGone } from '../../../../../src/changes/r
 import { givenUp, type GivenUpJob } from '../../../../../src/changes/rules/jobs/given-up.ts';
 import { advance, type Progress } from '../../../../../src/changes/rules/jobs/progress.ts';
 import { isRetryDue, PAUSES_MS } from '../../../../../src/changes/rules/jobs/resumption.ts';
-import { error } from '../../../../../src/kernel/finding.ts';
 import type { Instant } from '../../../../../src/kernel/time.ts';
+import { anyError } from '../../../any-finding.ts';
 import { job, legalEvents } from './job-worlds.ts';
 
 const SEEDED = { seed: 32, numRuns: 500 };
@@ -36,7 +36,7 @@ const withProgress = (before: GivenUpJob, next: Progress, cause: string): GivenU
   steps: before.steps.map((step) => {
     const state = next.steps[step.position]?.state ?? step.state;
     const hasFailed = state !== step.state && state.endsWith('failed');
-    return { ...step, state, finding: hasFailed ? error(cause, 'pve1', 'It failed.') : step.finding };
+    return { ...step, state, finding: hasFailed ? anyError(cause, 'pve1', 'It failed.') : step.finding };
   }),
 });
 
