@@ -575,6 +575,10 @@ export type HostKey = {
      * null until the host was first reached.
      */
     fingerprint: string | null;
+    /**
+     * The key that the host presents instead of the confirmed one. The service does not log in meanwhile.
+     */
+    changedTo: string | null;
     seenAt: string | null;
     confirmedAt: string | null;
     version: number;
@@ -4339,6 +4343,9 @@ export type HostKeysListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * `unconfirmed` includes hosts whose key has changed.
+         */
         status?: 'unconfirmed' | 'confirmed';
     };
     url: '/v1/host-keys';

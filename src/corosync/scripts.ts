@@ -24,7 +24,8 @@ const listing = (script: Script): Script => ({
   maxOutputBytes: LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters,
 });
 /** For scripts that read one qnetd instance, which is their last argument. */
-const readingQnetd = (name: string): Script => listing(reading(name, 'qnetd-instance'));
+const readingQnetd = (name: string, ...helpers: readonly string[]): Script =>
+  listing(reading(name, 'qnetd-instance', ...helpers));
 /** Reads several instances of an arbiter at once. */
 export const readingInstances = (count: number): Script => {
   const { lookArbiter } = SCRIPTS;
@@ -60,8 +61,8 @@ export const AGENT = composed('agent', 'device-hold', 'agent');
 export const SCRIPTS = {
   gatherNode: gathering('gather-node', 'guests', 'sbd-state', 'proxmox', 'version-exit'),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
-  lookNode: reading('look-node', 'device-hold', 'version-exit'),
-  lookArbiter: readingQnetd('look-arbiter'),
+  lookNode: reading('look-node', 'device-hold', 'version-exit', 'proxmox', 'sshd-stamp'),
+  lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp'),
   lookClients: readingQnetd('look-clients'),
   lookGates: reading('look-gates', 'signs'),
   lookRejoin: reading('look-rejoin', 'version-exit'),

@@ -7,6 +7,7 @@ import { quorumtool } from '../corosync/tools/quorumtool.ts';
 import { withoutTimestamps } from '../corosync/tools/timestamps.ts';
 import { versionExitIn } from '../corosync/tools/version-exit.ts';
 import type { ToolOutput } from '../kernel/tool-output.ts';
+import { isPveClusterStopped } from '../corosync/facts/pve-cluster.ts';
 import { answer, section } from '../corosync/facts/sections.ts';
 import type { Finding } from '../kernel/finding.ts';
 import type { InstanceSight } from './rules/instance-state.ts';
@@ -82,6 +83,7 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
     ...(isConfigured === null ? {} : { deviceIsConfigured: isConfigured }),
     ...(hold === null ? {} : { hold }),
     ...(versionExit ? { versionExit } : {}),
+    ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.report ? { clockOffsetMs: raw.report.clockOffsetMs } : {}),
   };

@@ -1,10 +1,11 @@
 import { Inject, Injectable, type OnApplicationShutdown } from '@nestjs/common';
-import { HostSession } from '../inventory/hosts/host-session.ts';
+import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../inventory/hosts/reach-hosts.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { ConnectionPool } from './connection-pool.ts';
+import { ReadingSession } from './reading-session.ts';
 
 /** The sessions in which votes are read. They share their connections, and end with the service. */
 @Injectable()
@@ -22,7 +23,7 @@ export class ReadingSessions implements OnApplicationShutdown {
   }
 
   to(host: HostRef): HostSession {
-    return new HostSession(host.id, host.address, this.connections.to(host), null, this.signal);
+    return new ReadingSession(host, this.connections.to(host), this.signal);
   }
 
   /** Call this after a reading. */

@@ -12,6 +12,7 @@ type Isolation = 'shared' | 'per-customer';
 export interface InventoryOptions {
   readonly user?: string;
   readonly arbiter?: LabHost;
+  readonly arbiterName?: string;
   readonly isolation?: Isolation;
 }
 
@@ -35,7 +36,7 @@ export class Inventory {
   static async begin(
     client: Client,
     lab: Lab,
-    { user = 'root', arbiter = lab.arbiter, isolation = 'shared' }: InventoryOptions = {},
+    { user = 'root', arbiter = lab.arbiter, arbiterName = 'arbiter', isolation = 'shared' }: InventoryOptions = {},
   ): Promise<Inventory> {
     const inventory = new Inventory(client, lab, user);
     inventory.#customerId = (await client.post<Row>('/v1/customers', { name: 'Example GmbH' })).id;
@@ -50,7 +51,7 @@ export class Inventory {
     const { address, fingerprint } = arbiter;
     inventory.#arbiterId = (
       await client.post<Row>('/v1/arbiters', {
-        name: 'arbiter',
+        name: arbiterName,
         address,
         credentialId: inventory.#mspCredentialId,
         hostKeyFingerprint: fingerprint,

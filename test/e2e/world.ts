@@ -17,6 +17,7 @@ export interface World {
 export interface WorldOptions extends ServiceOptions {
   /** The login on every host. */
   readonly user?: string;
+  readonly arbiterName?: string;
   /** The arbiter's mode; shared by default. */
   readonly isolation?: 'shared' | 'per-customer';
 }

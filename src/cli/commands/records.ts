@@ -75,7 +75,7 @@ const addLogin = async (
 
 const labelOf = ({ address, port }: HostKey): string => hostLabel({ address, sshPort: port });
 
-/** Those of a cluster or an arbiter; without a name, all that are unconfirmed. */
+/** Those of a cluster or an arbiter; without a name, all that are unconfirmed or have changed. */
 const keysOf = async (session: Session, name: string | undefined): Promise<HostKey[]> => {
   const { hostKeys, clusters, arbiters } = session.umpire;
   if (name === undefined) return collect(hostKeys.all({ status: 'unconfirmed' }));
@@ -135,9 +135,11 @@ const listKeys = async (session: Session, name: string | undefined): Promise<voi
   session.terminal.show({
     json: { items },
     rows: items,
-    columns: { ...KEY_COLUMNS, status: ({ status }) => status },
+    columns: { ...KEY_COLUMNS, status: ({ status, changedTo }) => (changedTo ? `CHANGED to ${changedTo}` : status) },
     none: 'Every host key is confirmed.',
   });
+  if (items.some(({ changedTo }) => changedTo))
+    session.terminal.say('If that host was reinstalled, compare its new key: umpire keys confirm --from -');
 };
 
 export const addRecords = (program: Command): void => {
@@ -166,7 +168,7 @@ export const addRecords = (program: Command): void => {
 
   const keys = program
     .command('keys [name]')
-    .description('the host keys of a cluster or an arbiter, or all unconfirmed ones')
+    .description('the host keys of a cluster or an arbiter, or all unconfirmed and changed ones')
     .action(action(listKeys));
   keys
     .command('confirm [name]')

@@ -5,6 +5,7 @@
 # This runs every few seconds, even on an arbiter with fifty instances, and each new process costs milliseconds. So one process
 # queries all sockets with the protocol of corosync-qnetd-tool (store_command and read_ipc_reply in corosync-qnetd-tool.c) and
 # prints what the tool would print: `status.INSTANCE` and `clients.INSTANCE`.
+section sshd sshd_stamp
 shift
 for instance in "$@"; do
   qnetd_instance "$instance"

@@ -8,3 +8,5 @@ section device timeout -s KILL 3 corosync-qdevice-tool -sv
 if [ "$code" -eq 3 ]; then section deviceModel timeout -s KILL 1 corosync-cmapctl -g quorum.device.model; fi
 section hold device_hold
 section ownAddresses hostname -I
+if has_pve_cluster; then section pveStopped pve_cluster_is_stopped; fi
+section sshd sshd_stamp

@@ -30,6 +30,10 @@ export class HostKey {
   @Column(word({ nullable: true }))
   fingerprint!: string | null;
 
+  /** What the host presented instead of the confirmed key at the last login. It is never trusted. */
+  @Column(word({ name: 'changed_to', nullable: true }))
+  changedTo!: string | null;
+
   @Column(instant({ name: 'seen_at', nullable: true }))
   seenAt!: Instant | null;
 

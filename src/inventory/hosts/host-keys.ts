@@ -49,6 +49,7 @@ export class HostKeys {
       address,
       port,
       fingerprint,
+      changedTo: null,
       status: 'unconfirmed',
       confirmedAt: null,
       byCustomer: false,
@@ -68,7 +69,7 @@ export class HostKeys {
   async trust(scope: Scope, hostKey: HostKey, credentialId: string | null): Promise<Result<HostKey>> {
     const byCustomer = scope.kind === 'customer';
     if (byCustomer && (await this.needsProvider(credentialId))) return fail(credentialNotOwn(hostKey.address));
-    return succeed({ ...hostKey, status: 'confirmed', confirmedAt: this.clock.now(), byCustomer });
+    return succeed({ ...hostKey, status: 'confirmed', changedTo: null, confirmedAt: this.clock.now(), byCustomer });
   }
 
   /** @throws a refusal if `trust` fails */

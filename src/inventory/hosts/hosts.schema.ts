@@ -108,7 +108,9 @@ export const presentCredential = ({
 });
 
 const status = z.enum(['unconfirmed', 'confirmed']);
-export const hostKeyQuery = pageQuery.extend({ status: status.optional() });
+export const hostKeyQuery = pageQuery.extend({
+  status: status.optional().describe('`unconfirmed` includes hosts whose key has changed.'),
+});
 export const confirmation = z
   .strictObject({
     fingerprint: fingerprintField
@@ -134,6 +136,10 @@ export const hostKeySchema = resource('HostKey', {
   port: z.int(),
   status,
   fingerprint: z.string().nullable().describe('null until the host was first reached.'),
+  changedTo: z
+    .string()
+    .nullable()
+    .describe('The key that the host presents instead of the confirmed one. The service does not log in meanwhile.'),
   seenAt: time.nullable(),
   confirmedAt: time.nullable(),
   version: z.int(),

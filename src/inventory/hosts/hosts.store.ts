@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, MoreThan, Not } from 'typeorm';
+import { IsNull, MoreThan, Not, Raw } from 'typeorm';
 import { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
@@ -85,13 +85,16 @@ export class HostsStore {
     return hostKey && covers(scope, hostKey.customerId) ? hostKey : null;
   }
 
+  /** A key that has changed is listed with the unconfirmed ones. */
   pageOfHostKeys(
     session: Session,
     scope: Scope,
     status: HostKey['status'] | undefined,
     request: PageRequest,
   ): Promise<Page<HostKey>> {
-    return pageInScope(session, HostKey, scope, { status }, request);
+    const isConfirmed = (column: string): string => `(${column} = 'confirmed' AND changed_to IS NULL)`;
+    const wanted = status && Raw((column) => `${status === 'confirmed' ? '' : 'NOT '}${isConfirmed(column)}`);
+    return pageInScope(session, HostKey, scope, { status: wanted }, request);
   }
 
   /**
@@ -109,13 +112,18 @@ export class HostsStore {
 
   /** @returns false when the row no longer has the version that the change was made on */
   async updateHostKey(tx: Transaction, hostKey: HostKey, expectedVersion: number): Promise<boolean> {
-    const { id, address, port, status, fingerprint, seenAt, confirmedAt, byCustomer, version } = hostKey;
+    const { id, address, port, status, fingerprint, changedTo, seenAt, confirmedAt, byCustomer, version } = hostKey;
     const result = await tx.manager.update(
       HostKey,
       { id, version: expectedVersion },
-      { address, port, status, fingerprint, seenAt, confirmedAt, byCustomer, version },
+      { address, port, status, fingerprint, changedTo, seenAt, confirmedAt, byCustomer, version },
     );
     return result.affected === 1;
+  }
+
+  /** Does nothing if somebody has changed the key meanwhile. The version stays, so that this fails no user's change. */
+  async storeChangedTo(tx: Transaction, { id, version }: HostKey, changedTo: string | null): Promise<void> {
+    await tx.manager.update(HostKey, { id, version }, { changedTo });
   }
 
   async deleteHostKey(tx: Transaction, id: string): Promise<void> {

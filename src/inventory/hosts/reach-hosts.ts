@@ -8,8 +8,10 @@ import { Secret } from '../../platform/crypto/secret.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { HostConnections } from '../../platform/ssh/host-connections.ts';
+import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import { SSH, type Ssh, type SshTarget } from '../../platform/ssh/ssh.ts';
 import type { CommandObserver, CommandRecord } from '../../platform/ssh/transcript.ts';
+import type { HostKey } from './host-key.entity.ts';
 import { HostRefusal } from './host-session.ts';
 import { HostsStore } from './hosts.store.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
@@ -53,15 +55,31 @@ export class ReachHosts {
     return new HostConnections(async (hostId, signal) => {
       const host = hosts.find((candidate) => candidate.id === hostId);
       if (!host) throw new Error(`no connection was prepared for host ${hostId}`);
-      const { target, login } = await this.target(host);
+      const recorded = host.confirmedKey
+        ? null
+        : await this.hosts.findHostKey(this.database.read, EVERYTHING, host.hostKeyId);
+      const { target, login } = await this.target(host, host.confirmedKey ?? requireConfirmed(host, recorded));
       const observer = onCommand && ((record: CommandRecord) => onCommand({ ...record, login }));
-      return this.ssh.connect(target, { deadlineMs: CONNECT_MS, signal, onCommand: observer });
+      try {
+        const connection = await this.ssh.connect(target, { deadlineMs: CONNECT_MS, signal, onCommand: observer });
+        if (recorded?.changedTo) await this.storeChange(host, recorded, null);
+        return connection;
+      } catch (thrown) {
+        if (recorded && thrown instanceof SshFailure && thrown.code === 'host_key_mismatch')
+          await this.storeChange(host, recorded, String(thrown.finding.params['offered']));
+        throw thrown;
+      }
     });
   }
 
-  /** @throws HostRefusal when the host's key is not confirmed, or its credential cannot be used */
-  private async target(host: HostRef): Promise<{ target: SshTarget; login: SshLogin }> {
-    const hostKey = host.confirmedKey ?? (await this.recordedKey(host));
+  /** Lets the list of host keys show that a host presents another key, or its own again. If this fails, the next login repeats it. */
+  private async storeChange(host: HostRef, recorded: HostKey, changedTo: string | null): Promise<void> {
+    if (recorded.address !== host.address || recorded.changedTo === changedTo) return;
+    await this.database.write((tx) => this.hosts.storeChangedTo(tx, recorded, changedTo)).catch(() => undefined);
+  }
+
+  /** @throws HostRefusal when the host's credential cannot be used */
+  private async target(host: HostRef, hostKey: string): Promise<{ target: SshTarget; login: SshLogin }> {
     const credential = await this.hosts.findCredential(this.database.read, EVERYTHING, host.credentialId);
     if (!credential)
       throw new HostRefusal(
@@ -87,12 +105,6 @@ export class ReachHosts {
     return hostKey?.status === 'confirmed' ? hostKey.fingerprint : null;
   }
 
-  private async recordedKey(host: HostRef): Promise<string> {
-    const hostKey = await this.hosts.findHostKey(this.database.read, EVERYTHING, host.hostKeyId);
-    if (hostKey?.status === 'confirmed' && hostKey.fingerprint !== null) return hostKey.fingerprint;
-    throw new HostRefusal(unconfirmed(host, hostKey?.fingerprint ?? null));
-  }
-
   /** @throws HostRefusal when the key cannot be decrypted */
   privateKey(credential: SshCredential, isOther = false): Secret {
     const opened = isOther
@@ -105,6 +117,12 @@ export class ReachHosts {
     );
   }
 }
+
+/** @returns the fingerprint that the host has to show */
+const requireConfirmed = (host: HostRef, hostKey: HostKey | null): string => {
+  if (hostKey?.status === 'confirmed' && hostKey.fingerprint !== null) return hostKey.fingerprint;
+  throw new HostRefusal(unconfirmed(host, hostKey?.fingerprint ?? null));
+};
 
 const unconfirmed = (host: HostRef, fingerprint: string | null): Finding =>
   error(

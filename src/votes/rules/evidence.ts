@@ -47,6 +47,7 @@ export interface NodeEvidence {
   readonly unchanged: Period | null;
   /** Set if corosync has exited because the node missed a change of corosync.conf. */
   readonly versionExit?: VersionExit;
+  readonly isPveClusterStopped?: boolean;
   /** Its registered address, and those that it last reported. */
   readonly addresses: readonly string[];
 }
@@ -87,7 +88,10 @@ const settleQuorum = ({ quorum, device, address }: ReadingView): Seen<QuorumStat
   return { kind: 'unreadable', finding: warning('corosync_out_of_reach', address, text) };
 };
 
-type Sight = Pick<NodeEvidence, 'quorum' | 'device' | 'lacksItsDevice' | 'hold' | 'unchanged' | 'versionExit'>;
+type Sight = Pick<
+  NodeEvidence,
+  'quorum' | 'device' | 'lacksItsDevice' | 'hold' | 'unchanged' | 'versionExit' | 'isPveClusterStopped'
+>;
 
 const both = (seen: Seen<never>): Sight => ({
   quorum: seen,
@@ -104,27 +108,26 @@ const newest = <T extends { readonly at: number }>(views: readonly T[]): T | und
 type ReadingView = Extract<NodeView, { readonly quorum: unknown }>;
 const isReading = (view: NodeView): view is ReadingView => 'quorum' in view;
 
-/** Older agents do not report a hold, so the last reading still counts. */
-const holdIn = (pulled: NodeView | undefined, fresh: readonly (NodeView | undefined)[]): Hold | null =>
-  pulled && fresh.includes(pulled) && isReading(pulled) ? (pulled.hold ?? null) : null;
-
 /** If the service cannot reach a node, its earlier readings are void, but the reports of the agent still count: there may just be a firewall. */
 const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteEvidence): Sight => {
   const pulled = newest(views.filter((view) => view.source !== 'push'));
   const pushed = newest(views.filter((view) => view.source === 'push'));
   const fresh = [pulled, pushed].filter((view) => view !== undefined && isFresh(view, at, limits.nodeFreshMs));
   const reading = newest(fresh.flatMap((view) => (view && isReading(view) ? [view] : [])));
+  const ownReading = pulled && isReading(pulled) && fresh.includes(pulled) ? pulled : undefined;
   if (reading) {
     return {
       quorum: settleQuorum(reading),
       device: settle(reading.device),
-      // The reports of an agent contain neither of these, so the last reading still counts.
-      versionExit: pulled && isReading(pulled) && fresh.includes(pulled) ? pulled.versionExit : undefined,
+      // The reports of an agent contain none of these, so the last reading still counts.
+      versionExit: ownReading?.versionExit,
+      isPveClusterStopped: ownReading?.isPveClusterStopped,
       lacksItsDevice:
         inventory.device !== null &&
         reading.device.kind === 'down' &&
         fresh.some((view) => view && isReading(view) && view.deviceIsConfigured === false),
-      hold: reading.hold ?? (reading.device.kind === 'down' ? holdIn(pulled, fresh) : null),
+      // Older agents do not report a hold.
+      hold: reading.hold ?? (reading.device.kind === 'down' ? (ownReading?.hold ?? null) : null),
       unchanged: reading.unchanged ?? null,
     };
   }

@@ -46,6 +46,7 @@ const nodeRules: readonly NodeRule[] = [
   onNode.sharesTheQuorum,
   onNode.hasTheQuorumOfItsShape,
   onNode.hasNoIncompatibleOption,
+  onNode.pveClusterRuns,
   onNode.deviceIsConfigured,
   deviceIsNotHeld,
   onNode.castsTheVote,

@@ -76,6 +76,16 @@ export const hasNoIncompatibleOption: NodeRule = ({ inventory }, node) => {
   );
 };
 
+/** Without pve-cluster, the node counts the vote but can start no guest, and root cannot log in. */
+export const pveClusterRuns: NodeRule = (_world, node) =>
+  node.isPveClusterStopped
+    ? voteError(
+        'pve_cluster_stopped',
+        node.address,
+        `pve-cluster is not running on ${called(node)}, so /etc/pve is empty. Run "systemctl start pve-cluster" there.`,
+      )
+    : null;
+
 /** The running configuration of the node still contains the device. */
 export const deviceIsConfigured: NodeRule = (_world, node) =>
   node.lacksItsDevice

@@ -87,6 +87,8 @@ export type NodeView = Timed & {
         readonly hold?: Hold;
         /** Set if corosync has exited because the node missed a change of corosync.conf. */
         readonly versionExit?: VersionExit;
+        /** Missing if it runs, and on nodes without Proxmox VE. */
+        readonly isPveClusterStopped?: boolean;
       }
     | { readonly unreachable: Finding }
   );

@@ -130,7 +130,7 @@ export const HostKeys = () => (
       keys={[query()]}
       step={20}
       columns={[
-        [t('State'), ({ status }) => <State is={status} />],
+        [t('State'), ({ status, changedTo }) => <State is={changedTo ? 'differs' : status} />],
         [t('Address'), (key) => key.address],
         [t('Fingerprint of the host key'), ({ fingerprint }) => <code>{fingerprint}</code>, 'wide'],
         may('operate') && [

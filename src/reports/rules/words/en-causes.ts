@@ -37,6 +37,7 @@ export const EN_CAUSES = {
   node_unreadable: 'a node’s answer unreadable',
   node_is_another: 'different machine at a node’s address',
   corosync_down: 'corosync down on a node',
+  pve_cluster_stopped: 'pve-cluster stopped on a node',
   agent_silent: 'no reports from a node’s agent',
   node_clock_differs: 'clock of a node wrong',
   quorum_in_transition: 'quorum changing',

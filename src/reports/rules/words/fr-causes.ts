@@ -36,6 +36,7 @@ export const FR_CAUSES = {
   node_unreadable: 'réponse d’un nœud illisible',
   node_is_another: 'autre machine à l’adresse d’un nœud',
   corosync_down: 'corosync arrêté sur un nœud',
+  pve_cluster_stopped: 'pve-cluster arrêté sur un nœud',
   agent_silent: 'agent d’un nœud muet',
   node_clock_differs: 'horloge d’un nœud décalée',
   quorum_in_transition: 'quorum en cours d’établissement',

@@ -3,6 +3,9 @@ import { THE_SERVICE } from '../../../../src/kernel/actor.ts';
 import { EVERYTHING } from '../../../../src/kernel/scope.ts';
 import { ReadHostKeys } from '../../../../src/inventory/hosts/read-host-keys.ts';
 import { HostKeys } from '../../../../src/inventory/hosts/host-keys.ts';
+import { ReachHosts } from '../../../../src/inventory/hosts/reach-hosts.ts';
+import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
+import type { SshConnection } from '../../../../src/platform/ssh/ssh.ts';
 import { startApp, type TestApp } from '../../app.ts';
 
 const SHOWN = `SHA256:${'a'.repeat(43)}`;
@@ -85,6 +88,36 @@ describe('SSH host keys', () => {
       status: 'confirmed',
       fingerprint: OTHER,
     });
+  });
+
+  it('are listed as changed while the host presents another key, until it is confirmed or the old one is back', async () => {
+    const hostKeyId = await register('changed.example', SHOWN);
+    const credential = await app.admin.post('/v1/ssh-credentials').send({ name: 'own', user: 'root', generate: true });
+    const credentialId = (credential.body as { id: string }).id;
+    const host = { id: 'host', address: 'changed.example', sshPort: 22, credentialId, hostKeyId };
+    const logInAt = async (offered: string): Promise<void> => {
+      app.ssh.shown.set(host.address, offered);
+      app.ssh.answer = ({ address, hostKey }) =>
+        hostKey === offered
+          ? Promise.resolve({} as SshConnection)
+          : Promise.reject(new SshFailure('host_key_mismatch', address, { pinned: hostKey, offered }));
+      await Promise.allSettled([app.umpire.app.get(ReachHosts, { strict: false }).connections([host]).to(host.id)]);
+    };
+
+    await logInAt(OTHER);
+    expect(await read(hostKeyId)).toMatchObject({ fingerprint: SHOWN, changedTo: OTHER });
+    expect(await listed('&status=unconfirmed')).toContain(hostKeyId);
+    expect(await listed('&status=confirmed')).not.toContain(hostKeyId);
+    // Without a fingerprint, nobody has compared the new key.
+    expect((await confirm(hostKeyId).expect(200)).body).toMatchObject({ fingerprint: SHOWN, changedTo: OTHER });
+
+    await logInAt(SHOWN);
+    expect(await read(hostKeyId)).toMatchObject({ fingerprint: SHOWN, changedTo: null });
+
+    await logInAt(OTHER);
+    await confirm(hostKeyId, { fingerprint: OTHER }).expect(200);
+    expect(await read(hostKeyId)).toMatchObject({ fingerprint: OTHER, changedTo: null });
+    expect(await listed('&status=confirmed')).toContain(hostKeyId);
   });
 
   it('are confirmed only if they match the fingerprint that the user compared', async () => {

@@ -22,6 +22,7 @@ import {
   withNet,
   withOwnRow,
   withoutArbiter,
+  withoutPveCluster,
   withoutView,
   withQuorum,
   withStatus,
@@ -359,6 +360,7 @@ describe('the findings', () => {
     withInventory((inventory) => ({ ...inventory, device: null }))(world({ nodeCount: 2 })),
     withoutView(1)(world({ nodeCount: 2, device: deviceFor(2), arbiter: 'down' })),
     leftBehind(world({ nodeCount: 2 })),
+    withoutPveCluster(2)(world({ nodeCount: 2 })),
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 

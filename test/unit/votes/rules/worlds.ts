@@ -261,6 +261,8 @@ export const unchangedFor =
 
 export const withHold = (id: number, hold: Hold): Fault => node(id, (view) => ({ ...view, hold }));
 
+export const withoutPveCluster = (id: number): Fault => node(id, (view) => ({ ...view, isPveClusterStopped: true }));
+
 export const withQuorum = (id: number, change: (status: QuorumStatus) => QuorumStatus): Fault =>
   node(id, (view) => ('quorum' in view ? { ...view, quorum: changed(view.quorum, change) } : view));
 

@@ -1,0 +1,79 @@
+import type { LabHost } from '../../lab/host.ts';
+import type { Lab, LabCluster } from '../../lab/lab.ts';
+import type { Client } from '../client.ts';
+
+/** A cluster of two nodes with its arbiter. */
+export interface Scene {
+  readonly lab: Lab;
+  readonly client: Client;
+  readonly cluster: LabCluster;
+  readonly clusterId: string;
+  readonly one: LabHost;
+  readonly two: LabHost;
+  readonly arbiter: LabHost;
+  /** The customer's own qnetd. */
+  readonly qnetd: { readonly unit: string; readonly port: number };
+  /** The nodes of all clusters of the customer. */
+  readonly site: readonly LabHost[];
+}
+
+export type Role = 'one' | 'two' | 'arbiter';
+export type Act = (scene: Scene) => Promise<unknown>;
+
+/** A row of the table. */
+export interface Fault {
+  readonly name: string;
+  /** Also run by `npm test`. */
+  readonly quick?: boolean;
+  readonly inject: Act;
+  /** Undoes it by hand. It also runs after a row has failed, so that the next one starts from a healthy cluster. */
+  readonly restore: Act;
+  /** No command can end it, so `restore` does. */
+  readonly isPhysical?: boolean;
+  /** The cause that the diagnosis must give. */
+  readonly cause: string;
+  /** The hosts that its first sentence must name. It may name no other. */
+  readonly culprits: readonly Role[];
+  /** Hosts at the other end of a broken path, which it may name too. */
+  readonly peers?: readonly Role[];
+  /** The cluster also loses its quorum, which is an incident of its own. */
+  readonly losesQuorum?: boolean;
+  /** What must hold after the repair, beyond a healthy vote. */
+  readonly verify?: Act;
+}
+
+export const runs =
+  (role: Role, line: string): Act =>
+  (scene) =>
+    scene[role].run(line);
+
+export const inTurn =
+  (...acts: readonly Act[]): Act =>
+  async (scene) => {
+    for (const act of acts) await act(scene);
+  };
+
+export const powerOff =
+  (role: Role): Act =>
+  (scene) =>
+    scene[role].powerOff();
+
+export const powerOn =
+  (role: Role): Act =>
+  async (scene) => {
+    if ((await scene[role].pid()) === null) await scene[role].powerOn();
+  };
+
+export const namesOf = (hosts: readonly LabHost[]): string[] => hosts.map(({ name }) => name);
+
+/** As after cloning or reinstalling the host. Open connections stay open. */
+export const changedHostKey = (role: Role): Pick<Fault, 'inject' | 'restore' | 'cause' | 'culprits'> => ({
+  inject: runs(
+    role,
+    `mkdir -p /root/keys && mv /etc/ssh/ssh_host_* /root/keys &&
+     ssh-keygen -q -t ed25519 -N '' -f /etc/ssh/ssh_host_ed25519_key && systemctl restart ssh`,
+  ),
+  restore: runs(role, 'mv /root/keys/* /etc/ssh && systemctl restart ssh'),
+  cause: 'host_key_changed',
+  culprits: [role],
+});

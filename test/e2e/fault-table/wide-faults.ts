@@ -1,0 +1,67 @@
+import { onEach } from '../hand-edits.ts';
+import { changedHostKey, inTurn, namesOf, powerOff, powerOn, type Act, type Fault } from './fault.ts';
+
+const stopQnetd: Act = ({ arbiter, qnetd }) => arbiter.run(['systemctl', 'stop', qnetd.unit]);
+const startQnetd: Act = ({ arbiter, qnetd }) => arbiter.run(['systemctl', 'start', qnetd.unit]);
+
+/** Faults that reach several clusters, so they are tried one at a time. */
+export const WIDE_FAULTS: readonly Fault[] = [
+  {
+    name: 'the customer’s own qnetd is stopped',
+    quick: true,
+    inject: stopQnetd,
+    restore: startQnetd,
+    cause: 'qnetd_stopped',
+    culprits: ['arbiter'],
+  },
+  {
+    name: 'the arbiter has no power',
+    inject: powerOff('arbiter'),
+    restore: powerOn('arbiter'),
+    isPhysical: true,
+    cause: 'arbiter_down',
+    culprits: ['arbiter'],
+  },
+  {
+    name: 'a customer’s site is dark',
+    inject: ({ site }) => onEach(site, (node) => node.cut()),
+    restore: ({ site }) => onEach(site, (node) => node.plug()),
+    isPhysical: true,
+    cause: 'site_dark',
+    culprits: [],
+    peers: ['one', 'two'],
+  },
+  {
+    name: 'Umpire is cut off from every host',
+    inject: ({ lab }) => lab.partition(['controller'], namesOf(lab.allHosts)),
+    restore: ({ lab }) => lab.rejoin(['controller'], namesOf(lab.allHosts)),
+    isPhysical: true,
+    cause: 'umpire_cut_off',
+    culprits: [],
+  },
+  {
+    name: 'the port of the customer’s qnetd is blocked',
+    inject: ({ lab, qnetd }) => lab.refuse('arbiter', qnetd.port),
+    restore: ({ lab }) => lab.heal(['arbiter']),
+    isPhysical: true,
+    cause: 'port_blocked',
+    culprits: ['arbiter'],
+    peers: ['one', 'two'],
+  },
+  {
+    name: 'the customer’s own qnetd hangs',
+    inject: ({ arbiter, qnetd }) => arbiter.pause(qnetd.unit),
+    restore: ({ arbiter, qnetd }) => arbiter.resume(qnetd.unit),
+    cause: 'qnetd_hung',
+    culprits: ['arbiter'],
+  },
+  {
+    name: 'the qnetd is stopped, and a node has no power',
+    inject: inTurn(stopQnetd, powerOff('two')),
+    restore: inTurn(startQnetd, powerOn('two')),
+    cause: 'qnetd_stopped',
+    culprits: ['arbiter'],
+    losesQuorum: true,
+  },
+  { name: 'the host key of the arbiter has changed', ...changedHostKey('arbiter') },
+];
