@@ -61,7 +61,7 @@ export const AGENT = composed('agent', 'device-hold', 'agent');
 export const SCRIPTS = {
   gatherNode: gathering('gather-node', 'guests', 'sbd-state', 'proxmox', 'version-exit'),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
-  lookNode: reading('look-node', 'device-hold', 'version-exit', 'proxmox', 'sshd-stamp'),
+  lookNode: reading('look-node', 'device-hold', 'device-rejected', 'version-exit', 'proxmox', 'sshd-stamp'),
   lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp'),
   lookClients: readingQnetd('look-clients'),
   lookGates: reading('look-gates', 'signs'),

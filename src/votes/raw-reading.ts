@@ -84,6 +84,7 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
     ...(hold === null ? {} : { hold }),
     ...(versionExit ? { versionExit } : {}),
     ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
+    ...(section(sections, 'rejected').exitCode === 0 ? { isRejected: true } : {}),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.report ? { clockOffsetMs: raw.report.clockOffsetMs } : {}),
   };

@@ -46,7 +46,6 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   },
   restore: { clusters: [...tenClusters('r').slice(0, 8), 'pve:2:pve', 'quad:4'], arbiter: 'fresh' },
   rotation: { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
-  'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh' },
   situations: { clusters: ['duo:2', 'pair:2', 'twin:2'], arbiter: 'fresh' },
   'before-adoption': { clusters: ['duo:2', 'pair:2'], arbiter: 'stock' },
   'split-alerts': { clusters: ['duo:2', 'pair:2', 'far:2', 'calm:2'], arbiter: 'fresh' },

@@ -100,7 +100,11 @@ const confirmKeys = async (
   if (from === '-' && terminal.canAsk)
     terminal.say(`Paste the output of this command from each host, then press Ctrl-D:\n  ${HOW_TO_COMPARE}`);
   const compared = from === undefined ? null : fingerprintsInFile(from);
-  const items = await aFewAtOnce(await keysOf(session, name), async (key) => {
+  const keys = await keysOf(session, name);
+  // Nobody should have to paste the keys of a whole cluster because one of them has changed.
+  const isOpen = ({ status, changedTo }: HostKey): boolean => status === 'unconfirmed' || Boolean(changedTo);
+  const wanted = keys.some(({ changedTo }) => changedTo) ? keys.filter(isOpen) : keys;
+  const items = await aFewAtOnce(wanted, async (key) => {
     const host = { address: key.address, sshPort: key.port };
     const { fingerprint, publicKey } = await umpire.hostKeys.scan(host);
     if (fingerprint === null) return { ...key, verdict: 'does not answer' };

@@ -3,9 +3,12 @@
 section quorum timeout -s KILL 3 corosync-quorumtool -s
 corosync_has_lasted || section versionExit version_exit
 section device timeout -s KILL 3 corosync-qdevice-tool -sv
-# A device that does not run (3) may have been removed from the configuration. The tool is skipped on healthy nodes.
+# A device that does not run (3) may have been removed from the configuration. Both questions are skipped on healthy nodes.
 # shellcheck disable=SC2154
-if [ "$code" -eq 3 ]; then section deviceModel timeout -s KILL 1 corosync-cmapctl -g quorum.device.model; fi
+case $code in
+3) section deviceModel timeout -s KILL 1 corosync-cmapctl -g quorum.device.model ;;
+0) grep -q '^State:.*Connected$' "$out" || section rejected device_is_rejected ;;
+esac
 section hold device_hold
 section ownAddresses hostname -I
 if has_pve_cluster; then section pveStopped pve_cluster_is_stopped; fi

@@ -48,6 +48,8 @@ export interface NodeEvidence {
   /** Set if corosync has exited because the node missed a change of corosync.conf. */
   readonly versionExit?: VersionExit;
   readonly isPveClusterStopped?: boolean;
+  /** The device reaches qnetd, but its TLS handshake fails. */
+  readonly isRejected?: boolean;
   /** Its registered address, and those that it last reported. */
   readonly addresses: readonly string[];
 }
@@ -88,10 +90,7 @@ const settleQuorum = ({ quorum, device, address }: ReadingView): Seen<QuorumStat
   return { kind: 'unreadable', finding: warning('corosync_out_of_reach', address, text) };
 };
 
-type Sight = Pick<
-  NodeEvidence,
-  'quorum' | 'device' | 'lacksItsDevice' | 'hold' | 'unchanged' | 'versionExit' | 'isPveClusterStopped'
->;
+type Sight = Omit<NodeEvidence, 'id' | 'address' | 'name' | 'nodeId' | 'addresses'>;
 
 const both = (seen: Seen<never>): Sight => ({
   quorum: seen,
@@ -121,6 +120,7 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteE
       device: settle(reading.device),
       // The reports of an agent contain none of these, so the last reading still counts.
       versionExit: ownReading?.versionExit,
+      isRejected: ownReading?.isRejected,
       isPveClusterStopped: ownReading?.isPveClusterStopped,
       lacksItsDevice:
         inventory.device !== null &&

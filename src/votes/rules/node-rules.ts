@@ -82,7 +82,7 @@ export const pveClusterRuns: NodeRule = (_world, node) =>
     ? voteError(
         'pve_cluster_stopped',
         node.address,
-        `pve-cluster is not running on ${called(node)}, so /etc/pve is empty. Run "systemctl start pve-cluster" there.`,
+        `${capitalised(called(node))} has no /etc/pve, because pve-cluster is not running. Run "systemctl start pve-cluster" there.`,
       )
     : null;
 
@@ -134,7 +134,12 @@ export const deviceIsConnected: NodeRule = ({ inventory }, node) => {
         'device_not_connected',
         node.address,
         `corosync-qdevice on ${called(node)} is not connected to ${daemon.net.host}:${daemon.net.port} (${daemon.net.state}). Check that qnetd runs, and the network to it. If both are fine, run a reconcile job, which corrects the certificate and the address.`,
-        { state: daemon.net.state, host: daemon.net.host, port: daemon.net.port },
+        {
+          state: daemon.net.state,
+          host: daemon.net.host,
+          port: daemon.net.port,
+          ...(node.isRejected && { reason: 'handshake_failed' }),
+        },
       )
     : null;
 };

@@ -89,6 +89,8 @@ export type NodeView = Timed & {
         readonly versionExit?: VersionExit;
         /** Missing if it runs, and on nodes without Proxmox VE. */
         readonly isPveClusterStopped?: boolean;
+        /** The device reaches qnetd, but its TLS handshake fails. */
+        readonly isRejected?: boolean;
       }
     | { readonly unreachable: Finding }
   );

@@ -49,7 +49,9 @@ const look = async (...instances: readonly string[]) => {
   const text = SCRIPTS.lookArbiter.text.replaceAll('/run/', `${host.directory}/`);
   const { exitCode, stdout, stderr } = await host.runAlone(text, NONCE, '-', ...instances);
   expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' });
-  const sections = readSections(stdout, NONCE);
+  const all = readSections(stdout, NONCE);
+  expect(all.has('sshd')).toBe(true);
+  const sections = new Map([...all].filter(([name]) => name !== 'sshd'));
   return { sections, seconds: (performance.now() - begun) / 1_000 };
 };
 

@@ -39,6 +39,17 @@ describe('a reading', () => {
     expect(seconds).toBeLessThan(5);
   }, 20_000);
 
+  const REJECTED = 'Unhandled error when reading from server. Disconnecting from server';
+  it.each([
+    ['Connecting', ['Connect timeout', REJECTED], 0],
+    ['Connect failed', [REJECTED, 'Connect timeout'], 1],
+    ['Connected', [REJECTED], undefined],
+  ])('of a node whose device is "%s" after %j tells whether qnetd rejects it', async (state, log, rejected) => {
+    await host.program('corosync-qdevice-tool', `printf 'State:\\t\\t\\t${state}\\n'`);
+    await host.program('journalctl', `printf '%s\\n' '${log.join("' '")}'`);
+    expect((await look(SCRIPTS.lookNode)).codes['rejected']).toBe(rejected);
+  });
+
   it('before a change waits for a device that pauses between attempts to connect', async () => {
     for (const tool of ['systemctl', 'corosync-cmapctl', 'corosync-quorumtool']) await host.program(tool, 'exit 1');
     await host.program('corosync-qdevice-tool', 'sleep 4.5; echo there');
