@@ -3,9 +3,20 @@ import type { Instant } from '../kernel/time.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { count, id, instant, json, word } from '../platform/database/columns.ts';
 
+/*
+ * The conditions of the partial indexes. A query uses such an index only if it repeats the condition literally. They read the signed
+ * column itself, because a column outside the signature could be changed to hide an event.
+ */
+export const byAPerson = (actor: string): string =>
+  `${actor} LIKE '%"kind":"token"%' AND ${actor} NOT LIKE '%"campaignId":%'`;
+export const byAJob = (actor: string): string => `${actor} LIKE '{"jobId":%'`;
+
 /** What was done, by whom, and to which customer. Rows are only ever added. */
 @Entity('audit_events')
 @Index(['customerId', 'seq'])
+@Index('audit_events_of_people', ['id'], { where: byAPerson('actor') })
+@Index('audit_events_of_people_by_customer', ['customerId', 'id'], { where: byAPerson('actor') })
+@Index('audit_events_of_jobs', ['actor', 'id'], { where: byAJob('actor') })
 export class AuditEventRow {
   @PrimaryColumn(id())
   id!: string;

@@ -12,6 +12,7 @@ export const auditQuery = pageQuery.extend({
   kind: kinds.optional(),
   customerId: uuid.optional(),
   tokenId: uuid.optional().describe('Only what was done with this token, or by this user of the identity provider.'),
+  jobId: uuid.optional().describe('Only what this job did.'),
   from: time.optional(),
   to: time.optional(),
 });

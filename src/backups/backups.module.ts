@@ -17,6 +17,7 @@ import { AdoptInstances } from './adopt-instances.ts';
 import { AdoptPromotion } from './adopt-promotion.ts';
 import { AdoptRebuild } from './adopt-rebuild.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
+import { BackupsController } from './backups.controller.ts';
 import { CompareHosts } from './compare-hosts.ts';
 import { HistoryMarks } from './history-marks.ts';
 import { NoticeRestore } from './notice-restore.ts';
@@ -30,7 +31,7 @@ import { SurveyHosts } from './survey-hosts.ts';
     ...[CustomersModule, HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule],
     ...[FreezeModule, JobsModule, CampaignsModule, FailoverModule],
   ],
-  controllers: [RestoreController],
+  controllers: [BackupsController, RestoreController],
   providers: [
     ...[RegularBackups, RestoresStore, HistoryMarks, NoticeRestore, CompareHosts, SurveyHosts],
     ...[AdoptCertificates, AdoptInstances, AdoptCluster, AdoptRevocations],

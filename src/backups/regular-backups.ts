@@ -59,6 +59,15 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     return this.repeat.again();
   }
 
+  async status(): Promise<{ everyHours: number | null; lastAt: Instant | null }> {
+    if (this.config.backups === null) return { everyHours: null, lastAt: null };
+    const { directory, everyHours } = this.config.backups;
+    const dates = (await backupsIn(directory))
+      .filter(({ name, at }) => at <= this.clock.now() && !this.misdated.has(name))
+      .map(({ at }) => at);
+    return { everyHours, lastAt: dates.toSorted((a, b) => b - a)[0] ?? null };
+  }
+
   private async run(): Promise<void> {
     if (this.config.backups === null) return;
     const { directory, everyHours, days } = this.config.backups;

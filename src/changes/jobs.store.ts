@@ -22,6 +22,18 @@ export class JobsStore {
     return session.manager.findOneBy(Job, { id, ...ownedBy(scope) });
   }
 
+  /** What these jobs are about, without their large plans. */
+  subjectsOf(
+    session: Session,
+    scope: Scope,
+    ids: readonly string[],
+  ): Promise<Pick<Job, 'id' | 'clusterId' | 'arbiterId'>[]> {
+    return session.manager.find(Job, {
+      select: { id: true, clusterId: true, arbiterId: true },
+      where: { id: In(ids), ...ownedBy(scope) },
+    });
+  }
+
   page(session: Session, scope: Scope, filter: JobFilter, request: PageRequest): Promise<Page<Job>> {
     const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
     return findPage(session.manager, Job, { ...given, ...ownedBy(scope) }, request);

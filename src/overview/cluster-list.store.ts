@@ -106,6 +106,19 @@ export class ClusterListStore {
     return rowsAside(session, `SELECT id, name, vote AS state ${sql} ORDER BY ${URGENCY}, folded_name`, values);
   }
 
+  /** How many clusters each of these customers has in each state, the most urgent state first. */
+  countsOf(
+    session: Session,
+    scope: Scope,
+    customerIds: readonly string[],
+    now: Instant,
+  ): Promise<{ customer_id: string; vote: State | 'none'; clusters: number | string }[]> {
+    const chosen: Condition = [`customer_id IN (${marks(customerIds)})`, ...customerIds];
+    const { sql, values } = fromWhere([...conditionsOf(scope, {}, now), chosen], now);
+    const grouped = `GROUP BY customer_id, vote ORDER BY customer_id, MIN(${URGENCY})`;
+    return rowsAside(session, `SELECT customer_id, vote, COUNT(*) AS clusters ${sql} ${grouped}`, values);
+  }
+
   async votesOf(session: Session, ids: readonly string[]): Promise<Map<string, VoteStateRow>> {
     const rows =
       ids.length === 0 ? [] : await entityRows(session, VoteStateRow, `WHERE cluster_id IN (${marks(ids)})`, ids);

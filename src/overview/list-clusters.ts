@@ -2,6 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import { presentCluster } from '../inventory/clusters/clusters.schema.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
+import { NamesStore } from '../inventory/names/names.store.ts';
+import { notFound } from '../kernel/refusal.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -27,6 +29,7 @@ export class ListClusters {
     private readonly list: ClusterListStore,
     private readonly clusters: ClustersStore,
     private readonly duplicates: DuplicatesStore,
+    private readonly names: NamesStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -61,6 +64,17 @@ export class ListClusters {
       ),
     }));
     return { arbiters };
+  }
+
+  async countsOf(scope: Scope, customerIds: readonly string[]) {
+    const names = await this.names.of(this.database.read, scope, 'customer', customerIds);
+    if (customerIds.some((id) => !names.has(id))) throw notFound('customer');
+    const rows = await this.list.countsOf(this.database.read, scope, customerIds, this.clock.now());
+    return rows.map(({ customer_id: customerId, vote, clusters }) => ({
+      customerId,
+      state: vote === 'none' ? 'registered' : vote,
+      clusters: Number(clusters),
+    }));
   }
 
   /** In the order of the ids, without those that no longer exist. */

@@ -8,8 +8,11 @@ import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
+import { ActivityController } from './activity/activity.controller.ts';
+import { ListActivity } from './activity/list-activity.ts';
 import { ChangesStore } from './changes.store.ts';
 import { ClusterListStore } from './cluster-list.store.ts';
+import { CustomerCountsController } from './customer-counts.controller.ts';
 import { DaysController } from './days/days.controller.ts';
 import { DaysStore } from './days/days.store.ts';
 import { FollowChanges } from './follow-changes.ts';
@@ -33,10 +36,11 @@ import { StatusController } from './status/status.controller.ts';
     AlertsModule,
     VotesModule,
   ],
-  controllers: [OverviewController, DaysController, StatusController],
+  controllers: [OverviewController, DaysController, StatusController, CustomerCountsController, ActivityController],
   providers: [
     ClusterListStore,
     ListClusters,
+    ListActivity,
     SearchStore,
     DaysStore,
     ChangesStore,

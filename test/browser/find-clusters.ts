@@ -17,6 +17,7 @@ export const filterClusters = async (admin: Visitor): Promise<void> => {
 /** A row that arrives while the pointer is on the list waits for a click. */
 export const pointAtList = async (admin: Visitor, client: Client): Promise<void> => {
   await admin.open('/customers');
+  await admin.page.getByRole('row', { name: /Bäckerei Hansen 1 at risk/ }).waitFor();
   // What follows an action at once counts as its result.
   await admin.page.waitForTimeout(3_000);
   await admin.page.locator('tbody tr').first().hover();

@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { instant } from '../../src/kernel/time.ts';
-import { launchBrowser, LOOKS, SCREENSHOTS, Visitor } from '../browser/browser.ts';
+import { launchBrowser, LOOKS, PHONE, SCREENSHOTS, Visitor } from '../browser/browser.ts';
 import { changeSettings } from '../browser/change-settings.ts';
 import { everyPage } from '../browser/every-page.ts';
 import { filterClusters, pointAtList, writeNotes } from '../browser/find-clusters.ts';
+import { readAudit } from '../browser/read-audit.ts';
 import { rehearseChanges } from '../browser/rehearse-changes.ts';
 import { shareStatus } from '../browser/share-status.ts';
 import { AUDIENCE, TestIssuer } from '../features/access/issuer.ts';
@@ -116,6 +117,9 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
   it('onboards a cluster by clicking, also across a reload', async () => {
     const [one, two] = lab.cluster('hansen-pve').nodes as [LabHost, LabHost];
     await enterAddress('Bäckerei Hansen', one);
+    await admin.click('Back');
+    expect(await admin.page.getByLabel('Address of any one node').inputValue()).toBe(one.address);
+    await admin.click('Next: compare the host keys');
     await admin.fill('Paste what it printed', await printedBy(one));
     await admin.sees('Run the command there too');
     await inspect('onboard-hosts');
@@ -164,7 +168,8 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await held.reached();
     await admin.heading(/running: step \d+ of/);
     await held.fail();
-    await admin.heading('undone: everything was restored');
+    await admin.heading(/^failed: “.+” did not work, and everything was restored/);
+    expect(await admin.page.locator('.steps tr:has(.step.failed)').count()).toBe(1);
     await inspect('job-undone');
     await admin.click('lager');
     await admin.heading('This cluster has no vote yet');
@@ -304,6 +309,27 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
       expect(await admin.page.locator('.failure, img').allInnerTexts(), path).toEqual([]);
       await inspect(name);
     }
+  });
+
+  it('shows what people did, with Umpire’s own steps folded under them', async () => {
+    await readAudit(admin);
+    await inspect('audit-steps');
+  });
+
+  it('offers only the changes that apply, and has the whole menu on a phone', async () => {
+    await admin.open(paths.cluster);
+    await admin.click('Plan a change…');
+    await admin.sees('Install the agent');
+    expect(await admin.page.getByText('Remove the agent').count()).toBe(0);
+    await inspect('choose-change');
+    await admin.click('Close');
+    await admin.page.setViewportSize(PHONE);
+    await admin.click('Menu');
+    await inspect('menu');
+    await admin.click('Help');
+    await admin.sees('A square is a node’s vote');
+    await inspect('help');
+    await admin.click('Close');
   });
 
   it('filters clusters, keeps rows still under the pointer, and shows notes about a customer', async () => {

@@ -7,7 +7,7 @@ import { isMsp, may } from '../service/session.ts';
 import { silentSince, umpire } from '../service/umpire.ts';
 import { clock, dayAndTime, nameOf } from '../words/format.ts';
 import { t } from '../words/translate.ts';
-import { followKeys } from './keyboard.tsx';
+import { followKeys } from './keyboard.ts';
 import { Menu } from './menu.tsx';
 import { CurrentPage } from './routes.tsx';
 

@@ -1,3 +1,4 @@
+import { useEffect, useState } from 'preact/hooks';
 import { useFleet } from '../service/fleet.tsx';
 import { useLive } from '../service/live.ts';
 import { isMsp, may, me } from '../service/session.ts';
@@ -5,6 +6,7 @@ import { umpire } from '../service/umpire.ts';
 import { number } from '../words/format.ts';
 import { t } from '../words/translate.ts';
 import { address } from './address.ts';
+import { showHelp } from './help.tsx';
 import { showPreferences } from './preferences.tsx';
 import { showSearch } from './search.tsx';
 
@@ -42,23 +44,37 @@ const FleetEntries = () => {
   );
 };
 
-export const Menu = () => (
-  <nav class="menu" aria-label={t('Main menu')}>
-    <strong>Umpire</strong>
-    {may('read') && <FleetEntries />}
-    {may('report') && <Entry to="/reports" name={t('Reports')} />}
-    {may('read') && (
-      <>
-        <Entry to="/audit" name={t('Audit')} />
-        <Entry to="/settings" name={t('Settings')} />
-        <hr />
-        <button onClick={showSearch}>
-          {t('Find')} <kbd aria-hidden="true">/</kbd>
-        </button>
-      </>
-    )}
-    <button class="me" onClick={showPreferences}>
-      <b>{me.value?.name}</b> <small>{t('Preferences, sign out')}</small>
-    </button>
-  </nav>
-);
+/** On a phone, the entries are behind a button, and close again when one is chosen. */
+export const Menu = () => {
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => setOpen(false), [address.value]);
+  const version = useLive(() => umpire.service.health(), []).value?.version;
+  return (
+    <nav class={`menu ${isOpen ? 'open' : ''}`} aria-label={t('Main menu')}>
+      <strong>
+        Umpire <small>{version}</small>
+      </strong>
+      <button class="toggle" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        {t('Menu')}
+      </button>
+      {may('read') && <FleetEntries />}
+      {may('report') && <Entry to="/reports" name={t('Reports')} />}
+      {may('read') && (
+        <>
+          <Entry to="/audit" name={t('Audit')} />
+          <Entry to="/settings" name={t('Settings')} />
+          <hr />
+          <button onClick={showSearch}>
+            {t('Find')} <kbd aria-hidden="true">/</kbd>
+          </button>
+        </>
+      )}
+      <button onClick={showHelp}>
+        {t('Help')} <kbd aria-hidden="true">?</kbd>
+      </button>
+      <button class="me" onClick={showPreferences}>
+        <b>{me.value?.name}</b> <small>{t('Preferences, sign out')}</small>
+      </button>
+    </nav>
+  );
+};

@@ -4,7 +4,6 @@ import { me, signOut } from '../service/session.ts';
 import { listed } from '../words/format.ts';
 import { SCOPES } from '../words/terms.ts';
 import { language, LANGUAGES, t } from '../words/translate.ts';
-import { Shortcuts } from './keyboard.tsx';
 
 const THEMES = { system: t('As the system'), light: t('Light'), dark: t('Dark') };
 
@@ -53,7 +52,6 @@ export const showPreferences = (): void =>
         apply={() => location.reload()}
       />
       <Preference name="theme" label={t('Theme')} value={theme()} options={THEMES} apply={applyTheme} />
-      <Shortcuts />
       <div class="acts">
         <Action run={signOut}>{t('Sign out')}</Action>
       </div>

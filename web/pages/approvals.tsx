@@ -24,6 +24,7 @@ export const ApprovalsPage = () => (
       <List
         read={(page) => umpire.approvals.list({ state: query()['state'] as Approval['state'], ...page })}
         keys={[query()]}
+        empty={t('No change is waiting for a second person.')}
         on={['approval']}
         columns={[
           [t('State'), ({ state }) => <State is={state} />],

@@ -1,3 +1,4 @@
+import { useState } from 'preact/hooks';
 import { STEP_WORDS } from '../../src/changes/rules/jobs/step-words.ts';
 import { go, link, query, type Query } from '../frame/address.ts';
 import { Action } from '../parts/action.tsx';
@@ -5,13 +6,13 @@ import { Terminal } from '../parts/command.tsx';
 import { Said } from '../parts/findings.tsx';
 import { ask, customerField } from '../parts/form.tsx';
 import { Heading } from '../parts/heading.tsx';
-import { CustomerLink } from '../parts/links.tsx';
+import { CustomerLink, SubjectLink } from '../parts/links.tsx';
 import { save } from '../parts/save.ts';
-import { When } from '../parts/section.tsx';
+import { Chips, When } from '../parts/section.tsx';
 import { List } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
-import { umpire, type AuditEvent, type AuditListData } from '../service/umpire.ts';
-import { nameOf } from '../words/format.ts';
+import { umpire, type Activity, type AuditEvent, type AuditListData } from '../service/umpire.ts';
+import { exactClock, nameOf } from '../words/format.ts';
 import { say } from '../words/service/say.ts';
 import { ALERT_TITLES, CHANGE_KINDS, STATES, type Tone } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
@@ -34,7 +35,7 @@ const filterEvents = (): void =>
       { name: 'to', label: t('Until'), type: 'datetime-local', isOptional: true },
     ],
     button: t('Filter'),
-    submit: (values) => go(link('/audit', values)),
+    submit: (values) => go(link('/audit', { ...values, by: query()['by'] })),
   });
 
 const namesOf = <Entry,>(table: Readonly<Record<string, Entry>>, nameIn: (entry: Entry) => string) =>
@@ -46,6 +47,8 @@ const STATE_NAMES = namesOf<readonly [Tone, string]>(STATES, ([, word]) => word)
 const DETAILS: Readonly<Record<string, ReadonlyMap<string, string>>> = {
   rule: namesOf(ALERT_TITLES, String),
   kind: namesOf(CHANGE_KINDS, String),
+  jobKind: namesOf(CHANGE_KINDS, String),
+  approvalKind: namesOf(CHANGE_KINDS, String),
   state: STATE_NAMES,
   to: STATE_NAMES,
   step: namesOf(STEP_WORDS, ([title]) => title),
@@ -53,23 +56,88 @@ const DETAILS: Readonly<Record<string, ReadonlyMap<string, string>>> = {
 
 const detailsOf = (data: AuditEvent['data']): string => {
   const words = Object.entries(DETAILS).map(([field, names]) => say(names.get(String(data[field])) ?? ''));
-  return [data['name'], ...words].filter((text) => typeof text === 'string' && text !== '').join(', ');
+  return [data['name'], ...words, data['subject'], data['address']]
+    .filter((text) => typeof text === 'string' && text !== '')
+    .join(', ');
 };
 
-const EventDetails = ({ event: { id, kind, data } }: { event: AuditEvent }) => (
-  <details>
-    <summary>
-      <Said text={EVENT_WORDS[kind]} code={kind} /> <span class="soft">{detailsOf(data)}</span>
-    </summary>
+const Summary = ({ event: { kind, data } }: { event: AuditEvent }) => (
+  <summary>
+    <Said text={EVENT_WORDS[kind]} code={kind} /> <span class="soft">{detailsOf(data)}</span>
+  </summary>
+);
+
+const Proof = ({ event: { id, data } }: { event: AuditEvent }) => (
+  <>
     <pre>{JSON.stringify(data, null, 2)}</pre>
     <Action run={async () => save(`proof-${id}.json`, await umpire.audit.proveInclusion({ eventId: id }))}>
       {t('Download the proof')}
     </Action>
+  </>
+);
+
+const EventDetails = ({ event }: { event: AuditEvent }) => (
+  <details>
+    <Summary event={event} />
+    <Proof event={event} />
   </details>
 );
 
+/** What a person did. Umpire's steps are read only when they are unfolded. */
+const ActivityDetails = ({ event }: { event: Activity }) => {
+  const [isOpen, setOpen] = useState(false);
+  const { jobId } = event;
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <Summary event={event} />
+      <Proof event={event} />
+      {isOpen && jobId && (
+        <div class="own-steps">
+          <List
+            read={(page) => umpire.audit.list({ jobId, ...page })}
+            empty={t('The job has not begun.')}
+            columns={[
+              [t('When'), ({ at }) => <When at={at} as={exactClock} />, 'wide'],
+              [t('What Umpire did'), (step) => <EventDetails event={step} />],
+            ]}
+          />
+        </div>
+      )}
+    </details>
+  );
+};
+
+const People = ({ filter }: { filter: AuditFilter }) => (
+  <List
+    read={(page) => umpire.audit.activity({ ...filter, ...page })}
+    keys={[filter]}
+    empty={t('No person has done anything that matches. Umpire’s own steps are under “Everything”.')}
+    columns={[
+      [t('When'), ({ at }) => <When at={at} />],
+      [t('Who'), ({ actor }) => nameOf(actor)],
+      [t('Event'), (event) => <ActivityDetails event={event} />],
+      [t('Where'), (event) => (event.clusterId ?? event.arbiterId) && <SubjectLink of={event} />],
+      [t('Customer'), (event) => <CustomerLink of={event} />, 'wide'],
+    ]}
+  />
+);
+
+const Everything = ({ filter }: { filter: AuditFilter }) => (
+  <List
+    read={(page) => umpire.audit.list({ ...filter, ...page })}
+    keys={[filter]}
+    empty={t('No event matches.')}
+    columns={[
+      [t('When'), ({ at }) => <When at={at} />],
+      [t('Who'), ({ actor }) => nameOf(actor)],
+      [t('Event'), (event) => <EventDetails event={event} />],
+      [t('Customer'), (event) => <CustomerLink of={event} />, 'wide'],
+    ]}
+  />
+);
+
 export const AuditPage = () => {
-  const { kind, customerId, from, to } = query();
+  const { kind, customerId, from, to, by } = query();
   const filter = { kind, customerId, from, to } as AuditFilter;
   const { value: checkpoint } = useLive(() => umpire.audit.checkpoint(), []);
   const download = (format: 'csv' | 'ndjson') => async () =>
@@ -90,17 +158,9 @@ export const AuditPage = () => {
           </Action>
         )}
       </Heading>
-      <div class="sheet section">
-        <List
-          read={(page) => umpire.audit.list({ ...filter, ...page })}
-          keys={[filter]}
-          columns={[
-            [t('When'), ({ at }) => <When at={at} />],
-            [t('Who'), ({ actor }) => nameOf(actor)],
-            [t('Event'), (event) => <EventDetails event={event} />],
-            [t('Customer'), (event) => <CustomerLink of={event} />, 'wide'],
-          ]}
-        />
+      <div class="sheet section audit">
+        <Chips name="by" options={{ '': t('People'), all: t('Everything') }} />
+        {by === 'all' ? <Everything filter={filter} /> : <People filter={filter} />}
       </div>
       <Terminal args={['audit']} />
     </>

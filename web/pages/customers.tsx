@@ -9,12 +9,14 @@ import { Findings, Waiting } from '../parts/findings.tsx';
 import { ask, askToDelete, typedConfirmation } from '../parts/form.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { When } from '../parts/section.tsx';
+import { State } from '../parts/state.tsx';
 import { List } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
 import { isMsp, may } from '../service/session.ts';
-import { umpire, type Customer, type NewCustomer } from '../service/umpire.ts';
-import { day } from '../words/format.ts';
-import { CHANGE_KINDS } from '../words/terms.ts';
+import { staleCounts } from '../service/stale.ts';
+import { umpire, type ClusterCounts, type Customer, type NewCustomer, type ReadPage } from '../service/umpire.ts';
+import { day, number } from '../words/format.ts';
+import { CHANGE_KINDS, STATES } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
 import { ClusterList } from './fleet/clusters.tsx';
 import { planCampaign } from './jobs/campaign.tsx';
@@ -67,6 +69,28 @@ const addCustomer = (): void =>
     submit: async (values) => go(`/customers/${(await umpire.customers.create(recordOf(values))).id}`),
   });
 
+/** The service counts for this many customers at once. */
+const MOST_IDS = 100;
+
+type Counted = Customer & { readonly counts: ClusterCounts['items'] };
+
+const readCustomers: ReadPage<Counted> = async ({ limit, cursor }) => {
+  const page = await umpire.customers.list({ limit: Math.min(limit, MOST_IDS), cursor });
+  const customerIds = page.items.map(({ id }) => id).join();
+  const counts = customerIds ? (await umpire.fleet.customers({ customerIds })).items : [];
+  const items = page.items.map((one) => ({ ...one, counts: counts.filter(({ customerId }) => customerId === one.id) }));
+  return { ...page, items };
+};
+
+const Counts = ({ of: { counts } }: { of: Counted }) => (
+  <span class="row">
+    {counts.length === 0 && <span class="soft">{t('no cluster')}</span>}
+    {counts.map(({ state, clusters }) => (
+      <State is={state}>{`${number(clusters)} ${STATES[state][1]}`}</State>
+    ))}
+  </span>
+);
+
 export const CustomersPage = () => (
   <>
     <Heading title={t('Customers')}>
@@ -79,11 +103,14 @@ export const CustomersPage = () => (
     </Heading>
     <div class="sheet section">
       <List
-        read={umpire.customers.list}
-        on={['customer']}
+        read={readCustomers}
+        empty={t('Onboarding a cluster creates its customer.')}
+        on={['customer', 'cluster', 'vote']}
+        whenStale={(customer) => ({ ...customer, counts: staleCounts(customer.counts) })}
         columns={[
           [t('Name'), ({ id, name }) => <a href={`/customers/${id}`}>{name}</a>],
-          [t('References in other systems'), (customer) => referencesOf(customer).join(', ')],
+          [t('Clusters'), (customer) => <Counts of={customer} />],
+          [t('References in other systems'), (customer) => referencesOf(customer).join(', '), 'wide'],
           [t('Since'), ({ createdAt }) => <When at={createdAt} as={day} />, 'wide'],
         ]}
       />

@@ -81,6 +81,7 @@ export const Reports = ({ customerId }: { customerId?: string }) => (
   >
     <List
       read={(page) => umpire.reports.list({ customerId, ...page })}
+      empty={t('No report has been created yet.')}
       step={10}
       everyMs={4_000}
       columns={[
@@ -134,6 +135,7 @@ export const ReportsPage = () =>
       <Section title={t('Regular reports')} actions={<Action opens={scheduleReport}>{t('Add')}</Action>}>
         <List
           read={umpire.reportSchedules.list}
+          empty={t('Add one to have a report made and sent regularly.')}
           columns={[
             [t('Report'), ({ kind, covers }) => `${REPORT_KINDS[kind]}, ${COVERS[covers]}`],
             [

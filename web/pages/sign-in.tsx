@@ -83,7 +83,11 @@ export const SignIn = () => {
       </form>
       <details>
         <summary>{t('Where do I get a token?')}</summary>
-        <p>{t('Ask your Umpire administrator. A new installation prints an admin token once, at its first start.')}</p>
+        <p>
+          {t(
+            'Ask your Umpire administrator. After “umpire install”, the first token is in /etc/umpire.env. Started in any other way, Umpire prints one at its first start.',
+          )}
+        </p>
       </details>
     </main>
   );

@@ -6,6 +6,7 @@ import { State } from './state.tsx';
 const ICONS: Readonly<Record<Tone, string>> = {
   ok: '<circle cx="8" cy="8" r="6" fill="#2a7350"/>',
   risk: '<path d="M8 1l7 13H1z" fill="#e08a00"/>',
+  serious: '<path d="M5 1h6l4 4v6l-4 4H5l-4-4V5zM4 7v2h8V7z" fill="#d9531e"/>',
   lost: '<path d="M3 3l10 10M13 3L3 13" stroke="#d1243c" stroke-width="3.5"/>',
   unknown: '<circle cx="8" cy="8" r="5" fill="none" stroke="#888" stroke-width="2" stroke-dasharray="2 2"/>',
   busy: '<path d="M8 1l7 7-7 7-7-7z" fill="#4a72e0"/>',

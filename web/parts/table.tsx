@@ -21,7 +21,7 @@ interface TableProps<Item> {
 export const Table = <Item extends object>({
   items,
   columns: all,
-  empty = t('None.'),
+  empty = t('There is nothing here yet.'),
   question,
 }: TableProps<Item> & { items: readonly Item[]; question?: string }) => {
   const columns = all.filter((column) => column !== false);

@@ -1,4 +1,5 @@
-import type { QuorumFigures, VoteCount } from '../service/umpire.ts';
+import type { QuorumFigures, Vote, VoteCount } from '../service/umpire.ts';
+import { t } from '../words/translate.ts';
 import { countOf } from '../words/vote-words.ts';
 
 const MOST_MARKS = 17;
@@ -34,6 +35,16 @@ export const Tally = ({ votes, deviceVotes }: { votes: VoteCount; deviceVotes: n
     </span>
   );
 };
+
+/** How many more nodes a cluster can lose. */
+export const Losses = ({ of: { withArbiter, withoutArbiter } }: { of: Vote['lossesSurvived'] }) => (
+  <>
+    {withArbiter}{' '}
+    {withoutArbiter !== null && withoutArbiter !== withArbiter && (
+      <span class="soft">{t('({n} without the arbiter)', { n: withoutArbiter })}</span>
+    )}
+  </>
+);
 
 export const PlannedTally = ({
   of: { expectedVotes: expected, quorum, nodeVotes, qdeviceVotes: qdevice },

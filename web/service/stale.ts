@@ -1,4 +1,4 @@
-import type { ClusterWithVote, Field, FleetSummary, Vote, WhatIf } from './umpire.ts';
+import type { ClusterCounts, ClusterWithVote, Field, FleetSummary, Vote, WhatIf } from './umpire.ts';
 
 /* What is left of an answer that has grown old: the names, but no claim about the present. */
 
@@ -35,5 +35,12 @@ export const staleSummary = (summary: FleetSummary): FleetSummary => ({
   ...summary,
   clusters: { ...summary.clusters, byState: { ok: 0, 'at-risk': 0, lost: 0, unknown: summary.clusters.onboarded } },
 });
+
+export const staleCounts = (counts: ClusterCounts['items']): ClusterCounts['items'] =>
+  counts.slice(0, 1).map(({ customerId }) => ({
+    customerId,
+    state: 'unknown',
+    clusters: counts.reduce((sum, { clusters }) => sum + clusters, 0),
+  }));
 
 export const staleField = (): Field => ({ arbiters: [] });

@@ -2,7 +2,7 @@ import type { Alert, JobSummary } from '../service/umpire.ts';
 import { t } from './translate.ts';
 
 /** The shape and colour of a state. */
-export type Tone = 'ok' | 'risk' | 'lost' | 'unknown' | 'busy';
+export type Tone = 'ok' | 'risk' | 'serious' | 'lost' | 'unknown' | 'busy';
 
 /** The states of everything, by their value in the API. */
 export const STATES = {
@@ -19,23 +19,21 @@ export const STATES = {
   running: ['busy', t('running')],
   'under-way': ['busy', t('running')],
   done: ['ok', t('done')],
-  undone: ['unknown', t('undone')],
+  undone: ['serious', t('failed')],
   cancelled: ['unknown', t('stopped')],
   aborted: ['unknown', t('stopped')],
   dropped: ['unknown', t('left out')],
   paused: ['unknown', t('paused')],
   frozen: ['risk', t('needs you')],
   stopped: ['risk', t('needs you')],
-  failed: ['lost', t('failed')],
+  failed: ['serious', t('failed')],
   awaiting: ['risk', t('waiting')],
   approved: ['ok', t('approved')],
   rejected: ['unknown', t('rejected')],
   refused: ['lost', t('refused')],
   expired: ['unknown', t('expired')],
   critical: ['lost', t('critical')],
-  error: ['lost', t('error')],
-  /** The severity `error` of an alert, which must not look like a lost cluster. */
-  serious: ['risk', t('error')],
+  error: ['serious', t('error')],
   warning: ['risk', t('warning')],
   info: ['unknown', t('note')],
   resolved: ['ok', t('resolved')],
@@ -52,9 +50,6 @@ export const STATES = {
 } as const satisfies Record<string, readonly [Tone, string]>;
 
 export type StateName = keyof typeof STATES;
-
-export const stateOfSeverity = (severity: Alert['severity']): StateName =>
-  severity === 'error' ? 'serious' : severity;
 
 export const JOB_KINDS: Readonly<Record<JobSummary['kind'], string>> = {
   onboard: t('Onboard'),

@@ -152,6 +152,7 @@ const REST: Readonly<Record<string, Row>> = {
     body: () => ({ dryRun: true }),
   }),
   'get /v1/arbiters/{id}/tests': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/tests`, { own: 404, msp: 200 }),
+  'get /v1/backups': admin('/v1/backups', { own: 403 }),
   'post /v1/restore': admin('/v1/restore', { own: 403, msp: 202 }),
   'get /v1/restore': read('/v1/restore', { own: 404 }),
   'post /v1/freeze': admin('/v1/freeze', { own: 403, msp: 200, body: () => ({ reason: 'a test' }) }),
@@ -312,6 +313,7 @@ const REST: Readonly<Record<string, Row>> = {
   ...RECORD_ROUTES,
   'get /v1/fleet/field': read('/v1/fleet/field'),
   'get /v1/fleet/days': read(({ clusterId }) => `/v1/fleet/days?clusterIds=${clusterId}`),
+  'get /v1/fleet/customers': read(({ customerId }) => `/v1/fleet/customers?customerIds=${customerId}`),
   'get /v1/fleet/exposure': read('/v1/fleet/exposure'),
   'get /v1/customers/{id}/status-page': read(statusPage),
   'post /v1/customers/{id}/status-page': admin(statusPage, { own: 201 }),
@@ -321,6 +323,7 @@ const REST: Readonly<Record<string, Row>> = {
     body: () => ({ ticket: { id: 1 } }),
   }),
   'get /v1/fleet/summary': read('/v1/fleet/summary'),
+  'get /v1/audit/activity': read('/v1/audit/activity?limit=500'),
   'get /v1/audit/events': read('/v1/audit/events?limit=500'),
   'post /v1/reports': report('/v1/reports', {
     own: 202,

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runBackup, runRestore } from '../../../src/backups/backup-commands.ts';
 import { RegularBackups } from '../../../src/backups/regular-backups.ts';
 import { ENTITIES } from '../../../src/entities.ts';
-import { DAY_MS, HOUR_MS } from '../../../src/kernel/time.ts';
+import { DAY_MS, HOUR_MS, iso } from '../../../src/kernel/time.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { created } from '../changes/jobs-app.ts';
 import { onEachDatabase, type Start } from '../each-database.ts';
@@ -85,6 +85,9 @@ onEachDatabase('A backup', (start) => {
     expect(await daysAfter(DAY_MS - HOUR_MS)).toEqual(['notes', '22']);
     expect(await daysAfter(HOUR_MS)).toEqual(['notes', '22', '23']);
     expect(await daysAfter(DAY_MS)).toEqual(['notes', '23', '24']);
+    const lastAt = iso(app.clock.now());
+    app.clock.advance(HOUR_MS);
+    await app.admin.get('/v1/backups').expect(200, { everyHours: 24, lastAt });
   });
 });
 

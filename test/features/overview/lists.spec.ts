@@ -38,6 +38,18 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
       .expect(200, { arbiters: [{ arbiterId, arbiterName: null, total: 1, notOk: notOk.slice(0, 1) }] });
   });
 
+  it('GET /v1/fleet/customers counts the clusters of each customer by state, the most urgent first', async () => {
+    const [bakery, haulier] = [app.id('Bäckerei Hansen'), app.id('Spedition Krüger')];
+    await app.admin.get(`/v1/fleet/customers?customerIds=${bakery},${haulier}`).expect(200, {
+      items: [
+        { customerId: bakery, state: 'at-risk', clusters: 1 },
+        { customerId: bakery, state: 'registered', clusters: 1 },
+        { customerId: haulier, state: 'lost', clusters: 1 },
+        { customerId: haulier, state: 'ok', clusters: 1 },
+      ],
+    });
+  });
+
   it('GET /v1/fleet/days has the worst state of each day', async () => {
     const whose = { clusterId: app.id('Spedition Krüger/pve'), customerId: app.id('Spedition Krüger') };
     const young = { ...whose, clusterId: app.id('Spedition Krüger/lager-nord') };

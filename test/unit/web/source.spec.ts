@@ -8,7 +8,6 @@ const source = [...pathsIn('web', '.ts'), ...pathsIn('web', '.tsx')].map(read).j
 /** The operations that need no place in the dashboard, and why. */
 const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   'for programs': [
-    'service.health',
     'service.readiness',
     'service.metrics',
     'service.cli',

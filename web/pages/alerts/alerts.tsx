@@ -9,7 +9,7 @@ import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire, type Alert, type AlertRule } from '../../service/umpire.ts';
-import { ALERT_TITLES, stateOfSeverity, STATES } from '../../words/terms.ts';
+import { ALERT_TITLES, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { AlertActions, titleOf, whoHas } from './alert-actions.tsx';
 
@@ -94,7 +94,7 @@ export const AlertsPage = () => {
         ];
         return (
           lines.length > 0 && (
-            <Section key={severity} title={urgency} hint={<State is={stateOfSeverity(severity)} />}>
+            <Section key={severity} title={urgency} hint={<State is={severity} />}>
               {lines.map(([cause, alerts]) => (
                 <AlertLine key={cause} alerts={alerts} rule={rules.find(({ rule }) => rule === alerts[0]?.rule)} />
               ))}
@@ -132,14 +132,14 @@ export const AlertPage = ({ id }: { id: string }) => {
     <>
       <Heading
         above={<CustomerLink of={alert} />}
-        state={isOpen ? stateOfSeverity(alert.severity) : 'resolved'}
+        state={isOpen ? alert.severity : 'resolved'}
         title={titleOf(alert)}
         lead={<Said text={rule?.why} />}
       />
       <div class="grid">
         <div>
           {isOpen && (
-            <Section title={t('Do now')} tone={STATES[stateOfSeverity(alert.severity)][0]}>
+            <Section title={t('Do now')} tone={STATES[alert.severity][0]}>
               {causes.map(({ what, advice }) => (
                 <p>
                   <strong>{what}</strong> <Prose text={advice} />

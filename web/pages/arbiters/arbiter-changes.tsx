@@ -1,5 +1,6 @@
 import { go, link, type Query } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
+import { JobChoices } from '../../parts/choices.tsx';
 import { show } from '../../parts/dialog.tsx';
 import type { Field } from '../../parts/field.tsx';
 import { Findings } from '../../parts/findings.tsx';
@@ -21,17 +22,6 @@ import { t } from '../../words/translate.ts';
 import { planCampaign } from '../jobs/campaign.tsx';
 import { planMaintenance } from '../settings/schedules.tsx';
 
-const INSTANCE_JOBS = [
-  'prepare-arbiter',
-  'prove-arbiter',
-  'firewall',
-  'rotate',
-  'sync-standby',
-  'trust-ca',
-  'distrust-ca',
-  'retire-instance',
-] as const;
-
 const OLD_HOST_IS_OFF: Field = {
   name: 'oldHostIsOff',
   label: t('I have made sure that the old host is off and stays off'),
@@ -44,21 +34,28 @@ const IGNORE_FAILED_TESTS: Field = {
   type: 'check',
 };
 
-export const chooseInstanceChange = ({ id, name }: Arbiter, { customerId, customerName }: Instance): void =>
+export const chooseInstanceChange = ({ id, name }: Arbiter, { customerId, customerName }: Instance): void => {
+  const planOf = (kind: string): string => link(`/arbiters/${id}/plan/${kind}`, { customerId });
   show(
     `${name}: ${customerName ?? t('all customers')}`,
     <>
       <p class="soft">{t('You see the plan before anything changes.')}</p>
-      <div class="choices">
-        {INSTANCE_JOBS.map((kind) => (
-          <a href={link(`/arbiters/${id}/plan/${kind}`, { customerId })}>{JOB_KINDS[kind]}</a>
-        ))}
-        <button onClick={() => planCampaign('ca-rollover', { arbiterId: id, customerId: customerId ?? undefined })}>
+      <JobChoices title={t('Check and repair')} kinds={['prove-arbiter', 'prepare-arbiter']} planOf={planOf} />
+      <JobChoices title={t('Change')} kinds={['firewall', 'rotate', 'retire-instance']} planOf={planOf} />
+      <JobChoices
+        title={t('Rarely needed')}
+        kinds={['sync-standby', 'trust-ca', 'distrust-ca']}
+        planOf={planOf}
+        isFolded
+      />
+      <div class="acts">
+        <Action opens={() => planCampaign('ca-rollover', { arbiterId: id, customerId: customerId ?? undefined })}>
           {CHANGE_KINDS['ca-rollover']}
-        </button>
+        </Action>
       </div>
     </>,
   );
+};
 
 const replaceHost = <Request extends { dryRun?: boolean }>(
   arbiter: Arbiter,

@@ -92,6 +92,7 @@ const Clients = ({ id }: { id: string }) => (
   <Section title={t('Connected nodes')}>
     <List
       read={(page) => umpire.arbiters.clients(id, page)}
+      empty={t('No node is connected.')}
       step={10}
       on={['vote']}
       columns={[

@@ -19,6 +19,7 @@ export const ArbitersPage = () => {
       <div class="sheet section">
         <List
           read={umpire.arbiters.list}
+          empty={t('Add an arbiter before you onboard the first cluster.')}
           on={['arbiter']}
           columns={[
             [t('State'), ({ instances }) => <State is={stateOf(instances).state} />],

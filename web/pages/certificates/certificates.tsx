@@ -15,6 +15,7 @@ import {
   type Certificate,
   type Job,
   type NewRevocation,
+  type Page,
   type Plan,
   type Renewal,
 } from '../../service/umpire.ts';
@@ -89,17 +90,28 @@ const revoke = (certificate: Certificate): void =>
     },
   });
 
+/** The certificates of one cluster differ only in their node. */
+const withNodeNames = async (page: Page<Certificate>): Promise<Page<Certificate & { nodeName?: string }>> => {
+  const clusterIds = new Set(
+    page.items.flatMap(({ clusterId, clusterName }) => (clusterId && clusterName ? [clusterId] : [])),
+  );
+  const clusters = await Promise.all([...clusterIds].map((id) => umpire.clusters.get(id)));
+  const names = new Map(clusters.flatMap(({ nodes }) => nodes.map(({ id, name, address }) => [id, name ?? address])));
+  return { ...page, items: page.items.map((one) => ({ ...one, nodeName: names.get(one.nodeId ?? '') })) };
+};
+
 const Inventory = ({ clusterId }: { clusterId: string | undefined }) => {
   const state = query()['all'] ? undefined : 'installed';
   return (
     <Section title={t('Certificates')} actions={<Chips name="all" options={{ '': t('In use'), yes: t('All') }} />}>
       <List
-        read={(page) => umpire.certificates.list({ clusterId, state, ...page })}
+        read={(page) => umpire.certificates.list({ clusterId, state, ...page }).then(withNodeNames)}
         keys={[clusterId, state]}
+        empty={t('Umpire issues certificates when it onboards a cluster.')}
         step={10}
         columns={[
           [t('Where'), (certificate) => <SubjectLink of={certificate} />],
-          [t('Subject'), ({ subject }) => subject, 'wide'],
+          [t('Used by'), ({ nodeName, purpose, subject }) => nodeName ?? (purpose === 'server' ? t('qnetd') : subject)],
           [t('Serial number'), ({ serial }) => <code title={serial}>…{serial.slice(-8)}</code>, 'wide'],
           [t('State'), (certificate) => USES[certificate.state], 'wide'],
           [t('Expires'), ({ notAfter }) => <When at={notAfter} as={day} />],
@@ -130,10 +142,10 @@ export const CertificatesPage = () => {
     ? t('More than {n} renewals need you', { n })
     : n > 0
       ? t('{n} renewal needs you|{n} renewals need you', { n })
-      : t('All certificates renew by themselves');
+      : t('No renewal needs you');
   return (
     <>
-      <Heading name={name} title={title} />
+      <Heading name={name} title={title} lead={t('Umpire renews the certificates of nodes and arbiters by itself.')} />
       {n > 0 && <Stuck renewals={stuck.items} />}
       {isMsp() && !clusterId && <Authorities />}
       <Year clusterId={clusterId} />

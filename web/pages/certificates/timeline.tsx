@@ -31,7 +31,7 @@ export const Authorities = () => {
   });
   if (lanes.length === 0) return null;
   return (
-    <Section title={t('CAs')} hint={t('These do not renew by themselves. Replace them in the hatched year.')}>
+    <Section title={t('CAs')} hint={t('They sign those certificates. Plan to replace each in its last, hatched year.')}>
       <Lanes from={now} to={now + 12 * YEAR_MS} lanes={lanes} tick={(time) => iso(time).slice(0, 4)} />
       <details>
         <summary>{t('Details')}</summary>

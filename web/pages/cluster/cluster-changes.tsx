@@ -1,26 +1,43 @@
 import { go } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
+import { JobChoices } from '../../parts/choices.tsx';
 import { show } from '../../parts/dialog.tsx';
 import { ask, askToDelete } from '../../parts/form.tsx';
 import { askToForget } from '../../parts/host-forms.tsx';
-import { umpire, type Cluster, type ClusterChange, type ForgetCluster } from '../../service/umpire.ts';
-import { JOB_KINDS } from '../../words/terms.ts';
+import { umpire, type Cluster, type ClusterChange, type ForgetCluster, type Vote } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { planMaintenance } from '../settings/schedules.tsx';
 
-const BEFORE_ONBOARDING = ['onboard', 'reconcile', 'offboard'] as const;
-const AFTER_ONBOARDING = [
-  'verify',
-  'reconcile',
-  'rotate',
-  'move',
-  'install-agent',
-  'remove-agent',
-  'trust-ca',
-  'distrust-ca',
-  'revoke',
-  'offboard',
-] as const;
+/** Umpire knows of an agent by its reports. If only some nodes report, either job may be meant. */
+const agentJobs = ({ nodes }: Cluster, { sources }: Vote): ('install-agent' | 'remove-agent')[] => {
+  const reports = sources.filter(({ source }) => source === 'push');
+  if (reports.length === 0) return ['install-agent'];
+  const isComplete = reports.filter(({ fresh }) => fresh).length >= nodes.length;
+  return isComplete ? ['remove-agent'] : ['install-agent', 'remove-agent'];
+};
+
+const Jobs = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
+  const planOf = (kind: string): string => `/clusters/${cluster.id}/plan/${kind}`;
+  if (cluster.state !== 'onboarded')
+    return (
+      <>
+        <JobChoices title={t('Change')} kinds={['onboard']} planOf={planOf} />
+        <JobChoices title={t('If it already has a quorum device')} kinds={['reconcile', 'offboard']} planOf={planOf} />
+      </>
+    );
+  return (
+    <>
+      <JobChoices title={t('Check and repair')} kinds={['verify', 'reconcile']} planOf={planOf} />
+      <JobChoices title={t('Change')} kinds={['rotate', ...agentJobs(cluster, vote), 'offboard']} planOf={planOf} />
+      <JobChoices
+        title={t('Rarely needed')}
+        kinds={['move', 'revoke', 'trust-ca', 'distrust-ca']}
+        planOf={planOf}
+        isFolded
+      />
+    </>
+  );
+};
 
 const rename = (cluster: Cluster): void =>
   ask<ClusterChange>(t('Rename'), {
@@ -34,16 +51,12 @@ const forget = (cluster: Cluster): void =>
 const remove = (cluster: Cluster): void =>
   askToDelete(cluster.name, () => umpire.clusters.delete(cluster).then(() => go('/clusters')));
 
-export const chooseClusterChange = (cluster: Cluster): void =>
+export const chooseClusterChange = (cluster: Cluster, vote: Vote): void =>
   show(
     cluster.name,
     <>
       <p class="soft">{t('You see the plan before anything changes.')}</p>
-      <div class="choices">
-        {(cluster.state === 'onboarded' ? AFTER_ONBOARDING : BEFORE_ONBOARDING).map((kind) => (
-          <a href={`/clusters/${cluster.id}/plan/${kind}`}>{JOB_KINDS[kind]}</a>
-        ))}
-      </div>
+      <Jobs cluster={cluster} vote={vote} />
       <div class="acts">
         <Action opens={() => planMaintenance({ clusterId: cluster.id })}>{t('Plan maintenance')}</Action>
         <Action opens={() => rename(cluster)}>{t('Rename')}</Action>

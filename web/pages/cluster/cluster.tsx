@@ -7,6 +7,7 @@ import { Findings, Prose, Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { ArbiterLink, CustomerLink } from '../../parts/links.tsx';
 import { Facts, Section } from '../../parts/section.tsx';
+import { Losses } from '../../parts/tally.tsx';
 import { useLive } from '../../service/live.ts';
 import { isMsp } from '../../service/session.ts';
 import { staleVote } from '../../service/stale.ts';
@@ -51,7 +52,7 @@ const DoNow = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
 
 const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
   const renewal = useLive(() => umpire.renewals.list({ clusterId: cluster.id }), [cluster.state]).value?.items[0];
-  const { withArbiter, withoutArbiter } = vote.lossesSurvived;
+  const isKnown = vote.lossesSurvived.withArbiter !== null;
   const readAt = (isArbiter: boolean) =>
     vote.sources
       .filter(({ source }) => (source === 'arbiter') === isArbiter)
@@ -63,8 +64,10 @@ const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
     <Section title={t('Facts')}>
       <Facts
         rows={[
-          [t('Nodes it can lose'), withArbiter ?? (vote.state !== 'lost' && t('unknown'))],
-          [t('without the arbiter'), withoutArbiter],
+          [
+            t('Nodes it can lose'),
+            isKnown ? <Losses of={vote.lossesSurvived} /> : vote.state !== 'lost' && t('unknown'),
+          ],
           [t('Arbiter'), isMsp() && <ArbiterLink of={cluster} />],
           [t('Platform'), cluster.kind === 'pve' ? 'Proxmox VE' : 'Corosync'],
           [t('Algorithm'), cluster.device?.algorithm],
@@ -108,7 +111,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
             {t('Plan the onboarding')}
           </Action>
         )}
-        <Action needs="operate" opens={() => chooseClusterChange(cluster)}>
+        <Action needs="operate" opens={() => chooseClusterChange(cluster, vote)}>
           {t('Plan a change…')}
         </Action>
       </Heading>

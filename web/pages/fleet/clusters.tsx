@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
 import { query, setQuery } from '../../frame/address.ts';
-import { FILTER_EXAMPLE } from '../../frame/keyboard.tsx';
+import { FILTER_EXAMPLE } from '../../frame/help.tsx';
 import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Age, Chips } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List, type Column } from '../../parts/table.tsx';
-import { Tally } from '../../parts/tally.tsx';
+import { Losses, Tally } from '../../parts/tally.tsx';
 import { isMsp, may } from '../../service/session.ts';
 import { staleCluster } from '../../service/stale.ts';
 import { firstOf, umpire, type ClustersListData, type ClusterWithVote, type Page } from '../../service/umpire.ts';
@@ -42,10 +42,9 @@ const columns = (only: Filter = {}): (Column<ClusterWithVote> | false)[] => [
   [t('Cluster'), ({ id, name }) => <a href={`/clusters/${id}`}>{name}</a>],
   isMsp() && !only.customerId && [t('Customer'), ({ customerName }) => customerName, 'wide'],
   [t('Votes'), ({ vote, device }) => vote && <Tally votes={vote.votes} deviceVotes={device?.votes ?? 0} />],
-  [t('Nodes it can lose'), ({ vote }) => vote?.lossesSurvived.withArbiter, 'wide'],
-  [t('without the arbiter'), ({ vote }) => vote?.lossesSurvived.withoutArbiter, 'wide'],
-  [t('For'), ({ vote }) => <Age of={vote?.since} />, 'wide'],
-  [t('30 days'), ({ id, vote }) => vote && <Days id={id} state={vote.state} />, 'wide'],
+  [t('Nodes it can lose'), ({ vote }) => vote && <Losses of={vote.lossesSurvived} />, 'wide'],
+  [t('In this state for'), ({ vote }) => <Age of={vote?.since} />, 'wide'],
+  [t('Last 30 days'), ({ id, vote }) => vote && <Days id={id} state={vote.state} />, 'wide'],
   isMsp() && [t('Arbiter'), ({ arbiterName }) => arbiterName, 'wide'],
 ];
 
@@ -126,7 +125,9 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
         on={['vote', 'cluster']}
         whenStale={staleCluster}
         columns={[may('operate') && tick, ...columns(only)]}
-        empty={q ? <NoMatch q={q} /> : undefined}
+        empty={
+          q ? <NoMatch q={q} /> : filter.state ? t('No cluster is in this state.') : t('No cluster is registered yet.')
+        }
         below={withSelection}
       />
     </section>

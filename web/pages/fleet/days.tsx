@@ -27,7 +27,7 @@ const pastOf = async (id: string) => {
   return { from: Date.parse(from), days: clusters.find((one) => one.id === id)?.days ?? [] };
 };
 
-/** A mark for each of the last 30 days on which the cluster was not ok, on a line that covers the days on record. */
+/** A mark for each of the last 30 days on which the cluster was not ok, on a strip in which the days on record are darker. */
 export const Days = ({ id, state }: { id: string; state: VoteState }) => {
   const [past, setPast] = useState<Awaited<ReturnType<typeof pastOf>> | null>();
   useEffect(() => void pastOf(id).then(setPast, () => setPast(null)), [id, state, Math.floor(serviceNow() / HOUR_MS)]);

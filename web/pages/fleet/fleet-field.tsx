@@ -1,10 +1,11 @@
 import { go } from '../../frame/address.ts';
 import { ArbiterLink } from '../../parts/links.tsx';
+import { Section } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
 import { staleField } from '../../service/stale.ts';
 import { umpire, type FieldBlock } from '../../service/umpire.ts';
-import { number } from '../../words/format.ts';
 import { STATES } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
 
 const SHAPES = {
   'at-risk': 'M-1 7h8l-4-8z',
@@ -23,7 +24,7 @@ const Block = ({ block, scale }: { block: FieldBlock; scale: number }) => {
   return (
     <figure>
       <figcaption>
-        <ArbiterLink of={block} /> <span class="soft">{number(total)}</span>
+        <ArbiterLink of={block} /> <span class="soft">{t('{n} cluster|{n} clusters', { n: total })}</span>
       </figcaption>
       <svg width={width * scale} viewBox={`-1 -1 ${width} ${height}`} aria-hidden="true">
         <path
@@ -49,18 +50,25 @@ export const FleetField = () => {
     on: ['vote', 'cluster'],
     whenStale: staleField,
   });
-  const total = value?.arbiters.reduce((sum, block) => sum + block.total, 0) ?? 0;
+  if (!value?.arbiters.length) return null;
+  const total = value.arbiters.reduce((sum, block) => sum + block.total, 0);
   const scale = total > 3_000 ? 0.5 : total > 200 ? 1 : 2;
   return (
-    <div class="field wide">
-      <svg class="patterns" aria-hidden="true">
-        <pattern id="mark" width={CELL} height={CELL} patternUnits="userSpaceOnUse">
-          <rect width="6" height="6" rx="1" />
-        </pattern>
-      </svg>
-      {value?.arbiters.map((block) => (
-        <Block key={block.arbiterId} block={block} scale={scale} />
-      ))}
-    </div>
+    <Section
+      title={t('Clusters by arbiter')}
+      hint={t('Each mark is a cluster. A grey one is ok.')}
+      actions={<a href="/clusters">{t('All clusters')}</a>}
+    >
+      <div class="field">
+        <svg class="patterns" aria-hidden="true">
+          <pattern id="mark" width={CELL} height={CELL} patternUnits="userSpaceOnUse">
+            <rect width="6" height="6" rx="1" />
+          </pattern>
+        </svg>
+        {value.arbiters.map((block) => (
+          <Block key={block.arbiterId} block={block} scale={scale} />
+        ))}
+      </div>
+    </Section>
   );
 };

@@ -83,6 +83,7 @@ export const Campaigns = () => (
   <Section title={t('Campaigns')} hint={t('To start one, select clusters in the list.')}>
     <List
       read={umpire.campaigns.list}
+      empty={t('A campaign makes one change on many clusters, a few at a time.')}
       on={['job']}
       step={10}
       columns={[

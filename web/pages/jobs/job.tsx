@@ -14,7 +14,7 @@ import { say } from '../../words/service/say.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { survives } from '../../words/vote-words.ts';
-import { Effects, isUnderWay, rowsOf, Steps } from './steps.tsx';
+import { Effects, hasFailed, isUnderWay, rowsOf, Steps } from './steps.tsx';
 import { Transcript } from './transcript.tsx';
 
 const isOpen = (job: Job | undefined): boolean => job?.state === 'queued' || job?.state === 'running';
@@ -27,6 +27,9 @@ const titleOfJob = ({ state, finding, steps, kind, quorum, clusterName: name }: 
     return t('step {at} of {n}, {title}', { at: at + 1, n: rows.length, title: say(rows[at]?.[0]?.title ?? '') });
   if (finding?.code === 'job_abandoned' || finding?.code === 'job_from_backup')
     return t('given up, nothing was undone');
+  const failed = steps.find(hasFailed);
+  if (state === 'undone' && failed)
+    return t('“{title}” did not work, and everything was restored', { title: say(failed.title) });
   if (state === 'undone' || state === 'cancelled') return t('everything was restored');
   if (state === 'frozen') return t('fix the cause, or give the job up');
   return state === 'done' && kind === 'onboard' && quorum
@@ -98,7 +101,7 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
       <div class="grid">
         <div>
           {findings.length > 0 && (
-            <Section title={t('What happened')} tone="risk">
+            <Section title={t('What happened')} tone={job.state === 'undone' ? 'serious' : 'risk'}>
               <Findings of={findings} />
             </Section>
           )}

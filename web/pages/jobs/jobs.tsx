@@ -19,6 +19,7 @@ export const JobList = ({ only, step }: { only: JobFilter; step?: number }) => (
     keys={[only]}
     step={step}
     on={['job']}
+    empty={only.state ? t('No job is in this state.') : t('Umpire has changed nothing here yet.')}
     columns={[
       [t('State'), ({ state }) => <State is={state} />],
       [t('Change'), ({ id, kind }) => <a href={`/jobs/${id}`}>{JOB_KINDS[kind]}</a>],
@@ -37,7 +38,7 @@ export const JobsPage = () => (
       actions={
         <Chips
           name="state"
-          options={{ '': t('All'), running: t('running'), frozen: t('needs you'), undone: t('undone') }}
+          options={{ '': t('All'), running: t('running'), frozen: t('needs you'), undone: t('failed') }}
         />
       }
     >

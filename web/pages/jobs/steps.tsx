@@ -28,18 +28,26 @@ export const rowsOf = <One extends PlannedStep>(steps: readonly One[]): One[][] 
 
 export const isUnderWay = ({ state }: AnyStep): boolean => state === 'running' || state === 'undoing';
 
-const Mark = ({ step: { state = 'pending', startedAt, endedAt }, on }: { step: AnyStep; on?: string }) => (
-  <span class={`step ${state}`} title={WORDS[state]}>
-    {on}{' '}
-    <span>
-      {state === 'done' && startedAt && endedAt
-        ? duration(Date.parse(endedAt) - Date.parse(startedAt), 1)
-        : state === 'pending'
-          ? ''
-          : WORDS[state]}
+/** A step keeps the finding of its failure after it has been undone. */
+export const hasFailed = ({ state, finding }: AnyStep): boolean =>
+  state === 'failed' || (state === 'undone' && finding?.severity === 'error');
+
+const Mark = ({ step, on }: { step: AnyStep; on?: string }) => {
+  const { startedAt, endedAt } = step;
+  const state = hasFailed(step) ? 'failed' : (step.state ?? 'pending');
+  return (
+    <span class={`step ${state}`} title={WORDS[state]}>
+      {on}{' '}
+      <span>
+        {state === 'done' && startedAt && endedAt
+          ? duration(Date.parse(endedAt) - Date.parse(startedAt), 1)
+          : state === 'pending'
+            ? ''
+            : WORDS[state]}
+      </span>
     </span>
-  </span>
-);
+  );
+};
 
 /** What is done, where, and how it is taken back: a row for each step, a column for each node. */
 export const Steps = ({ steps, nodes = [] }: { steps: readonly AnyStep[]; nodes?: Cluster['nodes'] }) => {
@@ -71,7 +79,10 @@ export const Steps = ({ steps, nodes = [] }: { steps: readonly AnyStep[]; nodes?
             const [{ title, undo, lasting }] = row as [AnyStep];
             const wayBack = lasting ? t('cannot be undone') : undo ? <Said text={undo} /> : t('nothing to undo');
             return (
-              <tr aria-current={row.some(isUnderWay) ? 'step' : undefined}>
+              <tr
+                class={row.some(hasFailed) ? 'call serious' : ''}
+                aria-current={row.some(isUnderWay) ? 'step' : undefined}
+              >
                 <td>
                   <Said text={title} /> <small class="narrow">↩ {wayBack}</small>
                 </td>

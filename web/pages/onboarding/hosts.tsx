@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { go, link, query, setQuery } from '../../frame/address.ts';
+import { go, link, linkHere, query, setQuery } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
@@ -145,7 +145,7 @@ export const HostsStep = ({ customerId, arbiterId, address: host, sshPort, way }
           <Form button={t('Next: see the plan')} submit={register} />
         ) : (
           <div class="acts">
-            <Action to={link('/onboard', { customerId })}>{t('Back')}</Action>
+            <Action to={linkHere({ step: 'where', others: null })}>{t('Back')}</Action>
             <Action opens={readAgain}>{t('Check again')}</Action>
           </div>
         )}

@@ -125,10 +125,10 @@ const WatchStep = ({ clusterId, jobId }: { clusterId: string; jobId: string }) =
 
 /** Each step has its own address, so that it can be left and taken up again. */
 export const OnboardPage = () => {
-  const { customerId, arbiterId, address: host, sshPort, clusterId, jobId } = query();
+  const { customerId, arbiterId, address: host, sshPort, clusterId, jobId, step } = query();
   if (!may('operate')) return <Heading title={t('There is no such page')} />;
   if (clusterId) return jobId ? <WatchStep clusterId={clusterId} jobId={jobId} /> : <PlanStep clusterId={clusterId} />;
-  if (customerId && arbiterId && host)
+  if (customerId && arbiterId && host && step !== 'where')
     return (
       <HostsStep
         customerId={customerId}

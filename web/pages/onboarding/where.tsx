@@ -41,7 +41,8 @@ const customerCalled = async (name: string): Promise<string> => {
 
 export const WhereStep = ({ way }: { way: ComponentChildren }) => {
   const { value: arbiters, error } = useLive(readArbiters, []);
-  const givenId = me.value?.customerId ?? query()['customerId'];
+  const entered = query();
+  const givenId = me.value?.customerId ?? entered['customerId'];
   if (!arbiters) return <Waiting error={error} />;
   if (Object.keys(arbiters).length === 0)
     return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
@@ -67,13 +68,14 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
               suggests: 'customer',
               hint: may('admin') ? t('A new name creates the customer.') : undefined,
             },
-            { name: 'arbiterId', label: t('Arbiter'), options: arbiters },
+            { name: 'arbiterId', label: t('Arbiter'), options: arbiters, value: entered['arbiterId'] },
             {
               name: 'address',
               label: t('Address of any one node'),
+              value: entered['address'],
               hint: t('Umpire finds the cluster’s name and its other nodes from there.'),
             },
-            { name: 'sshPort', label: t('SSH port'), type: 'number', value: 22 },
+            { name: 'sshPort', label: t('SSH port'), type: 'number', value: entered['sshPort'] ?? 22 },
           ]}
           button={t('Next: compare the host keys')}
           submit={next}

@@ -32,6 +32,7 @@ export const Tokens = ({ customerId }: { customerId?: string }) => (
   <Section title={t('Tokens')} actions={<Action opens={() => addToken(customerId)}>{t('Add')}</Action>}>
     <List
       read={(page) => umpire.tokens.list({ customerId, ...page })}
+      empty={t('Add a token for each person or program that needs access.')}
       columns={[
         [t('Name'), ({ name }) => name],
         [t('May'), ({ scopes }) => listed(scopes.map((scope) => SCOPES[scope]))],
@@ -64,6 +65,7 @@ export const BlockedUsers = () =>
     <Section title={t('Blocked users')} actions={<Action opens={blockUser}>{t('Add')}</Action>}>
       <List
         read={umpire.refusedSubjects.list}
+        empty={t('No user of the identity provider is blocked.')}
         columns={[
           [t('Who'), ({ subject }) => subject],
           [t('Reason'), ({ reason }) => reason],

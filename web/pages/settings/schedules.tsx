@@ -47,6 +47,7 @@ export const MaintenanceWindows = () => (
   >
     <List
       read={umpire.maintenanceWindows.list}
+      empty={t('No maintenance is planned. Plan one before a restart, so that it raises no alert.')}
       columns={[
         [t('Where'), (window) => <SubjectLink of={window} />],
         [t('From'), ({ from }) => <When at={from} />],

@@ -6,8 +6,35 @@ import { State } from '../../parts/state.tsx';
 import { Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire, type NewFreeze } from '../../service/umpire.ts';
-import { number } from '../../words/format.ts';
+import { age, dayAndTime, duration, HOUR_MS, number } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
+
+export const Backups = () => {
+  const { value: backups, error } = useLive(() => umpire.backups.get(), []);
+  return (
+    <Section title={t('Backups')}>
+      {!backups ? (
+        <Waiting error={error} />
+      ) : backups.everyHours === null ? (
+        <p>
+          <State is="warning">{t('Umpire makes no regular backups. Set UMPIRE_BACKUP_DIR.')}</State>
+        </p>
+      ) : (
+        <p>
+          {backups.lastAt ? (
+            t('The last backup was made on {time} ({age} ago).', {
+              time: dayAndTime(backups.lastAt),
+              age: age(backups.lastAt),
+            })
+          ) : (
+            <State is="warning">{t('No backup has been made yet.')}</State>
+          )}{' '}
+          {t('Umpire makes one every {time}.', { time: duration(backups.everyHours * HOUR_MS) })}
+        </p>
+      )}
+    </Section>
+  );
+};
 
 export const FreezeSwitch = () => (
   <Section title={t('Freeze all changes')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>

@@ -6,7 +6,7 @@ import { BlockedUsers, Tokens } from './access.tsx';
 import { MailRecipients, Webhooks } from './notifications.tsx';
 import { AlertRules, RenewalPolicies } from './rules.tsx';
 import { MaintenanceWindows, RotationSchedules } from './schedules.tsx';
-import { FreezeSwitch, Restores, SealingKeys } from './service.tsx';
+import { Backups, FreezeSwitch, Restores, SealingKeys } from './service.tsx';
 import { Credentials, HostKeys } from './ssh.tsx';
 
 interface Tab {
@@ -24,7 +24,7 @@ const TABS: Readonly<Record<string, Tab>> = {
   access: { name: t('Access'), sections: [Tokens, BlockedUsers], isOffered: () => may('admin') },
   service: {
     name: t('Service'),
-    sections: [FreezeSwitch, SealingKeys, Restores],
+    sections: [Backups, FreezeSwitch, SealingKeys, Restores],
     isOffered: () => may('admin') && isMsp(),
   },
 };

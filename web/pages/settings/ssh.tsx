@@ -66,6 +66,7 @@ export const Credentials = () => (
   >
     <List
       read={umpire.credentials.list}
+      empty={t('Umpire makes a key when you add the first arbiter.')}
       everyMs={10_000}
       columns={[
         [
@@ -127,6 +128,7 @@ export const HostKeys = () => (
   >
     <List
       read={(page) => umpire.hostKeys.list({ status: query()['status'] as HostKey['status'], ...page })}
+      empty={t('No host key matches.')}
       keys={[query()]}
       step={20}
       columns={[

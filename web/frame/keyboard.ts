@@ -1,7 +1,5 @@
-import { show } from '../parts/dialog.tsx';
-import { Facts } from '../parts/section.tsx';
-import { t } from '../words/translate.ts';
 import { go } from './address.ts';
+import { showHelp } from './help.tsx';
 import { showSearch } from './search.tsx';
 
 const PLACES: Readonly<Record<string, string>> = { n: '/', c: '/clusters', a: '/alerts', j: '/jobs' };
@@ -17,25 +15,9 @@ const move = (by: number): void => {
   rows[Math.max(0, at + by)]?.querySelector('a')?.focus();
 };
 
-export const FILTER_EXAMPLE = 'hansen at-risk arbiter:fra -customer:krüger';
-
-export const Shortcuts = () => (
-  <Facts
-    rows={[
-      [t('Find'), <kbd>/</kbd>],
-      [t('Now, clusters, alerts, jobs'), <kbd>g n · g c · g a · g j</kbd>],
-      [t('Next and previous row'), <kbd>j · k</kbd>],
-      [t('Select the row'), <kbd>x</kbd>],
-      [t('Take the alert'), <kbd>t</kbd>],
-      [t('Keyboard shortcuts'), <kbd>?</kbd>],
-      [t('Filter'), <code>{FILTER_EXAMPLE}</code>],
-    ]}
-  />
-);
-
 const KEYS: Readonly<Record<string, () => void>> = {
   '/': showSearch,
-  '?': () => show(t('Keyboard shortcuts'), <Shortcuts />),
+  '?': showHelp,
   j: () => move(1),
   k: () => move(-1),
   x: () => inFocusedRow('[type=checkbox]')?.click(),

@@ -1,0 +1,40 @@
+import { Controller, Get, Query } from '@nestjs/common';
+import type { z } from 'zod';
+import { auditEventSchema, auditQuery, timeBound } from '../../audit/audit.schema.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
+import { TheCaller } from '../../platform/http/caller.ts';
+import { pageOf, pageRequest, presentPage } from '../../platform/http/paging.ts';
+import { Requires } from '../../platform/http/requires.ts';
+import { resource } from '../../platform/http/resource.ts';
+import { uuid } from '../../platform/http/schemas.ts';
+import { ListActivity } from './list-activity.ts';
+
+const activityQuery = auditQuery.omit({ jobId: true });
+
+const activityPageSchema = pageOf(
+  resource('Activity', {
+    ...auditEventSchema.shape,
+    clusterId: uuid.nullable().describe('The cluster that the event or its job is about.'),
+    arbiterId: uuid.nullable().describe('The arbiter that the event or its job is about.'),
+    jobId: uuid.nullable().describe('The job that was requested or told something. `audit.list` has its steps.'),
+  }),
+);
+
+@Controller('v1/audit/activity')
+export class ActivityController {
+  constructor(private readonly activity: ListActivity) {}
+
+  @Get()
+  @Operation(
+    'audit.activity',
+    'List what people did',
+    'The audit events of tokens and users, without what jobs, campaigns and the service did by themselves.',
+  )
+  @Requires('read')
+  @Answers(200, 'The events, newest first, each with what it is about.', activityPageSchema)
+  async list(@TheCaller() { scope }: Caller, @Query({ schema: activityQuery }) query: z.output<typeof activityQuery>) {
+    const filter = { ...query, from: timeBound(query.from), to: timeBound(query.to) };
+    return presentPage(await this.activity.page(scope, filter, pageRequest(query)));
+  }
+}

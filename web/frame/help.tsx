@@ -1,0 +1,45 @@
+import { show } from '../parts/dialog.tsx';
+import { Facts } from '../parts/section.tsx';
+import { State } from '../parts/state.tsx';
+import { Tally } from '../parts/tally.tsx';
+import { t } from '../words/translate.ts';
+
+export const FILTER_EXAMPLE = 'hansen at-risk arbiter:fra -customer:krüger';
+
+const Shortcuts = () => (
+  <Facts
+    rows={[
+      [t('Find'), <kbd>/</kbd>],
+      [t('Now, clusters, alerts, jobs'), <kbd>g n · g c · g a · g j</kbd>],
+      [t('Next and previous row'), <kbd>j · k</kbd>],
+      [t('Select the row'), <kbd>x</kbd>],
+      [t('Take the alert'), <kbd>t</kbd>],
+      [t('Help'), <kbd>?</kbd>],
+      [t('Filter'), <code>{FILTER_EXAMPLE}</code>],
+    ]}
+  />
+);
+
+export const showHelp = (): void =>
+  show(
+    t('Help'),
+    <>
+      <p>{t('A square is a node’s vote, and a diamond the arbiter’s. The marks before the line must be full.')}</p>
+      <div class="why">
+        <Tally votes={{ expected: 3, total: 3, quorum: 2, qdevice: 1 }} deviceVotes={1} />
+        <State is="ok" />
+        <span>{t('One vote is to spare.')}</span>
+        <Tally votes={{ expected: 3, total: 2, quorum: 2, qdevice: 1 }} deviceVotes={1} />
+        <State is="at-risk" />
+        <span>{t('One more failure stops the cluster.')}</span>
+        <Tally votes={{ expected: 3, total: 1, quorum: 2, qdevice: 0 }} deviceVotes={1} />
+        <State is="lost" />
+        <span>{t('The cluster has no quorum.')}</span>
+      </div>
+      <h3>{t('Keyboard shortcuts')}</h3>
+      <Shortcuts />
+      <p>
+        {t('The manual is in the folder “docs” of Umpire’s package.')} <a href="/docs">{t('Reference of the API')}</a>
+      </p>
+    </>,
+  );
