@@ -93,6 +93,12 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.ChangedArbiter>('PATCH', '/v1/arbiters/{id}', { ...options, refs: [id], body }),
   },
   audit: {
+    /** List what people did. The audit events of tokens and users, without what jobs, campaigns and the service did by themselves. Needs the scope `read`. */
+    activity: (query?: T.AuditActivityData['query'], options?: CallOptions) =>
+      connection.json<T.ActivityPage>('GET', '/v1/audit/activity', { ...options, query }),
+    /** The items of all pages of `activity`. */
+    allActivity: (query?: T.AuditActivityData['query'], options?: CallOptions) =>
+      connection.all<T.ActivityPage['items'][number]>('/v1/audit/activity', { ...options, query }),
     /** Get a checkpoint of the audit log. A signed statement of the size and content of the log. Store it elsewhere to prove later that nothing was rewritten. Needs the scope `read`. */
     checkpoint: (options?: CallOptions) =>
       connection.json<T.Checkpoint>('GET', '/v1/audit/checkpoint', { ...options }),
@@ -128,6 +134,11 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.AuthoritiesListData['query'], options?: CallOptions) =>
       connection.all<T.AuthorityPage['items'][number]>('/v1/authorities', { ...options, query }),
+  },
+  backups: {
+    /** Get the time of the last backup. It says nothing about copies on other machines. Needs the scope `admin`. */
+    get: (options?: CallOptions) =>
+      connection.json<T.Backups>('GET', '/v1/backups', { ...options }),
   },
   campaigns: {
     /** Abort a campaign. What it has already changed stays changed. Needs the scope `operate`. */
@@ -294,6 +305,9 @@ export const operationsOn = (connection: Connection) => ({
       connection.events<T.Event>('/v1/events', { ...options, query }),
   },
   fleet: {
+    /** Count the clusters of several customers. A state in which a customer has no cluster is left out. Needs the scope `read`. */
+    customers: (query: T.FleetCustomersData['query'], options?: CallOptions) =>
+      connection.json<T.ClusterCounts>('GET', '/v1/fleet/customers', { ...options, query }),
     /** Get the last 30 days of several clusters. For the changes of one cluster, use `votes.history`. Needs the scope `read`. */
     days: (query: T.FleetDaysData['query'], options?: CallOptions) =>
       connection.json<T.FleetDays>('GET', '/v1/fleet/days', { ...options, query }),

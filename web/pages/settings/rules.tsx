@@ -6,7 +6,7 @@ import { List } from '../../parts/table.tsx';
 import { isMsp, may } from '../../service/session.ts';
 import { umpire, type AlertRule, type AlertRuleSettings, type RenewalPolicy } from '../../service/umpire.ts';
 import { duration } from '../../words/format.ts';
-import { ALERT_TITLES, stateOfSeverity, STATES } from '../../words/terms.ts';
+import { ALERT_TITLES, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { Said } from '../../parts/findings.tsx';
 
@@ -52,7 +52,7 @@ export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: b
         read={(page) => umpire.alertRules.list({ customerId, ...page })}
         columns={[
           [t('Alert'), ({ rule }) => ALERT_TITLES[rule]],
-          [t('Severity'), ({ enabled, severity }) => <State is={enabled ? stateOfSeverity(severity) : 'disabled'} />],
+          [t('Severity'), ({ enabled, severity }) => <State is={enabled ? severity : 'disabled'} />],
           [t('Opens after'), ({ afterSeconds }) => duration(1_000 * afterSeconds), 'wide'],
           may('admin') && [
             t('Actions'),

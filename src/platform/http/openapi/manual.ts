@@ -56,6 +56,7 @@ export const NOUNS: Readonly<Record<string, string>> = {
   tokens: 'Access for people and programs.',
   refusedSubjects: 'Users of your identity provider who are blocked here.',
   freeze: 'The emergency stop for all changes on hosts.',
+  backups: 'The regular backups of the database.',
   restore: 'Catching up with the hosts after a backup was restored.',
   sealing: 'The keys that encrypt stored secrets.',
   service: 'Health, metrics and the command line.',
