@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { instant } from '../../src/kernel/time.ts';
-import { launchBrowser, LOOKS, PHONE, SCREENSHOTS, Visitor } from '../browser/browser.ts';
+import { launchBrowser, LOOKS, SCREENSHOTS, Visitor } from '../browser/browser.ts';
 import { changeSettings } from '../browser/change-settings.ts';
 import { everyPage } from '../browser/every-page.ts';
 import { filterClusters, pointAtList, writeNotes } from '../browser/find-clusters.ts';
+import { makeReport } from '../browser/make-report.ts';
+import { openMenus } from '../browser/open-menus.ts';
 import { readAudit } from '../browser/read-audit.ts';
 import { rehearseChanges } from '../browser/rehearse-changes.ts';
 import { shareStatus } from '../browser/share-status.ts';
@@ -192,18 +194,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.fill('Seconds until it opens', '0');
     await admin.click('Save');
     await admin.sees('Reset');
-    await admin.open('/reports');
-    await admin.click('Create a report');
-    await admin.fill('Only for this customer', 'bäckerei hansen');
-    await admin.page.locator('dialog [name=customerId]:not([value=""])').waitFor({ state: 'attached' });
-    await admin.click('Create a report');
-    await admin.page.locator('dialog[open]').waitFor({ state: 'detached' });
-    const [preview] = await Promise.all([admin.page.waitForEvent('popup'), admin.click('Preview')]);
-    await preview.waitForURL(/disposition=inline/);
-    expect(await preview.evaluate('document.contentType')).toBe('application/pdf');
-    await preview.close();
-    const [download] = await Promise.all([admin.page.waitForEvent('download'), admin.click('Download')]);
-    expect(download.suggestedFilename()).toMatch(/\.pdf$/);
+    await makeReport(admin);
   });
 
   it('never shows a false green: offline, with a wrong clock, or after sleeping', async () => {
@@ -317,19 +308,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
   });
 
   it('offers only the changes that apply, and has the whole menu on a phone', async () => {
-    await admin.open(paths.cluster);
-    await admin.click('Plan a change…');
-    await admin.sees('Install the agent');
-    expect(await admin.page.getByText('Remove the agent').count()).toBe(0);
-    await inspect('choose-change');
-    await admin.click('Close');
-    await admin.page.setViewportSize(PHONE);
-    await admin.click('Menu');
-    await inspect('menu');
-    await admin.click('Help');
-    await admin.sees('A square is a node’s vote');
-    await inspect('help');
-    await admin.click('Close');
+    await openMenus(admin, paths.cluster, inspect);
   });
 
   it('filters clusters, keeps rows still under the pointer, and shows notes about a customer', async () => {

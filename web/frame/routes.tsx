@@ -1,14 +1,8 @@
 import type { ComponentType } from 'preact';
 import { AlertPage, AlertsPage } from '../pages/alerts/alerts.tsx';
-import { ArbiterPage } from '../pages/arbiters/arbiter.tsx';
-import { ArbitersPage } from '../pages/arbiters/arbiters.tsx';
 import { ClusterPage } from '../pages/cluster/cluster.tsx';
 import { ClustersPage } from '../pages/fleet/clusters.tsx';
 import { NowPage } from '../pages/fleet/now.tsx';
-import { CampaignPage } from '../pages/jobs/campaign.tsx';
-import { JobPage } from '../pages/jobs/job.tsx';
-import { JobsPage } from '../pages/jobs/jobs.tsx';
-import { ArbiterPlanPage, ClusterPlanPage } from '../pages/jobs/plan-pages.tsx';
 import { Waiting } from '../parts/findings.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { useLive } from '../service/live.ts';
@@ -18,7 +12,7 @@ import { address } from './address.ts';
 import type * as RarePages from './rare-pages.ts';
 import { GoPage } from './search.tsx';
 
-const rare = (name: keyof typeof RarePages) => (props: { id: string }) => {
+const rare = (name: keyof typeof RarePages) => (props: { id: string; kind: string }) => {
   // The file is gone after an upgrade, or the service is down.
   const { value: pages, error } = useLive(() => import('./rare-pages.ts'), []);
   if (error !== undefined) return <Heading title={t('This page could not be loaded. Reload it.')} />;
@@ -31,20 +25,20 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/': NowPage,
   '/clusters': ClustersPage,
   '/clusters/*': ClusterPage,
-  '/clusters/*/plan/*': ClusterPlanPage,
+  '/clusters/*/plan/*': rare('ClusterPlanPage'),
   '/exposure': rare('ExposurePage'),
   '/onboard': rare('OnboardPage'),
-  '/arbiters': ArbitersPage,
+  '/arbiters': rare('ArbitersPage'),
   '/arbiters/new': rare('NewArbiterPage'),
-  '/arbiters/*': ArbiterPage,
-  '/arbiters/*/plan/*': ArbiterPlanPage,
+  '/arbiters/*': rare('ArbiterPage'),
+  '/arbiters/*/plan/*': rare('ArbiterPlanPage'),
   '/customers': rare('CustomersPage'),
   '/customers/*': rare('CustomerPage'),
   '/alerts': AlertsPage,
   '/alerts/*': AlertPage,
-  '/jobs': JobsPage,
-  '/jobs/*': JobPage,
-  '/campaigns/*': CampaignPage,
+  '/jobs': rare('JobsPage'),
+  '/jobs/*': rare('JobPage'),
+  '/campaigns/*': rare('CampaignPage'),
   '/approvals': rare('ApprovalsPage'),
   '/approvals/*': rare('ApprovalPage'),
   '/certificates': rare('CertificatesPage'),

@@ -152,7 +152,7 @@ const REST: Readonly<Record<string, Row>> = {
     body: () => ({ dryRun: true }),
   }),
   'get /v1/arbiters/{id}/tests': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/tests`, { own: 404, msp: 200 }),
-  'get /v1/backups': admin('/v1/backups', { own: 403 }),
+  'get /v1/backups': admin('/v1/backups', { own: 403, msp: 200 }),
   'post /v1/restore': admin('/v1/restore', { own: 403, msp: 202 }),
   'get /v1/restore': read('/v1/restore', { own: 404 }),
   'post /v1/freeze': admin('/v1/freeze', { own: 403, msp: 200, body: () => ({ reason: 'a test' }) }),

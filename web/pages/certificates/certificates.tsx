@@ -112,6 +112,7 @@ const Inventory = ({ clusterId }: { clusterId: string | undefined }) => {
         columns={[
           [t('Where'), (certificate) => <SubjectLink of={certificate} />],
           [t('Used by'), ({ nodeName, purpose, subject }) => nodeName ?? (purpose === 'server' ? t('qnetd') : subject)],
+          isMsp() && [t('Customer'), ({ customerName }) => customerName, 'wide'],
           [t('Serial number'), ({ serial }) => <code title={serial}>…{serial.slice(-8)}</code>, 'wide'],
           [t('State'), (certificate) => USES[certificate.state], 'wide'],
           [t('Expires'), ({ notAfter }) => <When at={notAfter} as={day} />],
