@@ -27,6 +27,7 @@ import { RiskModule } from './votes/risk/risk.module.ts';
 import { SealingModule } from './access/sealing/sealing.module.ts';
 import { TimekeepingModule } from './timekeeping/timekeeping.module.ts';
 import { VotesModule } from './votes/votes.module.ts';
+import { DiagnosisModule } from './diagnosis/diagnosis.module.ts';
 import { FailoverModule } from './failover/failover.module.ts';
 import { BackupsModule } from './backups/backups.module.ts';
 import { OverviewModule } from './overview/overview.module.ts';
@@ -43,6 +44,7 @@ const ROOMS = [
     RenewalModule,
     FailoverModule,
     ConformanceModule,
+    DiagnosisModule,
     NotificationsModule,
     AlertsModule,
     RecordsModule,

@@ -64,6 +64,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Delete an arbiter. Refused while it has clusters or a running qnetd. For a host that is gone, use `arbiters.forget`. Needs the scope `admin`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/arbiters/{id}', { ...options, refs: [id] }),
+    /** Get the diagnosis of an arbiter. It covers all qnetds of the arbiter. Needs the scope `read`. */
+    diagnosis: (id: Ref, options?: CallOptions) =>
+      connection.json<T.ArbiterDiagnosis>('GET', '/v1/arbiters/{id}/diagnosis', { ...options, refs: [id] }),
     /** Forget an arbiter that no longer exists. For a host whose qnetd instances cannot be retired. Needs the scope `admin`. */
     forget: (id: Ref, body: T.ForgetArbiter = {}, options?: CallOptions) =>
       connection.json<T.Removal | T.Approval>('POST', '/v1/arbiters/{id}/forget', { ...options, refs: [id], body }),

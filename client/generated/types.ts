@@ -1105,56 +1105,6 @@ export type Authority = {
     sightings: Array<Sighting>;
 };
 
-export type Vote = {
-    state: VoteState;
-    /**
-     * null until the cluster is onboarded and has been read.
-     */
-    since: string | null;
-    findings: Array<Finding>;
-    /**
-     * Each is null if no node has a fresh view.
-     */
-    votes: VoteCount;
-    nodes: Array<{
-        nodeId: number | null;
-        name: string;
-        online: boolean | null;
-        qdevice: 'cast' | 'not-cast' | 'not-registered' | 'unknown';
-    }>;
-    arbiter: {
-        vote: 'ack' | 'nack' | 'ask-later' | 'wait-for-reply' | 'none' | 'unknown';
-    };
-    /**
-     * How many more nodes the cluster can lose, whichever they are. null if unknown, or without quorum.
-     */
-    lossesSurvived: {
-        /**
-         * With the arbiter’s vote as it is now: a vote that is missing does not count.
-         */
-        withArbiter: number | null;
-        /**
-         * If the arbiter fails as well.
-         */
-        withoutArbiter: number | null;
-    };
-    sources: Array<{
-        source: 'arbiter' | 'node' | 'push';
-        at: string;
-        ageMs: number;
-        fresh: boolean;
-    }>;
-};
-
-export type VoteState = 'ok' | 'at-risk' | 'lost' | 'unknown';
-
-export type VoteCount = {
-    expected: number | null;
-    total: number | null;
-    quorum: number | null;
-    qdevice: number | null;
-};
-
 export type VoteChangePage = {
     items: Array<VoteChange>;
     /**
@@ -1177,6 +1127,8 @@ export type VoteChange = {
      */
     findings: Array<Finding>;
 };
+
+export type VoteState = 'ok' | 'at-risk' | 'lost' | 'unknown';
 
 export type NodeOutagePage = {
     items: Array<NodeOutage>;
@@ -3044,6 +2996,147 @@ export type Check = {
     since: string;
 };
 
+export type Vote = {
+    state: VoteState;
+    /**
+     * null until the cluster is onboarded and has been read.
+     */
+    since: string | null;
+    findings: Array<Finding>;
+    /**
+     * Each is null if no node has a fresh view.
+     */
+    votes: VoteCount;
+    nodes: Array<{
+        nodeId: number | null;
+        name: string;
+        online: boolean | null;
+        qdevice: 'cast' | 'not-cast' | 'not-registered' | 'unknown';
+    }>;
+    arbiter: {
+        vote: 'ack' | 'nack' | 'ask-later' | 'wait-for-reply' | 'none' | 'unknown';
+    };
+    /**
+     * How many more nodes the cluster can lose, whichever they are. null if unknown, or without quorum.
+     */
+    lossesSurvived: {
+        /**
+         * With the arbiter’s vote as it is now: a vote that is missing does not count.
+         */
+        withArbiter: number | null;
+        /**
+         * If the arbiter fails as well.
+         */
+        withoutArbiter: number | null;
+    };
+    sources: Array<{
+        source: 'arbiter' | 'node' | 'push';
+        at: string;
+        ageMs: number;
+        fresh: boolean;
+    }>;
+    /**
+     * null if nothing is wrong.
+     */
+    diagnosis: Diagnosis | null;
+};
+
+export type VoteCount = {
+    expected: number | null;
+    total: number | null;
+    quorum: number | null;
+    qdevice: number | null;
+};
+
+export type Diagnosis = {
+    /**
+     * What the cause belongs to. Its incident has the same key.
+     */
+    key: string;
+    /**
+     * Stable, but later versions may add more.
+     */
+    cause: 'split_brain' | 'two_qnetds' | 'node_down' | 'link_cut' | 'corosync_stopped' | 'node_missed_change' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_misconfigured' | 'left_behind' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'port_blocked' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'unknown_client' | 'cluster_changed' | 'job_running' | 'job_frozen' | 'views_differ' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant';
+    /**
+     * The names of the hosts at fault; empty if no single host is.
+     */
+    culprits: Array<string>;
+    /**
+     * What is broken, and where.
+     */
+    what: string;
+    /**
+     * What that means now.
+     */
+    meaning: string;
+    /**
+     * The one thing to do next. If a command does it, `action` has that.
+     */
+    next: string;
+    action: Action | null;
+    translations: {
+        de: {
+            /**
+             * What is broken, and where.
+             */
+            what: string;
+            /**
+             * What that means now.
+             */
+            meaning: string;
+            /**
+             * The one thing to do next. If a command does it, `action` has that.
+             */
+            next: string;
+        };
+        fr: {
+            /**
+             * What is broken, and where.
+             */
+            what: string;
+            /**
+             * What that means now.
+             */
+            meaning: string;
+            /**
+             * The one thing to do next. If a command does it, `action` has that.
+             */
+            next: string;
+        };
+    };
+};
+
+/**
+ * A remedy with its real values.
+ */
+export type Action = {
+    /**
+     * Can be pasted into a shell as it is.
+     */
+    command: string;
+    /**
+     * The hosts on which root runs the command. Empty for the `umpire` command.
+     */
+    hosts: Array<string>;
+    /**
+     * Does the same as the command. null if the service cannot do it, or needs more from the user.
+     */
+    request: {
+        method: 'POST' | 'PATCH' | 'DELETE';
+        path: string;
+        body: {
+            [key: string]: unknown;
+        };
+    } | null;
+};
+
+export type ArbiterDiagnosis = {
+    /**
+     * null if nothing is wrong.
+     */
+    diagnosis: Diagnosis | null;
+};
+
 export type NewWebhook = {
     name: string;
     /**
@@ -3989,6 +4082,10 @@ export type VoteSummary = {
      * Whether the external vote is there.
      */
     presence: 'present' | 'degraded' | 'absent' | 'unknown';
+    /**
+     * null if nothing is wrong.
+     */
+    diagnosis: Diagnosis | null;
 };
 
 export type Field = {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { optionalDiagnosis } from '../diagnosis/diagnosis.schema.ts';
 import { clusterSchema, kind } from '../inventory/clusters/clusters.schema.ts';
 import { parseJson } from '../kernel/json.ts';
 import { isoOrNull, type Instant } from '../kernel/time.ts';
@@ -56,6 +57,7 @@ export type Sort = ClusterQuery['sort'];
 const voteSummary = resource('VoteSummary', {
   ...voteSchema.pick({ state: true, since: true, findings: true, votes: true, lossesSurvived: true }).shape,
   presence: presence.describe('Whether the external vote is there.'),
+  diagnosis: optionalDiagnosis,
 });
 
 export const listedClusterSchema = clusterSchema

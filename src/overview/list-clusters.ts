@@ -1,4 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { Assess } from '../diagnosis/assess.ts';
+import { presentDiagnosis } from '../diagnosis/diagnosis.schema.ts';
+import { voteNow } from '../diagnosis/stored-vote.ts';
 import { presentCluster } from '../inventory/clusters/clusters.schema.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
@@ -30,6 +33,7 @@ export class ListClusters {
     private readonly clusters: ClustersStore,
     private readonly duplicates: DuplicatesStore,
     private readonly names: NamesStore,
+    private readonly assess: Assess,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -83,11 +87,20 @@ export class ListClusters {
     const found = new Map((await this.clusters.findAll(session, scope, ids)).map((cluster) => [cluster.id, cluster]));
     const findingsOf = await this.duplicates.ofClusters(session, scope, ids);
     const votes = await this.list.votesOf(session, ids);
+    const now = this.clock.now();
+    const onboarded = [...found.values()].filter(({ state }) => state === 'onboarded');
+    const assessments = await this.assess.clusters(
+      onboarded.map((cluster) => ({ cluster, vote: voteNow(votes.get(cluster.id), now) })),
+    );
+    const voteOf = (id: string) => ({
+      ...presentVoteSummary(votes.get(id), now),
+      diagnosis: presentDiagnosis(assessments.get(id), scope),
+    });
     return ids
       .flatMap((id) => found.get(id) ?? [])
       .map((cluster) => ({
         ...presentCluster(cluster, findingsOf(cluster.id)),
-        vote: cluster.state === 'onboarded' ? presentVoteSummary(votes.get(cluster.id), this.clock.now()) : null,
+        vote: cluster.state === 'onboarded' ? voteOf(cluster.id) : null,
       }));
   }
 }

@@ -4,6 +4,7 @@ import { AlertsModule } from '../alerts/alerts.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
+import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
@@ -34,6 +35,7 @@ import { StatusController } from './status/status.controller.ts';
     FreezeModule,
     JobsModule,
     AlertsModule,
+    DiagnosisModule,
     VotesModule,
   ],
   controllers: [OverviewController, DaysController, StatusController, CustomerCountsController, ActivityController],

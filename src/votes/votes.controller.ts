@@ -12,7 +12,6 @@ import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
-import { JudgeVotes } from './judge-votes.ts';
 import { OutagesStore } from './outages/outages.store.ts';
 import {
   historyQuery,
@@ -20,11 +19,8 @@ import {
   outageQuery,
   outagesSchema,
   presentTransition,
-  presentVote,
-  voteSchema,
 } from './votes.schema.ts';
 import { VotesStore } from './votes.store.ts';
-import { WatchRegistered } from './watch-registered.ts';
 
 @Controller('v1/clusters/:id')
 export class VotesController {
@@ -33,31 +29,7 @@ export class VotesController {
     private readonly clusters: ClustersStore,
     private readonly votes: VotesStore,
     private readonly outages: OutagesStore,
-    private readonly judge: JudgeVotes,
-    private readonly watch: WatchRegistered,
   ) {}
-
-  @Get('vote')
-  @Operation(
-    'votes.get',
-    'Get the vote of a cluster',
-    'The state is `ok` only if the nodes and the arbiter have both confirmed it recently.',
-  )
-  @Requires('read')
-  @Answers(
-    200,
-    'Whether the external vote is present, and whether the cluster would survive another failure.',
-    voteSchema,
-  )
-  async now(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    const cluster = await this.demand(caller, id);
-    if (cluster.state !== 'onboarded')
-      return presentVote(await this.judge.stateOf(cluster, await this.watch.onRequest(cluster)), null);
-    const { vote } = await this.judge.judge(cluster);
-    const known = await this.votes.findState(this.database.read, caller.scope, id);
-    // Views may have expired since the last judgement, so the state may differ from the stored one.
-    return presentVote(vote, known?.state === vote.state ? known.since : null);
-  }
 
   @Get('vote-history')
   @Operation(

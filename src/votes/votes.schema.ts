@@ -15,7 +15,7 @@ export const lossesSchema = z.object({
   withoutArbiter: count.describe('If the arbiter fails as well.'),
 });
 
-export const voteSchema = resource('Vote', {
+export const voteSchema = z.object({
   state,
   since: time.nullable().describe('null until the cluster is onboarded and has been read.'),
   findings: z.array(findingSchema),

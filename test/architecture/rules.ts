@@ -42,6 +42,7 @@ const ORDER: readonly string[] = [
   'renewal',
   'failover',
   'conformance',
+  'diagnosis',
   'alerts',
   'records',
   'backups',

@@ -1,6 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { unauthorisedClientsIn } from './strangers.ts';
+import { unauthorisedClientsIn } from '../../diagnosis/rules/strangers.ts';
 import { bad, verdictFrom, type Symptom } from './symptom.ts';
 
 export interface JudgedInstance {

@@ -5,7 +5,7 @@ import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { AlertRuleName } from './rule.ts';
-import { unauthorisedClientsIn } from './strangers.ts';
+import { unauthorisedClientsIn } from '../../diagnosis/rules/strangers.ts';
 import { bad, verdictFrom, withCodes, type Symptom, type Verdict } from './symptom.ts';
 import { ARBITER_UNSEEN_CODES, twoVoteSymptoms } from './two-vote-symptoms.ts';
 

@@ -1,3 +1,5 @@
+import { LANGUAGES, type Language } from '../../kernel/language.ts';
+
 /** A new kind needs a file in `rules/kinds/`, a source in `reports/kinds/`, and a line in each table that the compiler then reports. */
 export const REPORT_KINDS = [
   'certificates',
@@ -14,8 +16,8 @@ export type ReportKind = (typeof REPORT_KINDS)[number];
 export const REPORT_FORMATS = ['json', 'csv', 'pdf'] as const;
 export type ReportFormat = (typeof REPORT_FORMATS)[number];
 
-export const REPORT_LANGUAGES = ['en', 'fr', 'de'] as const;
-export type ReportLanguage = (typeof REPORT_LANGUAGES)[number];
+export const REPORT_LANGUAGES = LANGUAGES;
+export type ReportLanguage = Language;
 
 export const FRAMEWORKS = ['iso27001', 'soc2', 'nis2'] as const;
 export type Framework = (typeof FRAMEWORKS)[number];

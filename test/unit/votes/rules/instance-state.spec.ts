@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { QnetdClient, QnetdCluster } from '../../../../src/corosync/tools/qnetd-tool.ts';
-import { unauthorisedClientsIn } from '../../../../src/alerts/rules/strangers.ts';
+import { unauthorisedClientsIn } from '../../../../src/diagnosis/rules/strangers.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { unauthorisedClients, type RegisteredCluster } from '../../../../src/votes/rules/imposters.ts';
 import { instanceState, type InstanceSight } from '../../../../src/votes/rules/instance-state.ts';

@@ -1,0 +1,116 @@
+import { Injectable } from '@nestjs/common';
+import { RefusedClients } from '../certificates/refused-clients.ts';
+import { placeOf, STOCK_INSTANCE } from '../corosync/qnetd/instance-place.ts';
+import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import type { Node } from '../inventory/clusters/cluster.entity.ts';
+import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { NamesStore } from '../inventory/names/names.store.ts';
+import type { Finding } from '../kernel/finding.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import { Database } from '../platform/database/database.ts';
+import { DiagnosisStore } from './diagnosis.store.ts';
+import { isCutOff, type Login } from './rules/access.ts';
+import { assessArbiter } from './rules/arbiter-causes.ts';
+import { assessCluster } from './rules/assess-cluster.ts';
+import type { Assessment } from './rules/cause.ts';
+import type { ClusterFacts, KnownNode, Vote } from './rules/cluster-facts.ts';
+
+export interface ClusterAndVote {
+  readonly cluster: ClusterWithNodes;
+  readonly vote: Vote;
+}
+
+const LOGIN_REFUSED = 'ssh_authentication_failed';
+
+/** Collects what is known about clusters and arbiters, and has the rules find the causes. No host is contacted. */
+@Injectable()
+export class Assess {
+  constructor(
+    private readonly database: Database,
+    private readonly store: DiagnosisStore,
+    private readonly names: NamesStore,
+    private readonly refused: RefusedClients,
+  ) {}
+
+  /** @returns the assessments by the id of the cluster; none for those that are ok */
+  async clusters(all: readonly ClusterAndVote[]): Promise<Map<string, Assessment>> {
+    const unwell = all.filter(({ vote }) => vote.state !== 'ok');
+    const assessments = new Map<string, Assessment>();
+    if (unwell.length === 0) return assessments;
+    const session = this.database.read;
+    const clusters = unwell.map(({ cluster }) => cluster);
+    const idsIn = (field: 'customerId' | 'arbiterId' | 'instanceId') => [...new Set(clusters.map((one) => one[field]))];
+    const customers = await this.names.of(session, EVERYTHING, 'customer', idsIn('customerId'));
+    const arbiters = await this.names.of(session, EVERYTHING, 'arbiter', idsIn('arbiterId'));
+    const instances = await this.store.instances(session, idsIn('instanceId'));
+    const refusedIds = await this.refusedNodeIds(unwell);
+    const isUmpireCutOff = await this.isUmpireCutOff();
+    for (const { cluster, vote } of unwell) {
+      const { id, name, kind, customerId, arbiterId, instanceId } = cluster;
+      const instance = instances.get(instanceId);
+      const assessment = assessCluster({
+        id,
+        name,
+        kind,
+        vote,
+        customer: { id: customerId, name: customers.get(customerId) ?? '' },
+        nodes: await Promise.all(cluster.nodes.map((node) => this.knownNode(node, vote.findings, refusedIds))),
+        arbiter: { id: arbiterId, name: arbiters.get(arbiterId) ?? '' },
+        qnetd: { port: instance?.port ?? 5403, unit: (instance ? placeOf(instance) : STOCK_INSTANCE).unit },
+        job: await this.jobOn(cluster, instance),
+        isUmpireCutOff,
+      });
+      if (assessment) assessments.set(id, assessment);
+    }
+    return assessments;
+  }
+
+  /** @returns null if nothing is wrong */
+  async arbiter({ id, name, credentialId }: Arbiter): Promise<Assessment | null> {
+    const session = this.database.read;
+    const states = await this.store.failingInstances(session, id);
+    if (states.length === 0) return null;
+    const instances = await this.store.instances(
+      session,
+      states.map(({ instanceId }) => instanceId),
+    );
+    const qnetds = states.flatMap(({ instanceId, findings }) => {
+      const instance = instances.get(instanceId);
+      return instance?.state === 'prepared' ? [{ unit: placeOf(instance).unit, findings }] : [];
+    });
+    const isRefusing = qnetds.some(({ findings }) => findings.some(({ code }) => code === LOGIN_REFUSED));
+    return assessArbiter({
+      id,
+      name,
+      qnetds,
+      login: isRefusing ? await this.store.login(session, credentialId) : null,
+      isVoteMissing: await this.store.isVoteMissingAt(session, id),
+      isUmpireCutOff: await this.isUmpireCutOff(),
+    });
+  }
+
+  async isUmpireCutOff(): Promise<boolean> {
+    const session = this.database.read;
+    return !(await this.store.hasKnownCluster(session)) && isCutOff(await this.store.reachability(session));
+  }
+
+  /** A certificate matters only while the arbiter answers, so an outage of the arbiter loads none. */
+  private async refusedNodeIds(unwell: readonly ClusterAndVote[]): Promise<ReadonlySet<string>> {
+    const clusters = unwell.filter(({ vote }) => vote.arbiterVote !== 'unknown').map(({ cluster }) => cluster);
+    const refused = clusters.length === 0 ? [] : await this.refused.of(this.database.read, clusters);
+    return new Set(refused.map(({ hostId }) => hostId));
+  }
+
+  private async knownNode(node: Node, findings: readonly Finding[], refusedIds: ReadonlySet<string>): Promise<KnownNode> {
+    const { id, address, name, credentialId } = node;
+    const isRefusing = findings.some(({ subject, params }) => subject === address && params['reason'] === LOGIN_REFUSED);
+    const login: Login | null = isRefusing ? await this.store.login(this.database.read, credentialId) : null;
+    return { address, name: name ?? address, isRefused: refusedIds.has(id), login };
+  }
+
+  private async jobOn(cluster: ClusterWithNodes, instance: QnetdInstance | undefined): Promise<ClusterFacts['job']> {
+    const id = cluster.jobId ?? instance?.jobId ?? null;
+    if (id === null) return null;
+    return { id, isFrozen: await this.store.isFrozen(this.database.read, id), isOnCluster: cluster.jobId !== null };
+  }
+}

@@ -1,0 +1,17 @@
+import { Module } from '@nestjs/common';
+import { CertificatesModule } from '../certificates/certificates.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { NamesModule } from '../inventory/names/names.module.ts';
+import { VotesModule } from '../votes/votes.module.ts';
+import { Assess } from './assess.ts';
+import { DiagnosisController } from './diagnosis.controller.ts';
+import { DiagnosisStore } from './diagnosis.store.ts';
+
+@Module({
+  imports: [ArbitersModule, ClustersModule, NamesModule, CertificatesModule, VotesModule],
+  controllers: [DiagnosisController],
+  providers: [DiagnosisStore, Assess],
+  exports: [DiagnosisStore, Assess],
+})
+export class DiagnosisModule {}

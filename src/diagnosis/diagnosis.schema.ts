@@ -1,0 +1,34 @@
+import { z } from 'zod';
+import type { Scope } from '../kernel/scope.ts';
+import { actionSchema } from '../platform/http/schemas.ts';
+import { voteSchema } from '../votes/votes.schema.ts';
+import { CAUSE_CODES, type Assessment } from './rules/cause.ts';
+import { diagnosisOf, type Diagnosis, type Reader } from './rules/diagnosis.ts';
+
+const sentences = z.object({
+  what: z.string().describe('What is broken, and where.'),
+  meaning: z.string().describe('What that means now.'),
+  next: z.string().describe('The one thing to do next. If a command does it, `action` has that.'),
+});
+
+export const diagnosisSchema = z
+  .object({
+    key: z.string().describe('What the cause belongs to. Its incident has the same key.'),
+    cause: z.enum(CAUSE_CODES).describe('Stable, but later versions may add more.'),
+    culprits: z.array(z.string()).describe('The names of the hosts at fault; empty if no single host is.'),
+    ...sentences.shape,
+    action: actionSchema.nullable(),
+    translations: z.object({ de: sentences, fr: sentences }),
+  })
+  .meta({ id: 'Diagnosis' });
+
+export const optionalDiagnosis = diagnosisSchema.nullable().describe('null if nothing is wrong.');
+
+export const diagnosedVoteSchema = voteSchema.extend({ diagnosis: optionalDiagnosis }).meta({ id: 'Vote' });
+
+export const arbiterDiagnosisSchema = z.object({ diagnosis: optionalDiagnosis }).meta({ id: 'ArbiterDiagnosis' });
+
+export const readerIn = (scope: Scope): Reader => (scope.kind === 'all' ? 'provider' : 'customer');
+
+export const presentDiagnosis = (assessment: Assessment | null | undefined, scope: Scope): Diagnosis | null =>
+  assessment ? diagnosisOf(assessment, readerIn(scope)) : null;

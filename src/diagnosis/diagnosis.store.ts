@@ -1,0 +1,78 @@
+import { Injectable } from '@nestjs/common';
+import { Job } from '../changes/job.entity.ts';
+import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
+import type { Session } from '../platform/database/database.ts';
+import { rowsWhere } from '../platform/database/entity-rows.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
+import { InstanceStateRow, VoteStateRow } from '../votes/vote.entity.ts';
+import type { Login, Reachability } from './rules/access.ts';
+
+const IS_SILENT = `findings LIKE '%"no_fresh_node_view"%' AND findings LIKE '%"node_unreachable"%'`;
+
+/** Limits how many different statements are prepared. */
+const AT_ONCE = 50;
+
+const inChunks = async <Row>(ids: readonly string[], read: (some: string[]) => Promise<Row[]>): Promise<Row[]> => {
+  const distinct = [...new Set(ids)];
+  const rows: Row[] = [];
+  for (let first = 0; first < distinct.length; first += AT_ONCE)
+    rows.push(...(await read(distinct.slice(first, first + AT_ONCE))));
+  return rows;
+};
+
+/** The methods take no scope, because callers have found the cluster or the arbiter before. */
+@Injectable()
+export class DiagnosisStore {
+  async votes(session: Session, clusterIds: readonly string[]): Promise<Map<string, VoteStateRow>> {
+    const rows = await inChunks(clusterIds, (clusterId) => rowsWhere(session, VoteStateRow, { clusterId }));
+    return new Map(rows.map((row) => [row.clusterId, row]));
+  }
+
+  async instances(session: Session, ids: readonly string[]): Promise<Map<string, QnetdInstance>> {
+    const rows = await inChunks(ids, (id) => rowsWhere(session, QnetdInstance, { id }));
+    return new Map(rows.map((row) => [row.id, row]));
+  }
+
+  failingInstances(session: Session, arbiterId: string): Promise<InstanceStateRow[]> {
+    return rowsWhere(session, InstanceStateRow, { arbiterId, state: ['degraded', 'unreachable'] });
+  }
+
+  async isFrozen(session: Session, jobId: string): Promise<boolean> {
+    return session.manager.existsBy(Job, { id: jobId, state: 'frozen' });
+  }
+
+  async login(session: Session, credentialId: string): Promise<Login | null> {
+    const credential = await session.manager.findOneBy(SshCredential, { id: credentialId });
+    return credential && { user: credential.user, publicKey: credential.publicKey };
+  }
+
+  async isVoteMissingAt(session: Session, arbiterId: string): Promise<boolean> {
+    const sql = `SELECT c.id FROM clusters c JOIN vote_states v ON v.cluster_id = c.id
+      WHERE c.arbiter_id = ? AND v.presence = 'absent' LIMIT 1`;
+    return (await plainRows(session, sql, [arbiterId])).length > 0;
+  }
+
+  /** Answered from an index, unlike `reachability`. */
+  async hasKnownCluster(session: Session): Promise<boolean> {
+    const sql = `SELECT cluster_id FROM vote_states WHERE state IN ('ok', 'at-risk', 'lost') LIMIT 1`;
+    return (await plainRows(session, sql, [])).length > 0;
+  }
+
+  async reachability(session: Session): Promise<Reachability> {
+    const sql = `SELECT COUNT(*) AS clusters,
+        COUNT(CASE WHEN state <> 'unknown' THEN 1 END) AS known,
+        COUNT(CASE WHEN ${IS_SILENT} THEN 1 END) AS silent,
+        COUNT(DISTINCT CASE WHEN ${IS_SILENT} THEN customer_id END) AS customers,
+        (SELECT COUNT(DISTINCT arbiter_id) FROM instance_states WHERE state <> 'unreachable') AS arbiters
+      FROM vote_states`;
+    const [row = {}] = await plainRows<Record<string, number | string>>(session, sql, []);
+    return {
+      clusters: Number(row['clusters']),
+      knownClusters: Number(row['known']),
+      silentClusters: Number(row['silent']),
+      silentCustomers: Number(row['customers']),
+      answeringArbiters: Number(row['arbiters']),
+    };
+  }
+}

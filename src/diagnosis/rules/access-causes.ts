@@ -1,0 +1,64 @@
+import { onHosts, umpireCommand } from '../../kernel/action.ts';
+import { authorizeKey, isNetworkFailure } from './access.ts';
+import { KEYS, type Cause } from './cause.ts';
+import {
+  findingsOf,
+  has,
+  namesOf,
+  nodesIn,
+  nodesWith,
+  ofCluster,
+  ofNodes,
+  pathOf,
+  reasonOf,
+  without,
+  type CauseRule,
+  type ClusterFacts,
+  type KnownNode,
+} from './cluster-facts.ts';
+
+const unreachableBecause = (facts: ClusterFacts, isReason: (code: string) => boolean): KnownNode[] =>
+  nodesIn(
+    facts,
+    findingsOf(facts, 'node_unreachable').filter((finding) => isReason(reasonOf(finding))),
+  );
+
+/** Whether no node answers, not even with a refusal. */
+export const isSilent = (facts: ClusterFacts): boolean =>
+  unreachableBecause(facts, isNetworkFailure).length === facts.nodes.length;
+
+/** The nodes connect to the arbiter by themselves, so its list tells a dark site from one that only Umpire cannot reach. */
+const silentSite = (facts: ClusterFacts): Cause =>
+  ofCluster(facts, has(facts, 'cluster_absent_at_arbiter') ? 'site_dark' : 'site_unreachable', {
+    key: KEYS.site(facts.customer.id),
+    culprits: namesOf(facts.nodes),
+  });
+
+/** Without pve-cluster, /etc/pve is empty, and with it the file of root's keys. */
+const refusedLogins = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {
+  const login = nodes[0]?.login ?? null;
+  const alike = namesOf(nodes.filter((node) => node.login?.publicKey === login?.publicKey));
+  return facts.kind === 'pve' && login?.user === 'root'
+    ? ofNodes(facts, 'pve_login_refused', nodes, { key, action: onHosts(namesOf(nodes), 'systemctl start pve-cluster') })
+    : ofNodes(facts, 'login_refused', nodes, { key, action: login && onHosts(alike, authorizeKey(login)) });
+};
+
+/** Why Umpire cannot see nodes that may be fine. */
+export const unseenHosts: CauseRule = (facts) => {
+  if (isSilent(facts)) return [silentSite(facts)];
+  const key = KEYS.access(facts.id);
+  const changed = unreachableBecause(facts, (code) => code === 'host_key_mismatch');
+  const refusing = unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
+  const explained = [...changed, ...refusing, ...nodesWith(facts, 'node_offline')];
+  const confirm = umpireCommand(['keys', 'confirm', pathOf(facts), '--from', '-']);
+  const unreadable = without(nodesWith(facts, 'node_unreadable', 'qdevice_unreadable'), [
+    ...explained,
+    ...nodesWith(facts, 'device_not_alive'),
+  ]);
+  return [
+    ...ofNodes(facts, 'host_key_changed', changed, { key, action: confirm }),
+    ...refusedLogins(facts, refusing, key),
+    ...ofNodes(facts, 'node_unreachable', without(nodesWith(facts, 'node_unreachable'), explained), { key }),
+    ...ofNodes(facts, 'node_unreadable', unreadable, { key }),
+  ];
+};

@@ -1,0 +1,50 @@
+import { quoted } from '../../kernel/shell-word.ts';
+import { KEYS, type Assessment } from './cause.ts';
+
+export interface Login {
+  readonly user: string;
+  readonly publicKey: string;
+}
+
+/** These leave open whether the host is running. Every other failure of SSH is an answer from it. */
+const NETWORK_FAILURES = [
+  'ssh_connect_timeout',
+  'ssh_unreachable',
+  'ssh_connection_refused',
+  'ssh_connection_lost',
+  'ssh_command_timeout',
+];
+
+export const isNetworkFailure = (code: string): boolean => NETWORK_FAILURES.includes(code);
+
+/** The file may lack its last line break. */
+export const authorizeKey = ({ user, publicKey }: Login): string =>
+  `printf '\\n%s\\n' ${quoted(publicKey)} >> ~${user}/.ssh/authorized_keys`;
+
+/** How many hosts answer Umpire. */
+export interface Reachability {
+  readonly clusters: number;
+  /** The clusters whose state is anything but unknown. */
+  readonly knownClusters: number;
+  /** The clusters of which no node answers, and how many customers they belong to. */
+  readonly silentClusters: number;
+  readonly silentCustomers: number;
+  readonly answeringArbiters: number;
+}
+
+/**
+ * Whether the fault is Umpire's own network. It takes minutes until every node of a large fleet has timed out, so half of them are enough.
+ * If an arbiter answers, the nodes of a single customer are more likely a dark site.
+ */
+export const isCutOff = (fleet: Reachability): boolean =>
+  fleet.knownClusters === 0 &&
+  fleet.silentClusters * 2 > fleet.clusters &&
+  (fleet.answeringArbiters === 0 || fleet.silentCustomers > 1);
+
+export const CUT_OFF: Assessment = {
+  key: KEYS.umpire,
+  meaning: 'votes_unknown',
+  causes: [
+    { code: 'umpire_cut_off', key: KEYS.umpire, culprits: [], subject: 'Umpire', isAboutArbiter: false, action: null },
+  ],
+};

@@ -1,0 +1,83 @@
+import { onHosts, umpireCommand } from '../../kernel/action.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import { authorizeKey, CUT_OFF, isNetworkFailure, type Login } from './access.ts';
+import { KEYS, type Assessment, type Cause, type CauseCode } from './cause.ts';
+import { unauthorisedClientsIn } from './strangers.ts';
+
+export interface KnownArbiter {
+  readonly id: string;
+  readonly name: string;
+  /** Umpire's SSH login there; only known while the arbiter refuses it. */
+  readonly login: Login | null;
+}
+
+/** Why a qnetd could not be read, or does not serve. */
+export interface QnetdFailure {
+  readonly reason: string;
+  readonly unit: string;
+}
+
+/** Everything known about an arbiter. */
+export interface ArbiterFacts extends KnownArbiter {
+  /** Only those with a problem. */
+  readonly qnetds: readonly { readonly unit: string; readonly findings: readonly Finding[] }[];
+  /** Whether one of its clusters is known to be without the vote. */
+  readonly isVoteMissing: boolean;
+  readonly isUmpireCutOff: boolean;
+}
+
+export const ofArbiter = (
+  { id, name }: Pick<KnownArbiter, 'id' | 'name'>,
+  code: CauseCode,
+  rest: Partial<Cause> = {},
+): Cause => ({
+  code,
+  key: KEYS.arbiter(id),
+  culprits: [name],
+  subject: name,
+  isAboutArbiter: true,
+  action: null,
+  ...rest,
+});
+
+/** A cluster passes the failure of its own qnetd, and the arbiter those of all, so that both get the same words. */
+export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFailure[]): Cause[] => {
+  const { name, login } = arbiter;
+  const unitsWith = (wanted: string): string =>
+    failures.flatMap(({ reason, unit }) => (reason === wanted ? [unit] : [])).join(' ');
+  if (failures.some(({ reason }) => isNetworkFailure(reason))) return [ofArbiter(arbiter, 'arbiter_down')];
+  if (unitsWith('host_key_mismatch'))
+    return [
+      ofArbiter(arbiter, 'host_key_changed', { action: umpireCommand(['keys', 'confirm', name, '--from', '-']) }),
+    ];
+  if (unitsWith('ssh_authentication_failed'))
+    return [ofArbiter(arbiter, 'login_refused', { action: login && onHosts([name], authorizeKey(login)) })];
+  const stopped = unitsWith('qnetd_down');
+  const hung = unitsWith('qnetd_hung');
+  // A stopped one may have been disabled too.
+  const start = onHosts([name], `systemctl enable --now ${stopped}`);
+  const restart = onHosts([name], `systemctl kill -s KILL ${hung}; systemctl restart ${hung}`);
+  const causes = [
+    ...(stopped ? [ofArbiter(arbiter, 'qnetd_stopped', { action: start })] : []),
+    ...(hung ? [ofArbiter(arbiter, 'qnetd_hung', { action: restart })] : []),
+  ];
+  return causes.length > 0 || failures.length === 0 ? causes : [ofArbiter(arbiter, 'arbiter_misconfigured')];
+};
+
+export const unknownClientAt = (arbiter: Pick<KnownArbiter, 'id' | 'name'>): Cause =>
+  ofArbiter(arbiter, 'unknown_client', { key: KEYS.clients(arbiter.id), culprits: [] });
+
+/** @returns null if nothing is wrong */
+export const assessArbiter = (facts: ArbiterFacts): Assessment | null => {
+  const strangers = facts.qnetds.flatMap(({ findings }) => unauthorisedClientsIn(findings));
+  const failures = facts.qnetds.flatMap(({ unit, findings }) =>
+    findings.filter((one) => one.severity !== 'info' && !strangers.includes(one)).map(({ code }) => ({ reason: code, unit })),
+  );
+  if (facts.isUmpireCutOff && failures.some(({ reason }) => isNetworkFailure(reason))) return CUT_OFF;
+  const causes = [...arbiterCauses(facts, failures), ...(strangers.length > 0 ? [unknownClientAt(facts)] : [])];
+  const [first] = causes;
+  if (!first) return null;
+  const isServing = first.code === 'unknown_client' || first.code === 'arbiter_misconfigured';
+  const isVoteMissing = facts.isVoteMissing || first.code === 'qnetd_stopped';
+  return { key: first.key, causes, meaning: isServing ? 'no_effect_yet' : isVoteMissing ? 'votes_missing' : 'votes_unknown' };
+};

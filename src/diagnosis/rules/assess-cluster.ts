@@ -1,0 +1,75 @@
+import type { Finding } from '../../kernel/finding.ts';
+import { isUnproven } from '../../votes/rules/verdict.ts';
+import { unseenHosts } from './access-causes.ts';
+import { CUT_OFF } from './access.ts';
+import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from './cause.ts';
+import { has, ofCluster, pathOf, retry, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
+import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
+import { absentNodes, changedCluster, stoppedDevices, twoVotes } from './node-causes.ts';
+
+/** What costs votes comes before what only hides them. */
+const RULES: readonly CauseRule[] = [
+  absentNodes,
+  stoppedDevices,
+  failedArbiter,
+  blockedConnections,
+  unknownClients,
+  changedCluster,
+  unseenHosts,
+];
+
+/** Jobs stop devices and qnetds, and change the settings. They never take a node out of the cluster. */
+const CAUSED_BY_JOBS: readonly CauseCode[] = [
+  'device_held',
+  'device_removed',
+  'device_stopped',
+  'device_hung',
+  'qnetd_stopped',
+  'left_behind',
+  'certificate_refused',
+  'port_blocked',
+  'firewall_may_drop_nodes',
+  'cluster_changed',
+];
+
+/** What is left to say if no rule explains why the vote is not ok. */
+const remainingCause = (facts: ClusterFacts): Cause => {
+  const { job, vote } = facts;
+  if (job?.isFrozen && job.isOnCluster)
+    return ofCluster(facts, 'job_frozen', { key: KEYS.job(job.id), action: retry(pathOf(facts), job.id) });
+  if (job && !job.isFrozen) return ofCluster(facts, 'job_running');
+  return vote.state === 'unknown' ? ofCluster(facts, 'not_read_yet', { key: KEYS.access(facts.id) }) : ofCluster(facts, 'views_differ');
+};
+
+const causesIn = (facts: ClusterFacts): readonly Cause[] => {
+  // The other causes would advise bringing back the very nodes that have to stop.
+  const worst = twoVotes(facts);
+  if (worst.length > 0) return worst;
+  const isChanging = facts.job?.isFrozen === false && facts.vote.state !== 'lost';
+  return RULES.flatMap((rule) => rule(facts)).filter(({ code }) => !(isChanging && CAUSED_BY_JOBS.includes(code)));
+};
+
+const meaningOf = (facts: ClusterFacts): Meaning => {
+  const { state, presence, findings } = facts.vote;
+  if (has(facts, 'two_quorate_partitions')) return 'runs_twice';
+  if (has(facts, 'nodes_on_two_qnetds')) return 'may_run_twice';
+  if (state === 'lost') return 'stopped';
+  if (state === 'unknown')
+    return findings.length === 0 || isUnproven(findings.map(({ code }) => code)) ? 'unknown' : 'vote_unconfirmed';
+  if (has(facts, 'one_failure_from_loss')) return 'next_failure_stops_it';
+  return presence === 'absent' ? 'vote_missing' : 'still_quorate';
+};
+
+/** @returns null if its vote is ok */
+export const assessCluster = (facts: ClusterFacts): Assessment | null => {
+  const { state } = facts.vote;
+  if (state === 'ok') return null;
+  if (facts.isUmpireCutOff && state === 'unknown') return CUT_OFF;
+  const [first = remainingCause(facts), ...others] = causesIn(facts);
+  const key = state === 'lost' ? KEYS.quorum(facts.id) : first.key;
+  return { key, causes: [first, ...others], meaning: meaningOf(facts) };
+};
+
+/** A cluster that is not onboarded is expected to lack the vote. Only two votes and a held device are a problem there too. */
+export const concernsAnyCluster = (findings: readonly Finding[]): boolean =>
+  findings.some(({ code }) => ['two_quorate_partitions', 'nodes_on_two_qnetds', 'device_held'].includes(code));

@@ -1,0 +1,109 @@
+import type { Action } from '../../kernel/action.ts';
+
+/** Everything that a diagnosis can name as broken. Programs depend on these, so a code is never reused for another meaning. */
+export const CAUSE_CODES = [
+  // two votes
+  'split_brain',
+  'two_qnetds',
+  // the nodes
+  'node_down',
+  'link_cut',
+  'corosync_stopped',
+  'node_missed_change',
+  'device_held',
+  'device_removed',
+  'device_stopped',
+  'device_hung',
+  // the arbiter
+  'arbiter_down',
+  'qnetd_stopped',
+  'qnetd_hung',
+  'arbiter_misconfigured',
+  'left_behind',
+  // the way from the nodes to the arbiter
+  'firewall_drops_nodes',
+  'firewall_may_drop_nodes',
+  'certificate_refused',
+  'port_blocked',
+  // Umpire's own way to the hosts
+  'umpire_cut_off',
+  'site_dark',
+  'site_unreachable',
+  'host_key_changed',
+  'login_refused',
+  'pve_login_refused',
+  'node_unreachable',
+  'node_unreadable',
+  'not_read_yet',
+  // the rest
+  'unknown_client',
+  'cluster_changed',
+  'job_running',
+  'job_frozen',
+  'views_differ',
+  'certificate_ends_soon',
+  'sbd_resets_nodes',
+  'arbiter_failed_test',
+  'standby_not_ready',
+  'not_conformant',
+] as const;
+export type CauseCode = (typeof CAUSE_CODES)[number];
+
+/** One thing that is broken by itself, and not because of another. */
+export interface Cause {
+  readonly code: CauseCode;
+  /** Causes with the same key are one incident. */
+  readonly key: string;
+  /** The names of the hosts at fault; empty if no single host is. */
+  readonly culprits: readonly string[];
+  /** The name of the cluster or the arbiter that it is about. */
+  readonly subject: string;
+  /** Customers see neither the name of an arbiter nor what to do there. */
+  readonly isAboutArbiter: boolean;
+  readonly action: Action | null;
+  /** A value that the sentences of this code need, such as a port. */
+  readonly detail?: string;
+}
+
+export type Meaning =
+  | 'runs_twice'
+  | 'may_run_twice'
+  | 'stopped'
+  | 'next_failure_stops_it'
+  | 'vote_missing'
+  | 'still_quorate'
+  | 'vote_unconfirmed'
+  | 'unknown'
+  | 'votes_missing'
+  | 'votes_unknown'
+  | 'no_effect_yet';
+
+/** All that is wrong with a cluster or an arbiter. */
+export interface Assessment {
+  /** That of the first cause, unless the cluster has stopped or has two votes. */
+  readonly key: string;
+  /** Most urgent first; never empty. */
+  readonly causes: readonly Cause[];
+  readonly meaning: Meaning;
+}
+
+/** The keys of causes, by what they belong to. Ticket systems and pagers know incidents by them. */
+export const KEYS = {
+  umpire: 'umpire',
+  arbiter: (arbiterId: string): string => `arbiter:${arbiterId}`,
+  site: (customerId: string): string => `site:${customerId}`,
+  cluster: (clusterId: string): string => `cluster:${clusterId}`,
+  quorum: (clusterId: string): string => `quorum:${clusterId}`,
+  access: (clusterId: string): string => `access:${clusterId}`,
+  certificate: (clusterOrArbiterId: string): string => `certificate:${clusterOrArbiterId}`,
+  clients: (clusterOrArbiterId: string): string => `clients:${clusterOrArbiterId}`,
+  job: (jobId: string): string => `job:${jobId}`,
+} as const;
+
+/** Only the causes with this key. @returns null if there is none */
+export const narrowTo = (key: string, assessment: Assessment): Assessment | null => {
+  const causes = assessment.causes.filter((cause) => cause.key === key);
+  // Whatever is broken contributes to the loss of a quorum.
+  if (causes.length === 0) return key === assessment.key ? assessment : null;
+  return { ...assessment, key, causes };
+};

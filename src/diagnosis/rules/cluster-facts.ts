@@ -1,0 +1,91 @@
+import { jobRequest, umpireCommand, type Action } from '../../kernel/action.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import type { Presence } from '../../votes/rules/presence.ts';
+import type { VoteFindingCode } from '../../votes/rules/vote-finding.ts';
+import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
+import type { Login } from './access.ts';
+import { KEYS, type Cause, type CauseCode } from './cause.ts';
+
+export interface Vote {
+  readonly state: State;
+  readonly presence: Presence;
+  readonly findings: readonly Finding[];
+  readonly arbiterVote: ArbiterVote | null;
+}
+
+export interface KnownNode {
+  readonly address: string;
+  readonly name: string;
+  /** Whether qnetd refuses its certificate at a handshake. */
+  readonly isRefused: boolean;
+  /** Umpire's SSH login there; only known while the node refuses it. */
+  readonly login: Login | null;
+}
+
+/** Everything known about an onboarded cluster. */
+export interface ClusterFacts {
+  readonly id: string;
+  readonly name: string;
+  readonly kind: 'pve' | 'corosync';
+  readonly customer: { readonly id: string; readonly name: string };
+  readonly nodes: readonly KnownNode[];
+  readonly arbiter: { readonly id: string; readonly name: string };
+  readonly qnetd: { readonly port: number; readonly unit: string };
+  readonly vote: Vote;
+  /** The job that has locked the cluster or its qnetd. */
+  readonly job: { readonly id: string; readonly isFrozen: boolean; readonly isOnCluster: boolean } | null;
+  readonly isUmpireCutOff: boolean;
+}
+
+/** @returns the causes of this kind; none if the facts do not show it */
+export type CauseRule = (facts: ClusterFacts) => readonly Cause[];
+
+export const findingsOf = ({ vote }: ClusterFacts, ...codes: readonly VoteFindingCode[]): Finding[] =>
+  vote.findings.filter(({ code, severity }) => severity !== 'info' && codes.some((one) => one === code));
+
+export const has = (facts: ClusterFacts, ...codes: readonly VoteFindingCode[]): boolean =>
+  findingsOf(facts, ...codes).length > 0;
+
+export const nodesIn = ({ nodes }: ClusterFacts, findings: readonly Finding[]): KnownNode[] =>
+  nodes.filter(({ address }) => findings.some(({ subject }) => subject === address));
+
+export const nodesWith = (facts: ClusterFacts, ...codes: readonly VoteFindingCode[]): KnownNode[] =>
+  nodesIn(facts, findingsOf(facts, ...codes));
+
+export const without = (nodes: readonly KnownNode[], others: readonly KnownNode[]): KnownNode[] =>
+  nodes.filter((node) => !others.includes(node));
+
+export const namesOf = (nodes: readonly KnownNode[]): string[] => nodes.map(({ name }) => name);
+
+export const reasonOf = ({ params }: Finding): string => String(params['reason']);
+
+/** What the `umpire` command calls the cluster. Another customer may have one of the same name. */
+export const pathOf = ({ customer, name }: Pick<ClusterFacts, 'customer' | 'name'>): string =>
+  `${customer.name}/${name}`;
+
+export const retry = (name: string, jobId: string): Action =>
+  umpireCommand(['retry', name], { method: 'POST', path: `/v1/jobs/${jobId}/retry`, body: {} });
+
+/** A frozen job blocks every other job on its cluster, so it has to end first. */
+export const repair = (facts: ClusterFacts): Action =>
+  facts.job?.isFrozen && facts.job.isOnCluster
+    ? retry(pathOf(facts), facts.job.id)
+    : umpireCommand(['reconcile', pathOf(facts)], jobRequest('reconcile', { clusterId: facts.id }));
+
+export const ofCluster = (facts: ClusterFacts, code: CauseCode, rest: Partial<Cause> = {}): Cause => ({
+  code,
+  key: KEYS.cluster(facts.id),
+  culprits: [],
+  subject: facts.name,
+  isAboutArbiter: false,
+  action: null,
+  ...rest,
+});
+
+/** One cause for all these nodes; none without a node. */
+export const ofNodes = (
+  facts: ClusterFacts,
+  code: CauseCode,
+  nodes: readonly KnownNode[],
+  rest: Partial<Cause> = {},
+): Cause[] => (nodes.length === 0 ? [] : [ofCluster(facts, code, { culprits: namesOf(nodes), ...rest })]);

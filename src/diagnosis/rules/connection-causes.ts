@@ -1,0 +1,82 @@
+import { umpireCommand, jobRequest, type Action } from '../../kernel/action.ts';
+import { arbiterCauses } from './arbiter-causes.ts';
+import { KEYS, type Cause } from './cause.ts';
+import {
+  findingsOf,
+  has,
+  nodesWith,
+  ofCluster,
+  ofNodes,
+  pathOf,
+  reasonOf,
+  repair,
+  without,
+  type CauseRule,
+  type ClusterFacts,
+  type KnownNode,
+} from './cluster-facts.ts';
+import { unseenNodes } from './node-causes.ts';
+import { unauthorisedClientsIn } from './strangers.ts';
+
+export const failedArbiter: CauseRule = (facts) => {
+  if (has(facts, 'uses_former_host')) return [ofCluster(facts, 'left_behind', { action: repair(facts) })];
+  const { unit } = facts.qnetd;
+  const failures = [
+    ...findingsOf(facts, 'qnetd_down').map(({ code }) => ({ reason: code, unit })),
+    ...findingsOf(facts, 'arbiter_unreadable').map((finding) => ({ reason: reasonOf(finding), unit })),
+  ];
+  return arbiterCauses({ ...facts.arbiter, login: null }, failures);
+};
+
+/** The nodes whose device runs but has no connection, according to themselves or to qnetd. */
+const disconnectedNodes = (facts: ClusterFacts): KnownNode[] => {
+  const unlisted = has(facts, 'cluster_absent_at_arbiter') ? facts.nodes : nodesWith(facts, 'client_absent');
+  const explained = nodesWith(
+    facts,
+    'node_offline',
+    'corosync_down',
+    'qdevice_down',
+    'device_not_alive',
+    'device_held',
+    'device_in_hand_over',
+    'device_not_configured',
+  );
+  const reporting = nodesWith(facts, 'device_not_connected');
+  const silent = without(unlisted, [...explained, ...unseenNodes(facts)]);
+  return facts.nodes.filter((node) => reporting.includes(node) || silent.includes(node));
+};
+
+const pasted = (command: unknown): Action | null =>
+  typeof command === 'string' ? { command, hosts: [], request: null } : null;
+
+const firewallCause = (facts: ClusterFacts): Cause | null => {
+  const [drop] = findingsOf(facts, 'firewall_drops_node', 'firewall_may_drop_node');
+  if (!drop) return null;
+  const { command, offCommand, addresses = [] } = drop.params;
+  if (drop.code === 'firewall_drops_node' && command !== undefined)
+    return ofCluster(facts, 'firewall_drops_nodes', { action: pasted(command), detail: [addresses].flat().join(', ') });
+  return ofCluster(facts, 'firewall_may_drop_nodes', { action: pasted(offCommand) });
+};
+
+export const rotate = (cluster: Pick<ClusterFacts, 'id' | 'name' | 'customer'>): Action =>
+  umpireCommand(['rotate', pathOf(cluster)], jobRequest('rotate', { clusterId: cluster.id }));
+
+/** Only while qnetd answers Umpire: otherwise the missing connections are its consequence. */
+export const blockedConnections: CauseRule = (facts) => {
+  if (failedArbiter(facts).length > 0) return [];
+  const firewall = firewallCause(facts);
+  if (firewall) return [firewall];
+  const disconnected = disconnectedNodes(facts);
+  const refused = disconnected.filter(({ isRefused }) => isRefused);
+  return [
+    ...ofNodes(facts, 'certificate_refused', refused, { key: KEYS.certificate(facts.id), action: rotate(facts) }),
+    ...ofNodes(facts, 'port_blocked', without(disconnected, refused), { detail: String(facts.qnetd.port) }),
+  ];
+};
+
+export const unknownClients: CauseRule = (facts) => {
+  // A node that was added by hand is an unknown client too.
+  if (has(facts, 'unexpected_member')) return [];
+  const isFound = unauthorisedClientsIn(facts.vote.findings).length > 0;
+  return isFound ? [ofCluster(facts, 'unknown_client', { key: KEYS.clients(facts.id) })] : [];
+};

@@ -1,0 +1,75 @@
+import type { Action } from '../../kernel/action.ts';
+import type { Language } from '../../kernel/language.ts';
+import { narrowTo, type Assessment, type Cause, type CauseCode } from './cause.ts';
+import { DE } from './words/de.ts';
+import { EN } from './words/en.ts';
+import { FR } from './words/fr.ts';
+import type { Values, Words } from './words/words.ts';
+
+export interface Sentences {
+  /** What is broken, and where. */
+  readonly what: string;
+  /** What that means now. */
+  readonly meaning: string;
+  /** The one thing to do next. */
+  readonly next: string;
+}
+
+/** What every surface shows about a cluster, an arbiter or an incident. */
+export interface Diagnosis extends Sentences {
+  readonly key: string;
+  readonly cause: CauseCode;
+  readonly culprits: readonly string[];
+  readonly action: Action | null;
+  readonly translations: Readonly<Record<Exclude<Language, 'en'>, Sentences>>;
+}
+
+export type Reader = 'provider' | 'customer';
+
+export const WORDS: Readonly<Record<Language, Words>> = { en: EN, de: DE, fr: FR };
+
+/** More would no longer be read as one diagnosis. The findings have the rest. */
+const MOST_CAUSES = 3;
+
+const isHidden = ({ isAboutArbiter }: Cause, reader: Reader): boolean => isAboutArbiter && reader === 'customer';
+
+const valuesOf = (cause: Cause, reader: Reader, language: Language): Values => {
+  const { culprits, subject, detail = '', isAboutArbiter } = cause;
+  const name = isHidden(cause, reader) ? '' : subject;
+  const hosts = isAboutArbiter ? WORDS[language].arbiter(name) : new Intl.ListFormat(language).format(culprits);
+  return {
+    hosts,
+    isPlural: culprits.length > 1,
+    subject: isAboutArbiter ? hosts : WORDS[language].cluster(name),
+    detail,
+  };
+};
+
+/** A sentence may begin with an article, but the name of a host keeps its case. */
+const asSentence = (text: string, { culprits }: Cause): string =>
+  culprits.some((name) => text.startsWith(name)) ? text : text.charAt(0).toUpperCase() + text.slice(1);
+
+const sentencesOf = ([first, ...others]: readonly [Cause, ...Cause[]], { meaning }: Assessment, reader: Reader, language: Language): Sentences => {
+  const words = WORDS[language];
+  const say = (cause: Cause) => words.causes[cause.code](valuesOf(cause, reader, language));
+  return {
+    what: [first, ...others].map((cause) => asSentence(say(cause).what, cause)).join(' '),
+    meaning: words.meanings[meaning],
+    next: isHidden(first, reader) ? words.leaveToProvider : say(first).next,
+  };
+};
+
+/** Puts the most urgent cause into words, together with those of the same incident. */
+export const diagnosisOf = (assessment: Assessment, reader: Reader): Diagnosis => {
+  const [first, ...others] = (narrowTo(assessment.key, assessment) ?? assessment).causes.slice(0, MOST_CAUSES);
+  if (!first) throw new Error('an assessment has at least one cause');
+  const sentencesIn = (language: Language): Sentences => sentencesOf([first, ...others], assessment, reader, language);
+  return {
+    key: assessment.key,
+    cause: first.code,
+    culprits: isHidden(first, reader) ? [] : first.culprits,
+    ...sentencesIn('en'),
+    action: isHidden(first, reader) ? null : first.action,
+    translations: { de: sentencesIn('de'), fr: sentencesIn('fr') },
+  };
+};

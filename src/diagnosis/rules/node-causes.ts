@@ -1,0 +1,100 @@
+import { onHosts } from '../../kernel/action.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import type { Cause, CauseCode } from './cause.ts';
+import {
+  findingsOf,
+  namesOf,
+  nodesIn,
+  nodesWith,
+  ofCluster,
+  ofNodes,
+  reasonOf,
+  repair,
+  without,
+  type CauseRule,
+  type ClusterFacts,
+  type KnownNode,
+} from './cluster-facts.ts';
+
+const listIn = ({ params }: Finding, name: string): string[] => [params[name] ?? []].flat().map(String);
+
+export const twoVotes: CauseRule = (facts) => {
+  const [split] = findingsOf(facts, 'two_quorate_partitions');
+  if (!split) return findingsOf(facts, 'nodes_on_two_qnetds').map(() => twoQnetds(facts));
+  const culprits = listIn(split, 'stop');
+  const action = onHosts(culprits, String(split.params['command']));
+  return [ofCluster(facts, 'split_brain', { culprits, action, detail: listIn(split, 'keep').join(', ') })];
+};
+
+const twoQnetds = (facts: ClusterFacts): Cause => ofCluster(facts, 'two_qnetds', { action: repair(facts) });
+
+const withCommand = (facts: ClusterFacts, code: CauseCode, nodes: readonly KnownNode[], command: string): Cause[] =>
+  ofNodes(facts, code, nodes, { action: onHosts(namesOf(nodes), command) });
+
+export const unseenNodes = (facts: ClusterFacts): KnownNode[] =>
+  nodesWith(facts, 'node_unreachable', 'node_view_stale', 'node_not_read', 'node_unreadable');
+
+/**
+ * The nodes that are missing from the cluster although they run. A node that has just died still has a recent view, in which it is quorate.
+ * One that is only cut off says that it is not.
+ */
+const cutOffNodes = (facts: ClusterFacts): KnownNode[] => {
+  const offline = without(nodesWith(facts, 'node_offline'), nodesWith(facts, 'corosync_down'));
+  if (facts.vote.state === 'lost') return without(offline, unseenNodes(facts));
+  return offline.filter((node) => nodesWith(facts, 'node_inquorate').includes(node));
+};
+
+export const absentNodes: CauseRule = (facts) => {
+  const stopped = findingsOf(facts, 'corosync_down');
+  const outdated = nodesIn(
+    facts,
+    stopped.filter((finding) => reasonOf(finding) === 'config_outdated'),
+  );
+  const withoutCorosync = nodesIn(facts, stopped);
+  const cutOff = cutOffNodes(facts);
+  return [
+    ...ofNodes(facts, 'node_down', without(nodesWith(facts, 'node_offline'), [...withoutCorosync, ...cutOff])),
+    ...ofNodes(facts, 'link_cut', cutOff),
+    ...ofNodes(facts, 'node_missed_change', outdated, { action: repair(facts) }),
+    ...withCommand(
+      facts,
+      'corosync_stopped',
+      without(withoutCorosync, outdated),
+      'systemctl start corosync corosync-qdevice',
+    ),
+  ];
+};
+
+/** The device of a node that is out of the cluster is a consequence, unless the node itself reports that it has stopped. */
+export const stoppedDevices: CauseRule = (facts) => {
+  const hung = without(nodesWith(facts, 'device_not_alive'), nodesWith(facts, 'qdevice_down'));
+  return [
+    ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), { action: repair(facts) }),
+    ...ofNodes(facts, 'device_removed', nodesWith(facts, 'device_not_configured'), { action: repair(facts) }),
+    // It may have been disabled too.
+    ...withCommand(facts, 'device_stopped', nodesWith(facts, 'qdevice_down'), 'systemctl enable --now corosync-qdevice'),
+    ...withCommand(
+      facts,
+      'device_hung',
+      hung,
+      'systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice',
+    ),
+  ];
+};
+
+/** Somebody has changed the cluster without Umpire, in a way that a reconcile job catches up with. */
+export const changedCluster: CauseRule = (facts) => {
+  const changes = findingsOf(
+    facts,
+    'unexpected_member',
+    'configured_nodes_differ',
+    'parity_flipped',
+    'node_is_another',
+    'quorum_differs',
+    'quorum_option_conflicts',
+    'device_differs',
+    'arbiter_device_differs',
+    'device_without_tls',
+  );
+  return changes.length === 0 ? [] : [ofCluster(facts, 'cluster_changed', { action: repair(facts) })];
+};
