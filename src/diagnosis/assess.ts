@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { RefusedClients } from '../certificates/refused-clients.ts';
 import { placeOf, STOCK_INSTANCE } from '../corosync/qnetd/instance-place.ts';
+import { QNETD_PORT } from '../corosync/qnetd/nss.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
@@ -56,7 +57,7 @@ export class Assess {
         customer: { id: customerId, name: customers.get(customerId) ?? '' },
         nodes: await Promise.all(cluster.nodes.map((node) => this.knownNode(node, vote.findings, refusedIds))),
         arbiter: { id: arbiterId, name: arbiters.get(arbiterId) ?? '' },
-        qnetd: { port: instance?.port ?? 5403, unit: (instance ? placeOf(instance) : STOCK_INSTANCE).unit },
+        qnetd: { port: instance?.port ?? QNETD_PORT, unit: (instance ? placeOf(instance) : STOCK_INSTANCE).unit },
         job: await this.jobOn(cluster, instance),
         isUmpireCutOff,
       });
@@ -101,9 +102,15 @@ export class Assess {
     return new Set(refused.map(({ hostId }) => hostId));
   }
 
-  private async knownNode(node: Node, findings: readonly Finding[], refusedIds: ReadonlySet<string>): Promise<KnownNode> {
+  private async knownNode(
+    node: Node,
+    findings: readonly Finding[],
+    refusedIds: ReadonlySet<string>,
+  ): Promise<KnownNode> {
     const { id, address, name, credentialId } = node;
-    const isRefusing = findings.some(({ subject, params }) => subject === address && params['reason'] === LOGIN_REFUSED);
+    const isRefusing = findings.some(
+      ({ subject, params }) => subject === address && params['reason'] === LOGIN_REFUSED,
+    );
     const login: Login | null = isRefusing ? await this.store.login(this.database.read, credentialId) : null;
     return { address, name: name ?? address, isRefused: refusedIds.has(id), login };
   }

@@ -13,13 +13,7 @@ import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { OutagesStore } from './outages/outages.store.ts';
-import {
-  historyQuery,
-  historySchema,
-  outageQuery,
-  outagesSchema,
-  presentTransition,
-} from './votes.schema.ts';
+import { historyQuery, historySchema, outageQuery, outagesSchema, presentTransition } from './votes.schema.ts';
 import { VotesStore } from './votes.store.ts';
 
 @Controller('v1/clusters/:id')

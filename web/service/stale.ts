@@ -6,6 +6,7 @@ const UNKNOWN = {
   state: 'unknown' as const,
   since: null,
   findings: [],
+  diagnosis: null,
   votes: { expected: null, total: null, quorum: null, qdevice: null },
   lossesSurvived: { withArbiter: null, withoutArbiter: null },
 };

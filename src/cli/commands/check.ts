@@ -3,8 +3,8 @@ import { Unreachable, type VoteState } from '../../../client/umpire.ts';
 import { collect, failureText, milliseconds, problemOf } from '../command.ts';
 import { findCluster, fullName, idOf } from '../find.ts';
 import { Session, type Flags } from '../session.ts';
+import { diagnosisText } from '../terminal/diagnosis.ts';
 import { counted, oneLine } from '../terminal/text.ts';
-import { reasonOf } from './status.ts';
 import { countOf } from './vote.ts';
 
 /* A plugin for Icinga, Checkmk and Nagios: https://www.monitoring-plugins.org/doc/guidelines.html */
@@ -42,8 +42,12 @@ const ofCluster = async (session: Session, name: string): Promise<Checked> => {
     `arbiter_votes=${qdevice ?? 'U'};;;0`,
     `losses_survived=${vote.lossesSurvived.withArbiter ?? 'U'};;;0`,
   ];
-  const summary = `${fullName(cluster)}: ${countOf(vote)}. ${reasonOf(vote)}`;
-  return { state: vote.state, summary, figures, details: vote.findings.map(({ message }) => message), json: vote };
+  const { state, diagnosis, findings } = vote;
+  // A cluster that is not onboarded has no diagnosis.
+  const [reason = '', ...details] = diagnosis
+    ? diagnosisText(diagnosis).split('\n')
+    : findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message);
+  return { state, summary: `${fullName(cluster)}: ${countOf(vote)}. ${reason}`, figures, details, json: vote };
 };
 
 const ofMany = async (session: Session, { arbiter, customer }: Selection): Promise<Checked> => {
@@ -68,7 +72,7 @@ const ofMany = async (session: Session, { arbiter, customer }: Selection): Promi
       `unknown=${count('unknown')};;;0;${total}`,
     ],
     details: items.map(
-      ({ vote, ...cluster }) => `${vote?.state ?? ''}: ${fullName(cluster)}: ${vote ? reasonOf(vote) : ''}`,
+      ({ vote, ...cluster }) => `${vote?.state ?? ''}: ${fullName(cluster)}: ${vote?.diagnosis?.what ?? ''}`,
     ),
     json: { items, total },
   };

@@ -4,6 +4,7 @@ import { action, several } from '../command.ts';
 import { EXIT, Stop, type ExitCode } from '../exit.ts';
 import { find, findCluster, findNode, fullName, pathOf, quoted } from '../find.ts';
 import type { Session } from '../session.ts';
+import { diagnosisText } from '../terminal/diagnosis.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, table } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
@@ -32,12 +33,24 @@ export const countOf = ({
   return `${count}, ${withArbiter === null ? 'unknown what it survives' : `survives ${counted(withArbiter, 'loss', 'losses')}`}`;
 };
 
-const showVote = async ({ umpire, terminal }: Session, cluster: Cluster): Promise<ExitCode> => {
+interface VoteFlags {
+  readonly watch?: boolean;
+  readonly findings?: boolean;
+}
+
+/** The findings are consequences of what the diagnosis names, so they appear only on request. */
+const findingsBelow = ({ diagnosis, findings }: Vote, isAsked = false): string =>
+  diagnosis && findings.length > 0 && !isAsked
+    ? `To see ${counted(findings.length, 'finding')} behind this, add --findings.`
+    : findingsText(findings);
+
+const showVote = async ({ umpire, terminal }: Session, cluster: Cluster, flags: VoteFlags): Promise<ExitCode> => {
   const vote = await umpire.votes.get(cluster);
   const text = [
     `${stateLabel(vote.state)}  ${fullName(cluster)}  ${tally(vote.votes, cluster.device?.votes ?? 0)}  ${countOf(vote)}${vote.since ? `, for ${age(vote.since)}` : ''}`,
+    vote.diagnosis && diagnosisText(vote.diagnosis),
     table(vote.nodes, NODE_COLUMNS),
-    findingsText(vote.findings),
+    findingsBelow(vote, flags.findings),
     cluster.state === 'registered' && `To give it a vote: umpire onboard ${quoted(pathOf(cluster))}`,
   ];
   terminal.show({ json: vote, rows: vote.nodes, columns: NODE_COLUMNS, text: text.filter(Boolean).join('\n\n') });
@@ -155,10 +168,12 @@ export const addVote = (program: Command): void => {
     .summary('the vote of a cluster, and what to do about it')
     .description('Shows the vote of a cluster. Exits with 0 if it is ok, 1 if not, and 3 if it is unknown.')
     .option('--watch', 'keep it up to date')
+    .option('--findings', 'also list everything that was found')
     .action(
-      action(async (session, name: string, { watch }: { watch?: boolean }) => {
+      action(async (session, name: string, flags: VoteFlags) => {
         const cluster = await findCluster(session, name);
-        return watch ? keepShowing(session, () => showVote(session, cluster), cluster.id) : showVote(session, cluster);
+        const show = (): Promise<ExitCode> => showVote(session, cluster, flags);
+        return flags.watch ? keepShowing(session, show, cluster.id) : show();
       }),
     );
   program

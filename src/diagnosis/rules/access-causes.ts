@@ -39,7 +39,10 @@ const refusedLogins = (facts: ClusterFacts, nodes: readonly KnownNode[], key: st
   const login = nodes[0]?.login ?? null;
   const alike = namesOf(nodes.filter((node) => node.login?.publicKey === login?.publicKey));
   return facts.kind === 'pve' && login?.user === 'root'
-    ? ofNodes(facts, 'pve_login_refused', nodes, { key, action: onHosts(namesOf(nodes), 'systemctl start pve-cluster') })
+    ? ofNodes(facts, 'pve_login_refused', nodes, {
+        key,
+        action: onHosts(namesOf(nodes), 'systemctl start pve-cluster'),
+      })
     : ofNodes(facts, 'login_refused', nodes, { key, action: login && onHosts(alike, authorizeKey(login)) });
 };
 

@@ -71,7 +71,9 @@ export const unknownClientAt = (arbiter: Pick<KnownArbiter, 'id' | 'name'>): Cau
 export const assessArbiter = (facts: ArbiterFacts): Assessment | null => {
   const strangers = facts.qnetds.flatMap(({ findings }) => unauthorisedClientsIn(findings));
   const failures = facts.qnetds.flatMap(({ unit, findings }) =>
-    findings.filter((one) => one.severity !== 'info' && !strangers.includes(one)).map(({ code }) => ({ reason: code, unit })),
+    findings
+      .filter((one) => one.severity !== 'info' && !strangers.includes(one))
+      .map(({ code }) => ({ reason: code, unit })),
   );
   if (facts.isUmpireCutOff && failures.some(({ reason }) => isNetworkFailure(reason))) return CUT_OFF;
   const causes = [...arbiterCauses(facts, failures), ...(strangers.length > 0 ? [unknownClientAt(facts)] : [])];
@@ -79,5 +81,9 @@ export const assessArbiter = (facts: ArbiterFacts): Assessment | null => {
   if (!first) return null;
   const isServing = first.code === 'unknown_client' || first.code === 'arbiter_misconfigured';
   const isVoteMissing = facts.isVoteMissing || first.code === 'qnetd_stopped';
-  return { key: first.key, causes, meaning: isServing ? 'no_effect_yet' : isVoteMissing ? 'votes_missing' : 'votes_unknown' };
+  return {
+    key: first.key,
+    causes,
+    meaning: isServing ? 'no_effect_yet' : isVoteMissing ? 'votes_missing' : 'votes_unknown',
+  };
 };

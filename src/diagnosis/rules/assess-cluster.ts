@@ -38,7 +38,9 @@ const remainingCause = (facts: ClusterFacts): Cause => {
   if (job?.isFrozen && job.isOnCluster)
     return ofCluster(facts, 'job_frozen', { key: KEYS.job(job.id), action: retry(pathOf(facts), job.id) });
   if (job && !job.isFrozen) return ofCluster(facts, 'job_running');
-  return vote.state === 'unknown' ? ofCluster(facts, 'not_read_yet', { key: KEYS.access(facts.id) }) : ofCluster(facts, 'views_differ');
+  return vote.state === 'unknown'
+    ? ofCluster(facts, 'not_read_yet', { key: KEYS.access(facts.id) })
+    : ofCluster(facts, 'views_differ');
 };
 
 const causesIn = (facts: ClusterFacts): readonly Cause[] => {

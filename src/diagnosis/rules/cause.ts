@@ -9,6 +9,7 @@ export const CAUSE_CODES = [
   'node_down',
   'link_cut',
   'corosync_stopped',
+  'pve_cluster_stopped',
   'node_missed_change',
   'device_held',
   'device_removed',

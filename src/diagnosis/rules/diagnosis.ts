@@ -49,7 +49,12 @@ const valuesOf = (cause: Cause, reader: Reader, language: Language): Values => {
 const asSentence = (text: string, { culprits }: Cause): string =>
   culprits.some((name) => text.startsWith(name)) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 
-const sentencesOf = ([first, ...others]: readonly [Cause, ...Cause[]], { meaning }: Assessment, reader: Reader, language: Language): Sentences => {
+const sentencesOf = (
+  [first, ...others]: readonly [Cause, ...Cause[]],
+  { meaning }: Assessment,
+  reader: Reader,
+  language: Language,
+): Sentences => {
   const words = WORDS[language];
   const say = (cause: Cause) => words.causes[cause.code](valuesOf(cause, reader, language));
   return {

@@ -62,6 +62,12 @@ export const absentNodes: CauseRule = (facts) => {
       without(withoutCorosync, outdated),
       'systemctl start corosync corosync-qdevice',
     ),
+    ...withCommand(
+      facts,
+      'pve_cluster_stopped',
+      nodesWith(facts, 'pve_cluster_stopped'),
+      'systemctl start pve-cluster',
+    ),
   ];
 };
 
@@ -72,7 +78,12 @@ export const stoppedDevices: CauseRule = (facts) => {
     ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), { action: repair(facts) }),
     ...ofNodes(facts, 'device_removed', nodesWith(facts, 'device_not_configured'), { action: repair(facts) }),
     // It may have been disabled too.
-    ...withCommand(facts, 'device_stopped', nodesWith(facts, 'qdevice_down'), 'systemctl enable --now corosync-qdevice'),
+    ...withCommand(
+      facts,
+      'device_stopped',
+      nodesWith(facts, 'qdevice_down'),
+      'systemctl enable --now corosync-qdevice',
+    ),
     ...withCommand(
       facts,
       'device_hung',

@@ -126,7 +126,10 @@ const REST: Readonly<Record<string, Row>> = {
   }),
   'get /v1/arbiters': read('/v1/arbiters'),
   'get /v1/arbiters/{id}': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}`, { own: 404, msp: 200 }),
-  'get /v1/arbiters/{id}/diagnosis': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/diagnosis`),
+  'get /v1/arbiters/{id}/diagnosis': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/diagnosis`, {
+    own: 404,
+    msp: 200,
+  }),
   'get /v1/arbiters/{id}/restart-impact': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/restart-impact`),
   'get /v1/arbiters/{id}/clients': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/clients`),
   'get /v1/arbiters/{id}/conformance': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/conformance`, {

@@ -5,81 +5,161 @@ export const DE: Words = {
   cluster: (name) => `Cluster ${name}`,
   causes: {
     split_brain: ({ hosts, subject, detail }) => ({
- what: `${subject} hat ein Split Brain.`, next: `Stoppen Sie ${hosts} sofort oder trennen Sie den Strom, und lassen Sie ${detail} laufen. Reparieren Sie das Netz zwischen den Knoten, bevor Sie ${hosts} wieder starten.` }),
+      what: `${subject} hat ein Split Brain.`,
+      next: `Stoppen Sie ${hosts} sofort oder trennen Sie den Strom, und lassen Sie ${detail} laufen. Reparieren Sie das Netz zwischen den Knoten, bevor Sie ${hosts} wieder starten.`,
+    }),
     two_qnetds: ({ subject }) => ({
- what: `${subject} hat Knoten an verschiedenen qnetds.`, next: 'Verbinden Sie jetzt alle Knoten mit demselben.' }),
+      what: `${subject} hat Knoten an verschiedenen qnetds.`,
+      next: 'Verbinden Sie jetzt alle Knoten mit demselben.',
+    }),
     node_down: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'sind' : 'ist'} ausgefallen.`, next: `Prüfen Sie Strom und Netz von ${hosts}. Starten Sie bis dahin weder einen anderen Knoten noch den Arbiter neu.` }),
+      what: `${hosts} ${isPlural ? 'sind' : 'ist'} ausgefallen.`,
+      next: `Prüfen Sie Strom und Netz von ${hosts}. Starten Sie bis dahin weder einen anderen Knoten noch den Arbiter neu.`,
+    }),
     link_cut: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'laufen, sind' : 'läuft, ist'} aber vom Rest des Clusters getrennt.`, next: 'Reparieren Sie das Netz zwischen den Knoten.' }),
+      what: `${hosts} ${isPlural ? 'laufen, sind' : 'läuft, ist'} aber vom Rest des Clusters getrennt.`,
+      next: 'Reparieren Sie das Netz zwischen den Knoten.',
+    }),
     corosync_stopped: ({ hosts }) => ({
- what: `Corosync läuft auf ${hosts} nicht.`, next: 'Starten Sie es.' }),
+      what: `Corosync läuft auf ${hosts} nicht.`,
+      next: 'Starten Sie es.',
+    }),
+    pve_cluster_stopped: ({ hosts }) => ({
+      what: `Der Dienst pve-cluster läuft auf ${hosts} nicht.`,
+      next: 'Starten Sie ihn. Bis dahin kann dort kein Gast gestartet oder geändert werden.',
+    }),
     node_missed_change: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'haben' : 'hat'} eine Änderung der corosync.conf verpasst und ${isPlural ? 'können' : 'kann'} dem Cluster nicht wieder beitreten.`, next: 'Lassen Sie Umpire die Datei aktualisieren und Corosync starten.' }),
+      what: `${hosts} ${isPlural ? 'haben' : 'hat'} eine Änderung der corosync.conf verpasst und ${isPlural ? 'können' : 'kann'} dem Cluster nicht wieder beitreten.`,
+      next: 'Lassen Sie Umpire die Datei aktualisieren und Corosync starten.',
+    }),
     device_held: ({ hosts }) => ({
- what: `Eine unvollendete Übergabe blockiert das Quorum-Device auf ${hosts}.`, next: 'Lassen Sie Umpire sie abschließen. Das Device von Hand zu starten, bewirkt nichts.' }),
+      what: `Eine unvollendete Übergabe blockiert das Quorum-Device auf ${hosts}.`,
+      next: 'Lassen Sie Umpire sie abschließen. Das Device von Hand zu starten, bewirkt nichts.',
+    }),
     device_removed: ({ hosts }) => ({
- what: `Das Quorum-Device wurde auf ${hosts} aus der corosync.conf entfernt.`, next: 'Lassen Sie Umpire es wieder eintragen. War das Absicht, dann entziehen Sie dem Cluster die Stimme.' }),
+      what: `Das Quorum-Device wurde auf ${hosts} aus der corosync.conf entfernt.`,
+      next: 'Lassen Sie Umpire es wieder eintragen. War das Absicht, dann entziehen Sie dem Cluster die Stimme.',
+    }),
     device_stopped: ({ hosts }) => ({
- what: `Das Quorum-Device läuft auf ${hosts} nicht.`, next: 'Starten Sie es. Stoppt es erneut, gleichen Sie den Cluster ab.' }),
+      what: `Das Quorum-Device läuft auf ${hosts} nicht.`,
+      next: 'Starten Sie es. Stoppt es erneut, gleichen Sie den Cluster ab.',
+    }),
     device_hung: ({ hosts }) => ({
- what: `Das Quorum-Device hängt auf ${hosts}.`, next: 'Starten Sie es neu, solange alle Knoten online sind.' }),
+      what: `Das Quorum-Device hängt auf ${hosts}.`,
+      next: 'Starten Sie es neu, solange alle Knoten online sind.',
+    }),
     arbiter_down: ({ hosts }) => ({
- what: `${hosts} antwortet nicht.`, next: 'Prüfen Sie seinen Strom und sein Netz. Starten Sie bis dahin keinen Knoten neu.' }),
+      what: `${hosts} antwortet nicht.`,
+      next: 'Prüfen Sie seinen Strom und sein Netz. Starten Sie bis dahin keinen Knoten neu.',
+    }),
     qnetd_stopped: ({ hosts }) => ({
- what: `${hosts} hat einen qnetd, der nicht läuft.`, next: 'Starten Sie ihn. Die Knoten verbinden sich von selbst; starten Sie bis dahin keinen neu.' }),
+      what: `${hosts} hat einen qnetd, der nicht läuft.`,
+      next: 'Starten Sie ihn. Die Knoten verbinden sich von selbst; starten Sie bis dahin keinen neu.',
+    }),
     qnetd_hung: ({ hosts }) => ({
- what: `${hosts} hat einen qnetd, der hängt.`, next: 'Starten Sie ihn neu. Die Knoten verbinden sich von selbst; starten Sie bis dahin keinen neu.' }),
+      what: `${hosts} hat einen qnetd, der hängt.`,
+      next: 'Starten Sie ihn neu. Die Knoten verbinden sich von selbst; starten Sie bis dahin keinen neu.',
+    }),
     arbiter_misconfigured: ({ hosts }) => ({
- what: `${hosts} hat einen qnetd, der nicht so arbeitet, wie Umpire ihn eingerichtet hat.`, next: 'Folgen Sie den Befunden des Arbiters. Prüfen Sie vor einem Neustart von qnetd, welche Cluster anhalten würden.' }),
+      what: `${hosts} hat einen qnetd, der nicht so arbeitet, wie Umpire ihn eingerichtet hat.`,
+      next: 'Folgen Sie den Befunden des Arbiters. Prüfen Sie vor einem Neustart von qnetd, welche Cluster anhalten würden.',
+    }),
     left_behind: ({ subject }) => ({
- what: `${subject} nutzt noch den früheren Host seines Arbiters.`, next: 'Lassen Sie diesen Host laufen, und ziehen Sie den Cluster um, wenn alle Knoten online sind.' }),
+      what: `${subject} nutzt noch den früheren Host seines Arbiters.`,
+      next: 'Lassen Sie diesen Host laufen, und ziehen Sie den Cluster um, wenn alle Knoten online sind.',
+    }),
     firewall_drops_nodes: ({ subject, detail }) => ({
- what: `${subject} verbindet sich jetzt von ${detail} aus, und Umpires eigene Firewall verwirft das.`, next: 'Lassen Sie diese Adresse zu. Kann sie sich wieder ändern, schalten Sie die Firewall besser ab.' }),
+      what: `${subject} verbindet sich jetzt von ${detail} aus, und Umpires eigene Firewall verwirft das.`,
+      next: 'Lassen Sie diese Adresse zu. Kann sie sich wieder ändern, schalten Sie die Firewall besser ab.',
+    }),
     firewall_may_drop_nodes: ({ subject }) => ({
- what: `${subject} wird vielleicht von Umpires eigener Firewall verworfen.`, next: 'Hat sich die Adresse des Standorts geändert, schalten Sie die Firewall ab.' }),
+      what: `${subject} wird vielleicht von Umpires eigener Firewall verworfen.`,
+      next: 'Hat sich die Adresse des Standorts geändert, schalten Sie die Firewall ab.',
+    }),
     certificate_refused: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'haben Zertifikate, die nicht mehr angenommen werden' : 'hat ein Zertifikat, das nicht mehr angenommen wird'}.`, next: 'Ersetzen Sie die Zertifikate. Starten Sie vorher weder einen Knoten noch qnetd neu.' }),
+      what: `${hosts} ${isPlural ? 'haben Zertifikate, die nicht mehr angenommen werden' : 'hat ein Zertifikat, das nicht mehr angenommen wird'}.`,
+      next: 'Ersetzen Sie die Zertifikate. Starten Sie vorher weder einen Knoten noch qnetd neu.',
+    }),
     port_blocked: ({ hosts, isPlural, detail }) => ({
- what: `${hosts} ${isPlural ? 'erreichen' : 'erreicht'} qnetd nicht, obwohl er läuft.`, next: `Prüfen Sie die Leitung des Standorts, und ob jede Firewall auf dem Weg TCP-Port ${detail} durchlässt. Ist beides in Ordnung, gleichen Sie den Cluster ab.` }),
+      what: `${hosts} ${isPlural ? 'erreichen' : 'erreicht'} qnetd nicht, obwohl er läuft.`,
+      next: `Prüfen Sie die Leitung des Standorts, und ob jede Firewall auf dem Weg TCP-Port ${detail} durchlässt. Ist beides in Ordnung, gleichen Sie den Cluster ab.`,
+    }),
     umpire_cut_off: () => ({
- what: 'Kein Host antwortet Umpire, also ist wahrscheinlich sein eigenes Netz ausgefallen.', next: 'Prüfen Sie Netz, VPN und Namensauflösung des Servers, auf dem Umpire läuft.' }),
+      what: 'Kein Host antwortet Umpire, also ist wahrscheinlich sein eigenes Netz ausgefallen.',
+      next: 'Prüfen Sie Netz, VPN und Namensauflösung des Servers, auf dem Umpire läuft.',
+    }),
     site_dark: ({ hosts }) => ({
- what: `${hosts} erreichen weder Umpire noch den Arbiter.`, next: 'Prüfen Sie Strom und Internetleitung des Standorts.' }),
+      what: `${hosts} erreichen weder Umpire noch den Arbiter.`,
+      next: 'Prüfen Sie Strom und Internetleitung des Standorts.',
+    }),
     site_unreachable: ({ hosts }) => ({
- what: `Umpire erreicht ${hosts} nicht.`, next: 'Prüfen Sie VPN, Routen und SSH-Ports zwischen Umpire und dem Standort.' }),
+      what: `Umpire erreicht ${hosts} nicht.`,
+      next: 'Prüfen Sie VPN, Routen und SSH-Ports zwischen Umpire und dem Standort.',
+    }),
     host_key_changed: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'zeigen' : 'zeigt'} einen anderen SSH-Hostschlüssel als den bestätigten.`, next: 'Wenn Sie den Host neu installiert oder seinen Schlüssel ersetzt haben, bestätigen Sie den neuen. Sonst fängt vielleicht jemand die Verbindung ab.' }),
+      what: `${hosts} ${isPlural ? 'zeigen' : 'zeigt'} einen anderen SSH-Hostschlüssel als den bestätigten.`,
+      next: 'Wenn Sie den Host neu installiert oder seinen Schlüssel ersetzt haben, bestätigen Sie den neuen. Sonst fängt vielleicht jemand die Verbindung ab.',
+    }),
     login_refused: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'lehnen' : 'lehnt'} Umpires SSH-Schlüssel ab.`, next: 'Tragen Sie den Schlüssel wieder ein.' }),
+      what: `${hosts} ${isPlural ? 'lehnen' : 'lehnt'} Umpires SSH-Schlüssel ab.`,
+      next: 'Tragen Sie den Schlüssel wieder ein.',
+    }),
     pve_login_refused: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'lehnen' : 'lehnt'} Umpires SSH-Schlüssel ab, wahrscheinlich weil pve-cluster nicht läuft.`, next: 'Starten Sie es auf der Konsole. Läuft es, tragen Sie Umpires Schlüssel wieder in die authorized_keys von root ein.' }),
+      what: `${hosts} ${isPlural ? 'lehnen' : 'lehnt'} Umpires SSH-Schlüssel ab, wahrscheinlich weil pve-cluster nicht läuft.`,
+      next: 'Starten Sie es auf der Konsole. Läuft es, tragen Sie Umpires Schlüssel wieder in die authorized_keys von root ein.',
+    }),
     node_unreachable: ({ hosts }) => ({
- what: `Umpire kann sich auf ${hosts} nicht anmelden.`, next: 'Prüfen Sie dort sshd und den Weg zum SSH-Port. Hat sich die Adresse geändert, gleichen Sie den Cluster ab.' }),
+      what: `Umpire kann sich auf ${hosts} nicht anmelden.`,
+      next: 'Prüfen Sie dort sshd und den Weg zum SSH-Port. Hat sich die Adresse geändert, gleichen Sie den Cluster ab.',
+    }),
     node_unreadable: ({ hosts }) => ({
- what: `Corosync oder sein Quorum-Device gibt auf ${hosts} keine brauchbare Antwort.`, next: 'Prüfen Sie dort, ob beide noch reagieren. Ihre Antwort steht in den Befunden.' }),
+      what: `Corosync oder sein Quorum-Device gibt auf ${hosts} keine brauchbare Antwort.`,
+      next: 'Prüfen Sie dort, ob beide noch reagieren. Ihre Antwort steht in den Befunden.',
+    }),
     not_read_yet: ({ subject }) => ({
- what: `${subject} wurde von Umpire zuletzt nicht geprüft.`, next: 'Warten Sie eine Minute. Bleibt es so, prüfen Sie, ob Umpires Worker läuft und nicht überlastet ist.' }),
+      what: `${subject} wurde von Umpire zuletzt nicht geprüft.`,
+      next: 'Warten Sie eine Minute. Bleibt es so, prüfen Sie, ob Umpires Worker läuft und nicht überlastet ist.',
+    }),
     unknown_client: ({ subject }) => ({
- what: `${subject} hat an qnetd einen Client, der keiner der bekannten Knoten ist.`, next: 'Finden Sie heraus, wer die Adresse in den Befunden nutzt. So ein Client kann die Stimme wegnehmen.' }),
+      what: `${subject} hat an qnetd einen Client, der keiner der bekannten Knoten ist.`,
+      next: 'Finden Sie heraus, wer die Adresse in den Befunden nutzt. So ein Client kann die Stimme wegnehmen.',
+    }),
     cluster_changed: ({ subject }) => ({
- what: `${subject} hat Knoten oder Einstellungen, die ohne Umpire geändert wurden.`, next: 'Lassen Sie Umpire die Änderung nachziehen.' }),
+      what: `${subject} hat Knoten oder Einstellungen, die ohne Umpire geändert wurden.`,
+      next: 'Lassen Sie Umpire die Änderung nachziehen.',
+    }),
     job_running: ({ subject }) => ({
- what: `${subject} wird gerade von einem Auftrag geändert.`, next: 'Warten Sie, bis er endet.' }),
+      what: `${subject} wird gerade von einem Auftrag geändert.`,
+      next: 'Warten Sie, bis er endet.',
+    }),
     job_frozen: ({ subject }) => ({
- what: `${subject} hat einen Auftrag, der weder enden noch zurückgenommen werden konnte und andere Änderungen blockiert.`, next: 'Beheben Sie, was der Auftrag meldet, und setzen Sie ihn dann fort.' }),
+      what: `${subject} hat einen Auftrag, der weder enden noch zurückgenommen werden konnte und andere Änderungen blockiert.`,
+      next: 'Beheben Sie, was der Auftrag meldet, und setzen Sie ihn dann fort.',
+    }),
     views_differ: ({ subject }) => ({
- what: `${subject} und der Arbiter sind sich über die Stimme nicht einig.`, next: 'Warten Sie eine Minute, denn vielleicht ändern sich gerade die Mitglieder. Bleibt es so, prüfen Sie das Netz zwischen den Knoten.' }),
+      what: `${subject} und der Arbiter sind sich über die Stimme nicht einig.`,
+      next: 'Warten Sie eine Minute, denn vielleicht ändern sich gerade die Mitglieder. Bleibt es so, prüfen Sie das Netz zwischen den Knoten.',
+    }),
     certificate_ends_soon: ({ subject }) => ({
- what: `${subject} hat ein Zertifikat, das bald abläuft und nicht erneuert wurde.`, next: 'Ersetzen Sie es. Schlägt das fehl, nennt der Auftrag den Grund.' }),
+      what: `${subject} hat ein Zertifikat, das bald abläuft und nicht erneuert wurde.`,
+      next: 'Ersetzen Sie es. Schlägt das fehl, nennt der Auftrag den Grund.',
+    }),
     sbd_resets_nodes: ({ subject }) => ({
- what: `${subject} hat ein so kurzes sbd-Timeout, dass sbd seine Knoten zurücksetzen wird.`, next: 'Erhöhen Sie SBD_WATCHDOG_TIMEOUT auf jedem Knoten, wie es in den Befunden steht.' }),
+      what: `${subject} hat ein so kurzes sbd-Timeout, dass sbd seine Knoten zurücksetzen wird.`,
+      next: 'Erhöhen Sie SBD_WATCHDOG_TIMEOUT auf jedem Knoten, wie es in den Befunden steht.',
+    }),
     arbiter_failed_test: ({ subject }) => ({
- what: `${subject} hat einen qnetd, der den Test mit einem Ersatz-Cluster nicht bestanden hat.`, next: 'Beheben Sie die Befunde. Dasselbe kann einem echten Cluster passieren, wenn ein Knoten ausfällt.' }),
+      what: `${subject} hat einen qnetd, der den Test mit einem Ersatz-Cluster nicht bestanden hat.`,
+      next: 'Beheben Sie die Befunde. Dasselbe kann einem echten Cluster passieren, wenn ein Knoten ausfällt.',
+    }),
     standby_not_ready: ({ subject }) => ({
- what: `${subject} hat einen Standby, der nicht übernehmen könnte.`, next: 'Beheben Sie die Befunde, und testen Sie den Standby dann erneut.' }),
+      what: `${subject} hat einen Standby, der nicht übernehmen könnte.`,
+      next: 'Beheben Sie die Befunde, und testen Sie den Standby dann erneut.',
+    }),
     not_conformant: ({ subject }) => ({
- what: `${subject} ist nicht mehr so konfiguriert wie nötig.`, next: 'Jeder Befund sagt, wie seine Prüfung zu beheben ist.' }),
+      what: `${subject} ist nicht mehr so konfiguriert wie nötig.`,
+      next: 'Jeder Befund sagt, wie seine Prüfung zu beheben ist.',
+    }),
   },
   meanings: {
     runs_twice: 'Beide Seiten können dieselben Gäste ausführen und auf denselben Speicher schreiben.',
@@ -88,7 +168,8 @@ export const DE: Words = {
     next_failure_stops_it: 'Der Cluster läuft, aber ein weiterer Ausfall kann ihn anhalten.',
     vote_missing: 'Der Cluster läuft ohne die Stimme des Arbiters.',
     still_quorate: 'Der Cluster hat noch sein Quorum.',
-    vote_unconfirmed: 'Der Cluster hat sein Quorum, aber Umpire kann nicht bestätigen, dass er einen Ausfall überstehen würde.',
+    vote_unconfirmed:
+      'Der Cluster hat sein Quorum, aber Umpire kann nicht bestätigen, dass er einen Ausfall überstehen würde.',
     unknown: 'Es ist unbekannt, ob der Cluster läuft.',
     votes_missing: 'Clustern fehlt seine Stimme. Einer mit zwei Knoten hält an, wenn ein Knoten ausfällt.',
     votes_unknown: 'Die Cluster haben ihre Stimmen vielleicht noch, aber Umpire kann das nicht bestätigen.',

@@ -5,81 +5,161 @@ export const EN: Words = {
   cluster: (name) => `cluster ${name}`,
   causes: {
     split_brain: ({ hosts, subject, detail }) => ({
- what: `${subject} has a split brain.`, next: `Stop ${hosts} now, or cut the power, and keep ${detail} running. Repair the network between the nodes before you start ${hosts} again.` }),
+      what: `${subject} has a split brain.`,
+      next: `Stop ${hosts} now, or cut the power, and keep ${detail} running. Repair the network between the nodes before you start ${hosts} again.`,
+    }),
     two_qnetds: ({ subject }) => ({
- what: `The nodes of ${subject} use different qnetds.`, next: 'Connect all nodes to the same one now.' }),
+      what: `The nodes of ${subject} use different qnetds.`,
+      next: 'Connect all nodes to the same one now.',
+    }),
     node_down: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'are' : 'is'} down.`, next: `Check the power and the network of ${hosts}. Until ${isPlural ? 'they are' : 'it is'} back, restart neither another node nor the arbiter.` }),
+      what: `${hosts} ${isPlural ? 'are' : 'is'} down.`,
+      next: `Check the power and the network of ${hosts}. Until ${isPlural ? 'they are' : 'it is'} back, restart neither another node nor the arbiter.`,
+    }),
     link_cut: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'are' : 'is'} running, but cut off from the rest of the cluster.`, next: 'Repair the network between the nodes.' }),
+      what: `${hosts} ${isPlural ? 'are' : 'is'} running, but cut off from the rest of the cluster.`,
+      next: 'Repair the network between the nodes.',
+    }),
     corosync_stopped: ({ hosts }) => ({
- what: `Corosync is not running on ${hosts}.`, next: 'Start it.' }),
+      what: `Corosync is not running on ${hosts}.`,
+      next: 'Start it.',
+    }),
+    pve_cluster_stopped: ({ hosts }) => ({
+      what: `The service pve-cluster is not running on ${hosts}.`,
+      next: 'Start it. Until then, no guest can be started or changed there.',
+    }),
     node_missed_change: ({ hosts }) => ({
- what: `${hosts} missed a change of corosync.conf, and cannot rejoin the cluster.`, next: 'Let Umpire bring the file up to date and start corosync.' }),
+      what: `${hosts} missed a change of corosync.conf, and cannot rejoin the cluster.`,
+      next: 'Let Umpire bring the file up to date and start corosync.',
+    }),
     device_held: ({ hosts }) => ({
- what: `An unfinished hand-over holds the quorum device on ${hosts}.`, next: 'Let Umpire finish it. Starting the device by hand does nothing.' }),
+      what: `An unfinished hand-over holds the quorum device on ${hosts}.`,
+      next: 'Let Umpire finish it. Starting the device by hand does nothing.',
+    }),
     device_removed: ({ hosts }) => ({
- what: `The quorum device was removed from corosync.conf on ${hosts}.`, next: 'Let Umpire put it back. If it was removed on purpose, off-board the cluster instead.' }),
+      what: `The quorum device was removed from corosync.conf on ${hosts}.`,
+      next: 'Let Umpire put it back. If it was removed on purpose, off-board the cluster instead.',
+    }),
     device_stopped: ({ hosts }) => ({
- what: `The quorum device is not running on ${hosts}.`, next: 'Start it. If it stops again, reconcile the cluster.' }),
+      what: `The quorum device is not running on ${hosts}.`,
+      next: 'Start it. If it stops again, reconcile the cluster.',
+    }),
     device_hung: ({ hosts }) => ({
- what: `The quorum device hangs on ${hosts}.`, next: 'Restart it while all nodes are online.' }),
+      what: `The quorum device hangs on ${hosts}.`,
+      next: 'Restart it while all nodes are online.',
+    }),
     arbiter_down: ({ hosts }) => ({
- what: `${hosts} does not answer.`, next: 'Check its power and its network. Until it is back, do not restart any node.' }),
+      what: `${hosts} does not answer.`,
+      next: 'Check its power and its network. Until it is back, do not restart any node.',
+    }),
     qnetd_stopped: ({ hosts }) => ({
- what: `${hosts} has a qnetd that is not running.`, next: 'Start it. The nodes reconnect by themselves; until then, do not restart any.' }),
+      what: `${hosts} has a qnetd that is not running.`,
+      next: 'Start it. The nodes reconnect by themselves; until then, do not restart any.',
+    }),
     qnetd_hung: ({ hosts }) => ({
- what: `${hosts} has a qnetd that hangs.`, next: 'Restart it. The nodes reconnect by themselves; until then, do not restart any.' }),
+      what: `${hosts} has a qnetd that hangs.`,
+      next: 'Restart it. The nodes reconnect by themselves; until then, do not restart any.',
+    }),
     arbiter_misconfigured: ({ hosts }) => ({
- what: `${hosts} has a qnetd that does not work as Umpire set it up.`, next: 'Follow the findings of the arbiter. Before you restart qnetd, check which clusters would stop.' }),
+      what: `${hosts} has a qnetd that does not work as Umpire set it up.`,
+      next: 'Follow the findings of the arbiter. Before you restart qnetd, check which clusters would stop.',
+    }),
     left_behind: ({ subject }) => ({
- what: `${subject} still uses the former host of its arbiter.`, next: 'Keep that host running, and move the cluster when all its nodes are online.' }),
+      what: `${subject} still uses the former host of its arbiter.`,
+      next: 'Keep that host running, and move the cluster when all its nodes are online.',
+    }),
     firewall_drops_nodes: ({ subject, detail }) => ({
- what: `Umpire’s own firewall drops the nodes of ${subject}, which now connect from ${detail}.`, next: 'Admit that address. If it can change again, switch the firewall off instead.' }),
+      what: `Umpire’s own firewall drops the nodes of ${subject}, which now connect from ${detail}.`,
+      next: 'Admit that address. If it can change again, switch the firewall off instead.',
+    }),
     firewall_may_drop_nodes: ({ subject }) => ({
- what: `Umpire’s own firewall may be dropping the nodes of ${subject}.`, next: 'If the site’s address has changed, switch the firewall off.' }),
+      what: `Umpire’s own firewall may be dropping the nodes of ${subject}.`,
+      next: 'If the site’s address has changed, switch the firewall off.',
+    }),
     certificate_refused: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'have certificates' : 'has a certificate'} that ${isPlural ? 'are' : 'is'} no longer accepted.`, next: 'Replace the certificates. Restart neither a node nor qnetd before that.' }),
+      what: `${hosts} ${isPlural ? 'have certificates' : 'has a certificate'} that ${isPlural ? 'are' : 'is'} no longer accepted.`,
+      next: 'Replace the certificates. Restart neither a node nor qnetd before that.',
+    }),
     port_blocked: ({ hosts, detail }) => ({
- what: `${hosts} cannot connect to qnetd, although it is running.`, next: `Check the site’s line, and that every firewall on the way lets TCP port ${detail} pass. If both are fine, reconcile the cluster.` }),
+      what: `${hosts} cannot connect to qnetd, although it is running.`,
+      next: `Check the site’s line, and that every firewall on the way lets TCP port ${detail} pass. If both are fine, reconcile the cluster.`,
+    }),
     umpire_cut_off: () => ({
- what: 'No host answers Umpire, so its own network has probably failed.', next: 'Check the network, the VPN and the name resolution of the server that Umpire runs on.' }),
+      what: 'No host answers Umpire, so its own network has probably failed.',
+      next: 'Check the network, the VPN and the name resolution of the server that Umpire runs on.',
+    }),
     site_dark: ({ hosts }) => ({
- what: `${hosts} reach neither Umpire nor the arbiter.`, next: 'Check the power and the internet line of the site.' }),
+      what: `${hosts} reach neither Umpire nor the arbiter.`,
+      next: 'Check the power and the internet line of the site.',
+    }),
     site_unreachable: ({ hosts }) => ({
- what: `Umpire cannot reach ${hosts}.`, next: 'Check the VPN, the routes and the SSH ports between Umpire and the site.' }),
+      what: `Umpire cannot reach ${hosts}.`,
+      next: 'Check the VPN, the routes and the SSH ports between Umpire and the site.',
+    }),
     host_key_changed: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'show' : 'shows'} another SSH host key than the confirmed one.`, next: 'If you reinstalled the host or replaced its key, confirm the new one. Otherwise somebody may be intercepting the connection.' }),
+      what: `${hosts} ${isPlural ? 'show' : 'shows'} another SSH host key than the confirmed one.`,
+      next: 'If you reinstalled the host or replaced its key, confirm the new one. Otherwise somebody may be intercepting the connection.',
+    }),
     login_refused: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'refuse' : 'refuses'} Umpire’s SSH key.`, next: 'Add the key again.' }),
+      what: `${hosts} ${isPlural ? 'refuse' : 'refuses'} Umpire’s SSH key.`,
+      next: 'Add the key again.',
+    }),
     pve_login_refused: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'refuse' : 'refuses'} Umpire’s SSH key, probably because pve-cluster is not running.`, next: 'Start it on the console. If it is running, add Umpire’s key to root’s authorized_keys again.' }),
+      what: `${hosts} ${isPlural ? 'refuse' : 'refuses'} Umpire’s SSH key, probably because pve-cluster is not running.`,
+      next: 'Start it on the console. If it is running, add Umpire’s key to root’s authorized_keys again.',
+    }),
     node_unreachable: ({ hosts }) => ({
- what: `Umpire cannot log in on ${hosts}.`, next: 'Check sshd there, and the way to its SSH port. If the address has changed, reconcile the cluster.' }),
+      what: `Umpire cannot log in on ${hosts}.`,
+      next: 'Check sshd there, and the way to its SSH port. If the address has changed, reconcile the cluster.',
+    }),
     node_unreadable: ({ hosts }) => ({
- what: `Corosync or its quorum device gives no usable answer on ${hosts}.`, next: 'Check there whether both still respond. The findings have what they said.' }),
+      what: `Corosync or its quorum device gives no usable answer on ${hosts}.`,
+      next: 'Check there whether both still respond. The findings have what they said.',
+    }),
     not_read_yet: ({ subject }) => ({
- what: `Umpire has not checked ${subject} recently.`, next: 'Wait a minute. If this lasts, check that Umpire’s worker is running and not overloaded.' }),
+      what: `Umpire has not checked ${subject} recently.`,
+      next: 'Wait a minute. If this lasts, check that Umpire’s worker is running and not overloaded.',
+    }),
     unknown_client: ({ subject }) => ({
- what: `${subject} has a client at qnetd that is not one of the known nodes.`, next: 'Find out who uses the address in the findings. Such a client can take the vote away.' }),
+      what: `${subject} has a client at qnetd that is not one of the known nodes.`,
+      next: 'Find out who uses the address in the findings. Such a client can take the vote away.',
+    }),
     cluster_changed: ({ subject }) => ({
- what: `The nodes or the settings of ${subject} were changed without Umpire.`, next: 'Let Umpire catch up with the change.' }),
+      what: `The nodes or the settings of ${subject} were changed without Umpire.`,
+      next: 'Let Umpire catch up with the change.',
+    }),
     job_running: ({ subject }) => ({
- what: `A job is changing the vote of ${subject}.`, next: 'Wait for it to end.' }),
+      what: `A job is changing the vote of ${subject}.`,
+      next: 'Wait for it to end.',
+    }),
     job_frozen: ({ subject }) => ({
- what: `A job on ${subject} could neither finish nor be undone, and blocks other changes.`, next: 'Fix what the job reports, then continue it.' }),
+      what: `A job on ${subject} could neither finish nor be undone, and blocks other changes.`,
+      next: 'Fix what the job reports, then continue it.',
+    }),
     views_differ: ({ subject }) => ({
- what: `The nodes of ${subject} and the arbiter do not agree on its vote.`, next: 'Wait a minute, because the membership may just be changing. If this lasts, check the network between the nodes.' }),
+      what: `The nodes of ${subject} and the arbiter do not agree on its vote.`,
+      next: 'Wait a minute, because the membership may just be changing. If this lasts, check the network between the nodes.',
+    }),
     certificate_ends_soon: ({ subject }) => ({
- what: `${subject} has a certificate that expires soon and was not renewed.`, next: 'Replace it. If that fails, the job says why.' }),
+      what: `${subject} has a certificate that expires soon and was not renewed.`,
+      next: 'Replace it. If that fails, the job says why.',
+    }),
     sbd_resets_nodes: ({ subject }) => ({
- what: `${subject} has an sbd timeout so short that sbd will reset its nodes.`, next: 'Raise SBD_WATCHDOG_TIMEOUT on every node as the findings say.' }),
+      what: `${subject} has an sbd timeout so short that sbd will reset its nodes.`,
+      next: 'Raise SBD_WATCHDOG_TIMEOUT on every node as the findings say.',
+    }),
     arbiter_failed_test: ({ subject }) => ({
- what: `${subject} has a qnetd that failed its test with a stand-in cluster.`, next: 'Fix the findings. The same may happen to a real cluster when a node dies.' }),
+      what: `${subject} has a qnetd that failed its test with a stand-in cluster.`,
+      next: 'Fix the findings. The same may happen to a real cluster when a node dies.',
+    }),
     standby_not_ready: ({ subject }) => ({
- what: `${subject} has a standby that could not take over.`, next: 'Fix the findings, then test the standby again.' }),
+      what: `${subject} has a standby that could not take over.`,
+      next: 'Fix the findings, then test the standby again.',
+    }),
     not_conformant: ({ subject }) => ({
- what: `${subject} is no longer configured as it must be.`, next: 'Each finding says how to fix its check.' }),
+      what: `${subject} is no longer configured as it must be.`,
+      next: 'Each finding says how to fix its check.',
+    }),
   },
   meanings: {
     runs_twice: 'Both sides may run the same guests and write to the same storage.',

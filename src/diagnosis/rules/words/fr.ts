@@ -5,81 +5,161 @@ export const FR: Words = {
   cluster: (name) => `le cluster ${name}`,
   causes: {
     split_brain: ({ hosts, subject, detail }) => ({
- what: `${subject} est en split-brain.`, next: `Arrêtez ${hosts} immédiatement ou coupez l’alimentation, et laissez ${detail} en marche. Réparez le réseau entre les nœuds avant de redémarrer ${hosts}.` }),
+      what: `${subject} est en split-brain.`,
+      next: `Arrêtez ${hosts} immédiatement ou coupez l’alimentation, et laissez ${detail} en marche. Réparez le réseau entre les nœuds avant de redémarrer ${hosts}.`,
+    }),
     two_qnetds: ({ subject }) => ({
- what: `${subject} a des nœuds sur des qnetd différents.`, next: 'Connectez maintenant tous les nœuds au même.' }),
+      what: `${subject} a des nœuds sur des qnetd différents.`,
+      next: 'Connectez maintenant tous les nœuds au même.',
+    }),
     node_down: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'sont' : 'est'} en panne.`, next: `Vérifiez l’alimentation et le réseau de ${hosts}. D’ici là, ne redémarrez ni un autre nœud ni l’arbitre.` }),
+      what: `${hosts} ${isPlural ? 'sont' : 'est'} en panne.`,
+      next: `Vérifiez l’alimentation et le réseau de ${hosts}. D’ici là, ne redémarrez ni un autre nœud ni l’arbitre.`,
+    }),
     link_cut: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'fonctionnent, mais sont coupés' : 'fonctionne, mais est coupé'} du reste du cluster.`, next: 'Réparez le réseau entre les nœuds.' }),
+      what: `${hosts} ${isPlural ? 'fonctionnent, mais sont coupés' : 'fonctionne, mais est coupé'} du reste du cluster.`,
+      next: 'Réparez le réseau entre les nœuds.',
+    }),
     corosync_stopped: ({ hosts }) => ({
- what: `Corosync ne tourne pas sur ${hosts}.`, next: 'Démarrez-le.' }),
+      what: `Corosync ne tourne pas sur ${hosts}.`,
+      next: 'Démarrez-le.',
+    }),
+    pve_cluster_stopped: ({ hosts }) => ({
+      what: `Le service pve-cluster ne tourne pas sur ${hosts}.`,
+      next: 'Démarrez-le. D’ici là, aucun invité ne peut y être démarré ni modifié.',
+    }),
     node_missed_change: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'ont' : 'a'} manqué une modification de corosync.conf et ne ${isPlural ? 'peuvent' : 'peut'} pas rejoindre le cluster.`, next: 'Laissez Umpire mettre le fichier à jour et démarrer Corosync.' }),
+      what: `${hosts} ${isPlural ? 'ont' : 'a'} manqué une modification de corosync.conf et ne ${isPlural ? 'peuvent' : 'peut'} pas rejoindre le cluster.`,
+      next: 'Laissez Umpire mettre le fichier à jour et démarrer Corosync.',
+    }),
     device_held: ({ hosts }) => ({
- what: `Un transfert inachevé retient le device de quorum sur ${hosts}.`, next: 'Laissez Umpire le terminer. Démarrer le device à la main ne sert à rien.' }),
+      what: `Un transfert inachevé retient le device de quorum sur ${hosts}.`,
+      next: 'Laissez Umpire le terminer. Démarrer le device à la main ne sert à rien.',
+    }),
     device_removed: ({ hosts }) => ({
- what: `Le device de quorum a été retiré de corosync.conf sur ${hosts}.`, next: 'Laissez Umpire le remettre. Si c’était voulu, retirez plutôt sa voix au cluster.' }),
+      what: `Le device de quorum a été retiré de corosync.conf sur ${hosts}.`,
+      next: 'Laissez Umpire le remettre. Si c’était voulu, retirez plutôt sa voix au cluster.',
+    }),
     device_stopped: ({ hosts }) => ({
- what: `Le device de quorum ne tourne pas sur ${hosts}.`, next: 'Démarrez-le. S’il s’arrête de nouveau, réconciliez le cluster.' }),
+      what: `Le device de quorum ne tourne pas sur ${hosts}.`,
+      next: 'Démarrez-le. S’il s’arrête de nouveau, réconciliez le cluster.',
+    }),
     device_hung: ({ hosts }) => ({
- what: `Le device de quorum est bloqué sur ${hosts}.`, next: 'Redémarrez-le pendant que tous les nœuds sont en ligne.' }),
+      what: `Le device de quorum est bloqué sur ${hosts}.`,
+      next: 'Redémarrez-le pendant que tous les nœuds sont en ligne.',
+    }),
     arbiter_down: ({ hosts }) => ({
- what: `${hosts} ne répond pas.`, next: 'Vérifiez son alimentation et son réseau. D’ici là, ne redémarrez aucun nœud.' }),
+      what: `${hosts} ne répond pas.`,
+      next: 'Vérifiez son alimentation et son réseau. D’ici là, ne redémarrez aucun nœud.',
+    }),
     qnetd_stopped: ({ hosts }) => ({
- what: `${hosts} a un qnetd qui ne tourne pas.`, next: 'Démarrez-le. Les nœuds se reconnectent d’eux-mêmes ; d’ici là, n’en redémarrez aucun.' }),
+      what: `${hosts} a un qnetd qui ne tourne pas.`,
+      next: 'Démarrez-le. Les nœuds se reconnectent d’eux-mêmes ; d’ici là, n’en redémarrez aucun.',
+    }),
     qnetd_hung: ({ hosts }) => ({
- what: `${hosts} a un qnetd qui est bloqué.`, next: 'Redémarrez-le. Les nœuds se reconnectent d’eux-mêmes ; d’ici là, n’en redémarrez aucun.' }),
+      what: `${hosts} a un qnetd qui est bloqué.`,
+      next: 'Redémarrez-le. Les nœuds se reconnectent d’eux-mêmes ; d’ici là, n’en redémarrez aucun.',
+    }),
     arbiter_misconfigured: ({ hosts }) => ({
- what: `${hosts} a un qnetd qui ne fonctionne pas comme Umpire l’a configuré.`, next: 'Suivez les constats de l’arbitre. Avant de redémarrer qnetd, vérifiez quels clusters s’arrêteraient.' }),
+      what: `${hosts} a un qnetd qui ne fonctionne pas comme Umpire l’a configuré.`,
+      next: 'Suivez les constats de l’arbitre. Avant de redémarrer qnetd, vérifiez quels clusters s’arrêteraient.',
+    }),
     left_behind: ({ subject }) => ({
- what: `${subject} utilise encore l’ancien hôte de son arbitre.`, next: 'Laissez cet hôte en marche, et déplacez le cluster quand tous ses nœuds sont en ligne.' }),
+      what: `${subject} utilise encore l’ancien hôte de son arbitre.`,
+      next: 'Laissez cet hôte en marche, et déplacez le cluster quand tous ses nœuds sont en ligne.',
+    }),
     firewall_drops_nodes: ({ subject, detail }) => ({
- what: `${subject} se connecte maintenant depuis ${detail}, et le pare-feu d’Umpire le rejette.`, next: 'Autorisez cette adresse. Si elle peut encore changer, désactivez plutôt le pare-feu.' }),
+      what: `${subject} se connecte maintenant depuis ${detail}, et le pare-feu d’Umpire le rejette.`,
+      next: 'Autorisez cette adresse. Si elle peut encore changer, désactivez plutôt le pare-feu.',
+    }),
     firewall_may_drop_nodes: ({ subject }) => ({
- what: `${subject} est peut-être rejeté par le pare-feu d’Umpire.`, next: 'Si l’adresse du site a changé, désactivez le pare-feu.' }),
+      what: `${subject} est peut-être rejeté par le pare-feu d’Umpire.`,
+      next: 'Si l’adresse du site a changé, désactivez le pare-feu.',
+    }),
     certificate_refused: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'ont des certificats qui ne sont plus acceptés' : 'a un certificat qui n’est plus accepté'}.`, next: 'Remplacez les certificats. Ne redémarrez ni un nœud ni qnetd avant cela.' }),
+      what: `${hosts} ${isPlural ? 'ont des certificats qui ne sont plus acceptés' : 'a un certificat qui n’est plus accepté'}.`,
+      next: 'Remplacez les certificats. Ne redémarrez ni un nœud ni qnetd avant cela.',
+    }),
     port_blocked: ({ hosts, isPlural, detail }) => ({
- what: `${hosts} ne ${isPlural ? 'peuvent' : 'peut'} pas se connecter à qnetd, bien qu’il tourne.`, next: `Vérifiez la ligne du site, et que chaque pare-feu laisse passer le port TCP ${detail}. Si tout est en ordre, réconciliez le cluster.` }),
+      what: `${hosts} ne ${isPlural ? 'peuvent' : 'peut'} pas se connecter à qnetd, bien qu’il tourne.`,
+      next: `Vérifiez la ligne du site, et que chaque pare-feu laisse passer le port TCP ${detail}. Si tout est en ordre, réconciliez le cluster.`,
+    }),
     umpire_cut_off: () => ({
- what: 'Aucun hôte ne répond à Umpire : son propre réseau est sans doute en panne.', next: 'Vérifiez le réseau, le VPN et la résolution de noms du serveur sur lequel tourne Umpire.' }),
+      what: 'Aucun hôte ne répond à Umpire : son propre réseau est sans doute en panne.',
+      next: 'Vérifiez le réseau, le VPN et la résolution de noms du serveur sur lequel tourne Umpire.',
+    }),
     site_dark: ({ hosts }) => ({
- what: `${hosts} ne joignent ni Umpire ni l’arbitre.`, next: 'Vérifiez l’alimentation et la ligne Internet du site.' }),
+      what: `${hosts} ne joignent ni Umpire ni l’arbitre.`,
+      next: 'Vérifiez l’alimentation et la ligne Internet du site.',
+    }),
     site_unreachable: ({ hosts }) => ({
- what: `Umpire ne peut pas joindre ${hosts}.`, next: 'Vérifiez le VPN, les routes et les ports SSH entre Umpire et le site.' }),
+      what: `Umpire ne peut pas joindre ${hosts}.`,
+      next: 'Vérifiez le VPN, les routes et les ports SSH entre Umpire et le site.',
+    }),
     host_key_changed: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'présentent' : 'présente'} une autre clé d’hôte SSH que celle qui a été confirmée.`, next: 'Si vous avez réinstallé l’hôte ou remplacé sa clé, confirmez la nouvelle. Sinon, quelqu’un intercepte peut-être la connexion.' }),
+      what: `${hosts} ${isPlural ? 'présentent' : 'présente'} une autre clé d’hôte SSH que celle qui a été confirmée.`,
+      next: 'Si vous avez réinstallé l’hôte ou remplacé sa clé, confirmez la nouvelle. Sinon, quelqu’un intercepte peut-être la connexion.',
+    }),
     login_refused: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'refusent' : 'refuse'} la clé SSH d’Umpire.`, next: 'Ajoutez de nouveau la clé.' }),
+      what: `${hosts} ${isPlural ? 'refusent' : 'refuse'} la clé SSH d’Umpire.`,
+      next: 'Ajoutez de nouveau la clé.',
+    }),
     pve_login_refused: ({ hosts, isPlural }) => ({
- what: `${hosts} ${isPlural ? 'refusent' : 'refuse'} la clé SSH d’Umpire, sans doute parce que pve-cluster ne tourne pas.`, next: 'Démarrez-le sur la console. S’il tourne, ajoutez de nouveau la clé d’Umpire aux authorized_keys de root.' }),
+      what: `${hosts} ${isPlural ? 'refusent' : 'refuse'} la clé SSH d’Umpire, sans doute parce que pve-cluster ne tourne pas.`,
+      next: 'Démarrez-le sur la console. S’il tourne, ajoutez de nouveau la clé d’Umpire aux authorized_keys de root.',
+    }),
     node_unreachable: ({ hosts }) => ({
- what: `Umpire ne peut pas se connecter à ${hosts}.`, next: 'Vérifiez-y sshd et l’accès au port SSH. Si l’adresse a changé, réconciliez le cluster.' }),
+      what: `Umpire ne peut pas se connecter à ${hosts}.`,
+      next: 'Vérifiez-y sshd et l’accès au port SSH. Si l’adresse a changé, réconciliez le cluster.',
+    }),
     node_unreadable: ({ hosts }) => ({
- what: `Corosync ou son device de quorum ne donne pas de réponse exploitable sur ${hosts}.`, next: 'Vérifiez-y que tous deux répondent encore. Leur réponse figure dans les constats.' }),
+      what: `Corosync ou son device de quorum ne donne pas de réponse exploitable sur ${hosts}.`,
+      next: 'Vérifiez-y que tous deux répondent encore. Leur réponse figure dans les constats.',
+    }),
     not_read_yet: ({ subject }) => ({
- what: `Umpire n’a pas contrôlé ${subject} récemment.`, next: 'Attendez une minute. Si cela dure, vérifiez que le worker d’Umpire tourne et n’est pas surchargé.' }),
+      what: `Umpire n’a pas contrôlé ${subject} récemment.`,
+      next: 'Attendez une minute. Si cela dure, vérifiez que le worker d’Umpire tourne et n’est pas surchargé.',
+    }),
     unknown_client: ({ subject }) => ({
- what: `${subject} a sur qnetd un client qui n’est aucun des nœuds connus.`, next: 'Cherchez qui utilise l’adresse indiquée dans les constats. Un tel client peut prendre la voix.' }),
+      what: `${subject} a sur qnetd un client qui n’est aucun des nœuds connus.`,
+      next: 'Cherchez qui utilise l’adresse indiquée dans les constats. Un tel client peut prendre la voix.',
+    }),
     cluster_changed: ({ subject }) => ({
- what: `${subject} a des nœuds ou des réglages qui ont été modifiés sans Umpire.`, next: 'Laissez Umpire prendre en compte la modification.' }),
+      what: `${subject} a des nœuds ou des réglages qui ont été modifiés sans Umpire.`,
+      next: 'Laissez Umpire prendre en compte la modification.',
+    }),
     job_running: ({ subject }) => ({
- what: `Une tâche modifie ${subject}.`, next: 'Attendez qu’elle se termine.' }),
+      what: `Une tâche modifie ${subject}.`,
+      next: 'Attendez qu’elle se termine.',
+    }),
     job_frozen: ({ subject }) => ({
- what: `Une tâche sur ${subject} n’a pu ni se terminer ni être annulée, et bloque les autres modifications.`, next: 'Corrigez ce que signale la tâche, puis reprenez-la.' }),
+      what: `Une tâche sur ${subject} n’a pu ni se terminer ni être annulée, et bloque les autres modifications.`,
+      next: 'Corrigez ce que signale la tâche, puis reprenez-la.',
+    }),
     views_differ: ({ subject }) => ({
- what: `${subject} et l’arbitre ne sont pas d’accord sur la voix.`, next: 'Attendez une minute, car les membres sont peut-être en train de changer. Si cela dure, vérifiez le réseau entre les nœuds.' }),
+      what: `${subject} et l’arbitre ne sont pas d’accord sur la voix.`,
+      next: 'Attendez une minute, car les membres sont peut-être en train de changer. Si cela dure, vérifiez le réseau entre les nœuds.',
+    }),
     certificate_ends_soon: ({ subject }) => ({
- what: `${subject} a un certificat qui expire bientôt et n’a pas été renouvelé.`, next: 'Remplacez-le. En cas d’échec, la tâche en indique la raison.' }),
+      what: `${subject} a un certificat qui expire bientôt et n’a pas été renouvelé.`,
+      next: 'Remplacez-le. En cas d’échec, la tâche en indique la raison.',
+    }),
     sbd_resets_nodes: ({ subject }) => ({
- what: `${subject} a un délai sbd si court que sbd réinitialisera ses nœuds.`, next: 'Augmentez SBD_WATCHDOG_TIMEOUT sur chaque nœud comme l’indiquent les constats.' }),
+      what: `${subject} a un délai sbd si court que sbd réinitialisera ses nœuds.`,
+      next: 'Augmentez SBD_WATCHDOG_TIMEOUT sur chaque nœud comme l’indiquent les constats.',
+    }),
     arbiter_failed_test: ({ subject }) => ({
- what: `${subject} a un qnetd qui a échoué au test avec un cluster fictif.`, next: 'Corrigez les constats. La même chose peut arriver à un vrai cluster quand un nœud tombe.' }),
+      what: `${subject} a un qnetd qui a échoué au test avec un cluster fictif.`,
+      next: 'Corrigez les constats. La même chose peut arriver à un vrai cluster quand un nœud tombe.',
+    }),
     standby_not_ready: ({ subject }) => ({
- what: `${subject} a un hôte de secours qui ne pourrait pas prendre le relais.`, next: 'Corrigez les constats, puis testez de nouveau l’hôte de secours.' }),
+      what: `${subject} a un hôte de secours qui ne pourrait pas prendre le relais.`,
+      next: 'Corrigez les constats, puis testez de nouveau l’hôte de secours.',
+    }),
     not_conformant: ({ subject }) => ({
- what: `${subject} n’est plus configuré comme il le faut.`, next: 'Chaque constat indique comment corriger son contrôle.' }),
+      what: `${subject} n’est plus configuré comme il le faut.`,
+      next: 'Chaque constat indique comment corriger son contrôle.',
+    }),
   },
   meanings: {
     runs_twice: 'Les deux côtés peuvent exécuter les mêmes invités et écrire sur le même stockage.',
