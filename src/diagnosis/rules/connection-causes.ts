@@ -4,6 +4,7 @@ import { KEYS, type Cause } from './cause.ts';
 import {
   findingsOf,
   has,
+  nodesIn,
   nodesWith,
   ofCluster,
   ofNodes,
@@ -67,7 +68,8 @@ export const blockedConnections: CauseRule = (facts) => {
   const firewall = firewallCause(facts);
   if (firewall) return [firewall];
   const disconnected = disconnectedNodes(facts);
-  const refused = disconnected.filter(({ isRefused }) => isRefused);
+  const handshakes = findingsOf(facts, 'device_not_connected').filter((one) => reasonOf(one) === 'handshake_failed');
+  const refused = disconnected.filter((node) => node.isRefused || nodesIn(facts, handshakes).includes(node));
   return [
     ...ofNodes(facts, 'certificate_refused', refused, { key: KEYS.certificate(facts.id), action: rotate(facts) }),
     ...ofNodes(facts, 'port_blocked', without(disconnected, refused), { detail: String(facts.qnetd.port) }),

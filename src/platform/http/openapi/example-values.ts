@@ -1,3 +1,5 @@
+import { DIAGNOSIS } from './example-diagnosis.ts';
+
 /* The examples of the API document. They tell one story: a bakery with a two-node Proxmox VE cluster. */
 
 const id = '019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17';
@@ -76,19 +78,6 @@ const finding = {
   params: { nodeId: 2 },
 };
 
-const sentences = (what: string, meaning: string, next: string) => ({ what, meaning, next });
-const diagnosis = {
-  key: `cluster:${clusterId}`,
-  cause: 'corosync_stopped',
-  culprits: ['pve-2'],
-  ...sentences('Corosync is not running on pve-2.', 'The cluster still has its quorum.', 'Start it.'),
-  action: { command: 'systemctl start corosync corosync-qdevice', hosts: ['pve-2'], request: null },
-  translations: {
-    de: sentences('Corosync läuft auf pve-2 nicht.', 'Der Cluster hat noch sein Quorum.', 'Starten Sie es.'),
-    fr: sentences('Corosync ne tourne pas sur pve-2.', 'Le cluster a toujours son quorum.', 'Démarrez-le.'),
-  },
-};
-
 const same = (value: unknown, ...fields: string[]) => Object.fromEntries(fields.map((field) => [field, value]));
 
 /** By the name of the field, by `Schema.field`, or by format. */
@@ -107,7 +96,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   url,
   ...same({}, 'Webhook.options', 'WebhookWithSecret.options'),
   rejection: null,
-  diagnosis,
+  diagnosis: { key: `cluster:${clusterId}`, ...DIAGNOSIS },
   'ExposedCluster.nodes': [address],
   advice: 'Start qnetd on the arbiter. This helps all of its clusters.',
   pageUrl: 'https://umpire.msp.example/status?key=…',
