@@ -10,6 +10,7 @@ import { enrol } from '../onboarding/enrol.ts';
 import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
+import { readInput } from '../read-input.ts';
 import type { Session } from '../session.ts';
 import { FIELDS, headingKey } from '../spreadsheet/headings.ts';
 import { MAX_BYTES, readSheet, type Chosen } from '../spreadsheet/read-sheet.ts';
@@ -127,7 +128,7 @@ const READ_COLUMNS = {
 const importSheet = async (session: Session, file: string, flags: ImportFlags): Promise<ExitCode> => {
   const { terminal } = session;
   if (file !== '-' && statSync(file).size > MAX_BYTES) throw wrongUsage('The file is larger than 5 MiB. Split it.');
-  const sheet = readSheet(readFileSync(file === '-' ? 0 : file), flags.column);
+  const sheet = readSheet(readInput(file), flags.column);
   const named = sheet.columns.filter(({ heading }) => heading !== '');
   terminal.say(
     `Columns: ${named.map(({ heading, field }) => `"${heading}" ${field ? `is the ${field}` : 'is ignored'}`).join(', ')}.`,

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
+import { readInput } from '../read-input.ts';
 
 export const HOW_TO_COMPARE = 'for key in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $key; done';
 
@@ -16,7 +16,7 @@ export const fingerprintsIn = (text: string): string[] => {
 };
 
 /** The text of a file; `-` is standard input. */
-export const textOfFile = (path: string): string => savedText(readFileSync(path === '-' ? 0 : path));
+export const textOfFile = (path: string): string => savedText(readInput(path));
 
 export const fingerprintsInFile = (path: string): string[] => {
   const found = fingerprintsIn(textOfFile(path));
