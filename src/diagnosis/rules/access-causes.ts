@@ -53,6 +53,10 @@ export const unseenHosts: CauseRule = (facts) => {
   const changed = unreachableBecause(facts, (code) => code === 'host_key_mismatch');
   const refusing = unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
   const explained = [...changed, ...refusing, ...nodesWith(facts, 'node_offline')];
+  const closed = without(
+    unreachableBecause(facts, (code) => code === 'ssh_connection_refused'),
+    explained,
+  );
   const confirm = umpireCommand(['keys', 'confirm', pathOf(facts), '--from', '-']);
   const unreadable = without(nodesWith(facts, 'node_unreadable', 'qdevice_unreadable'), [
     ...explained,
@@ -61,7 +65,10 @@ export const unseenHosts: CauseRule = (facts) => {
   return [
     ...ofNodes(facts, 'host_key_changed', changed, { key, action: confirm }),
     ...refusedLogins(facts, refusing, key),
-    ...ofNodes(facts, 'node_unreachable', without(nodesWith(facts, 'node_unreachable'), explained), { key }),
+    ...ofNodes(facts, 'ssh_refused', closed, { key, action: onHosts(namesOf(closed), 'systemctl start ssh') }),
+    ...ofNodes(facts, 'node_unreachable', without(nodesWith(facts, 'node_unreachable'), [...explained, ...closed]), {
+      key,
+    }),
     ...ofNodes(facts, 'node_unreadable', unreadable, { key }),
   ];
 };

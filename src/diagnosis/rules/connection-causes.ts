@@ -70,9 +70,14 @@ export const blockedConnections: CauseRule = (facts) => {
   const disconnected = disconnectedNodes(facts);
   const handshakes = findingsOf(facts, 'device_not_connected').filter((one) => reasonOf(one) === 'handshake_failed');
   const refused = disconnected.filter((node) => node.isRefused || nodesIn(facts, handshakes).includes(node));
+  // A rotation expects the certificate that is on record.
+  const action = refused.every(({ isRefused }) => isRefused) ? rotate(facts) : repair(facts);
+  const blocked = without(disconnected, refused);
+  // What blocks every node is not on a node, so it blocks the customer's other clusters too.
+  const key = blocked.length === facts.nodes.length ? KEYS.site(facts.customer.id) : KEYS.cluster(facts.id);
   return [
-    ...ofNodes(facts, 'certificate_refused', refused, { key: KEYS.certificate(facts.id), action: rotate(facts) }),
-    ...ofNodes(facts, 'port_blocked', without(disconnected, refused), { detail: String(facts.qnetd.port) }),
+    ...ofNodes(facts, 'certificate_refused', refused, { key: KEYS.certificate(facts.id), action }),
+    ...ofNodes(facts, 'port_blocked', blocked, { key, detail: String(facts.qnetd.port) }),
   ];
 };
 

@@ -52,8 +52,17 @@ export const absentNodes: CauseRule = (facts) => {
   );
   const withoutCorosync = nodesIn(facts, stopped);
   const cutOff = cutOffNodes(facts);
+  const hangs = findingsOf(facts, 'node_unreadable').filter((finding) => reasonOf(finding) === 'corosync_hung');
+  // One slow answer is no reason to kill corosync. The other nodes must have lost it too.
+  const hung = nodesIn(facts, hangs).filter((node) => nodesWith(facts, 'node_offline').includes(node));
   return [
-    ...ofNodes(facts, 'node_down', without(nodesWith(facts, 'node_offline'), [...withoutCorosync, ...cutOff])),
+    ...ofNodes(facts, 'node_down', without(nodesWith(facts, 'node_offline'), [...withoutCorosync, ...cutOff, ...hung])),
+    ...withCommand(
+      facts,
+      'corosync_hung',
+      hung,
+      'systemctl kill -s KILL corosync; systemctl restart corosync corosync-qdevice',
+    ),
     ...ofNodes(facts, 'link_cut', cutOff),
     ...ofNodes(facts, 'node_missed_change', outdated, { action: repair(facts) }),
     ...withCommand(

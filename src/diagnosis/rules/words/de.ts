@@ -24,6 +24,10 @@ export const DE: Words = {
       what: `Corosync läuft auf ${hosts} nicht.`,
       next: 'Starten Sie es.',
     }),
+    corosync_hung: ({ hosts }) => ({
+      what: `Corosync hängt auf ${hosts}.`,
+      next: 'Starten Sie es neu. Mit HA oder sbd kann der Watchdog den Knoten vorher zurücksetzen.',
+    }),
     pve_cluster_stopped: ({ hosts }) => ({
       what: `Der Dienst pve-cluster läuft auf ${hosts} nicht.`,
       next: 'Starten Sie ihn. Bis dahin kann dort kein Gast gestartet oder geändert werden.',
@@ -107,6 +111,10 @@ export const DE: Words = {
     pve_login_refused: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'lehnen' : 'lehnt'} Umpires SSH-Schlüssel ab, wahrscheinlich weil pve-cluster nicht läuft.`,
       next: 'Starten Sie es auf der Konsole. Läuft es, tragen Sie Umpires Schlüssel wieder in die authorized_keys von root ein.',
+    }),
+    ssh_refused: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'lehnen' : 'lehnt'} SSH-Verbindungen ab.`,
+      next: 'Starten Sie sshd an der Konsole. Läuft er schon, prüfen Sie seinen Port und die Firewall.',
     }),
     node_unreachable: ({ hosts }) => ({
       what: `Umpire kann sich auf ${hosts} nicht anmelden.`,

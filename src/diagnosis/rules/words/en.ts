@@ -24,6 +24,10 @@ export const EN: Words = {
       what: `Corosync is not running on ${hosts}.`,
       next: 'Start it.',
     }),
+    corosync_hung: ({ hosts }) => ({
+      what: `Corosync hangs on ${hosts}.`,
+      next: 'Restart it. With HA or sbd, the watchdog may reset the node first.',
+    }),
     pve_cluster_stopped: ({ hosts }) => ({
       what: `The service pve-cluster is not running on ${hosts}.`,
       next: 'Start it. Until then, no guest can be started or changed there.',
@@ -107,6 +111,10 @@ export const EN: Words = {
     pve_login_refused: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'refuse' : 'refuses'} Umpire’s SSH key, probably because pve-cluster is not running.`,
       next: 'Start it on the console. If it is running, add Umpire’s key to root’s authorized_keys again.',
+    }),
+    ssh_refused: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'refuse' : 'refuses'} SSH connections.`,
+      next: 'Start sshd on the console. If it is running, check its port and the firewall.',
     }),
     node_unreachable: ({ hosts }) => ({
       what: `Umpire cannot log in on ${hosts}.`,

@@ -24,6 +24,10 @@ export const FR: Words = {
       what: `Corosync ne tourne pas sur ${hosts}.`,
       next: 'Démarrez-le.',
     }),
+    corosync_hung: ({ hosts }) => ({
+      what: `Corosync est bloqué sur ${hosts}.`,
+      next: 'Redémarrez-le. Avec HA ou sbd, le watchdog peut réinitialiser le nœud avant.',
+    }),
     pve_cluster_stopped: ({ hosts }) => ({
       what: `Le service pve-cluster ne tourne pas sur ${hosts}.`,
       next: 'Démarrez-le. D’ici là, aucun invité ne peut y être démarré ni modifié.',
@@ -107,6 +111,10 @@ export const FR: Words = {
     pve_login_refused: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'refusent' : 'refuse'} la clé SSH d’Umpire, sans doute parce que pve-cluster ne tourne pas.`,
       next: 'Démarrez-le sur la console. S’il tourne, ajoutez de nouveau la clé d’Umpire aux authorized_keys de root.',
+    }),
+    ssh_refused: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'refusent' : 'refuse'} les connexions SSH.`,
+      next: 'Démarrez sshd depuis la console. S’il tourne déjà, vérifiez son port et le pare-feu.',
     }),
     node_unreachable: ({ hosts }) => ({
       what: `Umpire ne peut pas se connecter à ${hosts}.`,

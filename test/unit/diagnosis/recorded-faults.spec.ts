@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+import { assessCluster } from '../../../src/diagnosis/rules/assess-cluster.ts';
+import { diagnosisOf } from '../../../src/diagnosis/rules/diagnosis.ts';
+import type { Params } from '../../../src/kernel/finding.ts';
+import { voteError, type VoteFinding, type VoteFindingCode } from '../../../src/votes/rules/vote-finding.ts';
+
+const ONE = '10.77.1.1';
+const TWO = '10.77.1.2';
+
+const found = (code: VoteFindingCode, subject: string, params: Params = {}): VoteFinding =>
+  voteError(code, subject, 'As recorded in the lab.', params);
+
+const diagnose = (...findings: VoteFinding[]) => {
+  const assessment = assessCluster({
+    id: 'c1',
+    name: 'duo',
+    kind: 'corosync',
+    customer: { id: 'k1', name: 'Acme' },
+    nodes: [ONE, TWO].map((address, index) => ({ address, name: `duo-${index + 1}`, isRefused: false, login: null })),
+    arbiter: { id: 'a1', name: 'fra-1' },
+    qnetd: { port: 5410, unit: 'umpire-qnetd@5410.service' },
+    vote: { state: 'at-risk', presence: 'degraded', arbiterVote: 'ack', findings },
+    job: null,
+    isUmpireCutOff: false,
+  });
+  return assessment && diagnosisOf(assessment, 'provider');
+};
+
+describe('the diagnosis of findings from real daemons', () => {
+  const hangs = found('node_unreadable', TWO, { reason: 'corosync_hung' });
+  const disconnected = (address: string, params: Params = {}): VoteFinding =>
+    found('device_not_connected', address, { state: 'connecting', ...params });
+
+  it('does not call a node down if only its corosync hangs', () => {
+    expect(diagnose(hangs, found('node_offline', TWO), found('client_absent', TWO))).toMatchObject({
+      what: 'Corosync hangs on duo-2.',
+      action: { hosts: ['duo-2'], command: expect.stringContaining('systemctl restart corosync') },
+    });
+  });
+
+  it('kills no corosync that the other nodes still hear', () => {
+    expect(diagnose(hangs)).toMatchObject({ cause: 'node_unreadable', action: null });
+  });
+
+  it('offers to start sshd where the connection is refused', () => {
+    expect(diagnose(found('node_unreachable', ONE, { reason: 'ssh_connection_refused' }))).toMatchObject({
+      what: 'duo-1 refuses SSH connections.',
+      action: { hosts: ['duo-1'], command: 'systemctl start ssh' },
+    });
+  });
+
+  it('blames the site for a blocked port only if no node gets through', () => {
+    const absent = found('cluster_absent_at_arbiter', 'duo');
+    expect(diagnose(absent, disconnected(ONE), disconnected(TWO))).toMatchObject({ key: 'site:k1' });
+    expect(diagnose(disconnected(TWO), found('client_absent', TWO))).toMatchObject({ key: 'cluster:c1' });
+  });
+
+  it('offers a reconcile job for a certificate that Umpire did not install, because a rotation fails on it', () => {
+    expect(diagnose(disconnected(TWO, { reason: 'handshake_failed' }))).toMatchObject({
+      cause: 'certificate_refused',
+      action: { command: 'umpire reconcile Acme/duo' },
+    });
+  });
+});
