@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { action } from '../command.ts';
 import { EXIT, Stop, worstOf, wrongUsage, type ExitCode } from '../exit.ts';
