@@ -7,6 +7,7 @@ import { BootToken } from './access/boot-token.ts';
 import { IdempotencyInterceptor } from './access/idempotency.interceptor.ts';
 import { ReplayFilter } from './access/replay.filter.ts';
 import { AppModule } from './app.module.ts';
+import { AdviceInterceptor } from './changes/advice/advice.interceptor.ts';
 import type { Clock } from './kernel/time.ts';
 import { ENTITIES } from './entities.ts';
 import { SystemClock } from './platform/clock/clock.ts';
@@ -67,7 +68,7 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
     role: config.role,
     logRequests: logger.requests,
     trustProxy: config.access.trustProxy,
-    interceptors: [app.get(IdempotencyInterceptor), app.get(NamesInterceptor)],
+    interceptors: [app.get(IdempotencyInterceptor), app.get(NamesInterceptor), app.get(AdviceInterceptor)],
     filter: new ReplayFilter(),
     detailedSchemas: () => new Map([[newJob, newJobOfKinds(app.get(JobKinds).all())]]),
   });

@@ -109,6 +109,6 @@ const demandSettable = ({ scope }: Caller, rule: AlertRuleName, customerId: stri
   if (customerId !== null && !canBeSetForCustomer(alertRule(rule)))
     throw unprocessable(
       'rule_of_arbiters',
-      'This rule is about arbiters, which belong to no customer. Set it without customerId.',
+      'This rule is about arbiters, which belong to no customer. Set it for all customers.',
     );
 };

@@ -13,8 +13,8 @@ export const VERIFY_USAGE = `umpire audit verify EXPORT.ndjson --key VKEY [--che
 umpire audit verify --database DIRECTORY --key VKEY [--checkpoint FILE]...
 umpire audit verify --postgres --key VKEY [--checkpoint FILE]...
 
-EXPORT.ndjson   the answer of GET /v1/audit/export; - reads it from standard input
---key           the log's verifier key (GET /v1/audit/key), or a file that holds it
+EXPORT.ndjson   the output of "umpire api GET audit/export"; - reads it from standard input
+--key           the log's verifier key ("umpire api GET audit/key"), or a file that holds it
 --checkpoint    a checkpoint that you kept elsewhere; the log must be consistent with it
 --database      the data directory of a service on SQLite
 --postgres      the database in DATABASE_URL, as in the service's environment
@@ -58,7 +58,7 @@ export const runVerify = async (
     if (values.key === undefined || sources !== 1) return unchecked(VERIFY_USAGE);
     if (values.postgres && !databaseUrl) return unchecked('--postgres needs DATABASE_URL, which is not set');
     const key = readVkey(sha256Bytes, existsSync(values.key) ? readFileSync(values.key, 'utf8') : values.key);
-    if (key === null) return unchecked('--key is not a verifier key: use the vkey from GET /v1/audit/key');
+    if (key === null) return unchecked('--key is not a verifier key: use the vkey from "umpire api GET audit/key"');
     const known: Checkpoint[] = [];
     for (const path of values.checkpoint) {
       const checkpoint = readCheckpoint(readFileSync(path, 'utf8'));

@@ -53,7 +53,7 @@ export class AdoptInstances {
       return [
         differs(
           subject,
-          'The qnetd on this port is not the one on record. Retire the recorded one with "arbiterGone", and compare again.',
+          'The qnetd on this port is not the one on record. Retire the recorded one as gone, and compare again.',
         ),
       ];
     const instance = known ?? (await this.create(tx, arbiter, seen, { shortId, recorded, clusters }));

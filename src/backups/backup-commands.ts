@@ -43,7 +43,7 @@ export const runRestore = (
         exitCode: 0,
         lines: [
           ...lines,
-          'Restored. The service starts frozen: read GET /v1/restore, then release it with DELETE /v1/freeze.',
+          'Restored. The service starts frozen: "umpire unfreeze" shows what differs on the hosts, and then releases it.',
         ],
       };
     }

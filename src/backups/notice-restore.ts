@@ -16,7 +16,7 @@ import type { Restore } from './restore.entity.ts';
 import { RestoresStore } from './restores.store.ts';
 import { campaignFromBackup, jobFromBackup, listed } from './rules/differences.ts';
 
-const REASON = 'the database is older than the hosts; GET /v1/restore lists the differences';
+const REASON = 'the database is older than the hosts; "umpire unfreeze" lists the differences';
 
 /** Makes a restored database harmless (invariant 25): freezes the service, and ends the work that the backup describes as unfinished. */
 @Injectable()
@@ -36,10 +36,7 @@ export class NoticeRestore implements OnModuleInit {
   onModuleInit(): void {
     this.freezes.releaseOnlyIf(async (tx) => {
       if ((await this.restores.latest(tx))?.comparedAt === null)
-        throw conflict(
-          'restore_pending',
-          'The hosts are still being compared with the restored database: see GET /v1/restore.',
-        );
+        throw conflict('restore_pending', 'The hosts are still being compared with the restored database.');
     });
   }
 

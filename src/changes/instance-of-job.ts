@@ -67,6 +67,6 @@ export class InstanceOfJob {
 }
 
 const notNamed = (arbiter: string, kind: string) => {
-  const message = `"${arbiter}" has no shared qnetd instance, only one for each customer. Select one with options: {"customerId": …}.`;
+  const message = `"${arbiter}" has no shared qnetd instance, only one for each customer. Select one with --customer.`;
   return invalid('instance_not_named', message, [error('instance_not_named', 'options.customerId', message, { kind })]);
 };

@@ -14,6 +14,7 @@ import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
+import { AdviceInterceptor } from './advice/advice.interceptor.ts';
 import { SubmitJob } from './submit-job.ts';
 import { evidenceSchema, presentEvidence } from './evidence.schema.ts';
 import { JobControl } from './job-control.ts';
@@ -49,6 +50,7 @@ export class JobsController {
     private readonly stream: JobStream,
     private readonly records: JobRecords,
     private readonly names: NamesInterceptor,
+    private readonly advice: AdviceInterceptor,
     private readonly streams: EventStreams,
   ) {}
 
@@ -214,6 +216,7 @@ export class JobsController {
       // Events that older versions stored lack some fields, and are sent as they are.
       const stored = kind === 'job' ? { actions: [], ...data } : data;
       const complete = jobEventSchema.safeParse({ event: kind, data: stored }).data?.data ?? data;
+      await this.advice.fill(caller.scope, complete);
       yield { id: String(sequence), event: kind, data: await this.names.fill(caller.scope, complete) };
     }
   }

@@ -5,6 +5,7 @@ import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
+import { AdviceModule } from './advice/advice.module.ts';
 import { FreezeModule } from './freeze/freeze.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
@@ -54,6 +55,7 @@ import { NamesModule } from '../inventory/names/names.module.ts';
 @Module({
   imports: [
     NamesModule,
+    AdviceModule,
     ...[AccessModule, ApprovalsModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule],
     ...[CertificatesModule, VotesModule, FreezeModule],
   ],

@@ -1,6 +1,7 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { AwaitsApproval, UmpireError, Unreachable, type Problem } from '../../client/umpire.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../kernel/time.ts';
+import { unsaid } from '../kernel/unsaid.ts';
 import { EXIT, Stop, type ExitCode } from './exit.ts';
 import { Session, type Flags } from './session.ts';
 import { findingsText, type Terminal } from './terminal/terminal.ts';
@@ -45,7 +46,8 @@ export const failureText = (thrown: unknown): string => {
   if (status >= 500) return `${detail} (request ${requestId})`;
   if (status === 400 && thrown.findings.length > 0) return thrown.findings.map(({ message }) => message).join('\n');
   if (thrown.findings.length > 0) return findingsText(thrown.findings.filter(({ severity }) => severity !== 'info'));
-  return remedy && status === 409 ? `${detail}\n${indented(`What to do: ${remedy}`)}` : detail;
+  const advice = status === 409 ? unsaid(remedy ?? '', detail) : '';
+  return advice ? `${detail}\n${indented(`What to do: ${advice}`)}` : detail;
 };
 
 /** A failure in the form of the API's errors. */

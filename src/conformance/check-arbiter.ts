@@ -3,6 +3,7 @@ import type { Sections } from '../corosync/facts/sections.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { qnetdJob } from '../kernel/findings/actions.ts';
 import { ARBITER_CHECKS, type ArbiterSeen } from './rules/arbiter-checks.ts';
 import { arbiterProbe, type ArbiterProbe } from './rules/arbiter-probe.ts';
 import { nodeInComment, type NamedKey } from './rules/authorized-keys.ts';
@@ -14,8 +15,6 @@ import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
-import type { JobKindName } from '../changes/job-requests.schema.ts';
-import { prepareCommand } from '../changes/prepare-arbiter/rules/command.ts';
 import { gatherFacts } from '../changes/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { fingerprintOfKey } from '../platform/crypto/ssh-keys.ts';
@@ -113,11 +112,11 @@ export class CheckArbiter {
           ...admitted(clusters, [...addresses.values()].flat(), instance, host.facts),
           ruleset: host.facts.ruleset,
           oldTables: host.facts.oldTables,
-          firewall: jobRequest('firewall', arbiter, instance),
+          firewall: qnetdJob('firewall', arbiter.id, instance.customerId),
         },
         firewall: { ...(await this.firewalls.of(instance)), nodes: connecting },
-        rotation: jobRequest('rotate', arbiter, instance),
-        repair: prepareCommand(arbiter.name, instance.customerId),
+        rotation: qnetdJob('rotate', arbiter.id, instance.customerId),
+        repair: qnetdJob('prepare-arbiter', arbiter.id, instance.customerId),
       },
     };
   }
@@ -144,9 +143,4 @@ const admitted = (
     nodes: onboarded.map(({ address }) => address),
     others: [...known, ...admit, ...serviceAddresses, ...[...waysIn, service].filter((address) => address !== null)],
   };
-};
-
-const jobRequest = (kind: JobKindName, { id }: Arbiter, { customerId }: QnetdInstance): string => {
-  const options = customerId === null ? '' : `, "options": {"customerId": "${customerId}"}`;
-  return `POST /v1/jobs {"kind": "${kind}", "arbiterId": "${id}"${options}}`;
 };

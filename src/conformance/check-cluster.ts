@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
+import { clusterJob } from '../kernel/findings/actions.ts';
 import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
 import { instanceProbe } from './rules/instance-probe.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
@@ -76,8 +77,8 @@ export class CheckCluster {
         now: this.clock.now(),
         database: await this.installed.read(session, database),
         instance: { host, port: instance.port },
-        rotation: `POST /v1/jobs {"kind": "rotate", "clusterId": "${cluster.id}"}`,
-        repair: `umpire reconcile ${cluster.id}`,
+        rotation: clusterJob('rotate', cluster.id),
+        repair: clusterJob('reconcile', cluster.id),
       },
     };
   }

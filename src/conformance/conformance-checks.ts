@@ -177,6 +177,6 @@ const nothingToCheck = ({ kind }: ConformanceSubject, name: string) => {
   const finding =
     kind === 'cluster'
       ? error('not_onboarded', name, `"${name}" is not onboarded. Onboard it first.`)
-      : error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared. Run a prepare-arbiter job first.`);
+      : error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared. Run "umpire prepare" first.`);
   return conflict(finding.code, finding.message, [finding]);
 };

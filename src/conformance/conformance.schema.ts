@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { CHECK_RESULTS } from './rules/check.ts';
 import { CONFORMANCE_STATES, conformanceState, type KeptCheck } from './rules/judge.ts';
 import { iso } from '../kernel/time.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { actionSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { ConformanceRow } from './conformance.entity.ts';
 import type { CheckedQnetd } from './serving-qnetd.ts';
 import { resource } from '../platform/http/resource.ts';
@@ -19,6 +19,7 @@ const checkSchema = resource('Check', {
     .describe(
       'How to fix a failed check. If it begins with #, paste all of it into a root shell on the host. null for customers if only the MSP can fix it.',
     ),
+  action: actionSchema.nullable().default(null).describe('The fix, if it is one command of Umpire.'),
   since: time.describe('Since when the check has had this result.'),
 });
 

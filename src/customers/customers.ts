@@ -100,7 +100,8 @@ export class Customers {
     return ({ id, name }) => {
       const customerId = byName.get(name.toLowerCase())?.find((other) => other.id !== id)?.id;
       if (customerId === undefined) return [];
-      const message = `Customer ${customerId} has the same name. If they are the same customer, delete one entry. Otherwise rename one.`;
+      const message =
+        'Another customer has the same name. If they are the same customer, delete one entry. Otherwise rename one.';
       return [warning('customer_name_repeated', name, message, { customerId })];
     };
   }

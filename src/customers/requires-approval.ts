@@ -7,6 +7,6 @@ import type { Customer } from './customer.entity.ts';
  */
 export const demandApprovalsWaived = ({ name, requiresApproval }: Customer): void => {
   if (!requiresApproval) return;
-  const detail = `"${name}" requires approvals. POST /v1/customers/{id}/waive-approvals asks a second person to waive them. Then try again.`;
+  const detail = `"${name}" requires approvals. "umpire api POST customers/${id}/waive-approvals" asks a second person to waive them. Then try again.`;
   throw conflict('approvals_required', detail);
 };

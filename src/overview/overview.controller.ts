@@ -1,6 +1,7 @@
 import { Controller, Get, Headers, Query, Res } from '@nestjs/common';
 import { ApiHeader } from '@nestjs/swagger';
 import type { Response } from 'express';
+import { AdviceInterceptor } from '../changes/advice/advice.interceptor.ts';
 import { NamesInterceptor } from '../inventory/names/names.interceptor.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
@@ -24,6 +25,7 @@ export class OverviewController {
     private readonly search: SearchStore,
     private readonly changes: FollowChanges,
     private readonly names: NamesInterceptor,
+    private readonly advice: AdviceInterceptor,
     private readonly streams: EventStreams,
   ) {}
 
@@ -74,6 +76,7 @@ export class OverviewController {
   /** Does for each event what the interceptors do for an answer. */
   private async *checked({ scope }: Caller, changes: AsyncIterable<Change>): AsyncGenerator<ServerEvent> {
     for await (const { id, ...change } of changes)
-      yield change.event === undefined ? { id } : { id, ...(await this.names.fill(scope, eventSchema.parse(change))) };
+      if (change.event === undefined) yield { id };
+      else yield { id, ...(await this.advice.fill(scope, await this.names.fill(scope, eventSchema.parse(change)))) };
   }
 }

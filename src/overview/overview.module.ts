@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ApprovalsModule } from '../access/approvals/approvals.module.ts';
 import { AlertsModule } from '../alerts/alerts.module.ts';
+import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
@@ -31,6 +32,7 @@ import { StatusController } from './status/status.controller.ts';
     ArbitersModule,
     ClustersModule,
     NamesModule,
+    AdviceModule,
     ApprovalsModule,
     FreezeModule,
     JobsModule,

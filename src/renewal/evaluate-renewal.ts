@@ -73,7 +73,7 @@ const leftDue = ({ reason }: Renewal, { id: jobId, state, kind }: Job): Finding 
   warning(
     'rotation_left_it_due',
     kind,
-    `Job ${jobId} ended as "${state}", but a certificate still has to be replaced. See the job's steps.`,
+    `The rotation ended as "${state}", but a certificate still has to be replaced. See the job's steps.`,
     { jobId, state, reason: reason ?? '' },
   );
 

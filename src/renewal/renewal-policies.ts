@@ -121,7 +121,7 @@ export class RenewalPolicies extends IssuingPolicy {
     if (customerId !== null && kind !== 'client')
       throw unprocessable(
         'policy_of_arbiters',
-        'Server certificates belong to the arbiters, not to a customer. Set their policy without customerId.',
+        'Server certificates belong to the arbiters, not to a customer. Set their policy for all customers.',
       );
     return this.database.write(async (tx) => change(tx, await this.policies.find(tx, kind, customerId)));
   }

@@ -29,7 +29,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   CONFORMANCE: {
     title: 'Conformance',
     intro:
-      'Checks that failed. `mend` of each check has its fix: [conformance.md](../conformance.md). An unknown check says why in `evidence.why`. Remove the cause, then `POST …/conformance`.',
+      'Checks that failed. Each check has its fix: [conformance.md](../conformance.md). An unknown check says why in its evidence. Remove the cause, then check again.',
   },
   VOTES: { title: 'Vote states', intro: 'How to read them: [votes.md](../votes.md).' },
   VOTE_ARBITER: { title: 'Vote states: the arbiter and its clients' },

@@ -59,7 +59,7 @@ const expired = ({ host, serial, notAfter }: InstalledCertificate, hasVote: bool
 const endsSoon = ({ host, serial, notAfter }: InstalledCertificate, renewal: KnownRenewal | null): Finding => {
   const stuck = renewal?.finding
     ? `The last rotation failed: ${renewal.finding.message}`
-    : 'GET /v1/renewals says why.';
+    : '"umpire certificates" says why.';
   const message = `The certificate of ${host} expires at ${iso(notAfter)} and has not been renewed. ${stuck}`;
   return warning('certificate_ends_soon', host, message, { serial, notAfter: iso(notAfter) });
 };

@@ -42,7 +42,7 @@ export const jobFromBackup = (kind: string, jobId: string): Finding =>
   warning(
     'job_from_backup',
     jobId,
-    `This ${kind} job had not ended when the backup was made, and was cancelled without touching a host. Check its target with a reconcile job or its conformance.`,
+    `This ${kind} job had not ended when the backup was made, and was cancelled without touching a host. Check its target with "umpire reconcile" or its conformance.`,
     { jobId },
   );
 

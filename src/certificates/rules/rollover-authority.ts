@@ -52,4 +52,4 @@ export const distrustObstacles = (
 };
 
 const notOfInstance = (subject: string): Finding =>
-  error('ca_not_of_instance', subject, 'This arbiter has no such CA. GET /v1/authorities lists its CAs.');
+  error('ca_not_of_instance', subject, 'This arbiter has no such CA. "umpire api GET authorities" lists its CAs.');

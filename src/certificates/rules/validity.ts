@@ -9,7 +9,7 @@ export interface Validity {
 }
 
 const NOT_VALID =
-  'The CA is not valid now. If the clock is right, move its clusters to another qnetd with reconcile jobs, then replace it with a campaign of kind "ca-rollover".';
+  'The CA is not valid now. If the clock is right, move its clusters to another qnetd with "umpire move", then replace it with "umpire campaign ca-rollover".';
 
 export const wholeSecond = (at: Instant): Instant => instant(Math.floor(at / SECOND_MS) * SECOND_MS);
 

@@ -141,7 +141,7 @@ const stepsToDrop = (
   );
 
 export const notPrepared = (name: string): Finding =>
-  error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared: run a prepare-arbiter job first.`);
+  error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared: run "umpire prepare" first.`);
 
 const listFull = ({ arbiter, instance }: JobTarget): Finding => {
   const message = `Port ${instance.port} of "${arbiter.name}" can admit at most ${MAX_NAMED} additional addresses and ranges. Replace the list with --admit-only, or switch the firewall off with --off.`;

@@ -16,7 +16,7 @@ export const refusedByFreeze = ({ reason }: Pick<Freeze, 'reason'>): Refusal => 
   const finding: Finding = error(
     'service_frozen',
     'service',
-    `All work on hosts is frozen (${reason ?? ''}). Try again once the freeze is released (DELETE /v1/freeze). Dry runs and vote monitoring continue.`,
+    `All work on hosts is frozen (${reason ?? ''}). Try again once the freeze is released ("umpire unfreeze"). Dry runs and vote monitoring continue.`,
   );
   return conflict(finding.code, finding.message, [finding]);
 };

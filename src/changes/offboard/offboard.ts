@@ -115,7 +115,7 @@ export class Offboard implements JobKind<Options> {
 }
 
 const unknownNode = (cluster: string, ids: readonly string[]) => {
-  const message = `"${cluster}" has no node ${ids.join(', ')}. Use the ids from GET /v1/clusters/{id}.`;
+  const message = `"${cluster}" has no node ${ids.join(', ')}.`;
   return error('absent_node_unknown', 'options.absentNodes', message);
 };
 

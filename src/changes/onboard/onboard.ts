@@ -54,7 +54,7 @@ const alreadyOnboarded = ({ name }: ClusterWithNodes): Finding =>
   error(
     'already_onboarded',
     name,
-    `"${name}" is already onboarded. Run a verify job to check its vote, or a reconcile job if the cluster has changed.`,
+    `"${name}" is already onboarded. Run "umpire verify" to check its vote, or "umpire reconcile" if the cluster has changed.`,
   );
 
 const stepsFor = (

@@ -245,6 +245,6 @@ const noAnswer = (address: string, port: number): Finding =>
   error('ssh_unreachable', address, `No SSH server answers at ${address}, port ${port}.`);
 
 const keyUnconfirmed = (address: string, fingerprint: string): Finding => {
-  const message = `${address} presents an SSH host key that nobody has confirmed. Compare it on the host itself (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub), then repeat the request with "hostKeys": ["${fingerprint}"].`;
+  const message = `${address} presents an SSH host key that nobody has confirmed. Compare it on the host itself (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub), then repeat this with ${fingerprint} in the file of --host-keys.`;
   return error('host_key_unconfirmed', address, message, { fingerprint });
 };

@@ -32,7 +32,7 @@ export const planRejoin = async ({ target, openHost }: PlanRequest<unknown>): Pr
       ...outdated.map(({ hostId }) => [planned<Input>('rejoin-node', addressOf(hostId), hostId, { hostIds })]),
     ),
     findings: outdated.map(({ hostId, exit }) => {
-      const message = `${describeVersionExit(addressOf(hostId), exit)} This job only brings the node back. If the vote is not ok afterwards, run another reconcile job.`;
+      const message = `${describeVersionExit(addressOf(hostId), exit)} This job only brings the node back. If the vote is not ok afterwards, run "umpire reconcile" again.`;
       return info('node_rejoins', addressOf(hostId), message);
     }),
     quorum: null,

@@ -132,7 +132,7 @@ const stepsFor = (
 };
 
 const notThere = (cluster: string): Finding => {
-  const message = `"${cluster}" has no such certificate. GET /v1/clusters/{id}/certificates lists its certificates.`;
+  const message = `"${cluster}" has no such certificate.`;
   return error('certificate_not_of_cluster', cluster, message);
 };
 

@@ -75,7 +75,7 @@ const demandAccepted = async (work: StepWork<Input>): Promise<void> => {
   if (trial.verdict === 'unclear') {
     // A proof by restart is no way around this: the device would most likely fail in the same way, and lose its vote.
     const advice = trial.why.includes('SEC_ERROR_EXPIRED_CERTIFICATE')
-      ? 'The certificate of qnetd has expired, so restart nothing. Rotate the arbiter first. If that is refused, move its clusters to another qnetd with reconcile jobs.'
+      ? 'The certificate of qnetd has expired, so restart nothing. Rotate the arbiter first. If that is refused, move its clusters to another qnetd with "umpire move".'
       : 'Fix this, then try again.';
     const message = `Testing the new certificate of ${subject} against qnetd did not finish: ${trial.why}. ${advice}`;
     throw new StepFailure(error('certificate_not_proven', subject, message));

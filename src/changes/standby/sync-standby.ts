@@ -108,11 +108,11 @@ const nodesToTry = ({ served }: JobTarget) =>
     .slice(0, MAX_NODES);
 
 export const noStandby = (arbiter: string): Finding =>
-  error('no_standby', arbiter, `"${arbiter}" has no standby. Register a second arbiter with "standbyFor".`);
+  error('no_standby', arbiter, `"${arbiter}" has no standby. Register a second arbiter with --standby-for.`);
 
 /** These are not on record, for example because a corosync.conf was edited by hand. */
 const hasClients = ({ status }: ArbiterFacts, standby: string): Finding[] => {
   if (status.kind !== 'known' || status.value.connectedClients === 0) return [];
-  const message = `Clusters still get their vote from the standby "${standby}". Run a reconcile job for each of them.`;
+  const message = `Clusters still get their vote from the standby "${standby}". Run "umpire reconcile" for each of them.`;
   return [error('standby_in_use', standby, message)];
 };

@@ -82,6 +82,6 @@ const clear = async (session: HostSession, { leftovers, config }: Input): Promis
 };
 
 const kept = (subject: string, cause: Finding): Finding => {
-  const message = `Not everything could be removed from ${subject} (see its leftovers): ${cause.message} Fix this, then run another offboard job.`;
+  const message = `Not everything could be removed from ${subject} (see its leftovers): ${cause.message} Fix this, then run "umpire offboard" again.`;
   return warning('leftovers_kept', subject, message, { cause: cause.code });
 };

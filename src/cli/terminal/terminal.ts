@@ -2,6 +2,7 @@ import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { stringify } from 'csv-stringify/sync';
 import type { Finding } from '../../../client/umpire.ts';
+import { unsaid } from '../../kernel/unsaid.ts';
 import { indented, oneLine, printable } from './text.ts';
 
 export type Format = 'text' | 'json' | 'csv' | 'names';
@@ -121,12 +122,32 @@ export const table = <Row>(rows: readonly Row[], columns: Columns<Row>, width?: 
     .join('\n');
 };
 
-/** What was found, and below it what to do. A remedy is given once, even if several hosts need it. */
-export const findingsText = (findings: readonly Finding[]): string =>
-  findings
-    .map(({ code, severity, subject, message, remedy }, at) => {
-      const isLast = !findings.slice(at + 1).some((later) => later.code === code);
-      const found = `${severity}: ${message.includes(subject) ? '' : `${subject}: `}${message} [${code}]`;
-      return severity !== 'info' && remedy && isLast ? `${found}\n${indented(`What to do: ${remedy}`)}` : found;
+const commandLine = ({ command, hosts }: NonNullable<Finding['action']>): string =>
+  hosts.length === 0 ? `Run: ${command}` : `Run as root on ${hosts.join(', ')}: ${command}`;
+
+/** The lines of advice that add something to the message. */
+const adviceOf = ({ severity, message, remedy, action }: Finding): string[] => {
+  if (severity === 'info') return [];
+  const rest = unsaid(remedy ?? '', message);
+  const isQuoted = action?.hosts.length === 0 && message.includes(`"${action.command}"`);
+  return [...(rest ? [`What to do: ${rest}`] : []), ...(action && !isQuoted ? [commandLine(action)] : [])];
+};
+
+const foundLine = ({ code, severity, subject, subjectName, message }: Finding): string => {
+  const name = subjectName ?? subject;
+  return `${severity}: ${message.includes(name) ? '' : `${name}: `}${message} [${code}]`;
+};
+
+/** What was found, and below it what to do. Advice is given once, after the last finding that needs it. */
+export const findingsText = (findings: readonly Finding[]): string => {
+  const advice = findings.map(adviceOf);
+  return findings
+    .flatMap((finding, at) => {
+      const later = advice.slice(at + 1).flat();
+      return [
+        foundLine(finding),
+        ...(advice[at] ?? []).filter((line) => !later.includes(line)).map((line) => indented(line)),
+      ];
     })
     .join('\n');
+};

@@ -1,4 +1,5 @@
 import { answer, type Sections } from '../../corosync/facts/sections.ts';
+import type { Action } from '../../kernel/action.ts';
 import { failed, met, unknown, type Check, type Verdict } from './check.ts';
 
 const OBSTACLES = ['disabled', 'masked', 'missing', 'requirement-masked', 'condition-failed'] as const;
@@ -17,15 +18,15 @@ export const bootObstaclesOf = (sections: Sections): readonly BootObstacle[] | n
 interface Daemon {
   readonly unit: string;
   readonly packageName: string;
-  /** The command of the job that enables it. */
-  readonly repair: string;
+  /** The job that enables it. */
+  readonly repair: Action;
 }
 
 const adviceOn = (obstacle: BootObstacle, { unit, packageName, repair }: Daemon): string =>
   ({
-    disabled: `${unit} is not enabled. Run "${repair}", which enables it without a restart.`,
-    masked: `${unit} is masked. Run "${repair}", which unmasks and enables it without a restart.`,
-    missing: `The unit file of ${unit} is missing. Install the package ${packageName} if it was removed, then run "${repair}".`,
+    disabled: `${unit} is not enabled. Run "${repair.command}", which enables it without a restart.`,
+    masked: `${unit} is masked. Run "${repair.command}", which unmasks and enables it without a restart.`,
+    missing: `The unit file of ${unit} is missing. Install the package ${packageName} if it was removed, then run "${repair.command}".`,
     'requirement-masked': `${unit} requires corosync.service, which is masked. Run "systemctl unmask corosync.service" on the node.`,
     'condition-failed': `A condition of ${unit} is not met. "systemctl cat ${unit}" on the host lists its conditions.`,
   })[obstacle];
@@ -35,21 +36,23 @@ const bootVerdict = (obstacles: readonly BootObstacle[] | null, daemon: Daemon):
   const { unit } = daemon;
   if (obstacles === null) return unknown({ unit, why: 'the state of the unit could not be read' });
   if (obstacles.length === 0) return met({ unit });
-  return failed(obstacles.map((obstacle) => adviceOn(obstacle, daemon)).join(' '), { unit, obstacles });
+  const mend = obstacles.map((obstacle) => adviceOn(obstacle, daemon)).join(' ');
+  const isRepairable = obstacles.every((obstacle) => obstacle === 'disabled' || obstacle === 'masked');
+  return failed(isRepairable ? { mend, action: daemon.repair } : mend, { unit, obstacles });
 };
 
 interface Probed {
   readonly bootObstacles: readonly BootObstacle[] | null;
 }
 
-export const QNETD_STARTS_AT_BOOT: Check<{ facts: Probed; place: { unit: string }; repair: string }> = {
+export const QNETD_STARTS_AT_BOOT: Check<{ facts: Probed; place: { unit: string }; repair: Action }> = {
   code: 'qnetd_starts_at_boot',
   title: 'qnetd would start after a reboot',
   check: ({ facts, place: { unit }, repair }) =>
     bootVerdict(facts.bootObstacles, { unit, packageName: 'corosync-qnetd', repair }),
 };
 
-export const DEVICE_STARTS_AT_BOOT: Check<{ probe: Probed; repair: string }> = {
+export const DEVICE_STARTS_AT_BOOT: Check<{ probe: Probed; repair: Action }> = {
   code: 'device_starts_at_boot',
   title: 'The device would start after a reboot',
   check: ({ probe, repair }) =>

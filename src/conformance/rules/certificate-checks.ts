@@ -3,7 +3,7 @@ import type { Validity } from '../../certificates/rules/validity.ts';
 import { lifeStage } from '../../certificates/rules/validity.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
 import { failed, met, metIf, unknown, type Verdict } from './check.ts';
-import { removeCertificates } from './fixes.ts';
+import { removeCertificates, type Fix } from './fixes.ts';
 
 /** A certificate in an NSS database, compared with those that this service has issued. */
 export interface InstalledCertificate {
@@ -46,7 +46,7 @@ const noneOf = (
   const shared = certificates.filter((one) => names.has(one.nickname) && !isBad(one));
   if (shared.length === 0) return failed(removeCertificates(host, path, [...names]), evidence);
   return failed(
-    `In ${path}, valid certificates have the same name, ${shared[0]?.nickname}, so they cannot be deleted separately. Run a rotate job to give ${host} a new database.`,
+    `In ${path}, valid certificates have the same name, ${shared[0]?.nickname}, so they cannot be deleted separately. Run "umpire rotate" to give ${host} a new database.`,
     evidence,
   );
 };
@@ -66,7 +66,7 @@ export const noStock = (database: CertificateDatabase): Verdict => noneOf(databa
 export const ownCertificate = (
   { path, certificates }: CertificateDatabase,
   nickname: string,
-  fix: string,
+  fix: Fix,
   now: Instant,
 ): Verdict => {
   if (certificates === null) return unknown({ database: path, ...NOT_READ });

@@ -1,5 +1,7 @@
+import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
+import type { Fix } from './fixes.ts';
 
 /** `unknown`: the host could not be read, or its output was not understood. That never counts as `met` (invariant 21). */
 export const CHECK_RESULTS = ['met', 'failed', 'unknown'] as const;
@@ -10,16 +12,16 @@ export type Evidence = Readonly<Record<string, string | number | boolean | null 
 
 export type Verdict =
   | { readonly result: 'met' | 'unknown'; readonly evidence: Evidence }
-  | { readonly result: 'failed'; readonly evidence: Evidence; readonly mend: string };
+  | { readonly result: 'failed'; readonly evidence: Evidence; readonly mend: string; readonly action?: Action };
 
 export const met = (evidence: Evidence): Verdict => ({ result: 'met', evidence });
 export const unknown = (evidence: Evidence): Verdict => ({ result: 'unknown', evidence });
 /** For a host or daemon that could not be reached, which has an alert of its own. */
 export const unreached = ({ code, message }: Finding): Verdict => unknown({ finding: code, message });
-/** @param mend how to fix it; see `fixes.ts` */
-export const failed = (mend: string, evidence: Evidence): Verdict => ({ result: 'failed', mend, evidence });
-export const metIf = (holds: boolean, mend: string, evidence: Evidence): Verdict =>
-  holds ? met(evidence) : failed(mend, evidence);
+export const failed = (fix: Fix, evidence: Evidence): Verdict =>
+  typeof fix === 'string' ? { result: 'failed', mend: fix, evidence } : { result: 'failed', ...fix, evidence };
+export const metIf = (holds: boolean, fix: Fix, evidence: Evidence): Verdict =>
+  holds ? met(evidence) : failed(fix, evidence);
 
 /** A rule that hosts must meet. */
 export interface Check<Seen> {
@@ -39,6 +41,8 @@ export interface CheckedNow {
   readonly evidence: Evidence;
   /** How to fix it; null unless the check has failed. */
   readonly mend: string | null;
+  /** If the fix is one command of Umpire. Missing in rows from older releases. */
+  readonly action?: Action | null;
 }
 
 /** Whether it is unknown only because the host could not be reached. */
@@ -56,7 +60,8 @@ export const runChecks = <Seen>(
   checks.map(({ code, title, check }) => {
     const verdict = 'seen' in probed ? check(probed.seen) : unreached(probed.unreachable);
     const mend = verdict.result === 'failed' ? clipped(verdict.mend, MAX_FIX_LENGTH) : null;
-    return { code, title, result: verdict.result, subject, evidence: bounded(verdict.evidence), mend };
+    const action = verdict.result === 'failed' ? (verdict.action ?? null) : null;
+    return { code, title, result: verdict.result, subject, evidence: bounded(verdict.evidence), mend, action };
   });
 
 const MAX_TEXT = 300;

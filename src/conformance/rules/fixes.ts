@@ -1,9 +1,14 @@
 import type { InstancePlace } from '../../corosync/qnetd/instance-place.ts';
+import type { Action } from '../../kernel/action.ts';
 
-/*
- * How to fix a failed check. If the text begins with `#`, it can be pasted into a root shell on the host. Otherwise it is a sentence for the
- * user, or a request to this service.
- */
+/** How to fix a failed check. If the text begins with `#`, it can be pasted into a root shell on the host. Otherwise it is for the user. */
+export type Fix = string | { readonly mend: string; readonly action: Action };
+
+/** @param why what is wrong, or has to be done first */
+export const byRunning = (action: Action, why = ''): Fix => ({
+  mend: `${why} Run "${action.command}".`.trimStart(),
+  action,
+});
 
 /** Commands for root's shell on a host. */
 export const commands = (where: string, remark: string, ...lines: readonly string[]): string =>
@@ -24,7 +29,7 @@ const DEFAULTS = '/etc/default/corosync-qnetd';
 export const asPrepared = (where: string, { key, unit }: InstancePlace): string =>
   commands(
     where,
-    'This restarts qnetd, so check restart-impact first. If it does not help, run a prepare-arbiter job.',
+    'This restarts qnetd, so check with umpire restart-safe first. If it does not help, run umpire prepare.',
     ...(key === 'stock'
       ? [
           `{ grep -v '^COROSYNC_QNETD_OPTIONS=' ${DEFAULTS}; echo 'COROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"'; } >${DEFAULTS}.new`,

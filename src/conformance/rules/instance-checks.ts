@@ -1,3 +1,4 @@
+import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { InstancePlace } from '../../corosync/qnetd/instance-place.ts';
 import { Nickname } from '../../corosync/qnetd/nss.ts';
@@ -8,7 +9,7 @@ import { QNETD_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeign, noStock, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
 import { failed, met, metIf, unknown, unreached, type Check, type Evidence, type Verdict } from './check.ts';
 import type { InstanceProbe } from './instance-probe.ts';
-import { asPrepared, commands } from './fixes.ts';
+import { asPrepared, byRunning, commands } from './fixes.ts';
 import { fixedAddressesVerdict, type FirewallSeen } from './firewall-check.ts';
 import { isWithin } from '../../kernel/ip-range.ts';
 import { portVerdict, type GuardedPort } from './port-check.ts';
@@ -26,10 +27,10 @@ export interface InstanceSeen {
   readonly clusters: readonly RegisteredCluster[];
   readonly guard: Omit<GuardedPort, 'elsewhere'>;
   readonly firewall: FirewallSeen;
-  /** The API request for a new server certificate. */
-  readonly rotation: string;
+  /** The job for a new server certificate. */
+  readonly rotation: Action;
   /** The command that prepares the instance. */
-  readonly repair: string;
+  readonly repair: Action;
   readonly now: Instant;
 }
 
@@ -78,7 +79,7 @@ const trustVerdict = (seen: InstanceSeen): Verdict => {
   if (isPkixDisabled === null)
     return notRead(seen, { ...evidence, why: 'the environment of the running process could not be read' });
   if (nss === null) return unknown({ ...evidence, why: 'dpkg does not know the version of libnss3' });
-  return failed(seen.rotation, evidence);
+  return failed(byRunning(seen.rotation), evidence);
 };
 
 const verifiedVerdict = (seen: InstanceSeen): Verdict => {
@@ -222,7 +223,7 @@ export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
     code: 'server_certificate_valid',
     title: 'qnetd’s own certificate was issued by Umpire and is valid',
     // qdevice accepts an expired server certificate and only logs a warning.
-    check: ({ database, rotation, now }) => ownCertificate(database, Nickname.qnetdCert, rotation, now),
+    check: ({ database, rotation, now }) => ownCertificate(database, Nickname.qnetdCert, byRunning(rotation), now),
   },
   ...FIREWALL_CHECKS,
   {

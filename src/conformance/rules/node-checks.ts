@@ -1,3 +1,4 @@
+import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { arbiterAmong } from '../../corosync/facts/guests.ts';
 import { pveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
@@ -10,7 +11,7 @@ import { DEVICE_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeignCa, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
 import { failed, met, metIf, unknown, unreached, type Check, type Verdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
-import { commands } from './fixes.ts';
+import { byRunning, commands } from './fixes.ts';
 import type { InstanceProbe } from './instance-probe.ts';
 import type { NodeProbe } from './node-probe.ts';
 
@@ -23,37 +24,35 @@ export interface NodeSeen {
   readonly instance: { readonly host: string; readonly port: number };
   /** The identity of the arbiter's host, or why it could not be read. */
   readonly arbiter: Pick<InstanceProbe, 'addresses' | 'machineId' | 'hardwareIds'> | { readonly unreachable: Finding };
-  /** The API request for new certificates. */
-  readonly rotation: string;
-  /** The command that reconciles the cluster. */
-  readonly repair: string;
+  /** Gives the cluster new certificates. */
+  readonly rotation: Action;
+  /** Reconciles the cluster. */
+  readonly repair: Action;
   readonly now: Instant;
 }
 
 const NO_CONFIG = { why: 'corosync.conf could not be read' };
 const NOT_RUNNING = { why: 'the running configuration of corosync could not be read' };
-const RECONCILE = 'Run a reconcile job, which corrects this.';
-const RELOAD = 'If corosync.conf is right, reload it with corosync-cfgtool -R. Then run a reconcile job.';
+const RELOAD = 'If corosync.conf is right, reload it with corosync-cfgtool -R.';
 
-const tlsInFile = ({ probe: { config } }: NodeSeen): Verdict => {
+const tlsInFile = ({ probe: { config }, repair }: NodeSeen): Verdict => {
   if (config === null) return unknown(NO_CONFIG);
   const tls = config.quorum.device?.net?.tls ?? null;
-  return metIf(tls === 'required', `quorum.device.net.tls must be required. ${RECONCILE}`, { tls });
+  return metIf(tls === 'required', byRunning(repair, 'quorum.device.net.tls must be required.'), { tls });
 };
 
-const tlsRunning = ({ probe: { running } }: NodeSeen): Verdict => {
+const tlsRunning = ({ probe: { running }, repair }: NodeSeen): Verdict => {
   if (running === null) return unknown(NOT_RUNNING);
   const tls = running.get('quorum.device.net.tls') ?? null;
   const fix = `The running corosync does not have quorum.device.net.tls set to required. ${RELOAD}`;
-  return metIf(tls === 'required', fix, { tls });
+  return metIf(tls === 'required', byRunning(repair, fix), { tls });
 };
 
 const pointsAtInstance = ({ probe: { config, running, hasStoredSide }, instance, repair }: NodeSeen): Verdict => {
   if (hasStoredSide)
-    return failed(
-      `A hand-over was not finished, so the device ignores corosync.conf. Run a reconcile job: "${repair}".`,
-      { hasStoredSide },
-    );
+    return failed(byRunning(repair, 'A hand-over was not finished, so the device ignores corosync.conf.'), {
+      hasStoredSide,
+    });
   if (config === null || running === null) return unknown({ ...NO_CONFIG, ...NOT_RUNNING });
   const net = config.quorum.device?.net ?? null;
   const evidence = {
@@ -64,12 +63,15 @@ const pointsAtInstance = ({ probe: { config, running, hasStoredSide }, instance,
   const holds = evidence.file === evidence.wanted && evidence.running === evidence.wanted;
   return metIf(
     holds,
-    `The device must use ${evidence.wanted}. ${evidence.file === evidence.wanted ? RELOAD : RECONCILE}`,
+    byRunning(
+      repair,
+      `The device must use ${evidence.wanted}.${evidence.file === evidence.wanted ? ` ${RELOAD}` : ''}`,
+    ),
     evidence,
   );
 };
 
-const isAsCounted = ({ probe: { config } }: NodeSeen): Verdict => {
+const isAsCounted = ({ probe: { config }, repair }: NodeSeen): Verdict => {
   if (config === null) return unknown(NO_CONFIG);
   const nodes = config.nodes.length;
   if (nodes === 0) return unknown({ why: 'corosync.conf lists no node' });
@@ -79,7 +81,7 @@ const isAsCounted = ({ probe: { config } }: NodeSeen): Verdict => {
   const has = device && { algorithm: device.net?.algorithm ?? null, votes: device.votes ?? nodes - 1 };
   return metIf(
     has?.algorithm === wanted.algorithm && has.votes === wanted.votes,
-    `With ${nodes} nodes, the device must use ${wanted.algorithm} with ${wanted.votes} votes. ${RECONCILE}`,
+    byRunning(repair, `With ${nodes} nodes, the device must use ${wanted.algorithm} with ${wanted.votes} votes.`),
     {
       nodes,
       algorithm: has?.algorithm ?? null,
@@ -116,7 +118,7 @@ const isNotTheArbiter = ({ address, probe, arbiter, instance }: NodeSeen): Verdi
     return unknown({ why: 'the guests of the cluster or the MAC addresses of the arbiter could not be read' });
   return metIf(
     isApart,
-    'The arbiter runs on this node, so both fail together. Run a reconcile job with the option "toArbiterId" and an arbiter outside the cluster. If the machines are in fact different and one is a copy of the other, give it a new machine id (systemd-machine-id-setup).',
+    'The arbiter runs on this node, so both fail together. Run "umpire move" with --to and an arbiter outside the cluster. If the machines are in fact different and one is a copy of the other, give it a new machine id (systemd-machine-id-setup).',
     { sharedAddresses: shared, sameMachineId: probe.machineId === arbiter.machineId },
   );
 };
@@ -156,7 +158,7 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
     code: 'client_certificate_valid',
     title: 'The node’s certificate was issued by Umpire and is valid',
     // qnetd only notices an invalid certificate at the next connection.
-    check: ({ database, rotation, now }) => ownCertificate(database, Nickname.clusterCert, rotation, now),
+    check: ({ database, rotation, now }) => ownCertificate(database, Nickname.clusterCert, byRunning(rotation), now),
   },
   {
     code: 'key_file_private',

@@ -1,7 +1,9 @@
+import type { Action } from '../../kernel/action.ts';
 import { failed, met, unknown, type Evidence, type Verdict } from './check.ts';
 import { everyAddress, contains, listed, union, without, type AddressRanges } from '../../kernel/address-ranges.ts';
 import { addressText, ipAddress, type IpAddress } from '../../kernel/ip-address.ts';
 import { ipRange } from '../../kernel/ip-range.ts';
+import { byRunning, type Fix } from './fixes.ts';
 import { admittedBy } from './nft-admitted.ts';
 import type { Ruleset } from './nft-ruleset.ts';
 
@@ -15,8 +17,8 @@ export interface GuardedPort {
   readonly others: readonly string[];
   /** The other addresses from which clients are connected. */
   readonly elsewhere: readonly string[];
-  /** The API request for a firewall that admits only these addresses. */
-  readonly firewall: string;
+  /** The job for a firewall that admits only these addresses. */
+  readonly firewall: Action;
   /** null if it could not be read. */
   readonly ruleset: Ruleset | null;
   /** Whether there are old iptables rules, which nft does not show; null if unknown. */
@@ -87,10 +89,10 @@ const describe = (family: 4 | 6, strangers: AddressRanges, allowed: AddressRange
   return named?.join(', ') ?? 'many addresses';
 };
 
-const fixFor = ({ arbiter, port, elsewhere, firewall }: GuardedPort, isOpen: boolean): string => {
+const fixFor = ({ arbiter, port, elsewhere, firewall }: GuardedPort, isOpen: boolean): Fix => {
   if (elsewhere.length > 0)
     return `Clients are connected to port ${port} from ${elsewhere.slice(0, 10).join(', ')}. These are not addresses of known nodes, so a firewall would block them. Find out first which machines they are (see the check clients_known).`;
   return isOpen
-    ? firewall
-    : `The firewall on ${arbiter} blocks nodes from port ${port}. Run "nft list ruleset" there to find the rule. If it is one of Umpire's own, update it: ${firewall}`;
+    ? byRunning(firewall)
+    : `The firewall on ${arbiter} blocks nodes from port ${port}. Run "nft list ruleset" there to find the rule. If it is one of Umpire's own, update it with "${firewall.command}".`;
 };

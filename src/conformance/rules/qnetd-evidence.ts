@@ -42,5 +42,5 @@ export const checksOfQnetd = (
 export const forCustomer = (check: KeptCheck): KeptCheck => {
   const visible = new Set([...WHY_UNKNOWN, ...(VISIBLE[check.code]?.evidence ?? [])]);
   const evidence = Object.fromEntries(Object.entries(check.evidence).filter(([name]) => visible.has(name)));
-  return { ...check, evidence, mend: null };
+  return { ...check, evidence, mend: null, action: null };
 };

@@ -40,7 +40,7 @@ const RULES: readonly Rule[] = [
     subject: 'quorum.device',
     forbids: ({ conf }) => hasDevice(conf),
     because: 'The cluster already has a quorum device.',
-    instead: 'Run a reconcile job, which adopts it.',
+    instead: 'Run "umpire reconcile", which adopts it.',
     source: 'pcs quorum.py:add_device and pvecm.pm:setup_qdevice refuse it as well',
   },
   {

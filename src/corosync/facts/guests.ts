@@ -40,6 +40,6 @@ export const arbiterAmong = (
   const own = new Set(arbiterIds);
   const guest = guests.find(({ hardwareIds }) => hardwareIds.some((id) => own.has(id)))?.name;
   if (guest === undefined) return null;
-  const message = `The arbiter has the MAC address or UUID of ${guest}, a guest of this cluster, so it fails together with that node. Run a reconcile job with the option "toArbiterId" and an arbiter outside the cluster. If that guest is only an old copy of the arbiter, delete it or give it new MAC addresses and a new UUID.`;
+  const message = `The arbiter has the MAC address or UUID of ${guest}, a guest of this cluster, so it fails together with that node. Run "umpire move" with --to and an arbiter outside the cluster. If that guest is only an old copy of the arbiter, delete it or give it new MAC addresses and a new UUID.`;
   return { guest, message };
 };

@@ -27,7 +27,7 @@ export const brokenStandby = ({ arbiter, standby, instances, tests, ignore }: St
       const problem = `The standby "${standby.name}" failed its last test on port ${port}: ${test.finding.message}`;
       const params = { port, cause: test.finding.code, jobId: test.jobId ?? '' };
       if (ignore) return [warning('standby_test_failed', standby.name, problem, params)];
-      const advice = `Repair that, and run "umpire test-standby ${qnetdArguments(arbiter, customerId)}", which does not need the arbiter. To promote it as it is, send "ignoreFailedTests": true.`;
+      const advice = `Repair that, and run "umpire test-standby ${qnetdArguments(arbiter, customerId)}", which does not need the arbiter. To promote it as it is, choose to ignore the failed tests.`;
       return [error('standby_test_failed', standby.name, `${problem} ${advice}`, params)];
     })
     .slice(0, MAX_FINDINGS);

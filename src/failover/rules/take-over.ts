@@ -11,7 +11,7 @@ export const nothingToRebuild = (arbiter: string): Finding =>
   error(
     'arbiter_not_prepared',
     arbiter,
-    `The arbiter "${arbiter}" has no prepared instance: correct its entry, and run a prepare-arbiter job.`,
+    `The arbiter "${arbiter}" has no prepared instance: correct its entry, and run "umpire prepare".`,
   );
 
 export interface TakeOver {

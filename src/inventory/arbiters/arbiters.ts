@@ -163,7 +163,7 @@ const wrongCredential = () => {
 };
 
 const oldAddressInUse = ({ name, address }: Arbiter, clusterIds: readonly string[]): Finding => {
-  const message = `Onboarded clusters still connect to ${address}. Run a reconcile job for each, or a move campaign for all, which rewrites "host:" in corosync.conf. Keep the old address reachable until then.`;
+  const message = `Onboarded clusters still connect to ${address}. Run "umpire reconcile" for each, or a move campaign for all, which rewrites "host:" in corosync.conf. Keep the old address reachable until then.`;
   return warning('clusters_use_old_address', name, message, { clusterIds });
 };
 

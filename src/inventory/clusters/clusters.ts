@@ -91,7 +91,7 @@ export class Clusters {
       if (name === undefined || name === before.name) return before;
       demandIdle(
         before,
-        'Its name is part of its certificates. Rename it on its nodes and run a reconcile job, or off-board it first.',
+        'Its name is part of its certificates. Rename it on its nodes and run "umpire reconcile", or off-board it first.',
       );
       const foldedName = foldClusterName(name as ClusterName);
       const after = { ...before, name, foldedName, version: before.version + 1, updatedAt: this.clock.now() };
@@ -110,7 +110,7 @@ export class Clusters {
       demandMatch(ifMatch, cluster.version);
       demandIdle(
         cluster,
-        'Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, use POST /v1/clusters/{id}/forget.',
+        `Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, run "umpire api POST clusters/${id}/forget".`,
       );
       await this.remove(tx, caller.actor, cluster);
     });

@@ -33,7 +33,7 @@ interface Peer {
 
 type Open = (key: HostKey) => HostSession;
 
-const HOW_TO_NAME = 'give `umpire onboard` the addresses of all nodes, or send "otherNodes"';
+const HOW_TO_NAME = 'give `umpire onboard` the addresses of all nodes';
 
 /**
  * Finds a cluster from the address of one node, and stores nothing. It logs in only to hosts that the request names or that the first
@@ -189,7 +189,7 @@ const notLoggedIn = ({ address, port, fingerprint }: HostKey): Finding => {
       address,
       `No SSH server answers at ${address}, port ${port}. Check the address, the port and firewalls.`,
     );
-  const message = `The SSH host key of ${address} is not confirmed. Compare ${fingerprint} on the host, then repeat the request with it in "hostKeys".`;
+  const message = `The SSH host key of ${address} is not confirmed. Compare ${fingerprint} on the host, then repeat this with it in the file of --host-keys.`;
   return error('host_key_unconfirmed', address, message, { fingerprint });
 };
 
@@ -204,11 +204,11 @@ const noAddress = ({ nodeId }: ListedNode, member: string): Finding => {
 };
 
 const notReached = ({ nodeId }: ListedNode, { address }: HostKey): Finding => {
-  const message = `Node ${nodeId} answers at none of the addresses that its cluster knows. If ${address} is not its SSH address, correct it with PATCH /v1/clusters/{id}/nodes/{nodeId}.`;
+  const message = `Node ${nodeId} answers at none of the addresses that its cluster knows. If ${address} is not its SSH address, give the right one.`;
   return warning('node_not_reached', address, message);
 };
 
 const toConfirm = ({ nodeId }: ListedNode, { address, fingerprint }: HostKey): Finding => {
-  const message = `Compare ${fingerprint ?? ''} on node ${nodeId} (${address}). Then send it in "hostKeys" or, once the cluster is registered, POST /v1/host-keys/{id}/confirm.`;
+  const message = `Compare ${fingerprint ?? ''} on node ${nodeId} (${address}). Then give it to --host-keys or, once the cluster is registered, to "umpire keys confirm".`;
   return warning('host_key_unconfirmed', address, message, { fingerprint: fingerprint ?? '' });
 };

@@ -129,7 +129,7 @@ export class Nodes {
 
 export const demandNoJob = ({ jobId }: Cluster): void => {
   if (jobId === null) return;
-  const message = `Job ${jobId} is changing this cluster. Wait for it to end: "umpire watch ${jobId}". If it is frozen, that command says how to end it. If the cluster no longer exists, use POST /v1/clusters/{id}/forget.`;
+  const message = `A job is changing this cluster. Wait for it to end: "umpire watch ${jobId}". If it is frozen, that command says how to end it. If the cluster no longer exists, forget it.`;
   throw conflict('cluster_busy', message);
 };
 

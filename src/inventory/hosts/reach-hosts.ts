@@ -129,7 +129,7 @@ const unconfirmed = (host: HostRef, fingerprint: string | null): Finding =>
     'host_key_unconfirmed',
     host.address,
     fingerprint === null
-      ? `The service has not been able to read the SSH host key of ${host.address}. Make the host reachable, then confirm its key (GET /v1/host-keys?status=unconfirmed).`
-      : `The SSH host key of ${host.address} is not confirmed. Compare ${fingerprint} on the host, then POST /v1/host-keys/${host.hostKeyId}/confirm.`,
+      ? `The service has not been able to read the SSH host key of ${host.address}. Make the host reachable, then confirm its key with "umpire keys confirm".`
+      : `The SSH host key of ${host.address} is not confirmed. Compare ${fingerprint} on the host, then confirm it with "umpire keys confirm".`,
     { hostKeyId: host.hostKeyId, ...(fingerprint === null ? {} : { fingerprint }) },
   );

@@ -2,7 +2,8 @@ import { each, type Declarations } from './declaration.ts';
 
 export const AGENTS = {
   invalid_report_target: {
-    remedy: '`options.reportTo` is `https://HOST`, perhaps with `:PORT` and a path; no user, query or fragment.',
+    remedy:
+      'The address to which agents report is an https URL, perhaps with a port and a path; no user, query or fragment.',
   },
   report_target_in_the_open: {
     remedy: 'With http to a name or a public address, anybody on the way could read the tokens. Use an https URL.',
@@ -11,7 +12,7 @@ export const AGENTS = {
     remedy:
       'A warning: http to a private address. That is fine in a network that only you use; otherwise put TLS in front of the service.',
   },
-  agent_installed: { remedy: 'Run `remove-agent` first. A new agent gets new tokens.' },
+  agent_installed: { remedy: 'Remove the agents first. A new agent gets new tokens.' },
   curl_missing: { remedy: 'curl was there when the job was planned, and is now missing. Try again.' },
   agent_not_written: {
     remedy:
@@ -26,13 +27,13 @@ export const AGENTS = {
   },
   agent_heard_elsewhere: {
     remedy:
-      "Something other than this service answered the node's report. Check where `reportTo` leads from that node.",
+      "Something other than this service answered the node's report. Check where its address for reports leads from that node.",
   },
   ...each(['agent_not_stopped', 'agent_not_removed'], {
-    remedy: '`systemctl status umpire-agent`, `mount` on that node; then run `remove-agent` again.',
+    remedy: '`systemctl status umpire-agent`, `mount` on that node; then remove the agents again.',
   }),
   agent_left_behind: {
     remedy:
-      'The token is refused, but the files are still on the node. Fix `params.cause`, then run `remove-agent` again.',
+      'The token is refused, but the files are still on the node. Fix what the message names, then remove the agents again.',
   },
 } satisfies Declarations;

@@ -35,7 +35,7 @@ export const API_ACCESS = {
   }),
   subject_refused: {
     status: 403,
-    remedy: 'An administrator has locked out this person. `GET /v1/refused-subjects` says why.',
+    remedy: 'An administrator has locked out this person. `umpire api GET refused-subjects` says why.',
     see: ['access.md#an-identity-provider'],
   },
   same_person: {

@@ -25,12 +25,11 @@ export const API_CONFLICTS = {
   }),
   approvals_required: {
     remedy:
-      'One person alone cannot switch `requiresApproval` off, or delete or erase a customer that has it. `POST /v1/customers/{id}/waive-approvals`, have somebody else approve, and try again.',
+      'One person alone cannot switch approvals off, or delete or erase a customer that requires them. Ask to waive the approvals, have somebody else approve that, and try again.',
   },
   approvals_not_required: { remedy: 'This customer needs no approvals, so there is nothing to waive.' },
   oidc_not_configured: {
-    remedy:
-      'No identity provider is configured, so there is no person to lock out. To revoke a token of Umpire: `DELETE /v1/tokens/{id}`.',
+    remedy: 'No identity provider is configured, so there is no person to lock out. Revoke the token instead.',
   },
   token_of_environment: {
     remedy:
@@ -52,7 +51,7 @@ export const API_CONFLICTS = {
     remedy: 'The fingerprint you compared is not the one that the host shows. Do not confirm it before you know why.',
   },
   changed_meanwhile: { remedy: 'It changed at this very moment. Look at it, and try again.' },
-  delivery_pending: { remedy: 'It is being delivered. `nextAttemptAt` says when the next attempt is.' },
+  delivery_pending: { remedy: 'It is being delivered. Wait for the next attempt.' },
   report_not_ready: { remedy: 'The report is still being made. Ask again until its state is `done`.' },
   report_failed: {
     remedy: 'The report could not be made. Its finding says why: reports.',
@@ -70,15 +69,14 @@ export const API_CONFLICTS = {
   too_many_reports: {
     remedy: 'Fifty reports are already waiting for this customer, or for the MSP. Wait until some are done.',
   },
-  nothing_selected: { remedy: "No onboarded cluster matches the campaign's `selector`." },
+  nothing_selected: { remedy: 'No onboarded cluster matches what the campaign selects.' },
   rollover_under_way: { remedy: "Another campaign is already rolling over this arbiter's CA. Resume or abort it." },
   ...each(['standby_exists', 'arbiter_is_standby', 'host_taken'], {
     remedy: 'An arbiter has at most one standby, which needs a host of its own and takes no clusters or jobs.',
     see: ['failover.md#keep-a-standby'],
   }),
   restore_pending: {
-    remedy:
-      'The hosts are still being compared with the restored database. Wait until `GET /v1/restore` has `comparedAt`.',
+    remedy: 'The hosts are still being compared with the restored database. Try again when that is done.',
   },
   ...each(['campaign_over', 'campaign_not_running'], {
     remedy: "This is not possible in the campaign's present state.",
@@ -92,7 +90,7 @@ export const API_CONFLICTS = {
   job_not_cancellable: { remedy: 'The job has ended, is already undoing, or only goes forward.' },
   job_not_frozen: { remedy: 'Only a frozen job can be retried or undone. Request a new one.' },
   service_frozen: {
-    remedy: 'Somebody has frozen all work on hosts. `GET /v1/freeze` says who and why. Wait for the release.',
+    remedy: 'Somebody has frozen all work on hosts. Find out why, and run `umpire unfreeze` when the reason is gone.',
     see: ['jobs.md#stopped-by-a-freeze'],
   },
   kek_not_everywhere: {

@@ -58,7 +58,7 @@ export const API = {
   rule_of_arbiters: {
     status: 422,
     remedy:
-      'This alert rule is about arbiters, which belong to no customer. Set it without `customerId`, with a token of no customer.',
+      'This alert rule is about arbiters, which belong to no customer. Set it for all customers, with a token of no customer.',
   },
   idempotency_key_reused: { status: 422, remedy: 'This key was used for a different request.' },
   precondition_required: { status: 428, remedy: 'Send `If-Match` with the ETag that you read.' },
@@ -66,7 +66,7 @@ export const API = {
   head_too_large: { status: 431, remedy: 'Shorten the URL or the headers.' },
   internal_error: {
     status: 500,
-    remedy: 'A bug in the service. Its log has the details under this `requestId`. Report it.',
+    remedy: "A bug in the service. Its log has the details under this request's id. Report it.",
   },
   audit_checkpoints_unreadable: {
     status: 503,

@@ -1,17 +1,17 @@
 import { each, type Declarations } from './declaration.ts';
 
 export const ARBITER = {
-  arbiter_not_prepared: { remedy: 'Run a `prepare-arbiter` job first.' },
+  arbiter_not_prepared: { remedy: 'Run `umpire prepare` first.' },
   already_prepared: { remedy: 'Nothing to do: it has a certificate from Umpire and demands TLS.' },
   arbiter_is_a_guest: {
     remedy:
-      'The arbiter is a guest of the cluster (`params.guest`). Use an arbiter outside it. If that guest is only an old copy, delete it or change its MAC addresses and UUID.',
+      'The arbiter is a guest of the cluster. Use an arbiter outside it. If that guest is only an old copy, delete it or change its MAC addresses and UUID.',
     see: ['onboarding.md#an-arbiter-inside-its-cluster'],
   },
   arbiter_is_a_node: { remedy: 'The arbiter runs corosync, or is a node of this cluster. Use a separate host.' },
   arbiter_in_use: {
     remedy:
-      'Its qnetd has clients with certificates of another CA, and preparing it would lock them out. Prepare a qnetd for each customer instead (`customerId`), and adopt their clusters with `reconcile` jobs (`"to": "own"`). If it is a customer\'s qnetd already, it belongs to another installation: use other ports. If it is this installation\'s, the records are out of date: `umpire api POST restore`.',
+      "Its qnetd has clients with certificates of another CA, and preparing it would lock them out. Prepare a qnetd for each customer instead (`umpire prepare --customer`), and adopt their clusters with `umpire reconcile --option to=own`. If it is a customer's qnetd already, it belongs to another installation: use other ports. If it is this installation's, the records are out of date: `umpire api POST restore`.",
     see: ['backups.md#if-the-key-file-is-lost'],
   },
   arbiter_full: {
@@ -54,7 +54,7 @@ export const ARBITER = {
   qnetd_privileged: { remedy: "qnetd runs as root. Restore Debian's unit, which has `User=coroqnetd`." },
   qnetd_timeout: {
     remedy:
-      "The service cannot reach qnetd's port on the arbiter: `params` and `GET /v1/arbiters/{id}` have it (5410 and up, or 5403 if shared). Open it in every firewall, for the service and for the nodes.",
+      "The service cannot reach qnetd's port on the arbiter (5410 and up, or 5403 if shared). Open it in every firewall, for the service and for the nodes.",
   },
   qnetd_refused: { remedy: 'Nothing listens on the port. `systemctl status corosync-qnetd`.' },
   qnetd_unreachable: { remedy: "The arbiter's name does not resolve, or there is no route to it." },
@@ -71,31 +71,31 @@ export const ARBITER = {
   },
   arbiter_address_loopback: {
     remedy:
-      "The arbiter's address is written to the nodes, so it must lead from them to the arbiter. Change it on the arbiter's page, or with `umpire api PATCH arbiters/ID address=ADDRESS`. If it is a name, also check `/etc/hosts` on the node.",
+      "The arbiter's address is written to the nodes, so it must lead from them to the arbiter. Change it on the arbiter's page. If it is a name, also check `/etc/hosts` on the node.",
   },
   arbiter_not_gone: {
     remedy:
-      'The arbiter answers, so the steps on it are needed too: leave `arbiterGone` out. If it was cut off a moment ago, try again after half a minute.',
+      'The arbiter answers, so the steps on it are needed too: leave `--arbiter-gone` out. If it was cut off a moment ago, try again after half a minute.',
   },
   arbiter_left_behind: {
     remedy:
-      'Nothing to do now. If that host ever comes back, delete `params.database` there before it is on the network.',
+      "Nothing to do now. If that host ever comes back, delete qnetd's NSS database there before it is on the network.",
   },
   instance_not_named: {
-    remedy: 'This arbiter has a qnetd for each customer. Name one: `"options": {"customerId": "…"}`.',
+    remedy: 'This arbiter has a qnetd for each customer. Name one with `--customer`.',
   },
   instance_not_there: {
     remedy:
-      'For `move`: run a `prepare-arbiter` job for this customer first. With `"to": "shared"`: this arbiter has no shared qnetd.',
+      'Run `umpire prepare --customer` for this customer first. With `--to shared`: this arbiter has no shared qnetd.',
   },
-  name_not_confirmed: { remedy: "Erasure: send the customer's name as `GET /v1/customers/{id}` shows it." },
+  name_not_confirmed: { remedy: 'To erase a customer, give its name exactly as `umpire customers` shows it.' },
   ...each(['cluster_still_there', 'instance_still_there', 'job_still_there'], {
     remedy: 'Erasure: first remove what the finding names.',
     see: ['erasure.md'],
   }),
   instance_in_use: {
     remedy:
-      '`retire-instance`: off-board and delete its clusters, or `move` them; `GET /v1/arbiters/{id}/clients` names who is connected. If the message names clusters that still depend on the qnetd or its host, run `umpire reconcile CLUSTER` for each.',
+      'Off-board and delete its clusters, or move them. `umpire restart-safe` names the clusters that are connected. If the message names clusters that still depend on the qnetd or its host, run `umpire reconcile` for each.',
   },
   database_not_deleted: {
     remedy:

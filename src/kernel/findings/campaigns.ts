@@ -1,26 +1,28 @@
+import { command } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 
 export const CAMPAIGNS = {
   campaign_member_failed: {
     remedy:
-      'The job of one cluster did not succeed. Its steps and transcript say why: `GET /v1/jobs/{jobId}`. Then resume or abort.',
+      'The job of one cluster did not succeed. `umpire log` says why. Then run `umpire campaign resume` or `umpire campaign abort`.',
     see: ['campaigns.md#what-stops-a-campaign'],
   },
   vote_lost_during_campaign: {
     remedy:
-      'A vote was lost on an arbiter where the campaign was working (`params.clusterId`). `GET /v1/clusters/{id}/vote` says why. Fix it, then resume.',
+      'A vote was lost on an arbiter where the campaign was working. `umpire vote` says why. Fix it, then run `umpire campaign resume`.',
     see: ['campaigns.md#what-stops-a-campaign'],
   },
   rollover_rests: {
-    remedy: 'Nothing to do: the phase `subject` of a rollover is complete, and the next one begins at `params.until`.',
+    remedy: 'Nothing to do: this phase of the rollover is complete, and the next one begins by itself.',
   },
   older_job_under_way: {
     remedy:
-      'A job from before this phase of a rollover is still running and may install an old certificate. If it is frozen, it waits for you: `GET /v1/jobs/{jobId}`.',
+      'A job from before this phase of a rollover is still running and may install an old certificate. If it is frozen, it waits for you: `umpire jobs --state frozen`.',
   },
   awaits_renewal: {
     remedy:
-      "The rollover leaves this cluster's certificates to the automatic renewal. `GET /v1/renewals` says when, and what it waits for.",
+      "The rollover leaves this cluster's certificates to the automatic renewal. `umpire certificates` says when, and what it waits for.",
+    action: command('certificates'),
   },
   phase_not_reached: {
     remedy:

@@ -1,3 +1,5 @@
+import type { Action } from '../action.ts';
+import type { Circumstances } from './actions.ts';
 import { AGENTS } from './agents.ts';
 import { API } from './api.ts';
 import { API_ACCESS } from './api-access.ts';
@@ -78,3 +80,6 @@ export const remedyFor = (code: string): string | null => {
   const pages = declaration.see?.map((page) => `docs/${page}`);
   return pages ? `${declaration.remedy} See ${pages.join(' and ')}.` : declaration.remedy;
 };
+
+export const actionFor = (code: string, circumstances: Circumstances): Action | null =>
+  DECLARATIONS.get(code)?.action?.(circumstances) ?? null;

@@ -1,3 +1,4 @@
+import { command } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const CERTIFICATES = {
@@ -10,7 +11,9 @@ export const CERTIFICATES = {
     remedy: 'The signing key does not belong to the CA. Restore the right key, or replace the CA.',
     see: ['rollover.md'],
   },
-  ca_not_of_instance: { remedy: 'This `caId` belongs to another arbiter. `GET /v1/authorities` lists the right one.' },
+  ca_not_of_instance: {
+    remedy: 'This CA belongs to another arbiter. `umpire api GET authorities` lists the right one.',
+  },
   ca_distrusted: { remedy: 'This CA was taken out of use for good. Start a rollover to the next one.' },
   ca_issues: { remedy: 'This CA is in use. A rollover replaces it first.', see: ['rollover.md'] },
   ca_in_use: {
@@ -54,12 +57,13 @@ export const CERTIFICATES = {
   ),
   certificate_expired: {
     remedy:
-      'The host is still connected, but will be refused at its next handshake. Do not restart qnetd or qdevice. First give it a new certificate with a `rotate` job.',
+      'The host is still connected, but will be refused at its next handshake. Do not restart qnetd or qdevice. First give it a new certificate with `umpire rotate`.',
     see: ['renewal.md'],
   },
   certificate_ends_soon: {
     remedy:
-      'This certificate should have been renewed by now. `GET /v1/renewals` says what it waits for, and why the last attempt failed.',
+      'This certificate should have been renewed by now. `umpire certificates` says what it waits for, and why the last attempt failed.',
+    action: command('certificates'),
     see: ['renewal.md'],
   },
   latent_expiry: {
@@ -68,20 +72,21 @@ export const CERTIFICATES = {
   },
   ca_trust_taken: {
     remedy:
-      'Somebody removed the trust in the CA from the arbiter\'s NSS database. `{"kind": "trust-ca", "arbiterId": "…", "options": {"caId": "…"}}` restores it without a restart. `GET /v1/authorities` has the id.',
+      "Somebody removed the trust in the CA from the arbiter's NSS database. A job of the kind `trust-ca` restores it without a restart.",
+    see: ['rollover.md#the-jobs'],
   },
   rotation_left_it_due: {
     remedy:
       "A rotation has finished, but a certificate is still due. Read the job's steps. The next attempt comes by itself.",
   },
   rotation_not_planned: { remedy: 'The service could not plan the rotation. Its log says why.' },
-  invalid_validity: { remedy: 'Choose a lifetime within the limits in `params`, in whole minutes.' },
+  invalid_validity: { remedy: 'Choose a lifetime within the limits that the message names, in whole minutes.' },
   ...each(['renewal_window_too_long', 'renewal_window_too_short'], {
-    remedy: 'Choose `renewBeforeMinutes` within the limits in `params`, or null.',
+    remedy: 'Choose how early to renew within the limits that the message names, or leave it empty.',
     see: ['renewal.md#how-long-they-live'],
   }),
   policy_of_arbiters: {
-    remedy: 'Server certificates do not belong to a customer: leave `customerId` out, and use a token of the MSP.',
+    remedy: 'Server certificates do not belong to a customer: name none, and use a token of the MSP.',
   },
   ...each(['invalid_cron', 'unknown_time_zone', 'invalid_duration', 'schedule_never_opens'], {
     remedy: 'The schedule was refused. The message says what the field may contain.',

@@ -6,7 +6,7 @@ export const CHANGED_CLUSTER = {
   }),
   config_outdated: {
     remedy:
-      'The node missed a change of `corosync.conf`, and its corosync exits at every start. Run `umpire reconcile CLUSTER`, or `umpire retry` if a job is frozen: both bring it back. The vote reports this as `corosync_down`.',
+      'The node missed a change of `corosync.conf`, and its corosync exits at every start. Run `umpire reconcile`, or `umpire retry` if a job is frozen: both bring it back. The vote reports this as `corosync_down`.',
     see: ['reconcile.md#a-node-that-missed-a-change'],
   },
   node_rejoins: { remedy: 'The job only brings that node back. Run another one if the vote is not `ok` afterwards.' },
@@ -14,11 +14,11 @@ export const CHANGED_CLUSTER = {
     remedy:
       'Umpire cannot prove that the repair is safe; the message says why. Copy `/etc/corosync/corosync.conf` from a member, then run `systemctl reset-failed; systemctl restart corosync` on the node. Start `corosync-qdevice` if the cluster has a device.',
   },
-  node_absent: { remedy: 'Bring the node back. If it is switched off for good, name it in `deadNodes`.' },
-  dead_node_online: { remedy: 'Take the node out of `deadNodes`, or switch it off and wait 15 s for qnetd to notice.' },
+  node_absent: { remedy: 'Bring the node back. If it is switched off for good, name it with `--dead`.' },
+  dead_node_online: { remedy: 'Take the node out of `--dead`, or switch it off and wait 15 s for qnetd to notice.' },
   ...each(['node_not_found', 'cluster_not_found'], {
     remedy:
-      'The findings before this one say why a login failed. If a node has a new SSH address, send it in `addresses`.',
+      'The findings before this one say why a login failed. If a node has a new SSH address, give it with `--address`.',
   }),
   credential_not_own: {
     remedy:
@@ -31,7 +31,7 @@ export const CHANGED_CLUSTER = {
   node_left: {
     remedy: 'Unless it belongs to another cluster, keep corosync on that machine from starting with its old file.',
   },
-  device_provisional: { remedy: 'Run another `reconcile` job when the nodes have changed.' },
+  device_provisional: { remedy: 'Run `umpire reconcile` again when the nodes have changed.' },
   rename_pending: { remedy: 'Do the next step, which the message names.', see: ['reconcile.md#renaming'] },
   hand_over_too_slow: {
     remedy:
@@ -45,7 +45,7 @@ export const CHANGED_CLUSTER = {
   hand_over_not_stored: { remedy: 'Free some space in `/etc` and `/usr/local` on that node, then try again.' },
   previous_qnetd_away: {
     remedy:
-      'The job cannot go back, because the qnetd that the cluster had before does not answer. The cluster keeps its vote at the new one. Start the previous qnetd and retry the job, or give the job up and run a reconcile job.',
+      'The job cannot go back, because the qnetd that the cluster had before does not answer. The cluster keeps its vote at the new one. Start the previous qnetd and retry the job, or give the job up and run `umpire reconcile`.',
     see: ['reconcile.md'],
   },
   planned_by_earlier_version: {

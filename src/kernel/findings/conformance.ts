@@ -9,7 +9,7 @@ export const CONFORMANCE = {
   process_unprivileged: { remedy: 'Somebody changed `User=` or started qnetd by hand. The fix restores the unit.' },
   trust_restorable: {
     remedy:
-      'Run the `rotate` job that is given as the fix. Until then, undoing an off-boarding or a revocation can leave nodes without their vote (`certificate_still_refused`).',
+      'Run `umpire rotate` as the fix gives it. Until then, undoing an off-boarding or a revocation can leave nodes without their vote (`certificate_still_refused`).',
   },
   room_left: {
     remedy: 'The qnetd is nearly full. Raise its `LimitNOFILE`, or move clusters to another.',
@@ -30,14 +30,14 @@ export const CONFORMANCE = {
   },
   ...each(['split_decided', 'standby_ready'], {
     remedy:
-      'The latest test failed, and the fix says why. Correct that, then run a `prove-arbiter` or `sync-standby` job.',
+      'The latest test failed, and the fix says why. Correct that, then test the arbiter again, or its standby with `umpire test-standby`.',
   }),
   clients_verified: {
     remedy:
       'These clients connected before TLS was demanded. A restart of qnetd with `-s req` disconnects them. Find out first who they are.',
   },
   clients_known: {
-    remedy: '`evidence.strangers` lists each client with its code: vote states.',
+    remedy: 'The evidence lists each client with the code of a vote finding. Look that code up.',
     see: ['reference/findings.md#vote-states'],
   },
   database_ours: {
@@ -48,7 +48,7 @@ export const CONFORMANCE = {
     remedy:
       "Somebody ran `corosync-qnetd-certutil` or `pvecm qdevice setup` there. Delete the certificate as described; Umpire's clusters do not need it.",
   },
-  server_certificate_valid: { remedy: 'Run the `rotate` job that is given as the fix.' },
+  server_certificate_valid: { remedy: 'Run `umpire rotate` as the fix gives it.' },
   firewall_addresses_fixed: {
     remedy:
       'Nodes connect through an address translation, and would lose their vote if its address changed. Switch the firewall off with `--off`, or declare the address fixed with `--admit`.',
@@ -56,7 +56,7 @@ export const CONFORMANCE = {
   },
   port_open_to_nodes_only: {
     remedy:
-      'The port has a firewall, but its rules are not as they should be. Run a `firewall` job. `evidence.admits` lists who can reach the port and should not, and `evidence.shutOut` lists nodes that cannot. If an address is legitimate, for example behind a translation, add it to `options.admit`.',
+      'The port has a firewall, but its rules are not as they should be. Run `umpire firewall`. The evidence lists who can reach the port and should not, and the nodes that cannot. If an address is legitimate, for example behind a translation, add it with `--admit`.',
     see: ['arbiter.md#a-firewall-for-its-port', 'conformance.md#who-reaches-the-port'],
   },
   no_customer_key: {
@@ -72,12 +72,12 @@ export const CONFORMANCE = {
     remedy:
       'Use NTP. After a jump of hours, certificates may not be valid yet: restart nothing until the clock is right.',
   },
-  tls_in_config: { remedy: 'Somebody edited `corosync.conf`. Run a `reconcile` job.' },
+  tls_in_config: { remedy: 'Somebody edited `corosync.conf`. Run `umpire reconcile`.' },
   tls_in_corosync: {
     remedy: 'The file was changed but not reloaded, or somebody set a value with `corosync-cmapctl`.',
   },
-  device_points_at_instance: { remedy: 'The vote, if any, comes from another qnetd. Run a `reconcile` job.' },
-  client_certificate_valid: { remedy: 'Run the `rotate` job that is given as the fix, while the node is connected.' },
+  device_points_at_instance: { remedy: 'The vote, if any, comes from another qnetd. Run `umpire reconcile`.' },
+  client_certificate_valid: { remedy: 'Run `umpire rotate` as the fix gives it, while the node is connected.' },
   key_file_private: {
     remedy: "Correct the file's permissions, then rotate the cluster: others may have read the key.",
   },
@@ -87,7 +87,7 @@ export const CONFORMANCE = {
       'The node would be without the vote after its reboot. Run `umpire reconcile`. Its step `enable-qdevice` unmasks and enables the unit, and restarts nothing. Remove a failed condition, or a mask of corosync, by hand.',
   },
   device_as_counted: {
-    remedy: 'The number of nodes has changed, or somebody edited the device. Run a `reconcile` job.',
+    remedy: 'The number of nodes has changed, or somebody edited the device. Run `umpire reconcile`.',
   },
   qdevice_version: { remedy: 'Upgrade it as for `qdevice_versions_alike`.' },
   qdevice_versions_alike: {

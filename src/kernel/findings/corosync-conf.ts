@@ -1,8 +1,10 @@
+import { reconcile } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const COROSYNC_CONF = {
   cluster_name_differs: {
-    remedy: "The cluster's name differs from the registration. Run a reconcile job.",
+    remedy: "The cluster's name differs from the registration. Run `umpire reconcile`.",
+    action: reconcile,
     see: ['reconcile.md'],
   },
   cluster_name_missing: { remedy: 'Add `totem.cluster_name`.' },
@@ -10,7 +12,8 @@ export const COROSYNC_CONF = {
     remedy: 'The name must be 1 to 63 letters, digits, `-` or `_`: it becomes the name in a certificate.',
   },
   node_set_differs: {
-    remedy: 'The nodelist differs from the registration. Run a reconcile job.',
+    remedy: 'The nodelist differs from the registration. Run `umpire reconcile`.',
+    action: reconcile,
     see: ['reconcile.md'],
   },
   nodelist_missing: { remedy: 'Add a nodelist; corosync-qdevice needs one.' },
@@ -19,7 +22,7 @@ export const COROSYNC_CONF = {
   },
   node_id_differs: {
     remedy:
-      'A reload does not change the id of a node. Write the running id (`params.running`) and reload, or restart corosync on all nodes.',
+      'A reload does not change the id of a node. Write the running id and reload, or restart corosync on all nodes.',
   },
   node_address_not_allowed: { remedy: 'Write one host name or IP address. A comment needs a line of its own.' },
   node_id_not_allowed: { remedy: 'A `nodeid` is 1 to 4294967295.' },
@@ -57,7 +60,7 @@ export const COROSYNC_CONF = {
   device_port_not_allowed: { remedy: 'A port is 1 to 65535.' },
   device_not_there: {
     remedy:
-      'Another tool has removed the device. A `reconcile` job restores it, and an `offboard` job removes what is left.',
+      'Another tool has removed the device. `umpire reconcile` restores it, and `umpire offboard` removes what is left.',
   },
   two_node_already_back: {
     remedy: 'Nothing to do: `two_node` or `expected_votes` is in the file already, and was left there.',

@@ -1,7 +1,11 @@
+import type { ActionMaker } from './actions.ts';
+
 /** What the catalogue knows about a code. */
 export interface Declaration {
-  /** What to do about it. It must be understandable alone. Backticks mark what is typed. */
+  /** What to do about it. It must be understandable alone, at a terminal and on a page. Backticks mark what is typed. */
   readonly remedy: string;
+  /** The remedy with its real values. Only for a remedy that needs no decision of the user. */
+  readonly action?: ActionMaker;
   /** Pages of the manual that say more, relative to `docs/`. */
   readonly see?: readonly string[];
   /** The HTTP status of a refusal, for the reference page. */

@@ -3,7 +3,7 @@ import { type Declarations } from './declaration.ts';
 export const FAILOVER = {
   old_host_unconfirmed: {
     remedy:
-      'The new host takes the address of the old one, which must not vote any more. Switch it off, keep it off, and repeat the request with `"oldHostIsOff": true`. If SSH still reaches it at another address, send `oldHostAddress` instead.',
+      'The new host takes the address of the old one, which must not vote any more. Switch it off, keep it off, and repeat the request with the confirmation that it is off (`--old-host-is-off`). If SSH still reaches it at another address, give that address instead.',
   },
   old_host_still_votes: {
     remedy:
@@ -15,24 +15,28 @@ export const FAILOVER = {
   },
   old_host_certificate_ends: {
     remedy:
-      'Nodes cannot refuse an expired certificate, so the old host could vote beside the new one. Switch it off, keep it off, and run `umpire reconcile CLUSTER --old-host-is-off`.',
+      'Nodes cannot refuse an expired certificate, so the old host could vote beside the new one. Switch it off, keep it off, and run `umpire reconcile --old-host-is-off`.',
     see: ['security.md#replaced-arbiters'],
   },
-  new_host_certificate_ends: { remedy: 'The same for the new host. Run `umpire rotate ARBITER` first.' },
+  new_host_certificate_ends: {
+    remedy:
+      'Nodes cannot refuse an expired certificate, so the new host could later vote beside another. Run `umpire rotate` for the arbiter first.',
+  },
   no_standby: {
-    remedy: 'Register a second arbiter with `standbyFor`, or rebuild instead.',
+    remedy: 'Register a second arbiter with `umpire add arbiter --standby-for`, or rebuild instead.',
     see: ['failover.md#rebuild-it'],
   },
   standby_port_closed: {
-    remedy: 'Open the port of the standby for the nodes in every firewall between them. Then run a `sync-standby` job.',
+    remedy:
+      'Open the port of the standby for the nodes in every firewall between them. Then run `umpire test-standby`.',
   },
   standby_test_failed: {
     remedy:
-      'The message says why the standby failed its last test. Repair that, and run `umpire test-standby ARBITER`, which works while the arbiter is dead. To promote it as it is, send `"ignoreFailedTests": true`.',
+      'The message says why the standby failed its last test. Repair that, and run `umpire test-standby`, which works while the arbiter is dead. To promote it as it is, choose to ignore the failed tests.',
   },
   standby_in_use: {
     remedy:
-      'The named clusters have not left the host that is now the standby. Keep it running. Run `umpire reconcile CLUSTER` for each when all its nodes are online.',
+      'The named clusters have not left the host that is now the standby. Keep it running. Run `umpire reconcile` for each when all its nodes are online.',
     see: ['failover.md#a-cluster-that-was-left-behind'],
   },
   standby_has_address: {
@@ -41,7 +45,7 @@ export const FAILOVER = {
   },
   proof_failed: {
     remedy:
-      'qnetd accepted the stand-in cluster, but did not give the vote to exactly one side. See its journal, restart it, and run a `prove-arbiter` job.',
+      'qnetd accepted the stand-in cluster, but did not give the vote to exactly one side. See its journal, restart it, and test it again.',
     see: ['arbiter.md#restarting-it'],
   },
 } satisfies Declarations;

@@ -1,9 +1,9 @@
+import { post } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const KEYS = {
   ...each(['token_unreachable', 'token_failed'], {
-    remedy:
-      "The PKCS#11 token with the CA's key does not answer or failed. `params.returnValue` has the library's error code. Test it by hand. Then retry the job.",
+    remedy: "The PKCS#11 token with the CA's key does not answer or failed. Test it by hand. Then retry the job.",
     see: ['certificates.md#ca-keys-in-a-token-pkcs11'],
   }),
   ...each(['token_pin_refused', 'token_pin_unreadable'], {
@@ -12,7 +12,7 @@ export const KEYS = {
   }),
   ...each(['token_key_missing', 'token_other'], {
     remedy:
-      "The configured token does not hold the CA's key (`params.uri`), or the key was deleted there. Restore the token from its backup.",
+      "The configured token does not hold the CA's key, or the key was deleted there. Restore the token from its backup.",
   }),
   token_not_configured: { remedy: "The CA's key is in a token: set `UMPIRE_PKCS11_MODULE`, `_TOKEN` and `_PIN_FILE`." },
   token_tool_missing: { remedy: '`apt install opensc`.' },
@@ -31,21 +31,23 @@ export const KEYS = {
     remedy: 'Each line of the key file must hold 32 bytes in base64 (44 characters); there are 1 to 8 of them.',
   },
   kek_still_needed: {
-    remedy: 'Some secrets are encrypted with an older key from the file. Keep it, and `POST /v1/sealing/rekey`.',
+    remedy:
+      'Some secrets are encrypted with an older key from the file. Keep it, and run `umpire api POST sealing/rekey`.',
+    action: post('sealing/rekey'),
   },
   kek_forgotten: {
     remedy:
-      'A key that is still needed is missing from the file. Put it back before you restart the service, then `POST /v1/sealing/rekey`.',
+      'A key that is still needed is missing from the file. Put it back before you restart the service, then run `umpire api POST sealing/rekey`.',
   },
   kek_missing: {
     remedy:
       'Some secrets are encrypted with a key that is not available. Look for it in copies of the key file, and add it as another line.',
   },
   ssh_key_encrypted: { remedy: 'Send the private key without a passphrase: `ssh-keygen -p -N ""`, on a copy.' },
-  ssh_key_public: { remedy: 'That is the public key. Send the private one, or `"generate": true`.' },
+  ssh_key_public: { remedy: 'That is the public key. Give the private one, or let Umpire generate one.' },
   ...each(['ssh_key_unreadable', 'ssh_key_inconsistent'], {
     remedy:
-      "Send the whole private key, in OpenSSH's format or PEM. `puttygen FILE -O private-openssh -o NEW` converts a key of PuTTY.",
+      "Send the whole private key, in OpenSSH's format or PEM. `puttygen -O private-openssh` converts a key of PuTTY.",
   }),
   ssh_key_too_weak: { remedy: 'Use Ed25519, ECDSA, or RSA of at least 2048 bits.' },
 } satisfies Declarations;

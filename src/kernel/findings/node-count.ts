@@ -5,7 +5,7 @@ export const NODE_COUNT = {
   qdevice_recommended: { remedy: 'Nothing to do: an even number of nodes benefits from a device.' },
   odd_node_risk_not_accepted: {
     remedy:
-      'Read the warnings about an odd number of nodes. Then stay without a device, add a node, or request the job with `"options": {"acceptOddNodeRisk": true}`.',
+      'Read the warnings about an odd number of nodes. Then stay without a device, add a node, or repeat this with `--accept-odd-node-risk`.',
   },
   qdevice_single_point_of_failure: {
     remedy: 'While the arbiter is away, the loss of one node stops the whole cluster.',

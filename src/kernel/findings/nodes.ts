@@ -1,11 +1,15 @@
+import { onCluster, onNode, reconcile } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 
 export const NODES = {
   already_onboarded: {
     remedy:
-      'Nothing to do: the cluster has its device. A `verify` job checks its vote, and a `reconcile` job repairs it.',
+      'Nothing to do: the cluster has its device. `umpire verify` checks its vote, and `umpire reconcile` repairs it.',
   },
-  not_onboarded: { remedy: 'A `verify` or `offboard` job needs a cluster that is onboarded. Run `onboard` first.' },
+  not_onboarded: {
+    remedy: 'This needs a cluster that is onboarded. Run `umpire onboard` first.',
+    action: onCluster('onboard'),
+  },
   corosync_down: {
     remedy:
       'Start corosync on that node and wait until all nodes are back. If the cluster has a device, start `corosync-qdevice` afterwards: starting corosync does not start it.',
@@ -13,6 +17,7 @@ export const NODES = {
   corosync_hung: {
     remedy:
       'corosync runs but does not answer, and the other nodes have given it up. See `journalctl -u corosync`. Restart it only if the other nodes are quorate without it: `systemctl kill -s KILL corosync; systemctl restart corosync`. A plain restart waits for the hung daemon.',
+    action: onNode('journalctl -u corosync'),
   },
   not_quorate: { remedy: 'Bring the other nodes back first.' },
   wait_for_all_pending: {
@@ -21,9 +26,10 @@ export const NODES = {
   qdevice_hung: {
     remedy:
       'corosync-qdevice runs but does not answer. See `journalctl -u corosync-qdevice`, and run `systemctl restart corosync-qdevice` while all nodes are online.',
+    action: onNode('systemctl restart corosync-qdevice'),
   },
   membership_differs: {
-    remedy: 'Bring all nodes online. If nodes have joined, left or died, run a reconcile job.',
+    remedy: 'Bring all nodes online. If nodes have joined, left or died, run `umpire reconcile`.',
     see: ['reconcile.md'],
   },
   not_one_cluster: {
@@ -38,6 +44,7 @@ export const NODES = {
   views_differ: {
     remedy:
       'Wait some seconds and try again. If it persists, check the network between the nodes: `corosync-cfgtool -s`.',
+    action: onNode('corosync-cfgtool -s'),
   },
   configs_differ: { remedy: 'Make `corosync.conf` the same on all nodes, byte for byte, then `corosync-cfgtool -R`.' },
   versions_differ: {
@@ -54,7 +61,7 @@ export const NODES = {
   },
   config_being_edited: {
     remedy:
-      "Somebody has the file open, left a `.new` or swap file, or Proxmox VE's tools have locked it (`/etc/pve/priv/lock/file-corosync_conf`). Finish the edit or remove that file (`params.path`).",
+      "Somebody has the file open, left a `.new` or swap file, or Proxmox VE's tools have locked it (`/etc/pve/priv/lock/file-corosync_conf`). Finish the edit or remove that file.",
   },
   config_changed: {
     remedy: 'Somebody edited `corosync.conf` during the job, and their edit stays. Talk to them, then try again.',
@@ -67,17 +74,19 @@ export const NODES = {
   },
   restore_due: {
     remedy:
-      'The job reached the reload so late that the nodes were about to take the change back. It undoes itself. Try again, with a higher `restoreAfterSeconds` if the hosts are that slow.',
+      'The job reached the reload so late that the nodes were about to take the change back. It undoes itself. Try again, with a higher `--option restoreAfterSeconds` if the hosts are that slow.',
   },
   restore_not_armed: {
     remedy:
       'The node could not set the timer that would take the change back. Check `systemctl status` and free disk space there. Nothing was reloaded.',
   },
   device_already_there: {
-    remedy: 'The cluster has a device from another tool. Run a `reconcile` job, which adopts it.',
+    remedy: 'The cluster has a device from another tool. Run `umpire reconcile`, which adopts it.',
+    action: reconcile,
   },
   foreign_nss_database: {
-    remedy: 'Umpire did not create `/etc/corosync/qdevice/net/nssdb`. Run a `reconcile` job, which replaces it.',
+    remedy: 'Umpire did not create `/etc/corosync/qdevice/net/nssdb`. Run `umpire reconcile`, which replaces it.',
+    action: reconcile,
   },
   same_machine: {
     remedy:
@@ -87,12 +96,18 @@ export const NODES = {
   pve_cluster_stopped: {
     remedy:
       '`pve-cluster` is not running on that node, so `/etc/pve` is empty. Run `systemctl start pve-cluster` there. If it fails, `journalctl -u pve-cluster` says why.',
+    action: onNode('systemctl start pve-cluster'),
   },
   not_pve: {
-    remedy: 'Registered as `pve`, but there is no `/etc/pve/corosync.conf`. Run a reconcile job.',
+    remedy: 'Registered as `pve`, but there is no `/etc/pve/corosync.conf`. Run `umpire reconcile`.',
+    action: reconcile,
     see: ['reconcile.md'],
   },
-  is_pve: { remedy: 'It is a Proxmox VE node, but not registered as one. Run a reconcile job.', see: ['reconcile.md'] },
+  is_pve: {
+    remedy: 'It is a Proxmox VE node, but not registered as one. Run `umpire reconcile`.',
+    action: reconcile,
+    see: ['reconcile.md'],
+  },
   pve_not_in_step: {
     remedy:
       '`/etc/pve/corosync.conf` is read-only or differs from the local file. See `pvecm status` and `systemctl status pve-cluster`.',

@@ -4,7 +4,7 @@ export const NOTIFICATIONS = {
   invalid_webhook_url: { remedy: 'The message says which part of the URL is not allowed.' },
   webhook_host_unknown: {
     remedy:
-      "The name has no address, or no answer came in 5 s. A typo, or the service's DNS: `getent ahosts NAME` on its host.",
+      "The name has no address, or no answer came in 5 s. Look for a typo, or try `getent ahosts` with the name on the service's host.",
   },
   webhook_target_refused: {
     remedy:
@@ -13,7 +13,7 @@ export const NOTIFICATIONS = {
   webhook_needs_tls: { remedy: '`http://` is only allowed for addresses in `UMPIRE_WEBHOOK_ALLOW`. Use `https://`.' },
   webhook_answered: {
     remedy:
-      'The receiver did not answer 2xx (`params.status`; the delivery log has the beginning of the answer). With 401 or 403, correct the credential.',
+      'The receiver did not answer 2xx (the delivery log has the beginning of the answer). With 401 or 403, correct the credential.',
   },
   webhook_rejected: {
     remedy:
@@ -31,14 +31,13 @@ export const NOTIFICATIONS = {
   webhook_timeout: { remedy: 'No answer within 15 s. The receiver should answer before it processes the notice.' },
   webhook_unreached: {
     remedy:
-      "`params.cause`: with `ECONNREFUSED`, `ETIMEDOUT` or `EHOSTUNREACH`, check the connection. With `CERT_…`, `…SELF_SIGNED…` or `ERR_TLS_…`, check the receiver's certificate.",
+      "With `ECONNREFUSED`, `ETIMEDOUT` or `EHOSTUNREACH`, check the connection. With `CERT_…`, `…SELF_SIGNED…` or `ERR_TLS_…`, check the receiver's certificate.",
   },
   webhook_gone: {
-    remedy: 'The receiver answered 410, so the webhook was disabled. When it is back: `PATCH {"state": "active"}`.',
+    remedy: 'The receiver answered 410, so the webhook was disabled. Enable it when the receiver is back.',
   },
   webhook_secret_unreadable: {
-    remedy:
-      'The stored secret cannot be decrypted (the finding says why: certificates and keys). Rotate it with `overlapHours: 0`.',
+    remedy: 'The stored secret cannot be decrypted, and the finding says why. Replace the secret, without an overlap.',
     see: ['reference/findings.md#keys'],
   },
   mail_limit_reached: {
@@ -49,7 +48,7 @@ export const NOTIFICATIONS = {
   mail_not_configured: { remedy: 'Set `UMPIRE_SMTP_URL` and `UMPIRE_MAIL_FROM`, on every process.' },
   mail_unreached: {
     remedy:
-      "`params.cause`: with `ESOCKET`, `ETIMEDOUT` or `EDNS`, check the connection to the mail server. With `ETLS`, it offers no STARTTLS, or its certificate is not trusted (`NODE_EXTRA_CA_CERTS`). With an `AADSTS` code, check the application's id and secret.",
+      "With `ESOCKET`, `ETIMEDOUT` or `EDNS`, check the connection to the mail server. With `ETLS`, it offers no STARTTLS, or its certificate is not trusted (`NODE_EXTRA_CA_CERTS`). With an `AADSTS` code, check the application's id and secret.",
   },
   mail_refused: {
     remedy:

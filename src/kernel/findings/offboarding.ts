@@ -1,19 +1,24 @@
+import { onCluster, onNode, reconcile } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const OFFBOARDING = {
-  absent_node_online: { remedy: 'A node in `absentNodes` is a member of the cluster. Leave it out.' },
-  absent_node_unknown: { remedy: "`absentNodes` takes ids of this cluster's nodes: `GET /v1/clusters/{id}`." },
+  absent_node_online: {
+    remedy: 'A node that is named as absent is a member of the cluster. Leave it out of `--absent`.',
+  },
+  absent_node_unknown: { remedy: 'Name only nodes of this cluster as absent. `umpire vote` lists them.' },
   device_differs: {
     remedy:
-      'The device in `corosync.conf` has another arbiter, algorithm or option than was written. Run a `reconcile` job.',
+      'The device in `corosync.conf` has another arbiter, algorithm or option than was written. Run `umpire reconcile`.',
+    action: reconcile,
   },
   node_left_behind: {
     remedy:
-      'The dead node still has its device, key and certificate. Keep corosync stopped on it. When it is back, run another `offboard` job.',
+      'The dead node still has its device, key and certificate. Keep corosync stopped on it. When it is back, run `umpire offboard` again.',
   },
   leftovers_kept: {
     remedy:
-      'The cluster is off-boarded, but something remains on this node (`leftovers` in `GET /v1/clusters/{id}`). Fix `params.cause`, then run another `offboard` job.',
+      'The cluster is off-boarded, but something remains on this node. Fix what the message names, then run `umpire offboard` again.',
+    action: onCluster('offboard'),
   },
   no_whole_node: {
     remedy: 'No off-boarded node runs corosync, so none has the present `corosync.conf`. Start the cluster.',
@@ -26,14 +31,17 @@ export const OFFBOARDING = {
     remedy:
       'Somebody edited `corosync.conf` on the node that came back. Copy the file from another node, then try again.',
   },
-  corosync_to_be_started: { remedy: 'When the job is done: `systemctl start corosync` on that node.' },
+  corosync_to_be_started: {
+    remedy: 'When the job is done: `systemctl start corosync` on that node.',
+    action: onNode('systemctl start corosync'),
+  },
   certificate_still_accepted: {
     remedy:
       'The arbiter accepted a certificate that it was told to refuse, and the job was undone. Check which NSS database qnetd reads: `-S nss_db_dir` in `/etc/default/corosync-qnetd`.',
   },
   certificate_still_refused: {
     remedy:
-      "The job was undone up to here, and the arbiter's database trusts the node's certificate again, but qnetd still refuses it. Restart that qnetd when all its clusters are whole, then `POST …/retry`.",
+      "The job was undone up to here, and the arbiter's database trusts the node's certificate again, but qnetd still refuses it. Restart that qnetd when all its clusters are whole, then run `umpire retry`.",
     see: ['risk.md#may-qnetd-be-stopped', 'arbiter.md#trusting-a-certificate-again'],
   },
   ...each(['certificate_not_distrusted', 'certificate_still_distrusted'], {
@@ -55,7 +63,7 @@ export const OFFBOARDING = {
   },
   proof_not_possible: {
     remedy:
-      'The node lacks `tstclnt` or Perl for the handshake: install them, or leave `proof` out. For an arbiter only a restart proves its certificate: leave `proof` out.',
+      'The node lacks `tstclnt` or Perl for the handshake. Install them, or do not ask for this kind of proof. For an arbiter, only a restart proves its certificate.',
   },
   nss_database_changed: {
     remedy:
@@ -79,11 +87,11 @@ export const OFFBOARDING = {
   },
   client_certificate_ended: {
     remedy:
-      "For a `rotate` of the arbiter: a connected node's certificate has expired, or its CA is no longer trusted, so qnetd would refuse it after the restart. Rotate that cluster first. Its new certificates need no restart.",
+      "For a rotation of the arbiter: a connected node's certificate has expired, or its CA is no longer trusted, so qnetd would refuse it after the restart. Rotate that cluster first. Its new certificates need no restart.",
   },
   revoked_client_connected: {
     remedy:
-      'A warning for a `rotate` of the arbiter: this node is still connected with a revoked certificate, and the restart ends its connection. If it should keep its vote, rotate its cluster first.',
+      'A warning for a rotation of the arbiter: this node is still connected with a revoked certificate, and the restart ends its connection. If it should keep its vote, rotate its cluster first.',
   },
   clients_not_back: {
     remedy:
@@ -91,7 +99,7 @@ export const OFFBOARDING = {
   },
   refusal_not_proven: {
     remedy:
-      'The certificate is distrusted, but the test proved nothing: the node did not reach the arbiter, or was refused before. `params` has both results. Check with `certutil -L` on the arbiter.',
+      'The certificate is distrusted, but the test proved nothing: the node did not reach the arbiter, or was refused before. Check with `certutil -L` on the arbiter.',
   },
   qdevice_not_held: {
     remedy:

@@ -2,7 +2,7 @@ import { each, type Declarations } from './declaration.ts';
 
 export const RECORDS = {
   cluster_not_discovered: {
-    remedy: 'Give the address of another node, or register the cluster with `name`, `kind` and `nodes`.',
+    remedy: 'Give the address of another node, or register the cluster with its name, its kind and all its nodes.',
   },
   stranger_at_address: {
     remedy:
@@ -15,14 +15,16 @@ export const RECORDS = {
   },
   not_a_member: { remedy: 'Correct the address. The host runs in another cluster, even if its files are the same.' },
   node_not_reached: { remedy: 'Start the node, or correct its address. Then confirm its host key.' },
-  credential_not_named: { remedy: 'No credential fits, or several do. Send `credentialId`.' },
+  credential_not_named: { remedy: 'No credential fits, or several do. Name one with `--credential`.' },
   ...each(['node_in_two_clusters', 'customer_name_repeated'], {
     remedy: 'Delete the duplicate. If it is none, give the host its own SSH host key, or rename the customer.',
   }),
   ...each(['address_taken', 'node_count_out_of_range'], {
     remedy: 'A cluster has 1 to 32 nodes on record, each with its own address and port.',
   }),
-  clusters_use_old_address: { remedy: 'Run a `reconcile` job for each cluster in `params.clusterIds`.' },
+  clusters_use_old_address: {
+    remedy: 'Run `umpire reconcile` for each cluster of this arbiter, or `umpire campaign move` for all.',
+  },
   credential_in_use: { remedy: 'Give its hosts another credential first.' },
   ...each(['arbiter_not_empty', 'arbiter_has_clusters'], {
     remedy: 'Move the clusters that still exist, then forget the arbiter.',
@@ -32,17 +34,18 @@ export const RECORDS = {
   },
   ...each(['left_on_host', 'job_abandoned'], {
     remedy:
-      'After `umpire abandon`: run the job in `params.repair`. After a cluster was forgotten: nothing, if the hosts no longer exist. Otherwise register the cluster again and run a `reconcile` job. You can then off-board it.',
+      'After `umpire abandon`: run the job that the message names. After a cluster was forgotten: nothing, if the hosts no longer exist. Otherwise register the cluster again and run `umpire reconcile`. You can then off-board it.',
     see: ['jobs.md#giving-a-job-up'],
   }),
   ...each(['key_rotation_under_way', 'key_rotation_not_cancellable'], {
-    remedy: "Let the rotation end. The credential's `rotation.findings` say what it waits for.",
+    remedy: 'Let the rotation end. The credential lists the hosts that it waits for.',
   }),
   authorized_keys_not_written: {
     remedy: 'Make the file and its directory writable. On Proxmox VE, the node needs quorum.',
   },
   ...each(['authorized_key_not_found', 'old_key_still_accepted'], {
-    remedy: 'sshd gets keys from elsewhere, such as `AuthorizedKeysCommand`. Add or remove `rotation.publicKey` there.',
+    remedy:
+      "sshd gets keys from elsewhere, such as `AuthorizedKeysCommand`. Add or remove the credential's new public key there.",
   }),
   new_key_refused: { remedy: "Allow Ed25519 in sshd's `PubkeyAcceptedAlgorithms`, or cancel the rotation." },
   old_key_still_needed: { remedy: 'Rotate the other credential that has the same key.' },

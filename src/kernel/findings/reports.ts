@@ -2,7 +2,7 @@ import { type Declarations } from './declaration.ts';
 
 export const REPORTS = {
   report_too_large: {
-    remedy: 'Request a shorter period, or one customer: `params.bound` says which limit was exceeded.',
+    remedy: 'Request a shorter period, or one customer.',
   },
   report_gave_up: {
     remedy:

@@ -7,10 +7,10 @@ export const REVOCATION = {
     see: ['revocation.md#when-is-it-out'],
   },
   ...each(['certificate_not_of_cluster', 'already_revoked'], {
-    remedy: '`GET /v1/clusters/{id}/certificates` lists which certificates can be revoked, and which already are.',
+    remedy: "The cluster's page lists which certificates can be revoked, and which already are.",
   }),
   certificate_not_revocable: { remedy: "It is qnetd's own certificate, was never given out, or has expired." },
-  no_connection_to_end: { remedy: 'Nobody is connected with this certificate. Revoke it without `now`.' },
+  no_connection_to_end: { remedy: 'Nobody is connected with this certificate. Revoke it without `--now`.' },
   refusal_cannot_be_tried: {
     remedy:
       "No reachable node has this certificate, so the refusal was not tested. The certificate is on the arbiter's list all the same.",
@@ -27,7 +27,7 @@ export const REVOCATION = {
   },
   connection_not_ended: {
     remedy:
-      'The revocation with `now` is done, and new handshakes are refused, but the open connection may continue (`params.cause` says why). Switch the node off, or cut it off from the arbiter.',
+      'The revocation with `--now` is done, and new handshakes are refused, but the open connection may continue. Switch the node off, or cut it off from the arbiter.',
     see: ['revocation.md#when-is-it-out'],
   },
   connection_still_listed: {

@@ -27,14 +27,14 @@ export const SERVICE = {
   }),
   ...each(['restore_differs', 'restore_not_compared'], {
     remedy:
-      'The service could not adopt something, or could not read a host. Do what the message says, then `POST /v1/restore`.',
+      'The service could not adopt something, or could not read a host. Do what the message says, then run `umpire api POST restore`.',
   }),
   restore_cannot_know: {
     remedy: 'Repeat the changes of tokens, settings and erasures that were made after the backup.',
   },
   job_from_backup: {
     remedy:
-      'The job was unfinished in the backup, and was cancelled. Check its target with a `reconcile` job or its conformance.',
+      'The job was unfinished in the backup, and was cancelled. Check its target with `umpire reconcile` or its conformance.',
   },
   campaign_from_backup: { remedy: 'The campaign was running in the backup. Resume or abort it.' },
   ca_key_missing: {

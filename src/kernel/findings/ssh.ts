@@ -1,13 +1,16 @@
+import { confirmHostKey } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 
 export const SSH = {
   host_key_unconfirmed: {
     remedy:
-      'Compare the fingerprint on the host, then `POST /v1/host-keys/{id}/confirm`. The id is in `params.hostKeyId`.',
+      'Read the fingerprint on the host itself (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`), and give it to `umpire keys confirm --from -`. For a host that is not registered yet, give it to `--host-keys`.',
+    action: confirmHostKey,
   },
   host_key_mismatch: {
     remedy:
-      'The host shows another key than the confirmed one. No login was tried. If the host was reinstalled, read the new fingerprint on the host itself (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`), then run a `reconcile` job with it in `hostKeys`. For an arbiter: `POST /v1/host-keys/{id}/confirm` with `{"fingerprint": "SHA256:…"}`. Otherwise find out who is intercepting the connection.',
+      'The host shows another key than the confirmed one. No login was tried. If the host was reinstalled, read the new fingerprint on the host itself (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`), and confirm it with `umpire keys confirm`. A reinstalled node then needs `umpire reconcile`. Otherwise find out who is intercepting the connection.',
+    action: confirmHostKey,
   },
   ssh_authentication_failed: {
     remedy:

@@ -1,9 +1,9 @@
+import { onNode } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const STEPS = {
   job_frozen: {
-    remedy:
-      'An undo failed, or a step past the point of no return. The message says which, and on which host, and `params.reasonMessage` why the job is being undone. Fix the cause, then `umpire retry`. If it cannot be fixed, `umpire abandon`.',
+    remedy: 'Fix the cause, then continue the job. Give it up only if the cause cannot be fixed.',
     see: ['jobs.md#frozen'],
   },
   votes_missing: {
@@ -12,11 +12,11 @@ export const STEPS = {
   run_not_written: { remedy: '`df /run` on that host: it is full or read-only. Nothing was changed.' },
   fenced: {
     remedy:
-      "Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, the service's clock is behind. Correct it, then `POST /v1/jobs/{id}/retry`.",
+      "Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, the service's clock is behind. Correct it, then run `umpire retry`.",
   },
   change_in_progress: {
     remedy:
-      'Another job is using the cluster, its arbiter or the host. Wait for it (`params.jobId`). The message says how it can be ended, which a frozen job needs.',
+      'Another job is using the cluster, its arbiter or the host. Wait for it. The message says how it can be ended, which a frozen job needs.',
   },
   packages_unavailable: {
     remedy: 'apt failed. Try `apt-get update && apt-get install corosync-qdevice libnss3-tools` on the host.',
@@ -30,21 +30,25 @@ export const STEPS = {
   config_not_written: {
     remedy: 'The file could not be replaced. Check disk space and permissions, and whether `/etc/pve` has quorum.',
   },
-  reload_failed: { remedy: 'corosync did not load the new file. `journalctl -u corosync` on that node may say why.' },
+  reload_failed: {
+    remedy: 'corosync did not load the new file. `journalctl -u corosync` on that node may say why.',
+    action: onNode('journalctl -u corosync'),
+  },
   qdevice_not_started: {
     remedy:
       'See `journalctl -u corosync-qdevice` on that node. If the service could not be enabled, check `df -i /etc`.',
+    action: onNode('journalctl -u corosync-qdevice'),
   },
   qdevice_not_stopped: {
     remedy: '`systemctl stop corosync-qdevice` failed during an undo. Stop it by hand only if all nodes are online.',
   },
   vote_not_cast: {
     remedy:
-      "The device started, but did not cast its vote within 40 s. On the node: `nc -vz ARBITER PORT`, with the port from `corosync.conf`. Then see qnetd's journal: only there is it said whether the certificate was refused.",
+      "The device started, but did not cast its vote within 40 s. On the node, try `nc -vz` with the arbiter's address and port from `corosync.conf`. Then see qnetd's journal: only there is it said whether the certificate was refused.",
   },
   vote_not_confirmed: {
     remedy:
-      'Within 40 s, nodes and arbiter did not both report `ok` twice in a row. `params.codes` says what was found: see vote states.',
+      'Within 40 s, nodes and arbiter did not both report `ok` twice in a row. The message says what was found, and `umpire vote` how it is now.',
     see: ['reference/findings.md#vote-states'],
   },
   ...each(['firewall_admits', 'no_firewall'], {
@@ -52,12 +56,11 @@ export const STEPS = {
   }),
   firewall_shuts_out: {
     remedy:
-      'The firewall would shut out somebody who is connected. `GET /v1/arbiters/{id}/clients` says who. Register them, revoke their certificate, or, if it is one of your nodes behind an address translation (`client_from_elsewhere`), add its address with `--admit` (`options.admit`).',
+      'The firewall would shut out somebody who is connected. The message says who. Register them, revoke their certificate, or, if it is one of your nodes behind an address translation (`client_from_elsewhere`), add its address with `--admit`.',
     see: ['arbiter.md#a-firewall-for-its-port'],
   },
   node_address_unknown: {
-    remedy:
-      'A node is registered by name, but firewall rules need addresses. Add its address with `--admit` (`options.admit`).',
+    remedy: 'A node is registered by name, but firewall rules need addresses. Add its address with `--admit`.',
   },
   firewall_list_full: {
     remedy:
@@ -76,6 +79,6 @@ export const STEPS = {
   },
   job_target_gone: {
     remedy:
-      'The cluster or qnetd that the job is about was deleted. `params.steps` names what the job had begun, and its transcript what it did. Nothing is undone automatically. End the job with `umpire abandon`.',
+      'The cluster or qnetd that the job is about was deleted. Nothing is undone automatically. Remove by hand what the job has left on hosts, and give it up.',
   },
 } satisfies Declarations;

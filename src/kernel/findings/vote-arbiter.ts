@@ -1,9 +1,11 @@
+import { onNode, reconcile } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const VOTE_ARBITER = {
   uses_former_host: {
     remedy:
-      'The cluster was left behind at the former host of its arbiter. Keep that host running, or start it. Run `umpire reconcile CLUSTER` when all nodes are online.',
+      'The cluster was left behind at the former host of its arbiter. Keep that host running, or start it. Run `umpire reconcile` when all nodes are online.',
+    action: reconcile,
     see: ['failover.md#a-cluster-that-was-left-behind'],
   },
   ...each(['arbiter_not_read', 'arbiter_view_stale'], {
@@ -12,11 +14,11 @@ export const VOTE_ARBITER = {
   }),
   arbiter_unreadable: {
     remedy:
-      'The arbiter was not reached, or its answer cannot be used: see `params.reason`. `qnetd_hung`: qnetd did not answer within 3 s. `ssh_command_timeout`: the host did not answer within 5 s, for example without power or network.',
+      'The arbiter was not reached, or its answer cannot be used. If qnetd did not answer within 3 s, see its journal. If the host did not answer within 5 s, check its power and network.',
   },
   qnetd_down: {
     remedy:
-      "qnetd does not run: no cluster gets its vote. Run the command in the message on the arbiter: the unit is `umpire-qnetd@PORT` for a customer's own qnetd, and `corosync-qnetd` for the shared one. No node needs a restart.",
+      'qnetd does not run: no cluster gets its vote. Run the command in the message on the arbiter. No node needs a restart.',
   },
   firewall_drops_node: { remedy: 'Run a command from the message. Umpire never admits an address by itself.' },
   firewall_may_drop_node: {
@@ -35,14 +37,17 @@ export const VOTE_ARBITER = {
     remedy:
       'Two names on this arbiter differ only in letter case. If both clusters are yours, rename one. Otherwise somebody has a certificate of your cluster: revoke it.',
   },
-  arbiter_device_differs: { remedy: 'Somebody changed the algorithm in `corosync.conf`. Run a `reconcile` job.' },
+  arbiter_device_differs: {
+    remedy: 'Somebody changed the algorithm in `corosync.conf`. Run `umpire reconcile`.',
+    action: reconcile,
+  },
   ...each(['unexpected_client', 'unexpected_member'], {
     remedy:
-      'This node is not registered. If it has joined the cluster, run a `reconcile` job. Disconnect any other client.',
+      'This node is not registered. If it has joined the cluster, run `umpire reconcile`. Disconnect any other client.',
   }),
   client_from_elsewhere: {
     remedy:
-      "A client connects from an address that its node does not have. If packets are translated on the way (VPN, NAT), all clients of the cluster come from one address, and this is only an info. Otherwise somebody has the node's certificate: find out who is at `params.addresses`. Bring all nodes back first, because a cluster with one node left needs this vote. Then rotate the cluster, and revoke the old certificate. Until a node was checked over SSH, only its registered address is known.",
+      "A client connects from an address that its node does not have. If packets are translated on the way (VPN, NAT), all clients of the cluster come from one address, and this is only an info. Otherwise somebody has the node's certificate: find out who is at that address. Bring all nodes back first, because a cluster with one node left needs this vote. Then rotate the cluster, and revoke the old certificate. Until a node was checked over SSH, only its registered address is known.",
   },
   client_of_unknown_cluster: {
     remedy:
@@ -67,5 +72,6 @@ export const VOTE_ARBITER = {
   views_disagree: {
     remedy:
       'Node and arbiter contradict each other. If it lasts, the node is connected to another arbiter. `corosync-qdevice-tool -sv` on the node shows which.',
+    action: onNode('corosync-qdevice-tool -sv'),
   },
 } satisfies Declarations;

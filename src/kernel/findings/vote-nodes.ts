@@ -1,15 +1,16 @@
+import { onNode, reconcile } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const VOTE_NODES = {
   ...each(['node_not_read', 'node_view_stale'], { remedy: 'The service has no fresh view of the node.' }),
   node_unreachable: {
     remedy:
-      'The service cannot log in on the node: `params.reason` is a code of SSH. If it was reinstalled or has a new address, run a `reconcile` job.',
+      'The service cannot log in on the node, and the message says why. If it was reinstalled or has a new address, run `umpire reconcile`.',
     see: ['reference/findings.md#ssh'],
   },
   node_unreadable: {
-    remedy:
-      "The node's answer was not understood, or did not come within 3 s (`params.reason`: `corosync_hung`). See tools.",
+    remedy: "The node's answer was not understood, or did not come within 3 s. Run `corosync-quorumtool -s` there.",
+    action: onNode('corosync-quorumtool -s'),
     see: ['reference/findings.md#tools-that-were-not-understood'],
   },
   agent_silent: {
@@ -20,19 +21,24 @@ export const VOTE_NODES = {
     remedy: "That node's clock differs from the service's by more than 30 s. The vote does not depend on it. Use NTP.",
   },
   node_is_another: {
-    remedy: 'The node was replaced or renumbered, or the cluster was renamed. Run a `reconcile` job.',
+    remedy: 'The node was replaced or renumbered, or the cluster was renamed. Run `umpire reconcile`.',
+    action: reconcile,
   },
   quorum_in_transition: {
     remedy: 'The node contradicts itself, as nodes do while the membership changes. Check again in some seconds.',
   },
   node_offline: {
     remedy:
-      'Bring the node, its corosync or its network back. If it is gone for good, run a `reconcile` job with its address in `deadNodes`.',
+      'Bring the node, its corosync or its network back. If it is gone for good, run `umpire reconcile` with its address in `--dead`.',
   },
-  node_inquorate: { remedy: 'The node is cut off. Check the network between the nodes first.' },
+  node_inquorate: {
+    remedy: 'The node is cut off. Check the network between the nodes first.',
+    action: onNode('corosync-cfgtool -s'),
+  },
   quorum_differs: {
     remedy:
-      'The node reports another quorum than its registration implies, because nodes or device have changed. Run a `reconcile` job.',
+      'The node reports another quorum than its registration implies, because nodes or device have changed. Run `umpire reconcile`.',
+    action: reconcile,
   },
   quorum_option_conflicts: {
     remedy:
@@ -47,22 +53,26 @@ export const VOTE_NODES = {
   },
   device_not_configured: {
     remedy:
-      'Another tool removed the device from `corosync.conf`, for example `pvecm qdevice remove`. A `reconcile` job restores it; an `offboard` job accepts that it is gone. Leave `two_node` as it is: without the device, two nodes need it.',
+      'Another tool removed the device from `corosync.conf`, for example `pvecm qdevice remove`. `umpire reconcile` restores it; `umpire offboard` accepts that it is gone. Leave `two_node` as it is: without the device, two nodes need it.',
   },
   ...each(['device_not_registered', 'qdevice_down'], {
     remedy:
-      '`systemctl start corosync-qdevice` on that node. If it stops again, as it does on a new or reinstalled node, run a `reconcile` job.',
+      'Run `systemctl start corosync-qdevice` on that node. If it stops again, as it does on a new or reinstalled node, run `umpire reconcile`.',
+    action: onNode('systemctl start corosync-qdevice'),
   }),
   device_not_alive: {
     remedy:
       'The device hangs or was killed. While all nodes are online: `systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice`.',
   },
-  qdevice_unreadable: { remedy: 'Run `corosync-qdevice-tool -sv` on that node, and look at what it prints.' },
+  qdevice_unreadable: {
+    remedy: 'Run `corosync-qdevice-tool -sv` on that node, and look at what it prints.',
+    action: onNode('corosync-qdevice-tool -sv'),
+  },
   device_not_connected: {
     remedy:
-      'Check that qnetd runs, and the connection to it. If both are fine, run a `reconcile` job, which corrects the certificate and the address.',
+      'Check that qnetd runs, and the connection to it. If both are fine, run `umpire reconcile`, which corrects the certificate and the address.',
   },
   ...each(['device_without_tls', 'client_not_verified'], {
-    remedy: 'qnetd must run with `-s req`. Then a `reconcile` job sets `quorum.device.net.tls: required`.',
+    remedy: 'qnetd must run with `-s req`. Then `umpire reconcile` sets `quorum.device.net.tls: required`.',
   }),
 } satisfies Declarations;

@@ -1,3 +1,4 @@
+import { onCluster, reconcile } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const VOTES = {
@@ -27,18 +28,19 @@ export const VOTES = {
     see: ['votes.md#before-onboarding'],
   },
   one_failure_from_loss: {
-    remedy:
-      'One more failure stops the cluster; `params.failures` says which. Repair this before any maintenance, also on the arbiter.',
+    remedy: 'One more failure stops the cluster. Repair this before any maintenance, also on the arbiter.',
   },
-  no_device: { remedy: 'The cluster has no quorum device. Run an `onboard` job.' },
+  no_device: { remedy: 'The cluster has no quorum device. Run `umpire onboard`.', action: onCluster('onboard') },
   unexpected_device: {
     remedy:
-      'Another tool set up this device. Umpire reports its vote, but alerts only about two votes. Run a `reconcile` job to adopt it.',
+      'Another tool set up this device. Umpire reports its vote, but alerts only about two votes. Run `umpire reconcile` to adopt it.',
+    action: reconcile,
     see: ['votes.md#before-onboarding'],
   },
   parity_flipped: {
     remedy:
-      'Nodes were added or removed, and the device no longer fits their number. Run a `reconcile` job. Until then, treat the cluster as one without an arbiter.',
+      'Nodes were added or removed, and the device no longer fits their number. Run `umpire reconcile`. Until then, treat the cluster as one without an arbiter.',
+    action: reconcile,
   },
   vote_not_watched: {
     remedy:
@@ -52,8 +54,8 @@ export const VOTES = {
     remedy: 'Check again in some seconds. If it persists, check the network between the nodes.',
   }),
   configured_nodes_differ: {
-    remedy:
-      'Nodes were added or removed. Run a `reconcile` job. Findings name the first 20 of a long list; `params.…Count` says how many there are.',
+    remedy: 'Nodes were added or removed. Run `umpire reconcile`.',
+    action: reconcile,
   },
   config_versions_differ: {
     remedy:

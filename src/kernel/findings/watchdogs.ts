@@ -1,13 +1,14 @@
+import { onNode } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const WATCHDOGS = {
   sbd_timeout_too_short: {
     remedy:
-      'With a device, sbd resets every node whose watchdog timeout is shorter than the device\'s `sync_timeout` (30 s by default). Request an `onboard` or `reconcile` job with `"adjustSbd": true`.',
+      "With a device, sbd resets every node whose watchdog timeout is shorter than the device's `sync_timeout` (30 s by default). Run `umpire onboard` or `umpire reconcile` with `--adjust-sbd`.",
     see: ['watchdogs.md'],
   },
   sbd_settings_not_applied: {
-    remedy: 'sbd started before its settings were last changed. `"adjustSbd": true` restarts it safely.',
+    remedy: 'sbd started before its settings were last changed. `--adjust-sbd` restarts it safely.',
   },
   sbd_not_adjustable: {
     remedy: 'Remove the obstacle that the message names, or set the timeouts by hand.',
@@ -18,7 +19,7 @@ export const WATCHDOGS = {
   }),
   sbd_needs_both_nodes: {
     remedy:
-      'With `two_node`, sbd must run on both nodes. Start Pacemaker on the other one. If its timeout is too short for that, first run `reconcile` with `adjustSbd`.',
+      'With `two_node`, sbd must run on both nodes. Start Pacemaker on the other one. If its timeout is too short for that, first run `umpire reconcile --adjust-sbd`.',
   },
   sbd_settings_changed: {
     remedy:
@@ -34,11 +35,14 @@ export const WATCHDOGS = {
   }),
   ha_state_unknown: {
     remedy:
-      'HA\'s status files in `/etc/pve` cannot be read, so HA may be armed. Check `ha-manager status` and try again, or request the job with `"disarmHa": false` to leave HA as it is.',
+      "HA's status files in `/etc/pve` cannot be read, so HA may be armed. Check `ha-manager status` and try again, or repeat this with `--option disarmHa=false` to leave HA as it is.",
   },
   ha_not_disarmed: {
     remedy:
-      'Wait until `ha-manager status` shows no migration or recovery, or request the job with `"disarmHa": false`.',
+      'Wait until `ha-manager status` shows no migration or recovery, or repeat this with `--option disarmHa=false`.',
   },
-  ha_not_armed: { remedy: "Run `ha-manager crm-command arm-ha` on a node, or wait for the nodes' timers." },
+  ha_not_armed: {
+    remedy: "Run `ha-manager crm-command arm-ha` on a node, or wait for the nodes' timers.",
+    action: onNode('ha-manager crm-command arm-ha'),
+  },
 } satisfies Declarations;

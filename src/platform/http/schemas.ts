@@ -46,8 +46,10 @@ export const findingSchema = z
     code: z.string().describe('Stable. Programs can rely on it.'),
     severity: z.enum(['error', 'warning', 'info']),
     subject: z.string().describe('What it is about: a host, a cluster or a field.'),
+    subjectName: z.string().nullable().default(null).describe('The name of the node, if the subject is its address.'),
     message: z.string().describe('What was found.'),
     remedy,
+    action: actionSchema.nullable().default(null).describe('null if the remedy is not one thing to run.'),
     params: z.record(z.string(), z.unknown()),
   })
   .overwrite(withRemedy)

@@ -28,7 +28,7 @@ export class DeleteNode {
     if ((await this.connected.of(cluster)).get(node.id))
       throw conflict(
         'still_voting',
-        `${node.address} is still connected to the arbiter. Take it out of its cluster first. If only its address is wrong, correct that with PATCH.`,
+        `${node.address} is still connected to the arbiter. Take it out of its cluster first. If only its address is wrong, correct that instead.`,
       );
     const certificateIds = await this.database.write(async (tx) => {
       await this.nodes.remove(tx, caller.actor, cluster, node);

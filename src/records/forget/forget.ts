@@ -85,7 +85,7 @@ export class Forget implements ApprovableChange, OnModuleInit {
     if (rows.clusters.length + rows.jobs.length > 0 || rows.instances.some(({ state }) => state === 'prepared'))
       throw conflict(
         'arbiter_not_empty',
-        'This arbiter has clusters, a prepared qnetd or an unfinished job. If it is out of service, use POST /v1/arbiters/{id}/forget.',
+        `This arbiter has clusters, a prepared qnetd or an unfinished job. If it is out of service, run "umpire api POST arbiters/${id}/forget".`,
       );
     if (rows.needs.length > 0) throw refused(hostInUse(rows.name, rows.needs));
     await this.remove(caller, target, rows);

@@ -63,6 +63,6 @@ const outcomeOf = ({ state }: Job): MemberState | null => {
 
 const reasonOf = ({ id, state, finding }: Job): Finding =>
   finding ??
-  error('campaign_member_failed', id, `Job ${id} ended as "${state}". See its steps before you resume the campaign.`, {
+  error('campaign_member_failed', id, `The job ended as "${state}". See its steps before you resume the campaign.`, {
     jobId: id,
   });

@@ -101,7 +101,7 @@ export class StartRollover {
     if (underWay)
       throw conflict(
         'rollover_under_way',
-        `Campaign ${underWay.id} is already rolling over the CA of "${arbiter.name}". Resume it, or abort it first.`,
+        `Another campaign is already rolling over the CA of "${arbiter.name}". Resume it, or abort it first.`,
       );
     return { instance, from };
   }

@@ -125,7 +125,7 @@ const notConfirmed = () => {
 
 const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers): Finding[] => {
   const findings = clusters.map((name) => {
-    const message = `Off-board the cluster "${name}", then delete it with DELETE /v1/clusters/{id}. If it no longer exists, use POST /v1/clusters/{id}/forget.`;
+    const message = `Off-board the cluster "${name}", then delete it. If it no longer exists, forget it.`;
     return error('cluster_still_there', name, message);
   });
   if (instances > 0) {
@@ -133,7 +133,7 @@ const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers)
     findings.push(error('instance_still_there', customer, message, { instances }));
   }
   if (jobs > 0) {
-    const message = `Unfinished jobs of this customer: ${jobs}. GET /v1/jobs lists them.`;
+    const message = `Unfinished jobs of this customer: ${jobs}. "umpire jobs" lists them.`;
     findings.push(error('job_still_there', customer, message, { jobs }));
   }
   return findings;

@@ -175,7 +175,7 @@ const listUnknown = (arbiterName: string): Finding =>
   warning(
     'connected_clusters_unknown',
     arbiterName,
-    'qnetd has not been read recently, so clusters that are not registered here may depend on it. Check GET …/clients and the findings of the arbiter.',
+    'qnetd has not been read recently, so clusters that are not registered here may depend on it. Check the findings of the arbiter.',
   );
 
 export const withImpact = ({ clusters }: InstanceImpact, impact: Impact): ClusterImpact[] =>

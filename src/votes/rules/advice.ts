@@ -56,7 +56,7 @@ const riskNotAccepted = ({ nodeCount }: Comparison): Finding =>
   error(
     'odd_node_risk_not_accepted',
     'acceptOddNodeRisk',
-    `A quorum device is not recommended for an odd number of nodes (${nodeCount}). Read the accompanying warnings. Then do without the device, add a node, or repeat the request with acceptOddNodeRisk set to true.`,
+    `A quorum device is not recommended for an odd number of nodes (${nodeCount}). Read the accompanying warnings. Then do without the device, add a node, or repeat this with --accept-odd-node-risk.`,
     { nodeCount },
   );
 

@@ -28,7 +28,7 @@ export const membersAreOurs: ClusterRule = (world) => {
   return voteWarning(
     'unexpected_member',
     world.inventory.clusterName,
-    `Nodes have joined the cluster that are not registered here (${inOrder(strangers.map((member) => member.nodeId))}). Run a reconcile job, which registers them and gives them the device. Until then the figures for this cluster are wrong.`,
+    `Nodes have joined the cluster that are not registered here (${inOrder(strangers.map((member) => member.nodeId))}). Run "umpire reconcile", which registers them and gives them the device. Until then the figures for this cluster are wrong.`,
     { nodeIds: strangers.map((member) => member.nodeId).toSorted((a, b) => a - b) },
   );
 };
@@ -68,7 +68,7 @@ export const configuredNodesAreOurs: ClusterRule = (world) => {
   return voteWarning(
     'configured_nodes_differ',
     world.inventory.clusterName,
-    `The nodelist in corosync.conf does not match the registered nodes (${inOrder(ids)}), because nodes were added or removed. Run a reconcile job.`,
+    `The nodelist in corosync.conf does not match the registered nodes (${inOrder(ids)}), because nodes were added or removed. Run "umpire reconcile".`,
     { nodelists: bySource(deviating, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
   );
 };
@@ -86,7 +86,7 @@ export const parityFitsTheDevice: ClusterRule = (world) => {
   return voteError(
     'parity_flipped',
     clusterName,
-    `The cluster is registered with ${nodes.length} nodes and ${device.algorithm}, but now has ${nodes.length % 2 === 0 ? 'an odd' : 'an even'} number of nodes, so the quorum device no longer fits. Run a reconcile job, which replaces it.`,
+    `The cluster is registered with ${nodes.length} nodes and ${device.algorithm}, but now has ${nodes.length % 2 === 0 ? 'an odd' : 'an even'} number of nodes, so the quorum device no longer fits. Run "umpire reconcile", which replaces it.`,
     { nodelists: bySource(flipped, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
   );
 };

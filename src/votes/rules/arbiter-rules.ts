@@ -63,7 +63,7 @@ export const arbiterRunsTheAlgorithm: ClusterRule = (world) => {
     ? voteWarning(
         'arbiter_device_differs',
         clusterName,
-        `The arbiter uses the algorithm ${cluster.algorithm} for this cluster, which was onboarded with ${device.algorithm}. Its corosync.conf was edited. Run a reconcile job.`,
+        `The arbiter uses the algorithm ${cluster.algorithm} for this cluster, which was onboarded with ${device.algorithm}. Its corosync.conf was edited. Run "umpire reconcile".`,
         { seen: cluster.algorithm, expected: device.algorithm },
       )
     : null;
@@ -78,7 +78,7 @@ export const hasNoStrangers: ClusterRule = (world) => {
   return voteError(
     'unexpected_client',
     world.inventory.clusterName,
-    'Clients that are not registered nodes are connected to the arbiter as this cluster: a cluster of the same name, a node added by hand, or an unauthorised client. As long as they are connected, qnetd may give its vote to the wrong side. If it is a node of the cluster, run a reconcile job. Otherwise disconnect the client.',
+    'Clients that are not registered nodes are connected to the arbiter as this cluster: a cluster of the same name, a node added by hand, or an unauthorised client. As long as they are connected, qnetd may give its vote to the wrong side. If it is a node of the cluster, run "umpire reconcile". Otherwise disconnect the client.',
     {
       nodeIds: strangers.map((client) => client.nodeId).toSorted((a, b) => a - b),
       addresses: strangers.map((client) => client.address).toSorted(),

@@ -48,7 +48,7 @@ const findingsOf = (claim: Claim, owner: Claim | undefined): Finding[] => {
     const text = `is connected as ${identityOf(claim)}, a cluster that is not registered on this instance. Register the cluster, or find out whose it is and revoke its certificate.`;
     findings.push(found('client_of_unknown_cluster', error, claim, text));
   } else if (!registered.nodes.some(({ nodeId }) => nodeId === null || nodeId === client.nodeId)) {
-    const text = `is connected as ${identityOf(claim)}, but no such node is registered. It was added by hand, or the client is not authorised. If it is a node of the cluster, run a reconcile job. Otherwise disconnect the client.`;
+    const text = `is connected as ${identityOf(claim)}, but no such node is registered. It was added by hand, or the client is not authorised. If it is a node of the cluster, run "umpire reconcile". Otherwise disconnect the client.`;
     findings.push(found('unexpected_client', error, claim, text));
   }
   // See `clientComesFromItsNode` for the exception for address translation.

@@ -24,7 +24,7 @@ export const isOnline: NodeRule = ({ reference }, node) =>
     : voteError(
         'node_offline',
         node.address,
-        `${capitalised(called(node))} is offline: node ${reference.nodeId} does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run a reconcile job with "deadNodes": ["${node.address}"].`,
+        `${capitalised(called(node))} is offline: node ${reference.nodeId} does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "deadNodes": ["${node.address}"].`,
         {
           seenBy: reference.nodeId,
           members: reference.members.map((member) => member.nodeId).toSorted((a, b) => a - b),
@@ -56,7 +56,7 @@ export const hasTheQuorumOfItsShape: NodeRule = (world, node) => {
     ? voteWarning(
         'quorum_differs',
         node.address,
-        `${capitalised(called(node))} requires ${status.quorum} votes for quorum, but the registered cluster should require ${expected}. Its nodes or its device have changed. Run a reconcile job.`,
+        `${capitalised(called(node))} requires ${status.quorum} votes for quorum, but the registered cluster should require ${expected}. Its nodes or its device have changed. Run "umpire reconcile".`,
         { seen: status.quorum, expected },
       )
     : null;
@@ -92,7 +92,7 @@ export const deviceIsConfigured: NodeRule = (_world, node) =>
     ? voteError(
         'device_not_configured',
         node.address,
-        `The quorum device is missing from corosync.conf on ${called(node)}, so the arbiter's vote does not count there. Another tool has removed it. Run a reconcile job to restore it, or an offboard job to do without it. Do not change the other quorum options until then: without the device, two nodes need two_node.`,
+        `The quorum device is missing from corosync.conf on ${called(node)}, so the arbiter's vote does not count there. Another tool has removed it. Run "umpire reconcile" to restore it, or an offboard job to do without it. Do not change the other quorum options until then: without the device, two nodes need two_node.`,
       )
     : null;
 
@@ -133,7 +133,7 @@ export const deviceIsConnected: NodeRule = ({ inventory }, node) => {
     ? voteError(
         'device_not_connected',
         node.address,
-        `corosync-qdevice on ${called(node)} is not connected to ${daemon.net.host}:${daemon.net.port} (${daemon.net.state}). Check that qnetd runs, and the network to it. If both are fine, run a reconcile job, which corrects the certificate and the address.`,
+        `corosync-qdevice on ${called(node)} is not connected to ${daemon.net.host}:${daemon.net.port} (${daemon.net.state}). Check that qnetd runs, and the network to it. If both are fine, run "umpire reconcile", which corrects the certificate and the address.`,
         {
           state: daemon.net.state,
           host: daemon.net.host,
@@ -152,7 +152,7 @@ export const deviceUsesTls: NodeRule = ({ inventory }, node) => {
     ? voteWarning(
         'device_without_tls',
         node.address,
-        `corosync-qdevice on ${called(node)} is connected to the arbiter without TLS or without a certificate. Run a reconcile job, which sets quorum.device.net.tls to required.`,
+        `corosync-qdevice on ${called(node)} is connected to the arbiter without TLS or without a certificate. Run "umpire reconcile", which sets quorum.device.net.tls to required.`,
       )
     : null;
 };
@@ -164,7 +164,7 @@ export const deviceIsAsExpected: NodeRule = ({ inventory: { device } }, node) =>
     ? voteWarning(
         'device_differs',
         node.address,
-        `corosync-qdevice on ${called(node)} uses the algorithm ${daemon.net.algorithm}, but this cluster was onboarded with ${device.algorithm}. Its corosync.conf was edited. Run a reconcile job.`,
+        `corosync-qdevice on ${called(node)} uses the algorithm ${daemon.net.algorithm}, but this cluster was onboarded with ${device.algorithm}. Its corosync.conf was edited. Run "umpire reconcile".`,
         { seen: daemon.net.algorithm, expected: device.algorithm },
       )
     : null;

@@ -109,7 +109,7 @@ export const hasNoUnexpectedDevice: ClusterRule = ({ inventory: { clusterName, d
     ? (isForeign ? voteInfo : voteWarning)(
         'unexpected_device',
         clusterName,
-        'Another tool, such as pvecm, pcs or crmsh, gave this cluster its quorum device. Run a reconcile job to adopt it. Until then its vote has no history, and the only alerts are those about two votes.',
+        'Another tool, such as pvecm, pcs or crmsh, gave this cluster its quorum device. Run "umpire reconcile" to adopt it. Until then its vote has no history, and the only alerts are those about two votes.',
         { name: reference?.device?.name ?? 'Qdevice' },
       )
     : null;

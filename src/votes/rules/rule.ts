@@ -14,7 +14,7 @@ export const called = ({ nodeId, address }: NodeEvidence): string =>
   nodeId === null ? `the node at ${address}` : `node ${nodeId} (${address})`;
 
 export const START_DEVICE =
-  'Run "systemctl start corosync-qdevice" there. If it stops again, run a reconcile job: a new or reinstalled node has no certificate, and an edited device may have wrong settings.';
+  'Run "systemctl start corosync-qdevice" there. If it stops again, run "umpire reconcile": a new or reinstalled node has no certificate, and an edited device may have wrong settings.';
 
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 

@@ -52,7 +52,7 @@ export const arbiterIsSeen: ClusterRule = ({ clusters, inventory, formerQnetd })
         'arbiter_not_read',
         ARBITER,
         inventory.isForeign
-          ? 'The stock qnetd on the registered arbiter has not confirmed the vote. The device may use another host. Run a reconcile job to give the cluster the vote of this arbiter.'
+          ? 'The stock qnetd on the registered arbiter has not confirmed the vote. The device may use another host. Run "umpire reconcile" to give the cluster the vote of this arbiter.'
           : 'The arbiter has not been read yet, so it does not confirm the vote. Check that the service can reach the arbiter over SSH.',
       );
     case 'stale':
@@ -116,7 +116,7 @@ export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
       return voteWarning(
         'node_unreachable',
         node.address,
-        `${name} cannot be reached: ${node.quorum.finding.message} Check the node and the network to it. If it was reinstalled or has a new address, run a reconcile job.`,
+        `${name} cannot be reached: ${node.quorum.finding.message} Check the node and the network to it. If it was reinstalled or has a new address, run "umpire reconcile".`,
         { reason: node.quorum.finding.code },
       );
     case 'unreadable':
@@ -130,14 +130,14 @@ export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
       return voteError(
         'node_is_another',
         node.address,
-        `A different machine answers at the address of ${called(node)} of cluster ${inventory.clusterName}: it reports ${node.quorum.found}. Its view is ignored. The node was replaced or renumbered, or the cluster was renamed. Run a reconcile job.`,
+        `A different machine answers at the address of ${called(node)} of cluster ${inventory.clusterName}: it reports ${node.quorum.found}. Its view is ignored. The node was replaced or renumbered, or the cluster was renamed. Run "umpire reconcile".`,
         { found: node.quorum.found },
       );
     case 'down':
       return voteError(
         'corosync_down',
         node.address,
-        `Neither corosync nor corosync-qdevice answers on ${called(node)}. Run "systemctl start corosync${inventory.device ? ' corosync-qdevice' : ''}" there. If the node has left the cluster, run a reconcile job instead.`,
+        `Neither corosync nor corosync-qdevice answers on ${called(node)}. Run "systemctl start corosync${inventory.device ? ' corosync-qdevice' : ''}" there. If the node has left the cluster, run "umpire reconcile" instead.`,
         { reason: node.quorum.finding.code },
       );
   }

@@ -62,5 +62,5 @@ export const oldHostUnconfirmed = (address: string, cause: string): Finding =>
   error(
     'old_host_unconfirmed',
     address,
-    `Umpire cannot make sure that the old host is not voting (${cause}). Switch it off, keep it off, and repeat the request with "oldHostIsOff": true. If SSH still reaches it at another address, send that as "oldHostAddress" instead.`,
+    `Umpire cannot make sure that the old host is not voting (${cause}). Switch it off, keep it off, and repeat the request with the confirmation that it is off. If SSH still reaches it at another address, give that address instead.`,
   );

@@ -35,7 +35,7 @@ export const stillNeeded = (
   const names = clusters.slice(0, MAX_NAMED).map(({ name }) => name);
   const more = clusters.length > MAX_NAMED ? ` and ${clusters.length - MAX_NAMED} more` : '';
   const commands = names.map((name) => `"umpire reconcile ${quoted(name)}"`).join(', ');
-  const message = `These clusters still depend on ${qnetd}: ${names.join(', ')}${more}. Keep it running. Run a reconcile job for each when all its nodes are online: ${commands}.`;
+  const message = `These clusters still depend on ${qnetd}: ${names.join(', ')}${more}. Keep it running. Reconcile each when all its nodes are online: ${commands}.`;
   return [error(code, subject, message, { clusterIds: clusters.map(({ id }) => id) })];
 };
 

@@ -34,7 +34,7 @@ export const OFFBOARDING_RULES: readonly Gate<[situation: OffboardingSituation]>
       const { withDevice, without } = votesNeeded(situation);
       const needed = Math.max(withDevice, without);
       if (nodes.length >= needed) return NO_FINDINGS;
-      const message = `Without the device, the ${nodes.length} online nodes have ${nodes.length} votes, but ${needed} are needed throughout. Removing the device now could cost "${cluster.name}" its quorum. Bring ${needed - nodes.length} of the ${absent.length} absent nodes back first. If they are dead for good, run a reconcile job with deadNodes.`;
+      const message = `Without the device, the ${nodes.length} online nodes have ${nodes.length} votes, but ${needed} are needed throughout. Removing the device now could cost "${cluster.name}" its quorum. Bring ${needed - nodes.length} of the ${absent.length} absent nodes back first. If they are dead for good, run "umpire reconcile" with --dead.`;
       return [error('votes_missing', cluster.name, message, { votes: nodes.length, needed })];
     },
   },
@@ -48,7 +48,7 @@ export const OFFBOARDING_RULES: readonly Gate<[situation: OffboardingSituation]>
       );
       const online = absent.filter(({ nodeId }) => nodeId !== null && members.has(nodeId));
       return online.map(({ address }) => {
-        const message = `${address} is listed in absentNodes, but it is a member of the cluster. Remove it from the list.`;
+        const message = `${address} is listed as absent, but it is a member of the cluster. Remove it from the list.`;
         return error('absent_node_online', address, message);
       });
     },
@@ -76,13 +76,13 @@ export const deviceFindings = (
   const found = view.quorum.device;
   if (found === null) {
     const message =
-      'Someone has removed the quorum device from corosync.conf. Run a reconcile job to put it back, or an offboard job to do without it.';
+      'Someone has removed the quorum device from corosync.conf. Run "umpire reconcile" to put it back, or "umpire offboard" to do without it.';
     return [error('device_not_there', cluster.name, message)];
   }
   const ours = netDevice(arbiter.address as HostAddress, device.algorithm === 'lms' ? 'lms' : 'ffsplit', arbiter.port);
   if (!ours.ok) return ours.findings;
   if (hasSettingsOf(found, ours.value)) return NO_FINDINGS;
-  const message = `Someone has replaced the device in corosync.conf; it should have host ${arbiter.address} and algorithm ${device.algorithm}. Run a reconcile job.`;
+  const message = `Someone has replaced the device in corosync.conf; it should have host ${arbiter.address} and algorithm ${device.algorithm}. Run "umpire reconcile".`;
   const { host = '', algorithm = '' } = found.net ?? {};
   return [error('device_differs', cluster.name, message, { host, algorithm })];
 };

@@ -16,12 +16,12 @@ export const INSTANCE_RULES: readonly Gate<[situation: Pick<OnboardingSituation,
       if (facts === null) return NO_FINDINGS;
       const { name, prepared } = arbiter;
       if (!prepared) {
-        const message = `The arbiter "${name}" is not prepared: run a prepare-arbiter job first.${ofCustomer(arbiter)}`;
+        const message = `The arbiter "${name}" is not prepared: run "umpire prepare" first.${ofCustomer(arbiter)}`;
         return [error('arbiter_not_prepared', name, message)];
       }
       if (facts.status.kind !== 'known') return [{ ...facts.status.finding, subject: name }];
       if (facts.status.value.tls === 'required') return NO_FINDINGS;
-      const message = `qnetd on "${name}" does not require TLS, so anyone can impersonate any cluster. Run it with "-s req". If it has no clients, a prepare-arbiter job does that.`;
+      const message = `qnetd on "${name}" does not require TLS, so anyone can impersonate any cluster. Run it with "-s req". If it has no clients, "umpire prepare" does that.`;
       return [error('arbiter_tls_not_required', name, message)];
     },
   },
@@ -64,4 +64,4 @@ const unreadableList = ({ name, place }: ArbiterFound, finding: Finding): Findin
 const ofCustomer = ({ place }: ArbiterFound): string =>
   place.key === STOCK_INSTANCE.key
     ? ''
-    : ' Use options: {"customerId": …}, because this customer has a qnetd instance of its own there.';
+    : ' Use --customer, because this customer has a qnetd instance of its own there.';

@@ -11,7 +11,7 @@ export const NODE_RULES: readonly Gate<[node: SeenNode], Finding | null>[] = [
     check: ({ address, facts }) => {
       const isActive = facts.units.get('corosync-qdevice.service')?.active === 'active';
       if (facts.device.kind !== 'known' && !isActive) return null;
-      const message = `corosync-qdevice already runs on ${address}. Run a reconcile job to adopt that device without losing its vote.`;
+      const message = `corosync-qdevice already runs on ${address}. Run "umpire reconcile" to adopt that device without losing its vote.`;
       return error('device_already_there', address, message);
     },
   },
@@ -20,7 +20,7 @@ export const NODE_RULES: readonly Gate<[node: SeenNode], Finding | null>[] = [
     check: ({ address, facts }) => {
       const path = facts.files.find((file) => LIVE_DATABASE.test(file));
       if (path === undefined) return null;
-      const message = `${path} on ${address} was not created by this service. Run a reconcile job to replace it.`;
+      const message = `${path} on ${address} was not created by this service. Run "umpire reconcile" to replace it.`;
       return error('foreign_nss_database', address, message, { path });
     },
   },

@@ -33,7 +33,7 @@ export const unknownCertificate = (name: string): Finding => {
 
 const waysAround = ({ place, port }: ArbiterFound): string =>
   place.key === STOCK_INSTANCE.key
-    ? 'Give each customer a qnetd of its own (options: {"customerId": …}), and adopt their clusters with reconcile jobs (options: {"to": "own"}).'
+    ? 'Give each customer a qnetd of its own (--customer), and adopt their clusters with "umpire reconcile" and --option to=own.'
     : `Port ${port} is taken by a qnetd of another installation, such as one whose key file was lost. Delete the entries of this customer’s clusters, restart the service with a range in UMPIRE_QNETD_PORTS that this host does not use yet, and register them again.`;
 
 const neededByStockClusters = ({ certifiedByStockTools: clusters }: ArbiterFacts, found: ArbiterFound): Finding => {

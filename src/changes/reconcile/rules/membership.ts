@@ -84,7 +84,7 @@ export const membershipFindings = (
   });
 
 const nodeAbsent = (node: string): Finding => {
-  const message = `${node} is in corosync.conf, but is not a member of the cluster. Bring it back. If it is switched off for good, repeat the request with "deadNodes": ${JSON.stringify([node])}.`;
+  const message = `${node} is in corosync.conf, but is not a member of the cluster. Bring it back. If it is switched off for good, repeat this with "--dead ${node}".`;
   return error('node_absent', node, message);
 };
 
@@ -94,4 +94,4 @@ const nodeNotFound = (node: string): Finding => {
 };
 
 export const notDead = (node: string, why: string): Finding =>
-  error('dead_node_online', node, `${node} is listed in deadNodes, but ${why}.`);
+  error('dead_node_online', node, `${node} is listed as dead, but ${why}.`);

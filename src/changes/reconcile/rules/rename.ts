@@ -21,11 +21,11 @@ export const renameFindings = (situation: ReconcilingSituation): readonly Findin
   const addresses = behind.map(({ address }) => address);
   const state = `corosync.conf names the cluster "${cluster.name}", but corosync on ${addresses.join(', ')} still runs as "${first.facts.runningName ?? ''}".`;
   const finding = (make: typeof error, advice: string): Finding[] => [
-    make('rename_pending', first.address, `${state} ${advice}, then run another reconcile job.`, { addresses }),
+    make('rename_pending', first.address, `${state} ${advice}, then run "umpire reconcile" again.`, { addresses }),
   ];
   if (config.view.quorum.device === null) return finding(error, 'Restart corosync there, one node at a time');
   if (behind.length === 1) return finding(warning, `When this job is done, run "${RESTART}" there`);
   if (nodes.length === 2) return finding(error, `Run "${RESTART}" on ${first.address}`);
   if (!cluster.onboarded) return finding(error, 'Write the running name back into the file, reload it');
-  return finding(error, 'Run an offboard job, restart corosync there, one node at a time');
+  return finding(error, 'Run "umpire offboard", restart corosync there, one node at a time');
 };

@@ -66,5 +66,5 @@ export const noInstance = (arbiter: string, customerId: string | null): Finding 
     arbiter,
     customerId === null
       ? `"${arbiter}" has no shared qnetd instance.`
-      : `This customer has no qnetd instance of its own on "${arbiter}". First run a prepare-arbiter job with options: {"customerId": …}.`,
+      : `This customer has no qnetd instance of its own on "${arbiter}". First run "umpire prepare" with --customer.`,
   );

@@ -30,6 +30,6 @@ export const nodeLeft = (address: string): Finding => {
 
 /** ffsplit votes for half of the listed nodes, but not for a third of them. */
 export const awaitsReplacement = (survivor: string): Finding => {
-  const message = `${survivor} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run another reconcile job.`;
+  const message = `${survivor} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run "umpire reconcile" again.`;
   return warning('awaiting_replacement', survivor, message);
 };

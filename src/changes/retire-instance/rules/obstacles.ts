@@ -13,6 +13,6 @@ export const stillUsed = (arbiter: string, clusters: readonly string[]): Finding
 export const connectedFindings = (arbiter: string, { status }: ArbiterFacts): Finding[] => {
   const clients = status.kind === 'known' ? status.value.connectedClients : 0;
   if (clients === 0) return [];
-  const message = `${clients} clients are still connected to this qnetd instance of "${arbiter}". GET /v1/arbiters/{id}/clients lists them.`;
+  const message = `${clients} clients are still connected to this qnetd instance of "${arbiter}". "umpire restart-safe" lists their clusters.`;
   return [error('instance_in_use', arbiter, message, { clients })];
 };

@@ -35,9 +35,7 @@ const ofQnetd = (arbiter: ArbiterFound): Finding[] => {
   const { name } = arbiter;
   const facts = seenArbiter(arbiter);
   if (!arbiter.prepared)
-    return [
-      error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared: run a prepare-arbiter job first.`),
-    ];
+    return [error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared: run "umpire prepare" first.`)];
   if (facts === null) return [];
   // Without nodes, only the gates about the arbiter can report anything.
   const gates = CLUSTER_GATES.flatMap((gate) =>

@@ -22,6 +22,6 @@ export const proofFor = (
     const restarted = `${lacks}, so its device is restarted to prove its certificate.`;
     return succeed('restart', [info('proof_by_restart', address, restarted)]);
   }
-  const message = `${lacks}, which are needed to test its certificate. Install them, or use "proof": "restart".`;
+  const message = `${lacks}, which are needed to test its certificate. Install them, or use --option proof=restart.`;
   return fail(error('proof_not_possible', address, message));
 };

@@ -29,7 +29,7 @@ export const CONFIG_GATES: readonly ConfigGate[] = [
     because: 'qnetd and the certificates use the name from corosync.conf',
     check: ({ view: { clusterName: actual } }, { cluster: { name } }) => {
       if (actual === name) return NO_FINDINGS;
-      const message = `The name in corosync.conf is "${actual}", not "${name}". Run a reconcile job, which takes the name from the cluster.`;
+      const message = `The name in corosync.conf is "${actual}", not "${name}". Run "umpire reconcile", which takes the name from the cluster.`;
       return [error('cluster_name_differs', name, message, { actual })];
     },
   },
@@ -39,7 +39,7 @@ export const CONFIG_GATES: readonly ConfigGate[] = [
       const configured = view.nodes.length;
       const registered = nodes.length + absent.length;
       if (configured === registered) return NO_FINDINGS;
-      const message = `corosync.conf lists ${configured} nodes, but ${registered} are registered. Run a reconcile job, which takes the nodes from the cluster.`;
+      const message = `corosync.conf lists ${configured} nodes, but ${registered} are registered. Run "umpire reconcile", which takes the nodes from the cluster.`;
       return [error('node_set_differs', cluster.name, message, { configured, registered })];
     },
   },

@@ -13,7 +13,7 @@ export const KEPT_DEVICE_GATES: readonly ConfigGate[] = [
   },
 ];
 
-const ADVICE = 'Request an onboard or reconcile job with "adjustSbd": true';
+const ADVICE = 'Run "umpire onboard" or "umpire reconcile" with --adjust-sbd';
 
 const sbdFinding = ({ address, facts: { sbd } }: SeenNode, { view }: ReadConfig): Finding | null => {
   if (sbd === null) return null;

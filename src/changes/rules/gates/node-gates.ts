@@ -75,12 +75,12 @@ export const NODE_GATES: readonly NodeGate[] = [
         ? error(
             'not_pve',
             address,
-            `${address} does not run Proxmox VE, but its cluster is registered as "pve". Run a reconcile job, which corrects that.`,
+            `${address} does not run Proxmox VE, but its cluster is registered as "pve". Run "umpire reconcile", which corrects that.`,
           )
         : error(
             'is_pve',
             address,
-            `${address} runs Proxmox VE, but its cluster is not registered as "pve". Run a reconcile job, which corrects that.`,
+            `${address} runs Proxmox VE, but its cluster is not registered as "pve". Run "umpire reconcile", which corrects that.`,
           );
     },
   },
@@ -113,7 +113,7 @@ export const corosyncDown = (address: string): Finding => {
 export const configOutdated = ({ address, facts: { versionExit } }: SeenNode): Finding | null => {
   if (!versionExit) return null;
   const advice =
-    'Run a reconcile job, or retry the job that is frozen. Either gives the node the current file and starts corosync.';
+    'Run "umpire reconcile", or retry the job that is frozen. Either gives the node the current file and starts corosync.';
   return error('config_outdated', address, `${describeVersionExit(address, versionExit)} ${advice}`, {
     ...versionExit,
   });
@@ -130,8 +130,8 @@ export const membershipFinding = (status: QuorumStatus, address: string, registe
   if (members === registered) return null;
   const message =
     members < registered
-      ? `${address} sees ${members} of ${registered} nodes. Bring all nodes online first. If one has left or is permanently dead, run a reconcile job.`
-      : `${address} sees ${members} nodes, but ${registered} are registered. Run a reconcile job, which takes the nodes from the cluster.`;
+      ? `${address} sees ${members} of ${registered} nodes. Bring all nodes online first. If one has left or is permanently dead, run "umpire reconcile".`
+      : `${address} sees ${members} nodes, but ${registered} are registered. Run "umpire reconcile", which takes the nodes from the cluster.`;
   return error('membership_differs', address, message, { members, registered });
 };
 

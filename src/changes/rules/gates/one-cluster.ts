@@ -7,7 +7,7 @@ export const assumesOneCluster = ({ code }: Finding): boolean =>
 
 export const notOneCluster = ({ member, other }: Conflict<{ readonly address: string }>): Finding => {
   const addresses = [member.address, other.address];
-  const message = `${addresses.join(' and ')} are not in one running cluster: what ${member.address} sends to the ring addresses of its members does not arrive at ${other.address}. One of them may belong to another customer, so leave both as they are. Find out which one is wrong, and run a reconcile job with the SSH address of the right node in "addresses".`;
+  const message = `${addresses.join(' and ')} are not in one running cluster: what ${member.address} sends to the ring addresses of its members does not arrive at ${other.address}. One of them may belong to another customer, so leave both as they are. Find out which one is wrong, and run "umpire reconcile" with the SSH address of the right node in --address.`;
   return error('not_one_cluster', other.address, message, { addresses });
 };
 

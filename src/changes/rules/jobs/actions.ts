@@ -1,3 +1,4 @@
+import { umpireCommand, type Action } from '../../../kernel/action.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { advance, type Progress, type ProgressEvent } from './progress.ts';
 
@@ -32,6 +33,12 @@ const OFFERS: Readonly<Record<JobAction, (id: string) => string>> = {
   abandon: (id) => `give it up with "umpire abandon ${id}"`,
 };
 
+/** What ends a frozen job best: continuing it, or else giving it up. */
+export const wayOut = (job: JobStatus): Action => {
+  const action = actionsOf(job).includes('retry') ? 'retry' : 'abandon';
+  return umpireCommand([action, job.id], { method: 'POST', path: `/v1/jobs/${job.id}/${action}`, body: {} });
+};
+
 /** One sentence with the ways to end a job that is under way or frozen. */
 export const waysOut = (job: JobStatus): string => {
   // A job that is already being undone does the same for `undo` as for `retry`.
@@ -47,7 +54,7 @@ export const waysOut = (job: JobStatus): string => {
 /** Why another change of the same target has to wait. */
 export const jobInTheWay = (job: JobStatus, subject: string): Finding => {
   const status = job.state === 'frozen' ? `is frozen and blocks ${subject}` : `is changing ${subject}`;
-  return error('change_in_progress', subject, `Job ${job.id} ${status}. ${waysOut(job)}`, { jobId: job.id });
+  return error('change_in_progress', subject, `Another job ${status}. ${waysOut(job)}`, { jobId: job.id });
 };
 
 const PARTICIPLES: Readonly<Record<JobAction, string>> = {

@@ -77,16 +77,16 @@ const stillVoting = (name: string, force: boolean): Finding =>
     : error(
         'still_voting',
         name,
-        `The vote of "${name}" is still in use. Off-board instead. If that is impossible, send "force": true.`,
+        `The vote of "${name}" is still in use. Off-board instead. If that is impossible, add force:=true.`,
       );
 
 const hasClusters = (name: string, clusters: readonly GoneCluster[]): Finding => {
-  const message = `"${name}" still has clusters. Move them to another arbiter with reconcile jobs, or forget them too with "withClusters": true.`;
+  const message = `"${name}" still has clusters. Move them to another arbiter with "umpire move", or forget them too by adding withClusters:=true.`;
   return error('arbiter_has_clusters', name, message, { clusters: clusters.map((cluster) => cluster.name) });
 };
 
 const underWay = (name: string, jobId: string): Finding =>
-  error('change_in_progress', name, `Job ${jobId} is under way. Wait for it to end: "umpire watch ${jobId}".`, {
+  error('change_in_progress', name, `A job is under way. Wait for it to end: "umpire watch ${jobId}".`, {
     jobId,
   });
 

@@ -75,11 +75,13 @@ const awaitsRenewal = ({ clusterId, arbiterId }: PhaseTarget): Finding =>
   info(
     'awaits_renewal',
     clusterId ?? arbiterId,
-    'Automatic renewal replaces its certificates, within its own schedule. GET /v1/renewals shows when.',
+    'Automatic renewal replaces its certificates, within its own schedule. "umpire certificates" shows when.',
   );
 
 const notReached = ({ clusterId, arbiterId }: Member): Finding =>
   info('phase_not_reached', clusterId ?? arbiterId, 'This phase has not reached this target yet.');
 
 const older = (jobId: string): Finding =>
-  info('older_job_under_way', jobId, `Waiting for job ${jobId}, which began before this phase.`, { jobId });
+  info('older_job_under_way', jobId, `Waiting for a job that began before this phase: "umpire watch ${jobId}".`, {
+    jobId,
+  });

@@ -125,7 +125,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   {
     table: 'refused_subjects',
     action: 'keep',
-    because: 'people who were blocked stay blocked until DELETE /v1/refused-subjects/{id}',
+    because: 'people who were blocked stay blocked until an administrator lets them in again',
   },
   {
     table: 'sessions',
@@ -148,7 +148,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
     table: 'reports',
     action: 'keep',
     because:
-      'reports about all customers mention this one, but are signed and cannot be changed; they are deleted after UMPIRE_REPORTS_DAYS or with DELETE /v1/reports/{id}',
+      'reports about all customers mention this one, but are signed and cannot be changed; they are deleted after UMPIRE_REPORTS_DAYS or by hand',
   },
   { table: 'report_schedules', action: 'delete', where: OWN },
   { table: 'customer_refs', action: 'delete', where: OWN },

@@ -1,0 +1,6 @@
+import { Module } from '@nestjs/common';
+import { AdviceInterceptor } from './advice.interceptor.ts';
+import { CommandNamesStore } from './command-names.store.ts';
+
+@Module({ providers: [CommandNamesStore, AdviceInterceptor], exports: [AdviceInterceptor] })
+export class AdviceModule {}

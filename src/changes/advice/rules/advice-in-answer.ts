@@ -1,0 +1,70 @@
+import type { Action } from '../../../kernel/action.ts';
+import type { Params } from '../../../kernel/finding.ts';
+import { quoted } from '../../../kernel/shell-word.ts';
+
+/** What a part of an answer is about. */
+export interface Place {
+  readonly clusterId: string | null;
+  readonly arbiterId: string | null;
+}
+
+/** A finding or a conformance check in an answer. */
+export interface Advice {
+  readonly code: string;
+  readonly subject: string;
+  readonly params?: Params;
+  subjectName?: string | null;
+  message?: string;
+  mend?: string | null;
+  action?: Action | null;
+}
+
+export interface PlacedAdvice extends Place {
+  readonly advice: Advice;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+
+const isAdvice = (value: Fields): value is Fields & Advice =>
+  typeof value['code'] === 'string' && typeof value['subject'] === 'string' && ('message' in value || 'mend' in value);
+
+const ID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/.source;
+const ONLY_ID = new RegExp(`^${ID}$`);
+
+/** The cluster and the arbiter that these fields name, or else those of the enclosing part. */
+export const placeIn = (fields: unknown, outer: Place): Place => {
+  if (!isFields(fields)) return outer;
+  const idOf = (field: keyof Place): string | null => {
+    const id = field in fields ? fields[field] : outer[field];
+    return typeof id === 'string' && ONLY_ID.test(id) ? id : null;
+  };
+  return { clusterId: idOf('clusterId'), arbiterId: idOf('arbiterId') };
+};
+
+export const adviceIn = (value: unknown, outer: Place, found: PlacedAdvice[] = []): PlacedAdvice[] => {
+  if (Array.isArray(value)) for (const item of value) adviceIn(item, outer, found);
+  if (!isFields(value)) return found;
+  if (isAdvice(value)) {
+    found.push({ advice: value, ...placeIn(value.params, outer) });
+    return found;
+  }
+  const place = placeIn(value, outer);
+  for (const inner of Object.values(value)) adviceIn(inner, place, found);
+  return found;
+};
+
+/** An id as the argument of an `umpire` command. `umpire api` has its ids in paths, which take no names. */
+const ARGUMENT = new RegExp(`(?<=\\bumpire (?:keys confirm|[a-z-]+) |--customer )${ID}`, 'g');
+
+export const idsInCommands = (text: string): string[] => text.match(ARGUMENT) ?? [];
+
+/** @param names what to type instead of each id */
+export const withNamesInCommands = (text: string, names: ReadonlyMap<string, string>): string =>
+  text.replaceAll(ARGUMENT, (id) => {
+    const name = names.get(id);
+    // It would be taken for an option.
+    return name === undefined || name.startsWith('-') ? id : quoted(name);
+  });

@@ -1,0 +1,67 @@
+import { jobRequest, onHosts, umpireCommand, type Action } from '../action.ts';
+import type { Params } from '../finding.ts';
+
+/** A finding, and where it is reported. */
+export interface Circumstances {
+  readonly subject: string;
+  readonly params: Params;
+  readonly clusterId: string | null;
+  readonly arbiterId: string | null;
+  /** Whether the subject is a node of that cluster. */
+  readonly isAboutNode: boolean;
+}
+
+/** Returns null if a value is missing. Commands name things by their ids, which become names when they are shown. */
+export type ActionMaker = (circumstances: Circumstances) => Action | null;
+
+type ClusterJobKind = 'onboard' | 'reconcile' | 'rotate' | 'offboard';
+
+/** @param switches the options that are switched on, each with its flag */
+export const clusterJob = (
+  kind: ClusterJobKind,
+  clusterId: string,
+  switches: Readonly<Record<string, string>> = {},
+): Action => {
+  const options = Object.fromEntries(Object.keys(switches).map((option) => [option, true]));
+  const target = Object.keys(options).length === 0 ? { clusterId } : { clusterId, options };
+  return umpireCommand([kind, clusterId, ...Object.values(switches)], jobRequest(kind, target));
+};
+
+const QNETD_COMMANDS = { 'prepare-arbiter': 'prepare', rotate: 'rotate', firewall: 'firewall' } as const;
+
+/** @param customerId whose qnetd is meant; null for the shared one */
+export const qnetdJob = (kind: keyof typeof QNETD_COMMANDS, arbiterId: string, customerId: string | null): Action =>
+  customerId === null
+    ? umpireCommand([QNETD_COMMANDS[kind], arbiterId], jobRequest(kind, { arbiterId }))
+    : umpireCommand(
+        [QNETD_COMMANDS[kind], arbiterId, '--customer', customerId],
+        jobRequest(kind, { arbiterId, options: { customerId } }),
+      );
+
+export const onCluster =
+  (kind: ClusterJobKind, switches?: Readonly<Record<string, string>>): ActionMaker =>
+  ({ clusterId }) =>
+    clusterId === null ? null : clusterJob(kind, clusterId, switches);
+
+export const reconcile = onCluster('reconcile');
+
+export const onNode =
+  (command: string): ActionMaker =>
+  ({ subject, isAboutNode }) =>
+    isAboutNode ? onHosts([subject], command) : null;
+
+export const command =
+  (...words: readonly string[]): ActionMaker =>
+  () =>
+    umpireCommand(words);
+
+export const post =
+  (path: string): ActionMaker =>
+  () =>
+    umpireCommand(['api', 'POST', path], { method: 'POST', path: `/v1/${path}`, body: {} });
+
+/** The user pastes the fingerprints, because they must come from the host itself. */
+export const confirmHostKey: ActionMaker = ({ clusterId, arbiterId, isAboutNode }) => {
+  const owner = clusterId === null ? arbiterId : isAboutNode ? clusterId : null;
+  return owner === null ? null : umpireCommand(['keys', 'confirm', owner, '--from', '-']);
+};
