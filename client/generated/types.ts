@@ -225,6 +225,10 @@ export type Finding = {
      */
     subject: string;
     /**
+     * The name of the node, if the subject is its address.
+     */
+    subjectName: string | null;
+    /**
      * What was found.
      */
     message: string;
@@ -232,9 +236,37 @@ export type Finding = {
      * What to do about it.
      */
     remedy: string | null;
+    /**
+     * null if the remedy is not one thing to run.
+     */
+    action: Action | null;
     params: {
         [key: string]: unknown;
     };
+};
+
+/**
+ * A remedy with its real values.
+ */
+export type Action = {
+    /**
+     * Can be pasted into a shell as it is.
+     */
+    command: string;
+    /**
+     * The hosts on which root runs the command. Empty for the `umpire` command.
+     */
+    hosts: Array<string>;
+    /**
+     * Does the same as the command. null if the service cannot do it, or needs more from the user.
+     */
+    request: {
+        method: 'POST' | 'PATCH' | 'DELETE';
+        path: string;
+        body: {
+            [key: string]: unknown;
+        };
+    } | null;
 };
 
 export type CustomerPage = {
@@ -2990,6 +3022,10 @@ export type Check = {
      * How to fix a failed check. If it begins with #, paste all of it into a root shell on the host. null for customers if only the MSP can fix it.
      */
     mend: string | null;
+    /**
+     * The fix, if it is one command of Umpire.
+     */
+    action: Action | null;
     /**
      * Since when the check has had this result.
      */

@@ -5,7 +5,7 @@ import type { Customer } from './customer.entity.ts';
  * For changes that need a second person but have no plan to show them: approvals must be waived first, which a second person approves.
  * @throws a problem: 409 `approvals_required`
  */
-export const demandApprovalsWaived = ({ name, requiresApproval }: Customer): void => {
+export const demandApprovalsWaived = ({ id, name, requiresApproval }: Customer): void => {
   if (!requiresApproval) return;
   const detail = `"${name}" requires approvals. "umpire api POST customers/${id}/waive-approvals" asks a second person to waive them. Then try again.`;
   throw conflict('approvals_required', detail);

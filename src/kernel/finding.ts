@@ -1,4 +1,3 @@
-import type { Action } from './action.ts';
 import type { FindingCode } from './findings/catalogue.ts';
 
 /**
@@ -18,8 +17,6 @@ export interface Finding {
   /** One or two sentences for users: what was found, and what to do about it. Never contains a secret. */
   readonly message: string;
   readonly params: Params;
-  /** Only where the catalogue lacks the values for it. */
-  readonly action?: Action | null;
 }
 
 const finding =

@@ -59,10 +59,10 @@ describeWorld('A cluster whose operator follows the findings', { env }, (world) 
     await untilAdvised(() => operator.refusal('onboard'), { device_already_there: RECONCILE });
     const preparation = { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId, dryRun: true };
     await untilAdvised(async () => (await client.post<JobView>('/v1/jobs', preparation)).findings, {
-      arbiter_in_use: /Give each customer a qnetd of its own .* reconcile jobs .*"to": "own"/,
+      arbiter_in_use: /Give each customer a qnetd of its own .* "umpire reconcile" and --option to=own/,
     });
     await untilAdvised(() => operator.refusal('reconcile', { to: 'own' }), {
-      instance_not_there: /run a prepare-arbiter job/,
+      instance_not_there: /run "umpire prepare"/,
     });
     expect(await inventory.prepareArbiter('per-customer')).toMatchObject({ state: 'done' });
     await operator.reconcile({ to: 'own' });

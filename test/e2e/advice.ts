@@ -4,12 +4,12 @@ import type { Finding } from './client.ts';
 import { stepsOf, type World } from './world.ts';
 
 /**
- * Finding codes, each with the words that a test acts on: a pattern for the finding's message, or a quotation from its row in
- * the remedy in the catalogue, which test/advice.spec.ts checks.
+ * Finding codes, each with the words that a test acts on: a pattern for the finding's message, or a quotation from its
+ * remedy in the catalogue, which test/advice.spec.ts checks.
  */
 export type Advice = Readonly<Record<string, RegExp | string>>;
 
-export const RECONCILE = /run a reconcile job/i;
+export const RECONCILE = /run "umpire reconcile"/i;
 
 /** @returns the finding for the first code */
 export const expectAdvice = (findings: readonly Finding[], advice: Advice): Finding => {
@@ -29,17 +29,27 @@ export const untilAdvised = (ask: () => Promise<readonly Finding[]>, advice: Adv
 
 export const quotedIn = ({ message }: Finding): string | undefined => /run "(.+?)"/i.exec(message)?.[1];
 
+/** The same, but only a command for a host. */
+export const hostCommandIn = ({ message }: Finding): string | undefined => /run "(?!umpire )(.+?)"/i.exec(message)?.[1];
+
 /** Runs the command that a finding quotes, on the host that it is about. */
 export const runQuoted = (lab: Lab, finding: Finding): Promise<unknown> => {
   const { subject, message } = finding;
-  const command = quotedIn(finding);
+  const command = hostCommandIn(finding);
   const host = lab.allHosts.find(({ name, address }) => [name, address].includes(subject));
   return host && command ? host.run(command) : expect.fail(`nothing to run on ${subject}: ${message}`);
 };
 
-/** The options that a finding spells out, such as `with "deadNodes": ["10.0.0.2"]`. */
-export const optionsIn = ({ message }: Finding): Record<string, unknown> =>
-  JSON.parse(`{${/with ("\w+": \[.*?\])/.exec(message)?.[1] ?? ''}}`) as Record<string, unknown>;
+/** The options of the flags that a finding spells out, such as `--dead 10.0.0.2`. */
+export const optionsIn = ({ message }: Finding): Record<string, unknown> => {
+  const dead = /"--dead (\S+)"/.exec(message)?.[1];
+  const hostKey = /(SHA256:\S+) in the file of --host-keys/.exec(message)?.[1];
+  return {
+    ...(dead && { deadNodes: [dead] }),
+    ...(hostKey && { hostKeys: [hostKey] }),
+    ...(message.includes('--accept-odd-node-risk') && { acceptOddNodeRisk: true }),
+  };
+};
 
 /** Runs a job that must leave a registered cluster with a healthy vote, and off-boards the cluster for the next test. */
 export const onboardedBy =

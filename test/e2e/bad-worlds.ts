@@ -285,7 +285,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
   {
     reason: 'the arbiter is not prepared',
     codes: ['arbiter_not_prepared'],
-    says: /run a prepare-arbiter job first/,
+    says: /run "umpire prepare" first/,
     registration: async (world) => ({ arbiterId: await arbiterAt(world, 'unprepared', world.lab.arbiter) }),
     follow: null,
   },
@@ -334,7 +334,7 @@ export const BAD_WORLDS: readonly BadWorld[] = [
   {
     reason: 'nobody accepted the risk of an odd number of nodes',
     codes: ['odd_node_risk_not_accepted', 'qdevice_single_point_of_failure', 'last_node_overload'],
-    says: /repeat the request with acceptOddNodeRisk/,
+    says: /repeat this with --accept-odd-node-risk/,
     cluster: 'trio',
     follow: onboardedBy('onboard', ACCEPTED),
   },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import type { Action } from '../../src/kernel/action.ts';
 import type { LabHost } from '../lab/host.ts';
-import { RECONCILE } from './advice.ts';
 import { reload } from './hand-edits.ts';
 import { Imposter } from './imposter.ts';
 import { describeWorld, stepsOf } from './world.ts';
@@ -11,6 +11,7 @@ interface Check {
   readonly subject: string;
   readonly evidence: Record<string, unknown>;
   readonly mend: string | null;
+  readonly action: Action | null;
 }
 
 interface Conformance {
@@ -56,16 +57,15 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     () => world().lab.cluster('duo').nodes[0] as LabHost,
     () => world().lab.cluster('duo').nodes[1] as LabHost,
   ];
+  const runJob = async (request: Record<string, unknown>): Promise<void> => {
+    const job = await world().client.run(request);
+    expect(job.state, stepsOf(job)).toBe('done');
+  };
   /** Follows the advice of the failed check, verbatim if it is a command or a request. */
-  const mendBy = async (host: LabHost, mend: string): Promise<void> => {
-    const request = /^POST \/v1\/jobs (\{.*\})$/.exec(mend)?.[1];
-    if (request !== undefined) {
-      const job = await world().client.run(JSON.parse(request) as Record<string, unknown>);
-      expect(job.state, stepsOf(job)).toBe('done');
-    } else {
-      expect(mend).toMatch(/^# On /);
-      await host.run(mend);
-    }
+  const mendBy = async (host: LabHost, check: Check | undefined): Promise<void> => {
+    if (check?.action?.request) return runJob(check.action.request.body);
+    expect(check?.mend).toMatch(/^# On /);
+    await host.run(check?.mend ?? '');
   };
   const voteStands = () =>
     expect
@@ -93,7 +93,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     const { lab, inventory } = world();
     for (const options of [{}, { customerId: inventory.customerId }]) {
       const request = { kind: 'firewall', arbiterId: inventory.arbiterId, options };
-      await mendBy(lab.arbiter, `POST /v1/jobs ${JSON.stringify(request)}`);
+      await runJob(request);
     }
     const arbiter = await look('arbiters');
     expect(failedIn(arbiter)).toEqual([]);
@@ -117,7 +117,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     const check = broken.checks.find((one) => one.code === code && one.subject === node.address);
     expect(check, JSON.stringify(failedIn(broken))).toMatchObject({ result: 'failed' });
     expect(failedIn(broken)).toHaveLength(1);
-    await mendBy(node, check?.mend ?? '');
+    await mendBy(node, check);
     expect(failedIn(await look('clusters'))).toEqual([]);
   });
 
@@ -146,7 +146,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
       mend: expect.any(String) as string,
     });
     expect(broken.state).toBe('not-conformant');
-    await mendBy(arbiter, check?.mend ?? '');
+    await mendBy(arbiter, check);
     expect(failedIn(await look('arbiters'))).toEqual([]);
   });
 
@@ -160,7 +160,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     );
     await mendBy(
       arbiter,
-      broken.checks.find(({ code, result }) => code === 'clients_verified' && result === 'failed')?.mend ?? '',
+      broken.checks.find(({ code, result }) => code === 'clients_verified' && result === 'failed'),
     );
     expect(failedIn(await look('arbiters'))).toEqual([]);
     await imposter.leave();
@@ -177,7 +177,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     const check = broken.checks.find(({ code }) => code === 'no_customer_key');
     expect(check).toMatchObject({ result: 'failed', subject: 'arbiter' });
     expect(JSON.stringify(check?.evidence)).toContain(`root@${nodes[0]?.name}`);
-    await mendBy(lab.arbiter, check?.mend ?? '');
+    await mendBy(lab.arbiter, check);
     expect(await lab.arbiter.readFile(file)).toBe(before);
     expect(failedIn(await look('arbiters'))).toEqual([]);
   });
@@ -200,7 +200,10 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   ])('%s of a node fails, and passes after the suggested reconcile job', async (code, breaks) => {
     await breaks();
     const check = (await look('clusters')).checks.find((one) => one.code === code && one.subject === second().address);
-    expect(check).toMatchObject({ result: 'failed', mend: expect.stringMatching(RECONCILE) as string });
+    expect(check).toMatchObject({
+      result: 'failed',
+      mend: expect.stringMatching(/Run "umpire reconcile .*duo/) as string,
+    });
     const command = /reload it with (.+?)\./.exec(check?.mend ?? '')?.[1];
     if (command) await second().run(command);
     // Earlier tests have restarted qnetd by hand.
@@ -251,7 +254,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     await arbiter.run(qnetdByHand);
     const check = (await look('arbiters')).checks.find(({ code }) => code === 'no_other_qnetd');
     await expect.poll(open, { timeout: 15_000, interval: 250 }).toEqual(['no_other_qnetd']);
-    await mendBy(arbiter, check?.mend ?? '');
+    await mendBy(arbiter, check);
     await look('arbiters');
     await expect.poll(open, { timeout: 15_000, interval: 250 }).toEqual([]);
     await voteStands();

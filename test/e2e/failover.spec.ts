@@ -152,7 +152,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     const { lab } = world();
     const before = await treesOf(nodes());
     await lab.reset('arbiter');
-    expectAdvice((await plan('/rebuild')).findings, { old_host_unconfirmed: /"oldHostIsOff": true/ });
+    expectAdvice((await plan('/rebuild')).findings, { old_host_unconfirmed: /with the confirmation that it is off/ });
     await lab.refuse('duo-2', 22);
     await replace('/rebuild', { oldHostIsOff: true }, lab.arbiter);
     await expect.poll(() => Promise.all(nodes().map(refusedBy)), SOON).toEqual([1, 0, 1, 1]);
@@ -169,7 +169,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
   it('gets a standby that is made ready without being asked, and runs no qnetd', async () => {
     const { lab, inventory, client } = world();
     const refusal = await client.ask<{ findings: Finding[] }>('POST', path('/promote-standby'), {});
-    expectAdvice(refusal.body.findings, { no_standby: /"standbyFor"/ });
+    expectAdvice(refusal.body.findings, { no_standby: /--standby-for/ });
     await register('standby', lab.spareArbiter, { standbyFor: inventory.arbiterId });
     done(await run('sync-standby'));
     await expect.poll(tests, SOON).toMatchObject({ standby: { ready: true } });
@@ -183,7 +183,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     const { finding } = await run('sync-standby').finally(() => lab.heal());
     expectAdvice(finding ? [finding] : [], { standby_port_closed: /Open it for the nodes/ });
     await expect.poll(tests, SOON).toMatchObject({ standby: { ready: false } });
-    const advice = { standby_test_failed: /"umpire test-standby \S+".*"ignoreFailedTests": true/ };
+    const advice = { standby_test_failed: /"umpire test-standby \S+".*ignore the failed tests/ };
     expectAdvice((await plan('/promote-standby')).findings, advice);
     expectAdvice((await client.ask<Replacement>('POST', path('/promote-standby'), {})).body.findings, advice);
     expect([await runningQnetds(lab.arbiter), await runningQnetds(lab.spareArbiter)]).toEqual([2, 0]);
@@ -355,7 +355,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
       command(lab.network.inController(['ip', 'route', verb, old.address, 'via', spare.address]));
     await route('add');
     await expect.poll(async () => (await run('sync-standby')).finding?.code, SOON).toBe('standby_has_address');
-    expectAdvice((await plan('/promote-standby')).findings, { old_host_unconfirmed: /"oldHostAddress"/ });
+    expectAdvice((await plan('/promote-standby')).findings, { old_host_unconfirmed: /give that address instead/ });
     const wrong = await plan('/promote-standby', { oldHostIsOff: true });
     expectAdvice(wrong.findings, { old_host_still_votes: /Switch it off/ });
     expectAdvice((await plan('/promote-standby', { oldHostAddress })).findings, { old_host_stopped: /move campaign/ });

@@ -4,7 +4,7 @@ import Sqlite from 'better-sqlite3';
 import { beforeAll, expect, it } from 'vitest';
 import { User } from '../cli/user.ts';
 import { haStateOn, startHa } from '../lab/ha.ts';
-import { expectAdvice, quotedIn, runQuoted } from './advice.ts';
+import { expectAdvice, hostCommandIn, runQuoted } from './advice.ts';
 import type { Finding } from './client.ts';
 import { codesOf, describeWorld, stepsOf } from './world.ts';
 
@@ -94,7 +94,7 @@ describeWorld('Proxmox VE with a lock, a slow HA manager or a stopped pve-cluste
     await onAll("sed -i -E 's/(config_version: ).*/\\150/' /etc/corosync/corosync.conf");
     await first().run('corosync-cfgtool -R');
     const finding = expectAdvice((await planOf('reconcile')).findings, { pve_not_in_step: /edited directly/ });
-    await first().run(quotedIn(finding) ?? '');
+    await first().run(hostCommandIn(finding) ?? '');
     await untilAllowed('reconcile');
     await expectDone('reconcile');
     expect(await kind()).toBe('pve');

@@ -33,7 +33,7 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
   it('is adopted with its stock device, and the stock qnetd ends with its CA (invariants 1, 13)', async () => {
     const { arbiter } = world().lab;
     const before = await cluster.config();
-    expect((await operator.refusal('onboard'))[0]?.message).toContain('reconcile job');
+    expect((await operator.refusal('onboard'))[0]?.message).toContain('"umpire reconcile"');
     await operator.reconcile();
     expect(await cluster.config()).toBe(
       before

@@ -46,7 +46,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
   beforeAll(async () => {
     const asked = { kind: 'onboard', clusterId: await registered(world(), 'duo') };
     const unprepared = (await refused(world(), asked, [])).find(({ code }) => code === 'arbiter_not_prepared');
-    expect(unprepared?.message).toMatch(/run a prepare-arbiter job first/);
+    expect(unprepared?.message).toMatch(/run "umpire prepare" first/);
     const job = await world().inventory.prepareArbiter();
     expect(job.state, stepsOf(job)).toBe('done');
     sampler = world().lab.sampler(['duo', 'trio']);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Action } from '../../src/kernel/action.ts';
 import type { JobView } from './client.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { describeWorld, stepsOf } from './world.ts';
@@ -11,7 +12,7 @@ interface Check {
   readonly code: string;
   readonly subject: string;
   readonly result: string;
-  readonly mend: string | null;
+  readonly action: Action | null;
 }
 
 const UNITS = {
@@ -102,8 +103,7 @@ describeWorld('An arbiter on Debian 13', { main: DYING_MAIN, env: { FAIL_AT } },
     await asOlderRelease(SHARED);
     const failed = await check(SHARED);
     expect(failed).toMatchObject({ result: 'failed' });
-    const request = /^POST \/v1\/jobs (\{.*\})$/.exec(failed?.mend ?? '')?.[1] ?? '';
-    const rotated = await world().client.run(JSON.parse(request) as Record<string, unknown>);
+    const rotated = await world().client.run(failed?.action?.request?.body ?? {});
     expect(rotated.state, stepsOf(rotated)).toBe('done');
     expect(await check(SHARED)).toMatchObject({ result: 'met' });
   });

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { until } from '../lab/waiting.ts';
-import { quotedIn, runQuoted, untilAdvised } from './advice.ts';
+import { hostCommandIn, runQuoted, untilAdvised } from './advice.ts';
 import { OF_THE_ARBITER } from './arbiter-situations.ts';
 import type { Finding, VoteView } from './client.ts';
 import { OF_A_CLUSTER } from './cluster-situations.ts';
@@ -179,7 +179,7 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
       expect(alertS, inWords(last)).toBeLessThanOrEqual(alertsWithinS);
       expect(noticeS, inWords(last)).toBeLessThanOrEqual(alertsWithinS + NOTICE_S);
       const finding = advice && (await untilAdvised(async () => (await said(name)).vote.findings, advice));
-      if (finding && quotedIn(finding)) heal = ({ lab }) => runQuoted(lab, finding);
+      if (finding && hostCommandIn(finding)) heal = ({ lab }) => runQuoted(lab, finding);
     } finally {
       await heal(scene);
       const healing = performance.now();

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { quotedIn } from './advice.ts';
+import { hostCommandIn } from './advice.ts';
 import { hold, PATIENCE, startOtherQnetd, twoVoteAlerts, useOtherQnetd } from './two-vote-alerts.ts';
 import { describeWorld, stepsOf } from './world.ts';
 
@@ -39,7 +39,7 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
       expect(finding.code).toBe('two_quorate_partitions');
       expect((await type('umpire vote duo')).out).toMatch(/^✖ lost[^]*Split brain: stop duo-1 now/);
       expect((await type('umpire status')).out).toMatch(/✖ lost +duo .*Split brain: stop duo-1 now/);
-      await lab.host('duo-1').run(quotedIn(finding) ?? '', { allowFailure: true });
+      await lab.host('duo-1').run(hostCommandIn(finding) ?? '', { allowFailure: true });
       await vi.waitFor(async () => expect(await lab.host('duo-1').pid()).toBeNull(), PATIENCE);
       await lab.rejoin(['duo-1'], ['duo-2']);
       await lab.host('duo-1').powerOn();

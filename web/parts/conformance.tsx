@@ -4,6 +4,7 @@ import { dayAndTime } from '../words/format.ts';
 import { t } from '../words/translate.ts';
 import { Action } from './action.tsx';
 import { Said, Waiting } from './findings.tsx';
+import { NextStep } from './next-step.tsx';
 import { Section } from './section.tsx';
 import { State } from './state.tsx';
 
@@ -36,7 +37,7 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
         <details>
           <summary>{t('Details')}</summary>
           <ul class="findings">
-            {open.map(({ code, result, title, subject, mend: fix }) => (
+            {open.map(({ code, result, title, subject, mend: fix, action }) => (
               <li>
                 <State is={result} />
                 <p>
@@ -44,6 +45,7 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
                   <small>
                     <Said text={fix} />
                   </small>
+                  {action && <NextStep action={action} />}
                 </p>
               </li>
             ))}

@@ -1,6 +1,7 @@
 import { JobFailed, UmpireError, Unreachable, type Finding } from '../service/umpire.ts';
 import { say } from '../words/service/say.ts';
 import { t } from '../words/translate.ts';
+import { NextStep } from './next-step.tsx';
 import { State } from './state.tsx';
 
 /** Shows what stands between backticks as code. */
@@ -29,8 +30,9 @@ const Message = ({ code, message }: Pick<Finding, 'code' | 'message'>) => {
   );
 };
 
-/** Such a remedy points to a field of the API, whose value is already in the message. */
-const isForPrograms = (remedy: string): boolean => remedy.includes('`params.');
+/** The same action is offered once, below the last finding that needs it. */
+const isLastWithAction = (findings: readonly Finding[], at: number): boolean =>
+  findings.findLastIndex(({ action }) => JSON.stringify(action) === JSON.stringify(findings[at]?.action)) === at;
 
 const ORDER = ['error', 'warning', 'info'];
 
@@ -41,16 +43,18 @@ export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
   if (findings.length === 0) return null;
   return (
     <ul class="findings">
-      {findings.map(({ code, severity, message, remedy }) => (
+      {findings.map(({ code, severity, subjectName, message, remedy, action }, at) => (
         <li>
           <State is={severity} />
           <p>
+            {subjectName && !message.includes(subjectName) && <strong>{subjectName}: </strong>}
             <Message code={code} message={message} />
-            {remedy && severity !== 'info' && !isForPrograms(remedy) && (
+            {remedy && severity !== 'info' && (
               <small>
                 <Said text={remedy} code={`remedy:${code}`} />
               </small>
             )}
+            {action && severity !== 'info' && isLastWithAction(findings, at) && <NextStep action={action} />}
           </p>
         </li>
       ))}

@@ -16,7 +16,7 @@ import {
   type PlacedAdvice,
 } from './rules/advice-in-answer.ts';
 
-const NOWHERE: Place = { clusterId: null, arbiterId: null };
+const NOWHERE: Place = { clusterId: null, arbiterId: null, jobId: null };
 const PATH = /^\/v1\/(?:clusters\/(?<clusterId>[^/?]+)|arbiters\/(?<arbiterId>[^/?]+))/;
 
 /**
@@ -72,15 +72,15 @@ export class AdviceInterceptor implements NestInterceptor {
   private async addActions(scope: Scope, found: readonly PlacedAdvice[]): Promise<void> {
     const clusterIds = new Set(found.flatMap(({ clusterId }) => clusterId ?? []));
     const nodes = await this.names.nodesOf(this.database.read, scope, [...clusterIds]);
-    for (const { advice, clusterId, arbiterId } of found) {
+    for (const { advice, ...place } of found) {
       const { code, subject, params } = advice;
       // A conformance check has no parameters, and brings its own action.
       if (!params) continue;
-      const atAddress = nodes.get(clusterId ?? '')?.filter(({ address }) => address === subject) ?? [];
+      const atAddress = nodes.get(place.clusterId ?? '')?.filter(({ address }) => address === subject) ?? [];
       const name = atAddress.length === 1 ? (atAddress[0]?.name ?? null) : null;
       const isAboutNode = atAddress.length > 0;
       advice.subjectName = name;
-      advice.action ??= actionFor(code, { subject: name ?? subject, params, clusterId, arbiterId, isAboutNode });
+      advice.action = actionFor(code, { ...place, subject: name ?? subject, isAboutNode });
     }
   }
 

@@ -1,12 +1,11 @@
 import { jobRequest, onHosts, umpireCommand, type Action } from '../action.ts';
-import type { Params } from '../finding.ts';
 
 /** A finding, and where it is reported. */
 export interface Circumstances {
   readonly subject: string;
-  readonly params: Params;
   readonly clusterId: string | null;
   readonly arbiterId: string | null;
+  readonly jobId: string | null;
   /** Whether the subject is a node of that cluster. */
   readonly isAboutNode: boolean;
 }
@@ -16,16 +15,8 @@ export type ActionMaker = (circumstances: Circumstances) => Action | null;
 
 type ClusterJobKind = 'onboard' | 'reconcile' | 'rotate' | 'offboard';
 
-/** @param switches the options that are switched on, each with its flag */
-export const clusterJob = (
-  kind: ClusterJobKind,
-  clusterId: string,
-  switches: Readonly<Record<string, string>> = {},
-): Action => {
-  const options = Object.fromEntries(Object.keys(switches).map((option) => [option, true]));
-  const target = Object.keys(options).length === 0 ? { clusterId } : { clusterId, options };
-  return umpireCommand([kind, clusterId, ...Object.values(switches)], jobRequest(kind, target));
-};
+export const clusterJob = (kind: ClusterJobKind, clusterId: string): Action =>
+  umpireCommand([kind, clusterId], jobRequest(kind, { clusterId }));
 
 const QNETD_COMMANDS = { 'prepare-arbiter': 'prepare', rotate: 'rotate', firewall: 'firewall' } as const;
 
@@ -39,11 +30,18 @@ export const qnetdJob = (kind: keyof typeof QNETD_COMMANDS, arbiterId: string, c
       );
 
 export const onCluster =
-  (kind: ClusterJobKind, switches?: Readonly<Record<string, string>>): ActionMaker =>
+  (kind: ClusterJobKind): ActionMaker =>
   ({ clusterId }) =>
-    clusterId === null ? null : clusterJob(kind, clusterId, switches);
+    clusterId === null ? null : clusterJob(kind, clusterId);
 
 export const reconcile = onCluster('reconcile');
+
+export const onJob =
+  (verb: 'retry' | 'abandon'): ActionMaker =>
+  ({ jobId }) =>
+    jobId === null
+      ? null
+      : umpireCommand([verb, jobId], { method: 'POST', path: `/v1/jobs/${jobId}/${verb}`, body: {} });
 
 export const onNode =
   (command: string): ActionMaker =>

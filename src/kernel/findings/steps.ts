@@ -1,9 +1,10 @@
-import { onNode } from './actions.ts';
+import { onJob, onNode } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
 export const STEPS = {
   job_frozen: {
     remedy: 'Fix the cause, then continue the job. Give it up only if the cause cannot be fixed.',
+    action: onJob('retry'),
     see: ['jobs.md#frozen'],
   },
   votes_missing: {
@@ -80,5 +81,6 @@ export const STEPS = {
   job_target_gone: {
     remedy:
       'The cluster or qnetd that the job is about was deleted. Nothing is undone automatically. Remove by hand what the job has left on hosts, and give it up.',
+    action: onJob('abandon'),
   },
 } satisfies Declarations;

@@ -24,7 +24,7 @@ export const isOnline: NodeRule = ({ reference }, node) =>
     : voteError(
         'node_offline',
         node.address,
-        `${capitalised(called(node))} is offline: node ${reference.nodeId} does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "deadNodes": ["${node.address}"].`,
+        `${capitalised(called(node))} is offline: node ${reference.nodeId} does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "--dead ${node.address}".`,
         {
           seenBy: reference.nodeId,
           members: reference.members.map((member) => member.nodeId).toSorted((a, b) => a - b),

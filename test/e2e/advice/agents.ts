@@ -54,7 +54,7 @@ export const AGENTS: readonly Chapter[] = [
         name: 'the host is wrong',
         job: reportingTo('http://10.77.0.2:8080'),
         ...webServer,
-        advice: { agent_heard_elsewhere: /Check where options.reportTo leads/ },
+        advice: { agent_heard_elsewhere: /Check where its address for reports leads/ },
       },
       {
         name: 'there are agents already',

@@ -214,7 +214,7 @@ export const AUTHORITIES: readonly Chapter[] = [
     name: 'a freeze is forgotten for months',
     cause: inTurn(frozen.cause, daysPass(350)),
     ask: theAlerts,
-    advice: { certificate_ends_soon: /GET \/v1\/renewals says why/ },
+    advice: { certificate_ends_soon: /"umpire certificates" says why/ },
     follow: inTurn(frozen.follow, untilRenewed('certificate_ends_soon')),
   },
   {
@@ -222,7 +222,7 @@ export const AUTHORITIES: readonly Chapter[] = [
     cause: inTurn(succeeds(arbiterJob('rotate')), frozen.cause, daysPass(366)),
     ask: allOf(theAlerts, planOf(arbiterJob('rotate'))),
     advice: {
-      certificate_expired: 'with a `rotate` job',
+      certificate_expired: 'with `umpire rotate`',
       client_certificate_ended: /Rotate the certificates of "life" first/,
     },
     follow: inTurn(frozen.follow, untilRenewed('certificate_expired')),
@@ -235,13 +235,13 @@ export const AUTHORITIES: readonly Chapter[] = [
         name: 'the certificates of qnetd and the nodes have expired',
         cause: daysPass(900),
         follow: whileElsewhere(succeeds(arbiterJob('rotate'))),
-        advice: { certificate_not_proven: /move its clusters to another qnetd with reconcile jobs/ },
+        advice: { certificate_not_proven: /move its clusters to another qnetd with "umpire move"/ },
       },
       {
         name: 'the CA has expired',
         cause: daysPass(3_660),
         follow: whileElsewhere(inTurn(begin('ca-rollover'), untilDone)),
-        advice: { issuer_not_valid: /move its clusters to another qnetd with reconcile jobs, then replace it/ },
+        advice: { issuer_not_valid: /move its clusters to another qnetd with "umpire move", then replace it/ },
       },
     ],
   },

@@ -94,7 +94,7 @@ export const CERTIFICATES: readonly Chapter[] = [
       {
         name: 'the certificate is unknown',
         job: clusterJob('revoke', { nodeId: 9 }),
-        advice: { certificate_not_of_cluster: /lists its certificates/ },
+        advice: { certificate_not_of_cluster: 'lists which certificates can be revoked' },
       },
       {
         name: 'nobody uses it',

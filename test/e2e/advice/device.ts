@@ -86,7 +86,7 @@ export const ONBOARDING: Course = {
       job: hurried,
       at: 'reload',
       cause: () => wait(31_000),
-      advice: { restore_due: 'with a higher `restoreAfterSeconds`' },
+      advice: { restore_due: 'with a higher `--option restoreAfterSeconds`' },
     },
     {
       name: 'a device cannot start',
@@ -130,7 +130,7 @@ export const OFFBOARDING: Course = {
     {
       name: 'an unknown node is called absent',
       job: clusterJob('offboard', { absentNodes: [crypto.randomUUID()] }),
-      advice: { absent_node_unknown: /Use the ids from/ },
+      advice: { absent_node_unknown: 'Name only nodes of this cluster' },
     },
     {
       name: 'systemd always restarts the device',
@@ -169,7 +169,7 @@ export const OFFBOARDING: Course = {
       job: clusterJob('offboard', { removePackages: true }),
       cause: nodeRuns(DEPENDENT),
       follow: inTurn(nodeRuns('dpkg --purge check'), offboard, nodeRuns('! dpkg -s corosync-qdevice'), onboarded),
-      advice: { packages_needed: 'Remove those first', leftovers_kept: /run another offboard job/ },
+      advice: { packages_needed: 'Remove those first', leftovers_kept: /run "umpire offboard" again/ },
     },
     {
       name: 'a key cannot be deleted',

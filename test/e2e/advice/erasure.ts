@@ -25,7 +25,7 @@ export const ERASURE: Chapter = {
   ),
   ask: allOf(answerTo(...erasure('Lever')), answerTo(...erasure('Leaver'))),
   advice: {
-    name_not_confirmed: "send the customer's name",
+    name_not_confirmed: 'give its name exactly',
     cluster_still_there: /Off-board the cluster "life", then delete it/,
     instance_still_there: /with a retire-instance job/,
     job_still_there: 'first remove what the finding names',

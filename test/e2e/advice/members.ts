@@ -151,7 +151,7 @@ export const MEMBERS: readonly Chapter[] = [
         ),
       ),
     ask: planOf(clusterJob('reconcile')),
-    advice: { cluster_not_found: /in "addresses"/ },
+    advice: { cluster_not_found: /in --address/ },
     follow: (operator) => operator.reconcile({ addresses: MANAGEMENT }),
   },
 ];

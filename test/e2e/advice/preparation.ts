@@ -115,7 +115,7 @@ export const PREPARATION: Course = {
       at: 'install-certificate',
       cause: arbiterRuns('date -d "20 seconds" +%s%3N | tee /run/umpire/*.fence'),
       follow: () => wait(20_000),
-      advice: { fenced: 'Correct it, then `POST', job_frozen: /retry/ },
+      advice: { fenced: 'Correct it, then run `umpire retry`', job_frozen: /retry/ },
     },
     {
       name: '/etc/corosync turns read-only',

@@ -45,7 +45,7 @@ export const PROXMOX: readonly Chapter[] = [
         given: withHa,
         at: 'disarm-ha',
         ...brokenHa,
-        advice: { ha_not_disarmed: 'request the job with `"disarmHa": false`' },
+        advice: { ha_not_disarmed: 'repeat this with `--option disarmHa=false`' },
       },
       {
         name: 'HA cannot be armed',

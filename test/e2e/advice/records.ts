@@ -138,7 +138,7 @@ export const RECORDS: readonly Chapter[] = [
       }),
     ),
     ask: planOf(arbiterJob('firewall')),
-    advice: { node_address_unknown: /options.admit/ },
+    advice: { node_address_unknown: /with --admit/ },
     follow: inTurn(
       succeeds(arbiterJob('firewall', { admit: ['10.77.9.1', '10.77.9.2'] })),
       succeeds(arbiterJob('firewall', { on: false })),
@@ -158,7 +158,7 @@ export const RECORDS: readonly Chapter[] = [
       Object.assign(world.inventory.nodeOf(world.lab.spareArbiter), { name: 'spare', isolation: 'per-customer' }),
     ),
     ask: answerTo('POST /v1/jobs', () => ({ kind: 'prepare-arbiter', arbiterId: ids.spare })),
-    advice: { instance_not_named: /Select one with options/ },
+    advice: { instance_not_named: /Select one with --customer/ },
     follow: succeeds((operator) =>
       Promise.resolve({ kind: 'prepare-arbiter', arbiterId: ids.spare, options: ofCustomer(operator) }),
     ),
@@ -181,7 +181,7 @@ export const RECORDS: readonly Chapter[] = [
       answerTo(() => `DELETE /v1/arbiters/${ids.spare}`),
       answerTo(() => `POST /v1/arbiters/${ids.spare}/forget`, {}),
     ),
-    advice: { arbiter_not_empty: /forget/, arbiter_has_clusters: /Move them to another arbiter with reconcile jobs/ },
+    advice: { arbiter_not_empty: /forget/, arbiter_has_clusters: /Move them to another arbiter with "umpire move"/ },
     follow: inTurn(
       succeeds(clusterJob('reconcile', ({ world }) => ({ toArbiterId: world.inventory.arbiterId }))),
       call(() => `POST /v1/arbiters/${ids.spare}/forget`, {}),

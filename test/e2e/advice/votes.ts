@@ -171,7 +171,7 @@ export const VOTES: readonly Chapter[] = [
       ({ cluster }) => cluster.edit((text) => text.replace('tls: required', 'tls: off')),
       restartDevices,
     ),
-    advice: { client_not_verified: 'qnetd must run with `-s req`. Then a `reconcile` job' },
+    advice: { client_not_verified: 'qnetd must run with `-s req`. Then `umpire reconcile`' },
     follow: inTurn(tlsIs('on', 'req'), reconcile),
   },
   {

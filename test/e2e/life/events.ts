@@ -89,7 +89,7 @@ export const setUpStockDevice = async (cluster: LivingCluster): Promise<void> =>
 /** Runs the command that a finding quotes, on the node that it is about. */
 const runAdvised = async (cluster: LivingCluster, findings: readonly Finding[]): Promise<void> => {
   const { subject, message = '' } = findings.find(({ code }) => code === 'rename_pending') ?? {};
-  const [, command = 'false'] = /[Rr]un "(.+?)"/.exec(message) ?? [];
+  const [, command = 'false'] = /[Rr]un "(?!umpire )(.+?)"/.exec(message) ?? [];
   await cluster.nodes.find(({ address }) => address === subject)?.host.run(command);
   await cluster.formed();
 };
@@ -101,7 +101,7 @@ const rename: LifeEvent = {
     cluster.name = cluster.name === cluster.labCluster.name ? `${cluster.name}_2` : cluster.labCluster.name;
     await cluster.edit((text) => text.replace(/cluster_name: .*/, `cluster_name: ${cluster.name}`));
     const refusal = await operator.refusal('reconcile');
-    if (refusal[0]?.message.includes('Run an offboard job, restart corosync')) {
+    if (refusal[0]?.message.includes('Run "umpire offboard", restart corosync')) {
       await operator.watch(() => operator.run('offboard'));
       for (const host of cluster.hosts) await host.run('systemctl restart corosync').then(() => cluster.formed());
     } else {

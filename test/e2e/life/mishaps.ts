@@ -55,7 +55,7 @@ export const MISHAPS: readonly Mishap[] = [
   {
     name: 'another tool removed the device',
     cause: ({ cluster }) => removeDevice(cluster),
-    advice: { device_not_configured: /Run a reconcile job to restore it/ },
+    advice: { device_not_configured: /Run "umpire reconcile" to restore it/ },
     follow: reconcile,
   },
   {
@@ -71,7 +71,7 @@ export const MISHAPS: readonly Mishap[] = [
   {
     name: 'a node lost its certificate',
     cause: ({ cluster }) => cluster.last.host.run('systemctl stop corosync-qdevice && rm -r /etc/corosync/qdevice'),
-    advice: { qdevice_down: /If it stops again, run a reconcile job/, device_not_registered: RECONCILE },
+    advice: { qdevice_down: /If it stops again, run "umpire reconcile"/, device_not_registered: RECONCILE },
     follow: async (operator, finding) => {
       await expect(runQuoted(operator.world.lab, finding)).rejects.toThrow(/corosync-qdevice/);
       await reconcile(operator, finding);
@@ -93,7 +93,7 @@ export const MISHAPS: readonly Mishap[] = [
       await operator.cluster.edit((text) => text.replace(/port: \d+/, 'port: 5999'));
       await restartDevices(operator);
     },
-    advice: { device_not_connected: /If both are fine, run a reconcile job/ },
+    advice: { device_not_connected: /If both are fine, run "umpire reconcile"/ },
     follow: reconcile,
   },
   {
@@ -157,7 +157,7 @@ export const MISHAPS: readonly Mishap[] = [
       ...(await planOf('offboard', { arbiterGone: true })(operator)),
       ...(await planOf('offboard', { absentNodes: [await lastId(operator)] })(operator)),
     ],
-    advice: { absent_node_online: /Remove it from the list/, arbiter_not_gone: /Leave arbiterGone out/ },
+    advice: { absent_node_online: /Remove it from the list/, arbiter_not_gone: /Leave --arbiter-gone out/ },
     follow: async (operator) => {
       for (const kind of ['offboard', 'onboard']) {
         const job = await operator.run(kind);
@@ -188,7 +188,7 @@ export const MISHAPS: readonly Mishap[] = [
       await cluster.reinstall(machine);
       await cluster.start(machine);
     },
-    advice: { node_unreachable: /different key.* If it was reinstalled or has a new address, run a reconcile job/ },
+    advice: { node_unreachable: /different key.* If it was reinstalled or has a new address, run "umpire reconcile"/ },
     follow: reconcile,
   },
   {
@@ -209,7 +209,7 @@ export const MISHAPS: readonly Mishap[] = [
       await cluster.last.host.run('base64 -d | tar -xP && systemctl start corosync-qdevice', { input });
     },
     advice: {
-      unexpected_client: /If it is a node of the cluster, run a reconcile job/,
+      unexpected_client: /If it is a node of the cluster, run "umpire reconcile"/,
       unexpected_member: RECONCILE,
       configured_nodes_differ: RECONCILE,
       parity_flipped: RECONCILE,
@@ -220,13 +220,13 @@ export const MISHAPS: readonly Mishap[] = [
   {
     name: 'a change of its nodes was called off',
     ask: async (operator) => (await operator.reconcile({ nodesWillChange: true })).findings,
-    advice: { device_provisional: /Run another reconcile job/ },
+    advice: { device_provisional: /Run "umpire reconcile" again/ },
     follow: reconcile,
   },
   {
     name: 'the third node died',
     cause: ({ cluster }) => cluster.powerOff(cluster.last),
-    advice: { node_offline: /If it is gone for good, run a reconcile job with "deadNodes"/ },
+    advice: { node_offline: /If it is gone for good, run "umpire reconcile" with "--dead / },
     follow: reconcile,
   },
   {

@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { optionsIn } from '../advice.ts';
 import type { Answer, Finding, JobView } from '../client.ts';
 import { stepsOf, STRICTNESS, type World } from '../world.ts';
 import { expect, vi } from 'vitest';
@@ -101,15 +102,12 @@ export class Operator {
     return this.world.service.client.ask<JobView>('POST', '/v1/jobs', { kind, clusterId: this.id, options });
   }
 
-  private optionsIn({ message, subject }: Finding): [string, unknown][] {
-    if (message.includes('with acceptOddNodeRisk set to true')) return [['acceptOddNodeRisk', true]];
-    const [, option, list] = /repeat the request with "(\w+)": (\[.*?\])/.exec(message) ?? [];
-    if (option === undefined || list === undefined) return [];
-    const values: unknown = JSON.parse(list);
+  private optionsIn(finding: Finding): [string, unknown][] {
+    const options = optionsIn(finding);
     const { machines, hosts } = this.cluster;
-    if (option === 'hostKeys')
-      expect(values).toEqual([machines.find(({ address }) => address === subject)?.fingerprint]);
-    if (option === 'deadNodes') expect(hosts.map(({ name }) => name)).not.toContain(subject);
-    return [[option, values]];
+    if ('hostKeys' in options)
+      expect(options['hostKeys']).toEqual([machines.find(({ address }) => address === finding.subject)?.fingerprint]);
+    if ('deadNodes' in options) expect(hosts.map(({ name }) => name)).not.toContain(finding.subject);
+    return Object.entries(options);
   }
 }

@@ -65,7 +65,7 @@ describe('the client, through a proxy that can misbehave', () => {
       .catch((thrown: unknown) => thrown);
     expect(refusal).toBeInstanceOf(Refused);
     expect(refusal).toMatchObject({
-      findings: [{ code: 'not_onboarded', remedy: expect.stringContaining('Run `onboard` first') }],
+      findings: [{ code: 'not_onboarded', remedy: expect.stringContaining('Run `umpire onboard` first') }],
     });
   });
 

@@ -47,7 +47,9 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
     expect(theirs).toMatchObject({ state: 'not-conformant', qnetd: { name: `north:${own.port}`, shared: false } });
     expect(ofQnetd(theirs)).toHaveLength(14);
     const port = { code: 'port_open_to_nodes_only', result: 'failed' };
-    expect(ofQnetd(ours)).toContainEqual(expect.objectContaining({ ...port, mend: expect.stringMatching(/^POST /) }));
+    expect(ofQnetd(ours)).toContainEqual(
+      expect.objectContaining({ ...port, mend: expect.stringMatching(/^Run "umpire firewall /) }),
+    );
     expect(ofQnetd(theirs)).toContainEqual(expect.objectContaining({ ...port, mend: null }));
   });
 

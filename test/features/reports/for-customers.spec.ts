@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { ConformanceRow } from '../../../src/conformance/conformance.entity.ts';
+import { ConformanceStore } from '../../../src/conformance/conformance.store.ts';
 import { keepChecks } from '../../../src/conformance/rules/judge.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { error } from '../../../src/kernel/finding.ts';
@@ -52,7 +52,7 @@ onEachDatabasePreferringPostgres('what customers get to see', (start) => {
     } as const;
     const times = { checkedAt: ONBOARDED, nextAt: FRESH.freshUntil, evaluateAt: null };
     const { kept: checks } = keepChecks(ONBOARDED, [check], []);
-    await app.database.write((tx) => tx.manager.upsert(ConformanceRow, { ...result, ...times, checks }, ['subjectId']));
+    await app.database.write((tx) => new ConformanceStore().keep(tx, { ...result, ...times, checks }));
   });
   afterAll(async () => {
     await app.close();

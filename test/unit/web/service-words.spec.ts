@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ALERT_RULES } from '../../../src/alerts/rules/rule.ts';
 import { STEP_WORDS } from '../../../src/changes/rules/jobs/step-words.ts';
-import { remedyFor } from '../../../src/kernel/findings/catalogue.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { MINOR_EVENTS } from '../../../web/words/service/events.ts';
 import { words as french } from '../../../web/words/service/french.ts';
@@ -15,8 +14,7 @@ const texts = new Set([
   ...Object.values(MINOR_EVENTS),
   ...ALERT_RULES.flatMap(({ why, remedy }) => [why, remedy]),
 ]);
-// The dashboard does not show a remedy that points to a field of the API.
-const codes = new Set([...VOTE_FINDING_CODES, ...ODD_RISKS].filter((code) => !remedyFor(code)?.includes('`params.')));
+const codes = new Set([...VOTE_FINDING_CODES, ...ODD_RISKS]);
 
 describe('the fixed texts of the service', () => {
   it('do not name a finding after the check that it has failed', () => {

@@ -1,18 +1,18 @@
 import type { Action } from '../../../kernel/action.ts';
-import type { Params } from '../../../kernel/finding.ts';
 import { quoted } from '../../../kernel/shell-word.ts';
 
 /** What a part of an answer is about. */
 export interface Place {
   readonly clusterId: string | null;
   readonly arbiterId: string | null;
+  readonly jobId: string | null;
 }
 
 /** A finding or a conformance check in an answer. */
 export interface Advice {
   readonly code: string;
   readonly subject: string;
-  readonly params?: Params;
+  readonly params?: unknown;
   subjectName?: string | null;
   message?: string;
   mend?: string | null;
@@ -34,14 +34,15 @@ const isAdvice = (value: Fields): value is Fields & Advice =>
 const ID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/.source;
 const ONLY_ID = new RegExp(`^${ID}$`);
 
-/** The cluster and the arbiter that these fields name, or else those of the enclosing part. */
+/** The cluster, arbiter and job that these fields name, or else those of the enclosing part. */
 export const placeIn = (fields: unknown, outer: Place): Place => {
   if (!isFields(fields)) return outer;
-  const idOf = (field: keyof Place): string | null => {
-    const id = field in fields ? fields[field] : outer[field];
+  const idOf = (part: keyof Place, field: string = part): string | null => {
+    const id = field in fields ? fields[field] : outer[part];
     return typeof id === 'string' && ONLY_ID.test(id) ? id : null;
   };
-  return { clusterId: idOf('clusterId'), arbiterId: idOf('arbiterId') };
+  const isJob = 'cancelRequested' in fields;
+  return { clusterId: idOf('clusterId'), arbiterId: idOf('arbiterId'), jobId: idOf('jobId', isJob ? 'id' : 'jobId') };
 };
 
 export const adviceIn = (value: unknown, outer: Place, found: PlacedAdvice[] = []): PlacedAdvice[] => {

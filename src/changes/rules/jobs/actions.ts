@@ -1,4 +1,3 @@
-import { umpireCommand, type Action } from '../../../kernel/action.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { advance, type Progress, type ProgressEvent } from './progress.ts';
 
@@ -31,12 +30,6 @@ const OFFERS: Readonly<Record<JobAction, (id: string) => string>> = {
   retry: (id) => `continue it with "umpire retry ${id}"`,
   undo: (id) => `undo it with "umpire undo ${id}"`,
   abandon: (id) => `give it up with "umpire abandon ${id}"`,
-};
-
-/** What ends a frozen job best: continuing it, or else giving it up. */
-export const wayOut = (job: JobStatus): Action => {
-  const action = actionsOf(job).includes('retry') ? 'retry' : 'abandon';
-  return umpireCommand([action, job.id], { method: 'POST', path: `/v1/jobs/${job.id}/${action}`, body: {} });
 };
 
 /** One sentence with the ways to end a job that is under way or frozen. */

@@ -1,6 +1,6 @@
 import { error, warning, type Finding } from '../../../kernel/finding.ts';
 import { isFindingCode } from '../../../kernel/findings/catalogue.ts';
-import { wayOut, waysOut, type JobStatus } from './actions.ts';
+import { waysOut, type JobStatus } from './actions.ts';
 import type { StepProgress } from './progress.ts';
 
 export interface ReportedStep extends StepProgress {
@@ -14,10 +14,10 @@ export interface ReportedJob extends JobStatus {
 }
 
 /** Adds the actions that the job will accept once it is frozen with this finding. */
-const withWaysOut = (job: ReportedJob, finding: Finding): Finding => {
-  const frozen: JobStatus = { ...job, state: 'frozen', finding };
-  return { ...finding, message: `${finding.message} ${waysOut(frozen)}`, action: wayOut(frozen) };
-};
+const withWaysOut = (job: ReportedJob, finding: Finding): Finding => ({
+  ...finding,
+  message: `${finding.message} ${waysOut({ ...job, state: 'frozen', finding })}`,
+});
 
 /** The steps that keep a job from ending. */
 export const stuckSteps = ({ direction, steps }: ReportedJob): ReportedStep[] =>

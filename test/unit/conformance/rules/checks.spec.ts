@@ -188,7 +188,7 @@ describe('a qnetd instance', () => {
     const found = ofInstance({ ...seen, database: { ...seen.database, certificates: [one] } });
     expect(found.find(({ code }) => code === 'server_certificate_valid')).toMatchObject({
       result,
-      mend: expect.stringMatching(/^POST /) as string,
+      mend: 'Run "umpire rotate north".',
     });
   });
 
@@ -210,7 +210,7 @@ describe('a qnetd instance', () => {
       result: 'failed',
       evidence: { admits: ['every address over IPv4', 'every address over IPv6'] },
     });
-    expect(open?.mend).toBe('POST /v1/jobs {"kind": "firewall"}');
+    expect(open?.mend).toBe('Run "umpire firewall north".');
   });
 
   it('has an unknown port check with unreadable rules, legacy iptables or nodes registered by name', () => {

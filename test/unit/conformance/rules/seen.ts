@@ -7,6 +7,7 @@ import { instanceProbe } from '../../../../src/conformance/rules/instance-probe.
 import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from '../../../../src/conformance/rules/node-checks.ts';
 import { nodeProbe } from '../../../../src/conformance/rules/node-probe.ts';
 import { readRuleset, type Ruleset } from '../../../../src/conformance/rules/nft-ruleset.ts';
+import { clusterJob, qnetdJob } from '../../../../src/kernel/findings/actions.ts';
 import type { ToolOutput } from '../../../../src/kernel/tool-output.ts';
 import { placeOf } from '../../../../src/corosync/qnetd/instance-place.ts';
 import { DAY_MS, plus } from '../../../../src/kernel/time.ts';
@@ -157,8 +158,8 @@ export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSee
     arbiter: 'north',
     place: placeOf({ customerId: null, port: 5403 }),
     now: NOW,
-    rotation: 'POST /v1/jobs {}',
-    repair: 'umpire prepare north',
+    rotation: qnetdJob('rotate', 'north', null),
+    repair: qnetdJob('prepare-arbiter', 'north', null),
     firewall: { port: 5403, admit: [], command: 'umpire firewall north', nodes: [] },
     facts: {
       ...probe,
@@ -174,7 +175,7 @@ export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSee
       others: ['10.77.0.1'],
       ruleset: rules(GUARDED),
       oldTables: false,
-      firewall: 'POST /v1/jobs {"kind": "firewall"}',
+      firewall: qnetdJob('firewall', 'north', null),
       ...guard,
     },
   };
@@ -189,8 +190,8 @@ export const arbiterSeen = (change: SectionsOf = {}, more: Partial<ArbiterSeen> 
 export const nodeSeen = (change: SectionsOf = {}, more: Partial<NodeSeen> = {}): NodeSeen => ({
   address: '10.77.1.1',
   now: NOW,
-  rotation: 'POST /v1/jobs {}',
-  repair: 'umpire reconcile c1',
+  rotation: clusterJob('rotate', 'c1'),
+  repair: clusterJob('reconcile', 'c1'),
   instance: { host: '10.77.0.2', port: 5403 },
   probe: nodeProbe(sections(NODE_SECTIONS, change), NOW),
   arbiter: { addresses: ['10.77.0.2'], machineId: 'a'.repeat(32), hardwareIds: ['bc:24:11:00:00:01'] },
