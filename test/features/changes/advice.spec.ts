@@ -1,0 +1,58 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { Finding } from '../../../client/umpire.ts';
+import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
+import type { Agent } from '../app.ts';
+import { onEachDatabasePreferringPostgres } from '../each-database.ts';
+import { addressOf, CLUSTER_NAME } from '../fake-cluster.ts';
+import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+
+const PATH = `The customer/${CLUSTER_NAME}`;
+
+onEachDatabasePreferringPostgres('the advice in an answer', (start) => {
+  let app: JobsApp;
+  beforeEach(async () => {
+    app = await startJobsApp({ start });
+  });
+  afterEach(() => app.close());
+
+  const refusalOfVerify = async (agent: Agent = app.admin): Promise<Finding> => {
+    const { body } = await agent.post('/v1/jobs').send({ kind: 'verify', clusterId: app.clusterId }).expect(409);
+    return body.findings[0] as Finding;
+  };
+
+  it('has a command with a name that finds the cluster, and a request that does the same', async () => {
+    const { code, action } = await refusalOfVerify();
+    expect([code, action?.command]).toEqual(['not_onboarded', `umpire onboard '${PATH}'`]);
+    const { body } = await app.admin.get('/v1/search').query({ q: PATH, type: 'cluster' }).expect(200);
+    expect(body.items).toMatchObject([{ id: app.clusterId, match: 'exact' }]);
+    const jobId = await created(app.admin, action?.request?.path ?? '', action?.request?.body ?? {}, 202);
+    expect(await app.ended(jobId)).toMatchObject({ kind: 'onboard', state: 'done' });
+  });
+
+  it('keeps the id if the name would fit two clusters', async () => {
+    const { credentialId } = app;
+    const customerId = await app.customer('the Customer');
+    const arbiterId = await created(app.admin, '/v1/arbiters', { name: 'south', address: '10.77.0.3', credentialId });
+    const nodes = ['10.77.5.1', '10.77.5.2'].map((address) => ({ address, credentialId }));
+    await created(app.admin, '/v1/clusters', { customerId, arbiterId, name: CLUSTER_NAME, kind: 'corosync', nodes });
+    expect((await refusalOfVerify()).action?.command).toBe(`umpire onboard ${app.clusterId}`);
+  });
+
+  it('names the node on which to run a command', async () => {
+    await app.ended(await app.onboard());
+    await app.database.write((tx) => tx.manager.update(Node, { address: addressOf(2) }, { name: 'pve-2' }));
+    app.hosts.cluster.node(addressOf(2)).runsDevice = false;
+    const { finding, steps } = await app.ended(
+      await created(app.admin, '/v1/jobs', { kind: 'verify', clusterId: app.clusterId }, 202),
+    );
+    console.log(finding, steps);
+    const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200);
+    expect(body.findings).toContainEqual(
+      expect.objectContaining({
+        subject: addressOf(2),
+        subjectName: 'pve-2',
+        action: { command: 'systemctl start corosync-qdevice', hosts: ['pve-2'], request: null },
+      }),
+    );
+  });
+});
