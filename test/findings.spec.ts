@@ -21,7 +21,7 @@ const SHELL_CODES = [...sourceText('.sh').matchAll(/\brefuse (\w+)|umpire: (\w+)
 );
 
 const API_WORDS =
-  /\/v1\b|`(GET|POST|PATCH|DELETE) |\b(params|options|evidence)[.`]\w|"\w+": |`[a-z]+[A-Z]\w*`|\b(CLUSTER|ARBITER|NODE|PORT|PATH|ID)\b|\ban? `?(reconcile|rotate|onboard|offboard|prepare-arbiter)`? job/;
+  /\/v1\b|`(GET|POST|PATCH|DELETE) |\b(params|options|evidence)[.`]\w|"\w+": |`[a-z]+[A-Z]\w*`|\b(CLUSTER|ARBITER|NODE|PORT|PATH)\b|\ban? `?(reconcile|rotate|onboard|offboard|prepare-arbiter)`? job/;
 /** Only a program that builds its own requests can cause these. */
 const FOR_PROGRAMS = ['invalid_cursor', 'wrong_target'];
 

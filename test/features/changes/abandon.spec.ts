@@ -7,9 +7,11 @@ import { StepWatch } from '../../../src/changes/step-watch.ts';
 import { theJob } from '../../../src/kernel/actor.ts';
 import type { HostAddress } from '../../../src/kernel/names.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
-import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
+import { addressOf, ARBITER_ADDRESS, CLUSTER_NAME, told } from '../fake-cluster.ts';
 import { created, startJobsApp, type JobsApp, type ShownJob } from './jobs-app.ts';
 import { takeOwnForPrepared } from './own-instance.ts';
+
+const NAME = `'The customer/${CLUSTER_NAME}'`;
 
 let app: JobsApp;
 beforeEach(async () => {
@@ -124,7 +126,7 @@ describe('a frozen job that is given up', () => {
       await app.admin.post(`/v1/jobs/${frozen.id}/cancel`).expect(409),
       await app.admin.post(`/v1/jobs/${frozen.id}/undo`).expect(409),
     ];
-    const ways = `You can continue it with "umpire retry ${frozen.id}", or give it up with "umpire abandon ${frozen.id}".`;
+    const ways = `You can continue it with "umpire retry ${NAME}", or give it up with "umpire abandon ${NAME}".`;
     for (const text of [frozen.finding?.message, ...refusals.map(({ body }) => body.detail)])
       expect(text).toContain(ways);
   });
@@ -138,7 +140,7 @@ describe('a frozen job that is given up', () => {
     await onboard();
     const { finding } = await abandon(await frozenAt(ofCluster('rotate'), 'prove-certificate'));
     expect(finding?.message).toContain(`Switch to the new certificate (${addressOf(1)})`);
-    expect(finding?.message).toContain(`"umpire rotate ${app.clusterId}"`);
+    expect(finding?.message).toContain(`"umpire rotate ${NAME}"`);
     expect(await certificateStates()).toEqual(['installed', 'installed', 'issued', 'issued']);
     expect(app.hosts.cluster.distrusted.size).toBe(0);
     expect(await run(ofCluster('rotate'))).toMatchObject({ state: 'done' });
@@ -164,7 +166,7 @@ describe('a frozen job that is given up', () => {
 
   it('has its restore timers removed by the next job, before that changes anything', async () => {
     const { id, finding } = await abandon(await frozenAt(ofCluster('onboard'), 'keep-config'));
-    expect(finding?.message).toContain(`"umpire reconcile ${app.clusterId}"`);
+    expect(finding?.message).toContain(`"umpire reconcile ${NAME}"`);
     const ran = app.hosts.changes.length;
     expect(await run(ofCluster('reconcile'))).toMatchObject({ state: 'done' });
     const first = app.hosts.changes.slice(ran, ran + 2).map(({ address, script, args }) => [address, script, args[3]]);

@@ -42,11 +42,7 @@ onEachDatabasePreferringPostgres('the advice in an answer', (start) => {
     await app.ended(await app.onboard());
     await app.database.write((tx) => tx.manager.update(Node, { address: addressOf(2) }, { name: 'pve-2' }));
     app.hosts.cluster.node(addressOf(2)).runsDevice = false;
-    const { finding, steps } = await app.ended(
-      await created(app.admin, '/v1/jobs', { kind: 'verify', clusterId: app.clusterId }, 202),
-    );
-    console.log(finding, steps);
-    const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200);
+    const { body } = await app.admin.post('/v1/jobs').send({ kind: 'rotate', clusterId: app.clusterId }).expect(409);
     expect(body.findings).toContainEqual(
       expect.objectContaining({
         subject: addressOf(2),

@@ -32,7 +32,7 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     release();
     expect(await onboarding.ended()).toMatchObject({
       exitCode: 4,
-      out: expect.stringMatching(/umpire\s+retry\s+[\da-f-]{36}/),
+      out: expect.stringContaining(`"umpire retry 'The customer/${DUO}'"`),
     });
     expect((await user.run('retry', DUO, '--yes')).exitCode).toBe(4);
     await user.run('unfreeze');
@@ -71,8 +71,8 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
 
   it('gives up a frozen job by the command that it prints, and says what repairs the rest', async () => {
     await frozenJob();
-    const [, id = ''] = /umpire\s+abandon\s+([\da-f-]{36})/.exec((await user.run('watch', DUO)).out) ?? [];
-    expect(await user.run('abandon', id, '--yes')).toMatchObject({
+    const [, name = ''] = /"umpire abandon '(.+?)'"/.exec((await user.run('watch', DUO)).out) ?? [];
+    expect(await user.run('abandon', name, '--yes')).toMatchObject({
       exitCode: 0,
       out: expect.stringMatching(/onboard was given up[^]*umpire\s+reconcile/),
     });

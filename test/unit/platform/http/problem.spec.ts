@@ -24,7 +24,9 @@ describe('problems', () => {
   it('include all findings, and omit the field if there are none', () => {
     const findings = [anyInfo('note', 'a', 'By the way.'), anyError('too_few', 'b', 'Too few.', { have: 1 })];
     const document = documentOf(problemOfRefusal(refused(findings)), 'r-1');
-    expect(document.findings).toEqual(findings.map((finding) => Object.assign({ remedy: null }, finding)));
+    expect(document.findings).toEqual(
+      findings.map((finding) => Object.assign({ subjectName: null, remedy: null, action: null }, finding)),
+    );
     expect(document.detail).toBe('Too few.');
     expect(problemSchema.safeParse(document).success).toBe(true);
     expect('findings' in documentOf(new Problem(404, 'not_found', '-'), 'r-1')).toBe(false);
