@@ -92,7 +92,7 @@ export const deviceIsConfigured: NodeRule = (_world, node) =>
     ? voteError(
         'device_not_configured',
         node.address,
-        `The quorum device is missing from corosync.conf on ${called(node)}, so the arbiter's vote does not count there. Another tool has removed it. Run "umpire reconcile" to restore it, or an offboard job to do without it. Do not change the other quorum options until then: without the device, two nodes need two_node.`,
+        `The quorum device is missing from corosync.conf on ${called(node)}, so the arbiter's vote does not count there. Another tool has removed it. Run "umpire reconcile" to restore it, or "umpire offboard" to do without it. Do not change the other quorum options until then: without the device, two nodes need two_node.`,
       )
     : null;
 

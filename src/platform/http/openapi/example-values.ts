@@ -72,9 +72,11 @@ export const REQUESTS: Readonly<Record<string, object>> = {
 const finding = {
   code: 'node_offline',
   severity: 'error',
-  subject: 'pve-2',
+  subject: '10.0.0.2',
+  subjectName: 'pve-2',
   message: 'pve-2 is not a member of the cluster.',
   remedy: 'Start the node, or corosync on it.',
+  action: null,
   params: { nodeId: 2 },
 };
 
