@@ -31,9 +31,10 @@ export class AdviceInterceptor implements NestInterceptor {
   ) {}
 
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
-    const { umpireCaller: caller, originalUrl, body } = context.switchToHttp().getRequest<Authenticated>();
+    const request = context.switchToHttp().getRequest<Authenticated>();
+    const caller = request.umpireCaller;
     if (!caller) return next.handle();
-    const place = placeIn(body, placeIn({ ...PATH.exec(originalUrl)?.groups }, NOWHERE));
+    const place = placeIn(request.body, placeIn({ ...PATH.exec(request.originalUrl)?.groups }, NOWHERE));
     return next.handle().pipe(
       catchError(async (thrown: unknown) => {
         throw thrown instanceof Refusal ? await this.filledRefusal(caller.scope, thrown, place) : thrown;
