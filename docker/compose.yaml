@@ -6,6 +6,8 @@ x-umpire: &umpire
   restart: unless-stopped
   # The vote watch and running jobs get time to stop between steps.
   stop_grace_period: 35s
+  # Every setting in .env reaches both processes, except those that this file sets.
+  env_file: .env
   environment: &environment
     DATABASE_URL: postgres://umpire:${POSTGRES_PASSWORD:?set it in .env}@postgres:5432/umpire
     UMPIRE_KEK_FILE: /run/secrets/kek

@@ -35,6 +35,8 @@ import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './votes
 import { Delivery, DeliveryAttempt, NoticeRow } from './alerts/delivery/delivery.entity.ts';
 import { MailRecipient } from './alerts/delivery/mail-recipient.entity.ts';
 import { MailUsage } from './alerts/delivery/mail-usage.entity.ts';
+import { PaceRow } from './alerts/delivery/pace.entity.ts';
+import { SentLabels } from './alerts/delivery/sent-labels.entity.ts';
 import { ClearWebhookUrl, Webhook } from './alerts/delivery/webhook.entity.ts';
 import { ArbiterTest } from './failover/arbiter-test.entity.ts';
 import { Restore } from './backups/restore.entity.ts';
@@ -59,6 +61,7 @@ export const ENTITIES = [
   ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, Lease, Freeze],
   ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, NodeOutage, MaintenanceWindowRow],
   ...[Webhook, ClearWebhookUrl, MailRecipient, MailUsage, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
+  ...[PaceRow, SentLabels],
   ...[Alert, PendingAlert, AlertRuleRow],
   ...[Campaign, CampaignMember, Rollover],
   ...[RenewalPolicyRow, RotationSchedule, Renewal],

@@ -121,6 +121,13 @@ describe('the compose file', () => {
     for (const role of ['api', 'worker']) expect(under(role, 1)).toMatch(/<<: \*umpire[^]*<<: \*environment/);
   });
 
+  it('passes on the settings in .env, whose examples the service reads', () => {
+    expect(under('x-umpire', 0)).toContain('env_file: .env\n');
+    const examples = all(textOf('docker/.env.example'), /^# ([A-Z_]+)=/gm);
+    expect(examples).toContain('UMPIRE_SMTP_URL');
+    expect(READ).toEqual(expect.arrayContaining(examples));
+  });
+
   it('refers only to hosts, volumes and secrets that it defines', () => {
     const hosts = all(COMPOSE, /@([a-z]+):\d+/g);
     expect(hosts).toEqual(['postgres']);

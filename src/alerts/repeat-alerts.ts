@@ -11,14 +11,12 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
-import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Alert } from './alert.entity.ts';
 import { AlertsStore } from './alerts.store.ts';
-import { CallWebhook } from './delivery/call-webhook.ts';
 import { isFor, noticeFor, withLink } from './delivery/rules/notice.ts';
-import { alertmanagerCall } from './delivery/rules/receivers/alertmanager.ts';
 import { messageOf, type Message } from './delivery/rules/receivers/message.ts';
+import { SendToWebhook } from './delivery/send-to-webhook.ts';
 import type { Webhook } from './delivery/webhook.entity.ts';
 import { WebhooksStore } from './delivery/webhooks.store.ts';
 import { SendAlertNotice } from './send-alert-notice.ts';
@@ -44,7 +42,7 @@ export class RepeatAlerts implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly alerts: AlertsStore,
     private readonly notices: SendAlertNotice,
     private readonly webhooks: WebhooksStore,
-    private readonly call: CallWebhook,
+    private readonly send: SendToWebhook,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
@@ -67,7 +65,7 @@ export class RepeatAlerts implements OnApplicationBootstrap, BeforeApplicationSh
       last = batch.at(-1);
       if (!last) return;
       const messages = await this.messagesOf(batch, webhook);
-      const { finding } = await this.call.run(webhook, randomUUIDv7(), (to) => alertmanagerCall(messages, to), signal);
+      const { finding } = await this.send.repeat(webhook, messages, signal);
       if (finding) return this.log.warn(`alerts could not be repeated for webhook ${webhook.id}: ${finding.code}`);
     }
   }

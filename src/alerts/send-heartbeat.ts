@@ -10,12 +10,17 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import type { HeartbeatConfig } from '../platform/config/heartbeat-config.ts';
-import { Database } from '../platform/database/database.ts';
+import { Database, type Transaction } from '../platform/database/database.ts';
 import { beat } from '../platform/webhook/heartbeat.ts';
+import { PacesStore } from './delivery/paces.store.ts';
+import { afterAttempts, allowedAttempts } from './delivery/rules/pace.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 
 /** Longer than one batch of evaluations takes, even when every cluster has a problem. */
 const STALLED_MS = 30 * SECOND_MS;
+const PACE_ID = 'heartbeat';
+/** The shortest time between two pings, as a share of the usual one. By default 12 s: Healthchecks takes five a minute. */
+const SHORTEST_INTERVAL = 0.8;
 
 /** Tells a watcher that a lost vote would raise an alert. A process that runs but could not raise one stays silent too. */
 @Injectable()
@@ -26,6 +31,7 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
 
   constructor(
     private readonly database: Database,
+    private readonly paces: PacesStore,
     private readonly alerts: WatchAlerts,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
@@ -46,8 +52,30 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
 
   private async attempt(heartbeat: HeartbeatConfig, signal: AbortSignal): Promise<string | null> {
     if (this.alerts.msSinceVotesWereEvaluated > STALLED_MS) return 'the alert rules are not being evaluated';
-    const isWritable = await this.database.write(() => Promise.resolve(true)).catch(() => false);
-    return isWritable ? beat(heartbeat, this.clock.now(), signal) : 'the database cannot be written to';
+    const hasTurn = await this.database.write((tx) => this.takeTurn(tx, heartbeat)).catch(() => null);
+    if (hasTurn === null) return 'the database cannot be written to';
+    if (!hasTurn) return null;
+    const problem = await beat(heartbeat, this.clock.now(), signal);
+    // Another worker may be able to reach the watcher.
+    if (problem !== null && this.takesTurns(heartbeat))
+      await this.database.write((tx) => this.paces.delete(tx, PACE_ID));
+    return problem;
+  }
+
+  /** Alertmanager has no limit, and only one process can use the embedded database. */
+  private takesTurns({ watcher }: HeartbeatConfig): boolean {
+    return watcher === 'ping' && this.config.databaseUrl !== null;
+  }
+
+  /** @returns false if another worker has just sent a beat */
+  private async takeTurn(tx: Transaction, heartbeat: HeartbeatConfig): Promise<boolean> {
+    if (!this.takesTurns(heartbeat)) return true;
+    const limit = { rate: { burst: 1, everyMs: Math.round(heartbeat.everyMs * SHORTEST_INTERVAL) } };
+    const pace = await this.paces.lock(tx, PACE_ID);
+    const now = this.clock.now();
+    if (allowedAttempts(pace, limit, 0, now) === 0) return false;
+    await this.paces.update(tx, PACE_ID, afterAttempts(pace, limit, 1, now));
+    return true;
   }
 
   /** Logs changes only, as there is a beat every few seconds. */

@@ -1,5 +1,6 @@
 import { CommanderError } from 'commander';
 import { failureText } from './command.ts';
+import { usageLine } from './commands/check.ts';
 import { complete } from './commands/completion.ts';
 import { EXIT } from './exit.ts';
 import { isLocal, runLocal } from './local.ts';
@@ -17,15 +18,21 @@ const run = async (args: readonly string[]): Promise<void> => {
     );
 };
 
+/** `--context` is the only global option with a value. */
+const commandIn = (args: readonly string[]): string | undefined =>
+  args.find((word, at) => !word.startsWith('-') && args[at - 1] !== '--context');
+
 const exitCodeOfMisuse = (thrown: unknown, args: readonly string[]): number => {
   if (thrown instanceof CommanderError && thrown.exitCode === 0) return EXIT.yes;
   if (!(thrown instanceof CommanderError)) process.stderr.write(`${failureText(thrown)}\n`);
+  const isCheck = commandIn(args) === 'check';
   if (args.includes('--json'))
     process.stdout.write(
       `${JSON.stringify({ type: 'urn:umpire:problem:wrong_usage', code: 'wrong_usage', detail: failureText(thrown) })}\n`,
     );
+  else if (isCheck) process.stdout.write(usageLine(failureText(thrown)));
   // To a monitoring system, 2 would mean that a cluster is lost.
-  return args.includes('check') ? EXIT.unknown : EXIT.usage;
+  return isCheck ? EXIT.unknown : EXIT.usage;
 };
 
 const flushed = (stream: NodeJS.WriteStream): Promise<unknown> => new Promise((resolve) => stream.write('', resolve));

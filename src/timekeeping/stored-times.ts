@@ -1,6 +1,6 @@
 import { EXPIRES_MS as APPROVAL_MS } from '../access/approvals/request-approval.ts';
 import { LONGEST_MS as SESSION_MS } from '../access/sessions/sessions.ts';
-import { LEASE_MS as ATTEMPT_LEASE_MS } from '../alerts/delivery/deliver-notices.ts';
+import { LEASE_MS as ATTEMPT_LEASE_MS } from '../alerts/delivery/claim-deliveries.ts';
 import { LONGEST_PAUSE_MS as DELIVERY_PAUSE_MS } from '../alerts/delivery/rules/retry.ts';
 import { AGAIN_MS as SCAN_MS } from '../certificates/scan-host.ts';
 import { LEASE_MS as JOB_LEASE_MS } from '../changes/leases.ts';
@@ -161,6 +161,8 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   webhooks: { created_at: RECORD, updated_at: RECORD, old_secret_until: GIVEN },
   mail_recipients: { created_at: RECORD },
   mail_usage: { since: handled('alerts/delivery/rules/mail-limits.ts') },
+  // A receiver that is still busy asks for a pause again.
+  paces: { next_at: past(), paused_until: past() },
   notices: { created_at: RECORD, occurred_at: RECORD },
   deliveries: {
     created_at: past(PENDING),

@@ -12,6 +12,9 @@ import type { AttemptOutcome } from './attempt-outcome.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Delivery } from './delivery.entity.ts';
 import { DeliveryMetrics } from './delivery-metrics.ts';
+import { paceIdOf } from './pace.entity.ts';
+import { PacesStore } from './paces.store.ts';
+import { afterPauseRequest } from './rules/pace.ts';
 import { nextAttemptAt } from './rules/retry.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
@@ -26,6 +29,7 @@ export class AttemptDelivery {
   constructor(
     private readonly database: Database,
     private readonly deliveries: DeliveriesStore,
+    private readonly paces: PacesStore,
     private readonly webhooks: WebhooksStore,
     private readonly webhook: SendToWebhook,
     private readonly mailbox: SendToMailbox,
@@ -55,17 +59,14 @@ export class AttemptDelivery {
   }
 
   private async record(delivery: Delivery, begunAt: Instant, outcome: AttemptOutcome): Promise<void> {
-    const { id: deliveryId, channel, targetId, attempts } = delivery;
-    const giveUpAt = isTrusted(this.clock) ? delivery.giveUpAt : null;
-    const { status, finding, retryAfterMs, retry } = outcome;
+    const { id: deliveryId, channel, targetId } = delivery;
+    const { status, finding, retry } = outcome;
     const now = this.clock.now();
-    const next =
-      finding === null || retry !== 'later'
-        ? null
-        : nextAttemptAt({ attempts, now, giveUpAt, retryAfterMs, chance: randomFraction() });
-    const state = finding === null ? 'delivered' : next === null ? 'failed' : 'pending';
+    const change = this.changeAfter(delivery, outcome, now);
+    const { state } = change;
     await this.database.write(async (tx) => {
-      const change = { state, dueAt: next, endedAt: next === null ? now : null } as const;
+      // First, because a claim also locks the pace before its deliveries.
+      await this.updatePace(tx, paceIdOf(delivery), outcome, now);
       if (!(await this.deliveries.settle(tx, delivery, change))) return;
       await this.deliveries.recordAttempt(tx, {
         id: randomUUIDv7(),
@@ -83,6 +84,28 @@ export class AttemptDelivery {
       });
       if (retry === 'gone' && finding) await this.disable(tx, targetId, finding);
     });
+  }
+
+  private changeAfter(
+    delivery: Delivery,
+    { finding, retry }: AttemptOutcome,
+    now: Instant,
+  ): Pick<Delivery, 'state'> & Partial<Delivery> {
+    if (finding === null) return { state: 'delivered', dueAt: null, endedAt: now };
+    const { attempts, createdAt } = delivery;
+    const giveUpAt = isTrusted(this.clock) ? delivery.giveUpAt : null;
+    // It keeps its place in the queue, which waits as a whole.
+    if (retry === 'after-pause' && now < (giveUpAt ?? Infinity))
+      return { state: 'pending', dueAt: createdAt, attempts: attempts - 1 };
+    const dueAt = retry === 'later' ? nextAttemptAt({ attempts, now, giveUpAt, chance: randomFraction() }) : null;
+    return dueAt === null ? { state: 'failed', dueAt, endedAt: now } : { state: 'pending', dueAt };
+  }
+
+  private async updatePace(tx: Transaction, id: string, outcome: AttemptOutcome, now: Instant): Promise<void> {
+    const { finding, retry, retryAfterMs } = outcome;
+    if (finding === null) await this.paces.resetPauses(tx, id);
+    else if (retry === 'after-pause' || (retry === 'later' && retryAfterMs !== null))
+      await this.paces.update(tx, id, afterPauseRequest(await this.paces.lock(tx, id), retryAfterMs, now));
   }
 
   private async disable(tx: Transaction, webhookId: string, finding: Finding): Promise<void> {

@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import type { Retry } from './rules/retry.ts';
 
 export interface AttemptOutcome {
   /** HTTP or SMTP status; null without an answer. */
@@ -8,8 +9,7 @@ export interface AttemptOutcome {
   readonly finding: Finding | null;
   /** The delay that the receiver asked for. */
   readonly retryAfterMs: number | null;
-  /** `never`: every further attempt would fail. `gone`: the receiver accepts no messages any more. */
-  readonly retry: 'later' | 'never' | 'gone';
+  readonly retry: Retry;
 }
 
 export const unanswered = (finding: Finding): AttemptOutcome => ({

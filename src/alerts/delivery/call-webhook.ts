@@ -19,7 +19,7 @@ import { WebhookSecrets } from './webhook-secrets.ts';
 type Destination = Pick<Receiver, 'url' | 'credential' | 'options'>;
 type Compose = (receiver: Destination) => Call | null;
 
-interface CallOutcome extends AttemptOutcome {
+export interface CallOutcome extends AttemptOutcome {
   /** The ticket that the answer names. */
   readonly ticket?: TicketNews | null;
 }
@@ -71,9 +71,9 @@ export class CallWebhook {
     const cleaned = withoutCredential(body, credential);
     // Before the URL is masked, because the link to a ticket may share a part of it.
     const ticket = FORMATS[webhook.format].ticketIn?.(parseJson(cleaned), url);
-    const text = withoutUrl(cleaned, url);
     const retryAfterMs = readRetryAfter(retryAfter, this.clock.now());
-    return { status, answer: text, retryAfterMs, ticket, ...meaningOf(status, text, webhook) };
+    const answered = { status, answer: withoutUrl(cleaned, url), retryAfterMs };
+    return { ...answered, ticket, ...meaningOf(answered, webhook) };
   }
 }
 

@@ -5,24 +5,19 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
-import { MINUTE_MS, plus, SECOND_MS, type Clock } from '../../kernel/time.ts';
+import { SECOND_MS, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
-import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
 import { AttemptDelivery } from './attempt-delivery.ts';
+import { ClaimDeliveries } from './claim-deliveries.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Channel, Delivery } from './delivery.entity.ts';
 import { PruneNotices } from './prune-notices.ts';
 
-/** Longer than any attempt takes, including the DNS lookup. */
-export const LEASE_MS = MINUTE_MS;
-/**
- * Concurrent attempts of this process. Webhook attempts mostly wait, so hundreds may hang before others queue behind them. All mail
- * goes to one server, and Exchange accepts 20 connections from one address (`MaxInboundConnectionPerSource`).
- */
-const AT_ONCE: Readonly<Record<Channel, number>> = { webhook: 500, mail: 20 };
+/** Concurrent attempts of this process for each channel. They mostly wait, so hundreds may hang before others queue behind them. */
+const AT_ONCE = 500;
 /** Concurrent attempts for a target that answered last time; any other target gets one at a time. */
 const AT_ONCE_PER_TARGET = 8;
 /** Deliveries claimed in one transaction. */
@@ -52,6 +47,7 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
   constructor(
     private readonly database: Database,
     private readonly deliveries: DeliveriesStore,
+    private readonly claims: ClaimDeliveries,
     private readonly attempts: AttemptDelivery,
     private readonly pruning: PruneNotices,
     @Inject(CONFIG) private readonly config: Config,
@@ -86,31 +82,36 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
   private async startDue(signal: AbortSignal): Promise<void> {
     do {
       this.isWokenAgain = false;
-      for (const channel of ['webhook', 'mail'] as const) while (await this.startBatch(channel));
+      for (const channel of ['webhook', 'mail'] as const) {
+        const atLimit = new Set<string>();
+        while (await this.startBatch(channel, atLimit));
+      }
       await this.pruning.run();
     } while (this.isWokenAgain && !signal.aborted);
   }
 
-  /** @returns whether more may be due */
-  private async startBatch(channel: Channel): Promise<boolean> {
+  /**
+   * @param atLimit the targets that got nothing in an earlier batch; this batch adds to them
+   * @returns whether more may be due
+   */
+  private async startBatch(channel: Channel, atLimit: Set<string>): Promise<boolean> {
     const busy = [...this.underWay.values()].filter((one) => one.channel === channel);
-    const free = Math.min(AT_ONCE[channel] - busy.length, BATCH);
+    const free = Math.min(AT_ONCE - busy.length, BATCH);
     if (free <= 0) return false;
     const current = Map.groupBy(busy, ({ targetId }) => targetId);
     const full = [...current.keys()].filter((targetId) => this.freeSlots(targetId, current) <= 0);
-    const due = await this.deliveries.due(this.database.read, channel, this.clock.now(), full, free);
-    const chosen = [...Map.groupBy(due, ({ targetId }) => targetId)].flatMap(([targetId, own]) =>
-      own.slice(0, this.freeSlots(targetId, current)),
+    const due = await this.deliveries.due(this.database.read, channel, this.clock.now(), [...full, ...atLimit], free);
+    const byTarget = Map.groupBy(due, ({ targetId }) => targetId);
+    const chosen = due.filter(
+      (one) => (byTarget.get(one.targetId) ?? []).indexOf(one) < this.freeSlots(one.targetId, current),
     );
     if (chosen.length === 0) return false;
-    const until = plus(this.clock.now(), LEASE_MS);
-    const claimed = await this.database.write(async (tx) => {
-      const taken = [];
-      for (const one of chosen) taken.push(await this.deliveries.claim(tx, one, randomUUIDv7(), until));
-      return taken.filter((one) => one !== null);
-    });
+    const claimed = await this.claims.run(chosen);
     for (const one of claimed) this.start(one);
-    return true;
+    if (claimed.length > 0) return true;
+    for (const { targetId } of chosen) atLimit.add(targetId);
+    // All mail shares one limit.
+    return channel === 'webhook';
   }
 
   private start(delivery: Delivery): void {

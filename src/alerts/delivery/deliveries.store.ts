@@ -10,6 +10,10 @@ import { Delivery, DeliveryAttempt, NoticeRow, type Channel } from './delivery.e
 const EARLIER = `SELECT 1 FROM deliveries e
   WHERE e.target_id = d.target_id AND e.thread = d.thread AND e.sequence < d.sequence AND e.due_at IS NOT NULL`;
 
+/** The pace of the delivery, if it allows no attempt now. The id of the mail server's pace is its channel. */
+const EXHAUSTED_PACE = `SELECT 1 FROM paces p
+  WHERE p.id IN (d.target_id, d.channel) AND (p.next_at > :now OR p.paused_until > :now)`;
+
 /**
  * The outbox and its log. The methods take no scope: callers have found the target within their scope before, or deliver for all.
  */
@@ -48,7 +52,7 @@ export class DeliveriesStore {
     return session.manager.find(DeliveryAttempt, { where, order: { id: 'ASC' } });
   }
 
-  /** The most urgent first. Leaves out busy targets, and deliveries that have to wait for an earlier one of their thread. */
+  /** The most urgent first. Leaves out busy targets, and deliveries that wait for their receiver or an earlier one of their thread. */
   due(
     session: Session,
     channel: Channel,
@@ -61,14 +65,23 @@ export class DeliveriesStore {
       .createQueryBuilder(Delivery, 'd')
       .where({ channel, dueAt: LessThanOrEqual(now), ...notBusy })
       .andWhere(`NOT EXISTS (${EARLIER})`)
+      .andWhere(`NOT EXISTS (${EXHAUSTED_PACE})`, { now })
       .orderBy('d.urgency', 'ASC')
       .addOrderBy('d.dueAt', 'ASC')
       .limit(limit)
       .getMany();
   }
 
-  /** Retries the pending deliveries of a thread now, because newer ones have to wait for them. */
-  async hasten(tx: Transaction, targetId: string, thread: string, now: Instant): Promise<void> {
+  /** The attempts of all processes that share the pace of this delivery. */
+  countUnderWay(session: Session, { channel, targetId }: Delivery, now: Instant): Promise<number> {
+    const sharing = channel === 'mail' ? { channel } : { targetId };
+    return session.manager.countBy(Delivery, { ...sharing, claim: Not(IsNull()), dueAt: MoreThan(now) });
+  }
+
+  /** A newer delivery has to wait for the pending ones of its thread, so they are retried now, and become as urgent as it is. */
+  async hasten(tx: Transaction, targetId: string, thread: string, urgency: number, now: Instant): Promise<void> {
+    const lessUrgent = { targetId, thread, dueAt: Not(IsNull()), urgency: MoreThan(urgency) };
+    await tx.manager.update(Delivery, lessUrgent, { urgency });
     await tx.manager.update(Delivery, { targetId, thread, claim: IsNull(), dueAt: MoreThan(now) }, { dueAt: now });
   }
 

@@ -14,6 +14,9 @@ import { EnqueueNotice, type Target } from './enqueue-notice.ts';
 import { MailLimits } from './mail-limits.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
 import { MailRecipients } from './mail-recipients.ts';
+import { paceIdOf } from './pace.entity.ts';
+import { PacesStore } from './paces.store.ts';
+import { earliestAttempt } from './rules/pace.ts';
 import type { Notice } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
 import { auditOwnerOf, type WebhookWithUrl } from './webhook.entity.ts';
@@ -32,6 +35,7 @@ export class Deliveries {
   constructor(
     private readonly database: Database,
     private readonly deliveries: DeliveriesStore,
+    private readonly paces: PacesStore,
     private readonly webhooks: Webhooks,
     private readonly recipients: MailRecipients,
     private readonly mailLimits: MailLimits,
@@ -49,14 +53,14 @@ export class Deliveries {
   ): Promise<Page<DeliveryWithLog>> {
     const { id } = await this.subscriber(caller, target);
     const page = await this.deliveries.page(this.database.read, id, state, request);
-    return { items: await this.withLogs(page.items), next: page.next };
+    return { items: await this.withLogs(target, page.items), next: page.next };
   }
 
   /** @throws Refusal when there is no such delivery to this target */
   async get(caller: Caller, target: Target, id: string): Promise<DeliveryWithLog> {
     const { id: targetId } = await this.subscriber(caller, target);
     const delivery = await this.deliveries.find(this.database.read, targetId, id);
-    const [found] = delivery ? await this.withLogs([delivery]) : [];
+    const [found] = delivery ? await this.withLogs(target, [delivery]) : [];
     if (!found) throw notFound('delivery');
     return found;
   }
@@ -111,10 +115,19 @@ export class Deliveries {
     return { event: 'test', customerId, occurredAt, data: { message: text }, subject: 'Umpire: test message', text };
   }
 
-  private async withLogs(deliveries: readonly Delivery[]): Promise<DeliveryWithLog[]> {
+  /** Also moves `dueAt` to when the pace of the receiver allows an attempt. */
+  private async withLogs(
+    { channel, id: targetId }: Target,
+    deliveries: readonly Delivery[],
+  ): Promise<DeliveryWithLog[]> {
     const ids = deliveries.map(({ id }) => id);
     const attempts = await this.deliveries.attemptsOf(this.database.read, ids);
     const byDelivery = Map.groupBy(attempts, ({ deliveryId }) => deliveryId);
-    return deliveries.map((delivery) => ({ ...delivery, log: byDelivery.get(delivery.id) ?? [] }));
+    const pace = await this.paces.find(this.database.read, paceIdOf({ channel, targetId }));
+    return deliveries.map((delivery) => ({
+      ...delivery,
+      dueAt: delivery.dueAt === null ? null : earliestAttempt(pace, delivery.dueAt),
+      log: byDelivery.get(delivery.id) ?? [],
+    }));
   }
 }

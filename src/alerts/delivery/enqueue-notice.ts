@@ -75,7 +75,7 @@ export class EnqueueNotice {
     const made: Delivery[] = [];
     for (const { channel, id: targetId } of targets) {
       const sequence = await (channel === 'webhook' ? this.webhooks : this.recipients).nextSequence(tx, targetId);
-      if (thread !== null) await this.deliveries.hasten(tx, targetId, thread, now);
+      if (thread !== null) await this.deliveries.hasten(tx, targetId, thread, urgency, now);
       made.push({
         id: randomUUIDv7(),
         noticeId,

@@ -26,6 +26,10 @@ import { AlertsStore } from '../alerts.store.ts';
 import { KeepTickets } from '../tickets/keep-tickets.ts';
 import { TicketsStore } from '../tickets/tickets.store.ts';
 import { CallWebhook } from './call-webhook.ts';
+import { ClaimDeliveries } from './claim-deliveries.ts';
+import { ForgetReceiver } from './forget-receiver.ts';
+import { PacesStore } from './paces.store.ts';
+import { SentLabelsStore } from './sent-labels.store.ts';
 
 @Module({
   imports: [CustomersModule],
@@ -33,12 +37,13 @@ import { CallWebhook } from './call-webhook.ts';
   providers: [
     ...[WebhooksStore, WebhookSecrets, SealClearUrls, Webhooks, MailRecipientsStore, MailRecipients],
     ...[MailUsageStore, MailLimits],
+    ...[PacesStore, ClaimDeliveries, SentLabelsStore, ForgetReceiver],
     ...[DeliveriesStore, Deliveries, EnqueueNotice],
     ...[DeliverNotices, AttemptDelivery, SendToWebhook, SendToMailbox, DeliveryMetrics, PruneNotices],
     ...[SendCheckpoints, NoticeAttachments, CallWebhook, TicketsStore, KeepTickets, AlertsStore],
   ],
   exports: [
-    ...[EnqueueNotice, NoticeAttachments, WebhooksStore, WebhookSecrets, CallWebhook],
+    ...[EnqueueNotice, NoticeAttachments, WebhooksStore, WebhookSecrets, SendToWebhook, PacesStore],
     ...[TicketsStore, KeepTickets],
   ],
 })

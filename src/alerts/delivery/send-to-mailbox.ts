@@ -5,10 +5,12 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import { Mailer } from '../../platform/mail/mailer.ts';
 import { NoticeAttachments } from './notice-attachments.ts';
 import { unanswered, type AttemptOutcome } from './attempt-outcome.ts';
+import { DeliveriesStore } from './deliveries.store.ts';
 import type { Delivery, NoticeRow } from './delivery.entity.ts';
 import { MailLimits } from './mail-limits.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { chargedCustomer } from './rules/mail-limits.ts';
+import { isBusyReply } from './rules/mail-server.ts';
 
 /** Makes one attempt to mail a notice. Every mail passes here, so this is where a customer's limit applies. */
 @Injectable()
@@ -16,6 +18,7 @@ export class SendToMailbox {
   constructor(
     private readonly database: Database,
     private readonly recipients: MailRecipientsStore,
+    private readonly deliveries: DeliveriesStore,
     private readonly mailer: Mailer,
     private readonly limits: MailLimits,
     private readonly attachments: NoticeAttachments,
@@ -31,7 +34,8 @@ export class SendToMailbox {
     if (!recipient) return null;
     const { address: to } = recipient;
     const customerId = attempts === 1 ? chargedCustomer(notice, recipient) : null;
-    const overLimit = customerId === null ? null : await this.limits.countMail(customerId, to);
+    const overLimit =
+      customerId === null || (await this.wasPaused(id)) ? null : await this.limits.countMail(customerId, to);
     // Not retried, because a backlog would use up the following days too.
     if (overLimit) return { ...unanswered(overLimit), retry: 'never' };
     const attachments = await this.attachments.of(notice.event, notice.data);
@@ -46,6 +50,13 @@ export class SendToMailbox {
     }
     const { status, reply, forGood } = answer;
     const finding = error('mail_refused', to, `The mail server answered ${status}.`, { status });
-    return { status, answer: reply, finding, retryAfterMs: null, retry: forGood ? 'never' : 'later' };
+    const retry = isBusyReply(status) ? 'after-pause' : forGood ? 'never' : 'later';
+    return { status, answer: reply, finding, retryAfterMs: null, retry };
+  }
+
+  /** The attempt after a pause is the first one again, but the mail has already been counted. */
+  private async wasPaused(deliveryId: string): Promise<boolean> {
+    const log = await this.deliveries.attemptsOf(this.database.read, [deliveryId]);
+    return isBusyReply(log.at(-1)?.status);
   }
 }

@@ -19,7 +19,7 @@ import { auditOwnerOf, type Webhook, type WebhookWithUrl } from './webhook.entit
 import { WebhookSecrets } from './webhook-secrets.ts';
 import type { NewWebhook, WebhookChange } from './webhooks.schema.ts';
 import { WebhooksStore } from './webhooks.store.ts';
-import { TicketsStore } from '../tickets/tickets.store.ts';
+import { ForgetReceiver } from './forget-receiver.ts';
 import { ALARMS } from './rules/notice.ts';
 import { flawIn, FORMATS } from './rules/receivers/formats.ts';
 
@@ -41,7 +41,7 @@ export class Webhooks {
     private readonly customers: CustomersStore,
     private readonly targets: WebhookTargets,
     private readonly secrets: WebhookSecrets,
-    private readonly tickets: TicketsStore,
+    private readonly forgetReceiver: ForgetReceiver,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -119,7 +119,7 @@ export class Webhooks {
         throw invalid('invalid_webhook_url', 'The stored URL cannot be decrypted. Send it again.');
       const credential = change.credential === undefined ? this.keptCredential(before, receiver) : change.credential;
       demandWorkable(receiver, credential);
-      if (!isSameReceiver(before, receiver)) await this.tickets.forget(tx, { webhookId: id });
+      if (!isSameReceiver(before, receiver)) await this.forgetReceiver.run(tx, id);
       const after: WebhookWithUrl = {
         ...before,
         name,
@@ -147,8 +147,8 @@ export class Webhooks {
       const webhook = await this.get(caller, id, tx);
       demandMatch(ifMatch, webhook.version);
       demandWritten(await this.webhooks.delete(tx, id, webhook.version));
+      await this.forgetReceiver.run(tx, id);
       await this.deliveries.deleteOf(tx, id);
-      await this.tickets.forget(tx, { webhookId: id });
       await this.record(tx, caller, 'webhook.deleted', webhook);
     });
   }

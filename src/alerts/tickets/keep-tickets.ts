@@ -9,6 +9,7 @@ import type { Transaction } from '../../platform/database/database.ts';
 import type { Alert } from '../alert.entity.ts';
 import { AlertsStore } from '../alerts.store.ts';
 import type { Webhook } from '../delivery/webhook.entity.ts';
+import type { Ticket } from '../rules/notice.ts';
 import { withNews, type TicketNews } from './rules/ticket.ts';
 import { TicketsStore } from './tickets.store.ts';
 
@@ -34,7 +35,8 @@ export class KeepTickets {
     await this.tickets.keep(tx, { webhookId, dedupKey, customerId, ...link, since: isSameState ? known.since : now });
 
     const system = webhook.format === 'zammad' ? 'zammad' : 'psa';
-    const ticket = { system, id: link.number, state: link.state, ...(link.url !== null && { url: link.url }) };
+    const state = link.state === 'merged' ? 'closed' : link.state;
+    const ticket: Ticket = { system, id: link.number, state, ...(link.url !== null && { url: link.url }) };
     // A ticket that a person or another receiver has linked stays.
     const isOwn = alert.ticket === null || [known?.number, link.number].includes(alert.ticket.id);
     if (isOwn && !isDeepStrictEqual(alert.ticket, ticket)) {

@@ -98,6 +98,12 @@ const report = ({ terminal }: Session, { state, summary, figures, details = [], 
   process.exitCode = exitCode;
 };
 
+/** A monitoring system shows only standard output. */
+export const usageLine = (problem: string): string => `UMPIRE UNKNOWN - ${plain(problem)}\n`;
+
+/** The guidelines for plugins give a timeout in plain seconds. */
+const timeoutMs = (text: string): number => milliseconds(/^[\d.]+$/.test(text) ? `${text}s` : text);
+
 export const addCheck = (program: Command): void => {
   program
     .command('check [cluster]')
@@ -107,7 +113,7 @@ export const addCheck = (program: Command): void => {
     )
     .option('--arbiter <name>', 'all clusters on this arbiter')
     .option('--customer <name>', 'all clusters of this customer')
-    .option('--timeout <duration>', 'when to give up', milliseconds, 25_000)
+    .option('-t, --timeout <duration>', 'when to give up: seconds, or a number with its unit', timeoutMs, 25_000)
     .action(async function (name: string | undefined, selection: Selection) {
       // As with --yes, only a whole name counts: a check must not drift to another cluster.
       const session = new Session({ ...this.optsWithGlobals<Flags>(), yes: true });

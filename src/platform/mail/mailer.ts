@@ -91,10 +91,13 @@ export class Mailer {
 /** The server's answer to the message or to the login; neither if there was no conversation. */
 const OF_THE_MESSAGE = ['EENVELOPE', 'EMESSAGE'];
 const OF_THE_LOGIN = 'EAUTH';
+/** A server may answer this at any time, even in place of its greeting (RFC 5321, 4.2.3). */
+const NOT_AVAILABLE = 421;
 
 const answerOf = ({ code = 'UNKNOWN', response, responseCode, permanent }: SmtpFailure): MailAnswer => {
   const isOfTheMessage = OF_THE_MESSAGE.includes(code);
-  if (responseCode === undefined || !(isOfTheMessage || code === OF_THE_LOGIN)) return { kind: 'unreached', code };
+  const isRefusal = isOfTheMessage || code === OF_THE_LOGIN || responseCode === NOT_AVAILABLE;
+  if (responseCode === undefined || !isRefusal) return { kind: 'unreached', code };
   const reply = (response ?? '').slice(0, REPLY_CHARACTERS);
   // A refused login is a configuration error. Once it is fixed, the same message will be accepted.
   return { kind: 'refused', status: responseCode, reply, forGood: permanent === true && isOfTheMessage };

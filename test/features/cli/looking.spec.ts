@@ -72,7 +72,20 @@ describe('the umpire command on a small fleet', () => {
       exitCode: 3,
       out: expect.stringMatching(/^UMPIRE UNKNOWN - No cluster/),
     });
-    expect((await user.run('check', '--wrong')).exitCode).toBe(3);
+    for (const timeout of [['-t', '600'], ['--timeout', '600'], ['--timeout=10m']])
+      expect(await user.run('check', ...timeout)).toEqual(all);
+  });
+
+  it.each([
+    ['check', '--wrong'],
+    ['check', '-t', 'soon'],
+    ['check', 'one', 'two'],
+    ['--context', 'x', 'check', '--context'],
+  ])('%s %s is wrong usage, which the plugin reports as unknown', async (...args) => {
+    expect(await user.run(...args)).toMatchObject({
+      exitCode: 3,
+      out: expect.stringMatching(/^UMPIRE UNKNOWN - .+\n$/),
+    });
   });
 
   it.each([

@@ -2,9 +2,12 @@ import { error, type Finding } from '../../../kernel/finding.ts';
 import type { FindingCode } from '../../../kernel/findings/catalogue.ts';
 import type { FormatName } from './receivers/format.ts';
 import { fitted } from './receivers/text.ts';
+import type { Retry } from './retry.ts';
 
 /** Permanent according to RFC 9110, section 15.5.11. Standard Webhooks says to stop sending. */
 const GONE = 410;
+const TOO_MANY_REQUESTS = 429;
+const UNAVAILABLE = 503;
 /** The message itself is at fault, so the same one would be rejected again. */
 const REJECTED = [400, 413, 415, 422];
 
@@ -17,10 +20,13 @@ const HINTS: Readonly<Record<number, string>> = {
 
 /** What the answer of a webhook's receiver means for the delivery. */
 export const meaningOf = (
-  status: number,
-  body: string,
+  {
+    status,
+    answer,
+    retryAfterMs,
+  }: { readonly status: number; readonly answer: string; readonly retryAfterMs: number | null },
   { name, format }: { readonly name: string; readonly format: FormatName },
-): { readonly finding: Finding | null; readonly retry: 'later' | 'never' | 'gone' } => {
+): { readonly finding: Finding | null; readonly retry: Retry } => {
   if (status >= 200 && status <= 299) return { finding: null, retry: 'later' };
   const finding = (code: FindingCode, message: string): Finding => error(code, name, message, { status });
   if (status === GONE) {
@@ -28,9 +34,13 @@ export const meaningOf = (
     return { finding: finding('webhook_gone', message), retry: 'gone' };
   }
   if (REJECTED.includes(status)) {
-    const said = fitted(body.replace(/[\s\p{Cc}]+/gu, ' ').trim(), 200);
+    const said = fitted(answer.replace(/[\s\p{Cc}]+/gu, ' ').trim(), 200);
     const message = `The receiver rejected the format "${format}" with ${status}${said && `: ${said}`}. Choose the format that it expects, then send the delivery again.`;
     return { finding: finding('webhook_rejected', message), retry: 'never' };
+  }
+  if (status === TOO_MANY_REQUESTS || (status === UNAVAILABLE && retryAfterMs !== null)) {
+    const message = `The receiver is busy (${status}), so its messages wait.`;
+    return { finding: finding('webhook_answered', message), retry: 'after-pause' };
   }
   const hint = HINTS[status] ?? HINTS[Math.floor(status / 100)] ?? '';
   return {

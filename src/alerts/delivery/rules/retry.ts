@@ -12,10 +12,13 @@ export const PAUSES_MS: readonly number[] = [
 /** Random extra delay as a share of the delay, so that deliveries that failed together are not retried together. */
 export const JITTER = 0.2;
 
-/** Receivers can ask for a longer delay, but notices must still arrive in useful time. */
-const MAX_RETRY_AFTER_MS = 6 * HOUR_MS;
+export const LONGEST_PAUSE_MS = Math.ceil(Math.max(...PAUSES_MS) * (1 + JITTER));
 
-export const LONGEST_PAUSE_MS = Math.ceil(Math.max(MAX_RETRY_AFTER_MS, ...PAUSES_MS) * (1 + JITTER));
+/**
+ * What follows a failed attempt. `after-pause`: the receiver is busy, so the attempt does not count. `never`: every further attempt
+ * would fail. `gone`: the receiver accepts no messages any more.
+ */
+export type Retry = 'later' | 'after-pause' | 'never' | 'gone';
 
 export interface Failed {
   /** At least one. */
@@ -23,17 +26,14 @@ export interface Failed {
   readonly now: Instant;
   /** null: do not give up yet, whatever the time. */
   readonly giveUpAt: Instant | null;
-  /** From the `Retry-After` header; null without one. */
-  readonly retryAfterMs: number | null;
   /** Random, from 0 to less than 1. */
   readonly chance: number;
 }
 
 /** null: never. */
-export const nextAttemptAt = ({ attempts, now, giveUpAt, retryAfterMs, chance }: Failed): Instant | null => {
+export const nextAttemptAt = ({ attempts, now, giveUpAt, chance }: Failed): Instant | null => {
   const pause = PAUSES_MS[Math.min(attempts, PAUSES_MS.length) - 1] ?? 0;
-  const asked = Math.min(retryAfterMs ?? 0, MAX_RETRY_AFTER_MS);
-  const next = plus(now, Math.max(pause, asked) * (1 + JITTER * chance));
+  const next = plus(now, pause * (1 + JITTER * chance));
   return giveUpAt !== null && next > giveUpAt ? null : next;
 };
 

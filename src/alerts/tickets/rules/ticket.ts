@@ -6,7 +6,8 @@ export interface TicketLink {
   readonly foreignId: string;
   /** What people call it. */
   readonly number: string;
-  readonly state: 'open' | 'closed';
+  /** `merged`: the work continues in another ticket, so this one is never reopened. */
+  readonly state: 'open' | 'closed' | 'merged';
   readonly url: string | null;
 }
 
@@ -20,7 +21,12 @@ const REOPENS_WITHIN_MS = 7 * DAY_MS;
 
 export const mayReopen = (closedAt: Instant, now: Instant): boolean => now - closedAt <= REOPENS_WITHIN_MS;
 
-const CLOSED = /^(closed|resolved|solved|completed?|done|merged|removed|cancell?ed)$/i;
+const CLOSED = /^(closed|resolved|solved|completed?|done|removed|cancell?ed)$/i;
+
+const stateOf = (word: string): TicketLink['state'] => {
+  if (/^merged$/i.test(word)) return 'merged';
+  return CLOSED.test(word) ? 'closed' : 'open';
+};
 
 const textOf = (value: unknown, pattern: RegExp): string | null => {
   const text = typeof value === 'number' ? String(value) : typeof value === 'string' ? value.trim() : '';
@@ -37,7 +43,7 @@ export const ticketNewsIn = (body: unknown): TicketNews | null => {
   return {
     foreignId,
     number: textOf(number, NAME),
-    state: word === null ? null : CLOSED.test(word) ? 'closed' : 'open',
+    state: word === null ? null : stateOf(word),
     url: textOf(url, /^https?:\/\/[!-~]{1,1000}$/),
   };
 };
@@ -55,5 +61,7 @@ export const withNews = (known: TicketLink | null, news: TicketNews): TicketLink
 /** A receiver that accepts a message has done what it asks, unless its answer names another state. */
 export const newsAfter = (action: string, named: TicketNews | null, known: TicketLink | null): TicketNews | null => {
   const ticket = named ?? known;
-  return ticket && { ...ticket, state: named?.state ?? (action === 'resolve' ? 'closed' : 'open') };
+  const isMerged = known?.state === 'merged' && known.foreignId === ticket?.foreignId;
+  const asked = action === 'resolve' ? 'closed' : 'open';
+  return ticket && { ...ticket, state: named?.state ?? (isMerged ? 'merged' : asked) };
 };

@@ -23,6 +23,7 @@ const OWN = 'customer_id = ?';
 const OF_OWN_TOKENS = 'token_id IN (SELECT id FROM tokens WHERE customer_id = ?)';
 const OF_OWN_NOTICES = 'notice_id IN (SELECT id FROM notices WHERE customer_id = ?)';
 const OF_OWN_DELIVERIES = `delivery_id IN (SELECT id FROM deliveries WHERE ${OF_OWN_NOTICES})`;
+const OWN_WEBHOOKS = 'SELECT id FROM webhooks WHERE customer_id = ?';
 const NO_PLAN = JSON.stringify({ steps: [], findings: [], quorum: null });
 
 const OWN_JOBS = 'SELECT id FROM jobs WHERE customer_id = ?';
@@ -55,6 +56,8 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'notices', action: 'delete', where: OWN },
   { table: 'tickets', action: 'delete', where: OWN },
   { table: 'status_pages', action: 'delete', where: OWN },
+  { table: 'paces', action: 'delete', where: `id IN (${OWN_WEBHOOKS})` },
+  { table: 'sent_labels', action: 'delete', where: `webhook_id IN (${OWN_WEBHOOKS})` },
   { table: 'webhooks', action: 'delete', where: OWN },
   { table: 'clear_webhook_urls', action: 'already-deleted', because: 'the service empties it when it starts' },
   { table: 'mail_recipients', action: 'delete', where: OWN },

@@ -94,7 +94,7 @@ describe('an alert from opening to resolving', () => {
 
   it('is created, annotated and closed in Jira Service Management', () => {
     const paths = at.jira.web.seen.map(({ path }) => decodeURIComponent(path).replace(/^.*\/alerts|\?.*/g, ''));
-    expect(paths.slice(0, 3)).toEqual(['', `/${alert.dedupKey}/notes`, `/${alert.dedupKey}/close`]);
+    expect(paths.slice(0, 4)).toEqual(['', '', `/${alert.dedupKey}/notes`, `/${alert.dedupKey}/close`]);
     expect(bodiesAt(at.jira.web)[0]).toMatchObject({ alias: alert.dedupKey, priority: 'P1' });
   });
 

@@ -97,6 +97,27 @@ onEachDatabase('tickets', (start) => {
       ]);
     });
 
+    it('get the priority of a new severity, and otherwise keep the one that a person has chosen', async () => {
+      const ticket = Object.assign(zammad.tickets.get(1)!, { priority: '1 low' });
+      await lose('corosync_down');
+      expect(ticket).toMatchObject({ priority: '1 low', notes: { length: 2 } });
+      const settings = { enabled: true, severity: 'warning', afterSeconds: 0, resolveAfterSeconds: 60 };
+      await app.admin.put('/v1/alert-rules/vote_lost').send(settings).expect(200);
+      await lose('corosync_down');
+      expect(ticket.priority).toBe('2 normal');
+    });
+
+    it.each([
+      ['Zammad reports it', () => setState(1, 'merged')],
+      ['only its answers show it', () => Object.assign(zammad.tickets.get(1)!, { state: 'merged' })],
+    ])('stay merged if %s, and a problem that returns gets a new one', async (_, merge) => {
+      await merge();
+      await lose('corosync_down');
+      await heal();
+      await lose();
+      expect([...zammad.tickets.values()].map(({ state }) => state)).toEqual(['merged', 'new']);
+    });
+
     it('are replaced if somebody has deleted them', async () => {
       zammad.tickets.clear();
       await app.vote({ ...LOST, findings: found('quorum_lost', 'corosync_down') });

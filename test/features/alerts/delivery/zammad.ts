@@ -10,14 +10,19 @@ const article = z.object({
   type: z.literal('note'),
   internal: z.boolean(),
 });
+const priority = z.enum(['1 low', '2 normal', '3 high']);
 const newTicket = z.strictObject({
   title: z.string().min(1).max(250),
   group: z.literal('NOC'),
   customer_id: z.string().regex(/^(guess:\S+@\S+|\d+)$/),
-  priority: z.enum(['1 low', '2 normal', '3 high']),
+  priority,
   article,
 });
-const change = z.strictObject({ state: z.enum(['new', 'open', 'closed']).optional(), article });
+const change = z.strictObject({
+  state: z.enum(['new', 'open', 'closed']).optional(),
+  priority: priority.optional(),
+  article,
+});
 
 interface Ticket {
   readonly id: number;
@@ -26,6 +31,7 @@ interface Ticket {
   readonly customer: string;
   readonly notes: string[];
   state: string;
+  priority: string;
 }
 
 /** A stand-in for Zammad's tickets, after https://docs.zammad.org/en/latest/api/ticket/ and its manual for webhooks. */
@@ -36,7 +42,12 @@ export class Zammad {
   readonly answer: Answer = (response, { method, path, headers, body }) => {
     const reply = (status: number, json: object): void => void response.writeHead(status).end(JSON.stringify(json));
     // Real answers name the state only by its id, and are long if there are many custom fields.
-    const shown = ({ id, number }: Ticket) => ({ custom: 'x'.repeat(5_000), id, number, state_id: 1 });
+    const shown = ({ id, number, state }: Ticket) => ({
+      custom: 'x'.repeat(5_000),
+      id,
+      number,
+      state_id: state === 'merged' ? 5 : 1,
+    });
     if (headers.authorization !== `Token token=${ZAMMAD_TOKEN}`) return reply(401, { error: 'Invalid token' });
     if (method === 'POST' && path === '/api/v1/tickets') {
       const { data } = newTicket.safeParse(JSON.parse(body));
@@ -48,6 +59,7 @@ export class Zammad {
         title: data.title,
         customer: data.customer_id,
         state: 'new',
+        priority: data.priority,
         notes: [data.article.subject],
       };
       this.tickets.set(id, ticket);
@@ -58,6 +70,7 @@ export class Zammad {
     const { data } = change.safeParse(JSON.parse(body));
     if (!data) return reply(422, { error: 'Validation failed' });
     ticket.state = data.state ?? ticket.state;
+    ticket.priority = data.priority ?? ticket.priority;
     ticket.notes.push(data.article.subject);
     reply(200, shown(ticket));
   };

@@ -27,8 +27,12 @@ const all = (text: string, pattern: RegExp): string[] => [...text.matchAll(patte
 
 interface Panel {
   readonly title: string;
+  readonly type: string;
   readonly datasource: { readonly uid: string };
-  readonly targets: readonly { readonly expr: string }[];
+  readonly targets: readonly { readonly expr: string; readonly instant?: boolean }[];
+  readonly fieldConfig: {
+    readonly defaults: { readonly thresholds: { readonly steps: readonly { color: string }[] } };
+  };
 }
 const { panels } = JSON.parse(DASHBOARD) as { panels: readonly Panel[] };
 const EXPRESSIONS = panels.flatMap(({ targets }) => targets.map(({ expr }) => expr));
@@ -96,6 +100,15 @@ describe('the dashboard and the alert rules', () => {
     const ours = [...exported.keys()].filter((name) => name.startsWith('umpire_'));
     expect(ours.length).toBeGreaterThan(15);
     expect(ours.filter((name) => !document.includes(`\`${name}`))).toEqual([]);
+  });
+
+  it('show no old value in a single figure, and no green without data', () => {
+    const figures = panels.filter(({ type }) => type === 'stat');
+    expect(figures.length).toBeGreaterThan(5);
+    for (const { title, targets, fieldConfig } of figures) {
+      expect(targets[0]?.instant, title).toBe(true);
+      expect(fieldConfig.defaults.thresholds.steps[0]?.color, title).not.toBe('green');
+    }
   });
 
   it('use the provisioned data source', () => {
@@ -188,14 +201,22 @@ describe.skipIf(isSkipped)(`promtool${whySkipped}`, () => {
     await expect.poll(() => resultOf('count_over_time(up[1m]) >= 4'), { timeout: 60_000 }).toHaveLength(1);
     expect(new Set((await rules()).map(({ health }) => health))).toEqual(new Set(['ok']));
     expect(await resultOf(`ALERTS{cluster_id="${app.clusterId}"}`)).not.toEqual([]);
-    const empty = [];
-    for (const { title, targets } of panels) {
-      const results = await Promise.all(
-        targets.map(({ expr }) => resultOf(expr.replace(/\$(customer|arbiter)/g, '.*'))),
-      );
-      if (results.flat().length === 0) empty.push(title);
-    }
-    expect(empty).toEqual([]);
+    const titlesWithData = async (some: readonly Panel[]): Promise<string[]> => {
+      const titles = [];
+      for (const { title, targets } of some) {
+        const results = await Promise.all(
+          targets.map(({ expr }) => resultOf(expr.replace(/\$(customer|arbiter)/g, '.*'))),
+        );
+        if (results.flat().length > 0) titles.push(title);
+      }
+      return titles;
+    };
+    expect(await titlesWithData(panels)).toEqual(panels.map(({ title }) => title));
+
+    await app.stop();
+    const figures = panels.filter(({ type }) => type === 'stat');
+    await expect.poll(() => titlesWithData(figures), { timeout: 60_000 }).toEqual(['Umpire']);
+    expect(await resultOf(figures[0]!.targets[0]!.expr)).toMatchObject([{ value: [expect.anything(), '0'] }]);
   });
 
   it('accepts the metrics', async () => {

@@ -1,3 +1,4 @@
+import { SECOND_MS } from '../../../../kernel/time.ts';
 import { withQuery, type Format } from './format.ts';
 import { colorOf, factsOf, moodOf, OPEN_IN_UMPIRE, WHAT_TO_DO } from './message.ts';
 import { fitted, inHtml, inMarkdown, withoutLinks } from './text.ts';
@@ -12,6 +13,7 @@ const plain = (text: string, bytes: number) => ({
 
 /** Block Kit. The link is no button, because a button expects an app that answers it. */
 export const slack: Format = {
+  rate: { burst: 5, everyMs: SECOND_MS },
   call: (message, { url }) => {
     const { title, text, remedy, link } = message;
     const fields = factsOf(message).map(([name, value]) => plain(`${name}: ${value}`, 2_000));
@@ -37,6 +39,8 @@ const labelled = (name: string, text: string) => paragraph({ text: `${name}: `, 
 
 /** An Adaptive Card for a workflow, which takes at most 28 KB and fails with version 1.5. */
 export const teams: Format = {
+  // Never more than 25 in 300 s. A workflow accepts more, and then fails to post them.
+  rate: { burst: 10, everyMs: 20 * SECOND_MS },
   call: (message, { url }) => {
     const { title, text, remedy, link } = message;
     const lines = fitted(text, 3_000).split('\n').filter(Boolean).slice(0, 20);

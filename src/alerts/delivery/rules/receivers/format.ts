@@ -1,4 +1,5 @@
 import type { TicketLink, TicketNews } from '../../../tickets/rules/ticket.ts';
+import type { Rate } from '../pace.ts';
 import type { Message } from './message.ts';
 
 export const FORMAT_NAMES = [
@@ -24,6 +25,9 @@ export interface FormatOptions {
   readonly requester?: string | undefined;
 }
 
+/** What a receiver files an open problem under, and does not change by itself when a later message differs. */
+export type Labels = Readonly<Record<string, string>>;
+
 export interface Receiver {
   readonly url: string;
   /** Empty if it has none. */
@@ -33,6 +37,8 @@ export interface Receiver {
   readonly sequence: number;
   /** Its current ticket for the problem of the message. */
   readonly ticket: TicketLink | null;
+  /** The labels under which it has the problem of the message; missing if it is not open there. */
+  readonly sent?: Labels | undefined;
 }
 
 /** One request. Its URL has the origin of the receiver's. */
@@ -49,8 +55,14 @@ export interface Format {
   readonly options?: Partial<Record<keyof FormatOptions, 'required' | 'optional'>>;
   /** It wakes people or opens tickets, so by default it gets no reports. */
   readonly isForAlarms?: true;
+  /** The documented limit of the receiver, if it has a fixed one. */
+  readonly rate?: Rate;
   /** @returns null if the receiver need not hear of this */
   call(message: Message, receiver: Receiver): Call | null;
+  /** A second request, after the first was accepted. If it fails, both are sent again. */
+  followUp?(message: Message, receiver: Receiver): Call | null;
+  /** The labels that the problem has at the receiver after this message. */
+  labelsOf?(message: Message, sent: Labels | undefined): Labels;
   /** The ticket that a successful answer names. */
   ticketIn?(answer: unknown, url: string): TicketNews | null;
 }

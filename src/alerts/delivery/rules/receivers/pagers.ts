@@ -1,5 +1,5 @@
-import { endpoint, withQuery, type Format } from './format.ts';
-import { factsOf, OPEN_IN_UMPIRE, WHAT_TO_DO } from './message.ts';
+import { endpoint, withQuery, type Call, type Format, type Labels, type Receiver } from './format.ts';
+import { factsOf, OPEN_IN_UMPIRE, WHAT_TO_DO, type Message } from './message.ts';
 import { fitted, inHtml, wholeText } from './text.ts';
 
 /** Events API v2. A trigger with the key of an open alert is added to that alert. */
@@ -30,29 +30,60 @@ export const pagerduty: Format = {
 
 const PRIORITIES = { critical: 'P1', error: 'P2', warning: 'P3', info: 'P5' };
 
-/** The integration events of Jira Service Management, which Opsgenie takes too. Its texts may contain HTML. */
+const SOURCE = 'Umpire';
+
+const aliasAt = ({ key }: Message, sent: Labels | undefined): string => sent?.['alias'] ?? key;
+
+/**
+ * An integration cannot change the priority of an alert, so a new alert replaces it. That needs its own alias, because Jira processes
+ * requests later and might close the new one.
+ */
+const jiraLabels = (message: Message, sent: Labels | undefined): { alias: string; priority: string } => {
+  const priority = PRIORITIES[message.severity];
+  const isReplaced = sent !== undefined && sent['priority'] !== priority;
+  return { alias: isReplaced ? `${message.key}:${priority}` : aliasAt(message, sent), priority };
+};
+
+const descriptionOf = (message: Message): string => wholeText(message, 15_000, inHtml);
+
+const jiraHeaders = ({ credential }: Receiver): Call['headers'] => ({ authorization: `GenieKey ${credential}` });
+
+/** Closes the alert that Jira has had so far, or adds a note to it. */
+const changeOfAlert = (change: 'close' | 'notes', message: Message, receiver: Receiver): Call => {
+  const below = `/${encodeURIComponent(aliasAt(message, receiver.sent))}/${change}`;
+  return {
+    url: withQuery(endpoint(receiver.url, '/v2/alerts', below), 'identifierType', 'alias'),
+    headers: jiraHeaders(receiver),
+    body: { note: descriptionOf(message), source: SOURCE },
+  };
+};
+
+/**
+ * The integration events of Jira Service Management, which Opsgenie takes too. Its texts may contain HTML. An update creates the alert
+ * again: that pages if somebody has closed it, and is only counted if it is open.
+ */
 export const jira: Format = {
   credential: { called: 'the API key of the integration' },
   isForAlarms: true,
-  call: (message, { url, credential }) => {
-    const { action, key: alias, headline, severity, rule, cluster, arbiter } = message;
-    const [headers, source] = [{ authorization: `GenieKey ${credential}` }, 'Umpire'];
-    const description = wholeText(message, 15_000, inHtml);
-    if (action === 'update' || action === 'resolve') {
-      const below = `/${encodeURIComponent(alias)}/${action === 'update' ? 'notes' : 'close'}`;
-      const ofAlert = withQuery(endpoint(url, '/v2/alerts', below), 'identifierType', 'alias');
-      return { url: ofAlert, headers, body: { note: description, source } };
-    }
+  call: (message, receiver) => {
+    const { action, headline, rule, cluster, arbiter } = message;
+    if (action === 'resolve') return changeOfAlert('close', message, receiver);
     const body = {
       message: fitted(headline, 130),
-      alias,
-      description,
-      source,
-      priority: PRIORITIES[severity],
+      ...jiraLabels(message, receiver.sent),
+      description: descriptionOf(message),
+      source: SOURCE,
       entity: cluster ?? arbiter ?? undefined,
       tags: [rule],
       details: Object.fromEntries(factsOf(message)),
     };
-    return { url: endpoint(url, '/v2/alerts'), headers, body };
+    return { url: endpoint(receiver.url, '/v2/alerts'), headers: jiraHeaders(receiver), body };
   },
+  followUp: (message, receiver) => {
+    if (message.action === 'resolve') return null;
+    const isReplaced = jiraLabels(message, receiver.sent).alias !== aliasAt(message, receiver.sent);
+    if (isReplaced) return changeOfAlert('close', message, receiver);
+    return message.action === 'update' ? changeOfAlert('notes', message, receiver) : null;
+  },
+  labelsOf: jiraLabels,
 };

@@ -1,3 +1,4 @@
+import { SECOND_MS } from '../../../../kernel/time.ts';
 import { authorization, endpoint, type Format } from './format.ts';
 import { moodOf } from './message.ts';
 import { fitted, wholeText } from './text.ts';
@@ -13,6 +14,7 @@ const NTFY_LOOKS = {
 /** The URL is that of a topic, but JSON goes to the server's root. A later message about an alert replaces the earlier one. */
 export const ntfy: Format = {
   credential: { called: 'an access token, or user:password', isOptional: true },
+  rate: { burst: 60, everyMs: 5 * SECOND_MS },
   call: (message, { url, credential }) => {
     const root = new URL(url);
     const [, base = '', topic = ''] = /^(.*\/)([^/]+)\/*$/.exec(root.pathname) ?? [];

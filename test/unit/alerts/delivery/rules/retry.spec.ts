@@ -14,11 +14,11 @@ import {
 const START = instant(Date.parse('2026-11-22T10:00:00.000Z'));
 
 /** The delays in milliseconds between the attempts of a delivery that always fails at once. */
-const pauses = (chance: number, retryAfterMs: number | null = null): number[] => {
+const pauses = (chance: number): number[] => {
   const giveUpAt = plus(START, TRIED_FOR_MS);
   const found: number[] = [];
   for (let now: Instant | null = START, attempts = 1; now !== null; attempts += 1) {
-    const next: Instant | null = nextAttemptAt({ attempts, now, giveUpAt, retryAfterMs, chance });
+    const next: Instant | null = nextAttemptAt({ attempts, now, giveUpAt, chance });
     if (next !== null) found.push(next - now);
     now = next;
   }
@@ -41,12 +41,6 @@ describe('delivery attempts', () => {
   it('are delayed at random by up to a fifth', () => {
     expect(pauses(0.5)[0]).toBe(5.5 * SECOND_MS);
     expect(pauses(0.999)[3]).toBeLessThan(12 * MINUTE_MS);
-  });
-
-  it('respect the delay that the receiver asks for, up to a limit', () => {
-    expect(pauses(0, 90 * SECOND_MS).slice(0, 3)).toEqual([90 * SECOND_MS, 90 * SECOND_MS, 2 * MINUTE_MS]);
-    expect(pauses(0, 7 * DAY_MS)).toEqual([6 * HOUR_MS, 6 * HOUR_MS, 6 * HOUR_MS, 6 * HOUR_MS]);
-    expect(pauses(0, 0)[0]).toBe(5 * SECOND_MS);
   });
 });
 
