@@ -56,11 +56,11 @@ describe('a change of severity', () => {
     await app.admin.patch(`/v1/webhooks/${id}`).set('If-Match', '*').send({ url }).expect(200);
     // At most one open alert has an alias. Creating it again changes nothing.
     const open = new Map<string, string>();
-    web.answer = (response, request) => {
+    web.answer = (response, request, socket) => {
       const { alias, priority } = JSON.parse(request.body) as { alias?: string; priority: string };
       if (alias !== undefined && !open.has(alias)) open.set(alias, priority);
       open.delete(decodeURIComponent(/([^/]+)\/close\?/.exec(request.path)?.[1] ?? ''));
-      answering(SERVICES.jira)(response, request);
+      answering(SERVICES.jira)(response, request, socket);
     };
     await send('open', 'warning');
     await send('update', 'critical');

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { HOUR_MS, instant, iso } from '../../../../kernel/time.ts';
 import { authorization, endpoint, type Call, type Format, type Labels, type Receiver } from './format.ts';
 import type { Message } from './message.ts';
@@ -16,6 +15,8 @@ const labelsOf = ({ key, rule, severity, data }: Message): Labels => {
   return withValues({ alertname: rule, service: 'umpire', severity, key, ...ids });
 };
 
+const areSame = (a: Labels, b: Labels): boolean => Object.keys({ ...a, ...b }).every((name) => a[name] === b[name]);
+
 /** With another severity it is another alert to Alertmanager, so the one with the earlier labels has to end. */
 const alertsOf = (message: Message, sent: Labels | undefined): object[] => {
   const { action, headline, text, remedy, link, since, at, customer, cluster, arbiter } = message;
@@ -28,7 +29,7 @@ const alertsOf = (message: Message, sent: Labels | undefined): object[] => {
   const ended = { ...common, labels: sent ?? labels, endsAt: at };
   if (action === 'resolve') return [ended];
   const firing = { ...common, labels, endsAt: iso(instant(Date.parse(at) + FIRES_FOR_MS)) };
-  return isDeepStrictEqual(ended.labels, labels) ? [firing] : [firing, ended];
+  return areSame(ended.labels, labels) ? [firing] : [firing, ended];
 };
 
 /** @param sentOf the labels under which Alertmanager has the problem with this key */
