@@ -3701,6 +3701,13 @@ export type FleetSummary = {
         warning: number;
         info: number;
     };
+    notifications: {
+        hasMailServer: boolean;
+        /**
+         * Why nobody would hear of a lost vote; null if somebody would, and for a customer’s token.
+         */
+        silence: Silence | null;
+    };
 };
 
 export type ClusterInTrouble = {
@@ -3753,6 +3760,50 @@ export type InstanceHealth = {
     since: string | null;
     clients: number | null;
     findings: Array<Finding>;
+};
+
+export type Silence = {
+    reason: 'no_receiver' | 'not_subscribed' | 'failing' | 'disabled' | 'no_mail_server' | 'rule_disabled';
+    /**
+     * The receiver or the alert rule that the reason is about.
+     */
+    subject: string | null;
+    /**
+     * The customers that are affected; null if all are.
+     */
+    customers: {
+        count: number;
+        /**
+         * The name of the one that the reason is about.
+         */
+        first: string;
+    } | null;
+    message: string;
+    action: Action;
+};
+
+/**
+ * A remedy with its real values.
+ */
+export type Action = {
+    /**
+     * Can be pasted into a shell as it is.
+     */
+    command: string;
+    /**
+     * The hosts on which root runs the command. Empty for the `umpire` command.
+     */
+    hosts: Array<string>;
+    /**
+     * Does the same as the command. null if the service cannot do it, or needs more from the user.
+     */
+    request: {
+        method: 'POST' | 'PATCH' | 'DELETE';
+        path: string;
+        body: {
+            [key: string]: unknown;
+        };
+    } | null;
 };
 
 export type NewReport = {

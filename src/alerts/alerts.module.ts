@@ -24,6 +24,8 @@ import { RegisteredClustersSource } from './sources/registered-clusters.ts';
 import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
 import { SendAlertNotice } from './send-alert-notice.ts';
+import { FindSilence } from './silence/find-silence.ts';
+import { SilenceStore } from './silence/silence.store.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 import { WatchedStore } from './watched.store.ts';
 import { RepeatAlerts } from './repeat-alerts.ts';
@@ -46,10 +48,11 @@ import { TicketsController } from './tickets/tickets.controller.ts';
   controllers: [AlertsController, AlertRulesController, TicketsController],
   providers: [
     ...[AlertsStore, Alerts, AlertRulesStore, AlertRules, WatchedStore],
+    ...[SilenceStore, FindSilence],
     ...[VotesSource, RegisteredClustersSource, InstancesSource],
     ...[JobsSource, CertificatesSource, ConformanceSource, UnwatchedSource],
     ...[KeepAlerts, SendAlertNotice, EvaluateSubject, WatchAlerts, RepeatAlerts, SendHeartbeat, HearTickets],
   ],
-  exports: [AlertsStore, KeepAlerts],
+  exports: [FindSilence, AlertsStore, KeepAlerts],
 })
 export class AlertsModule {}

@@ -13,6 +13,7 @@ import { addFleet } from './commands/fleet.ts';
 import { addFreeze } from './commands/freeze.ts';
 import { addJobs } from './commands/jobs.ts';
 import { addLogin } from './commands/login.ts';
+import { addNotify } from './commands/notify.ts';
 import { addOnboard } from './commands/onboard.ts';
 import { addRecords } from './commands/records.ts';
 import { addReport } from './commands/report.ts';
@@ -25,7 +26,7 @@ const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> 
   'See what is going on:': [addStatus, addVote, addCheck, addWait, addCertificates],
   'Add clusters:': [addOnboard, addFleet, addRecords],
   'Change clusters:': [addChanges, addCampaign, addJobs, addApprovals, addFreeze],
-  'On call:': [addAlerts],
+  'On call:': [addAlerts, addNotify],
   'Evidence:': [addReport, addAudit],
   'Run the service:': [addLocal],
   'Sign in, and more:': [addLogin, addApi, addCompletion],

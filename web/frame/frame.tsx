@@ -9,6 +9,7 @@ import { clock, dayAndTime, nameOf } from '../words/format.ts';
 import { t } from '../words/translate.ts';
 import { followKeys } from './keyboard.ts';
 import { Menu } from './menu.tsx';
+import { NobodyHears } from './nobody-hears.tsx';
 import { CurrentPage } from './routes.tsx';
 
 const Silence = () => (
@@ -53,6 +54,7 @@ export const Frame = () => {
       <main id="page" tabIndex={-1}>
         <Silence />
         {may('read') && <Freeze />}
+        <NobodyHears />
         <CurrentPage />
       </main>
       <Dialog />

@@ -11,6 +11,7 @@ import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
 import { readInput } from '../read-input.ts';
+import { warnOfSilence } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
 import { FIELDS, headingKey } from '../spreadsheet/headings.ts';
 import { MAX_BYTES, readSheet, type Chosen } from '../spreadsheet/read-sheet.ts';
@@ -97,6 +98,7 @@ const onboard = async (session: Session, names: string[], flags: ClusterFlags & 
     return (session.terminal.done(`${fullName(cluster)} is already onboarded.`, cluster), EXIT.yes);
   const { exitCode, results } = await new GiveVotes(session, trust, flags).to([cluster], mayPrepare);
   if (session.terminal.format === 'json') session.terminal.json(results[0]);
+  if (!flags.plan) await warnOfSilence(session);
   return exitCode;
 };
 
@@ -158,6 +160,7 @@ const importSheet = async (session: Session, file: string, flags: ImportFlags): 
   terminal.done(`Onboarded: ${onboarded} of ${counted(enrolled.clusters.length, 'registered cluster')}.${rest}`, {
     items: results,
   });
+  if (!flags.plan) await warnOfSilence(session);
   return outcome;
 };
 

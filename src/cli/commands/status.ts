@@ -3,6 +3,7 @@ import type { Alert, ClustersListData, ClusterWithVote, FleetSummary, Freeze } f
 import { action, collect } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
+import { silenceLines } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { table, type Columns } from '../terminal/terminal.ts';
@@ -83,7 +84,7 @@ const status = async (session: Session): Promise<ExitCode> => {
   const columns = { ...columnsFor(session), taken: who, why: ({ vote }: ClusterWithVote) => vote && reasonOf(vote) };
   const others = otherTrouble(summary, freeze);
   const rows = clusters.length > 0 ? [table(byCause(clusters), columns, process.stdout.columns)] : [];
-  const text = [headline(clusters.length, summary), ...rows, ...others].join('\n');
+  const text = [headline(clusters.length, summary), ...rows, ...others, ...silenceLines(summary)].join('\n');
   terminal.show({ json: { summary, freeze, clusters }, rows: clusters, columns, nameOf: pathOf, text });
   return yesIf(clusters.length + others.length === 0);
 };

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ALERT_SEVERITIES } from '../../alerts/rules/rule.ts';
+import { notificationsStateSchema } from '../../alerts/silence/silence.schema.ts';
 import { iso, isoOrNull } from '../../kernel/time.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { BadCluster, InstanceHealth } from './fleet.store.ts';
@@ -52,6 +53,7 @@ export const fleetSummarySchema = resource('FleetSummary', {
     .describe('All active qnetd instances; null for a customer’s token.'),
   jobs: z.object({ queued: count, running: count, frozen: count }),
   alerts: z.object({ critical: count, error: count, warning: count, info: count }).describe('Open alerts by severity.'),
+  notifications: notificationsStateSchema,
 });
 
 /** The total for each key; 0 for a key without items. */
@@ -86,7 +88,7 @@ const presentArbiters = (instances: readonly InstanceHealth[]) => ({
   notOk: instances.filter((health) => conditionOf(health) !== 'ok').map(presentInstance),
 });
 
-export const presentFleet = ({ at, counts, worst, instances, jobs, openAlerts }: FleetSummary) => ({
+export const presentFleet = ({ at, counts, worst, instances, jobs, openAlerts, notifications }: FleetSummary) => ({
   at: iso(at),
   clusters: {
     onboarded: counts.reduce((sum, { clusters }) => sum + clusters, 0),
@@ -97,4 +99,5 @@ export const presentFleet = ({ at, counts, worst, instances, jobs, openAlerts }:
   arbiters: instances && presentArbiters(instances),
   jobs: totals(['queued', 'running', 'frozen'], jobs, (open) => [open.state, open.jobs]),
   alerts: totals(ALERT_SEVERITIES, openAlerts, (open) => open),
+  notifications,
 });

@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import { AlertsStore } from '../../alerts/alerts.store.ts';
+import { FindSilence, type NotificationsState } from '../../alerts/silence/find-silence.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { SharedAnswer } from '../../platform/clock/shared-answer.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -17,6 +18,7 @@ export interface FleetSummary extends FleetVotes {
   readonly instances: readonly InstanceHealth[] | null;
   readonly jobs: readonly JobCount[];
   readonly openAlerts: readonly (readonly [AlertSeverity, number])[];
+  readonly notifications: NotificationsState;
 }
 
 @Injectable()
@@ -29,6 +31,7 @@ export class SummariseFleet {
     private readonly database: Database,
     private readonly fleet: FleetStore,
     private readonly alerts: AlertsStore,
+    private readonly silence: FindSilence,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -39,12 +42,13 @@ export class SummariseFleet {
   private async read(scope: Caller['scope']): Promise<FleetSummary> {
     const session = this.database.read;
     const at = this.clock.now();
-    const [votes, instances, jobs, openAlerts] = await Promise.all([
+    const [votes, instances, jobs, openAlerts, notifications] = await Promise.all([
       this.fleet.votes(session, scope, at, WORST),
       scope.kind === 'all' ? this.fleet.instances(session, at) : null,
       this.fleet.openJobs(session, scope),
       this.alerts.countOpen(session, scope),
+      this.silence.run(session, scope),
     ]);
-    return { at, ...votes, instances, jobs, openAlerts };
+    return { at, ...votes, instances, jobs, openAlerts, notifications };
   }
 }

@@ -6,8 +6,10 @@ import { ShownOnce } from '../../parts/secret.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
-import { umpire, type NewMailRecipient, type SecretRotation, type Umpire, type Webhook } from '../../service/umpire.ts';
+import { useFleet } from '../../service/fleet.tsx';
+import { umpire, type NewMailRecipient, type SecretRotation, type Webhook } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
+import { sendTest, type Receivers } from './receiver-test.tsx';
 import { receiverFields, RECEIVERS, requestOf, type ReceiverValues } from './receivers.ts';
 
 const eventsField = (value?: readonly string[] | null): Field => ({
@@ -25,8 +27,6 @@ const eventsField = (value?: readonly string[] | null): Field => ({
   hint: t('If you choose none, it gets all except checkpoints.'),
   value,
 });
-
-type Receivers = Pick<Umpire['webhooks' | 'mailRecipients'], 'test' | 'deliveries' | 'redeliver'>;
 
 const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
   show(
@@ -69,35 +69,55 @@ const NameAndProblem = ({ webhook: { name, format, disabledBy, rejection } }: { 
   </>
 );
 
-const addWebhook = (): void => {
-  const describe = (format: Webhook['format']): void =>
-    ask<ReceiverValues>(RECEIVERS[format].name, {
-      fields: [...receiverFields(format), customerField()],
-      rarely: [eventsField()],
-      submit: async (values) => {
-        const { id, name, secret } = await umpire.webhooks.create({ format, ...requestOf(values) });
-        const test = <Action opens={() => showDeliveries(umpire.webhooks, id, name)}>{t('Deliveries')}</Action>;
-        return (
-          <>
-            {RECEIVERS[format].usesSecret ? (
-              <ShownOnce secret={secret} />
-            ) : (
-              <p>{t('Saved. Send a test to see that it works.')}</p>
-            )}
-            <div class="acts">{test}</div>
-          </>
-        );
-      },
-    });
+const addWebhook = (format: Webhook['format']): void =>
+  ask<ReceiverValues>(RECEIVERS[format].name, {
+    fields: [...receiverFields(format), customerField()],
+    rarely: [eventsField()],
+    button: t('Save and send a test'),
+    submit: async (values) => {
+      const { id, secret } = await umpire.webhooks.create({ format, ...requestOf(values) });
+      return (
+        <div class="stack">
+          {await sendTest(umpire.webhooks, id)}
+          {RECEIVERS[format].usesSecret && <ShownOnce secret={secret} />}
+        </div>
+      );
+    },
+  });
+
+const addRecipient = (): void =>
+  ask<NewMailRecipient>(t('E-mail'), {
+    fields: [{ name: 'address', label: t('E-mail address') }, customerField()],
+    rarely: [eventsField()],
+    button: t('Save and send a test'),
+    submit: async (recipient) => sendTest(umpire.mailRecipients, (await umpire.mailRecipients.create(recipient)).id),
+  });
+
+const explainMailServer = (): void =>
+  show(
+    t('E-mail'),
+    <p>
+      {t(
+        'Mail needs a mail server. Set UMPIRE_SMTP_URL and UMPIRE_MAIL_FROM in the settings of the service, and restart it.',
+      )}
+    </p>,
+  );
+
+const AddRecipient = ({ label }: { label: string }) => {
+  const lacksServer = useFleet().value?.notifications.hasMailServer === false;
+  return <Action opens={lacksServer ? explainMailServer : addRecipient}>{label}</Action>;
+};
+
+const addReceiver = (): void =>
   show(
     t('Where should alerts go?'),
     <div class="choices">
+      <AddRecipient label={t('E-mail')} />
       {Object.entries(RECEIVERS).map(([format, { name }]) => (
-        <Action opens={() => describe(format as Webhook['format'])}>{name}</Action>
+        <Action opens={() => addWebhook(format as Webhook['format'])}>{name}</Action>
       ))}
     </div>,
   );
-};
 
 const editWebhook = (webhook: Webhook): void =>
   ask<ReceiverValues>(webhook.name, {
@@ -116,7 +136,7 @@ const replaceSecret = (webhook: Webhook): void =>
   });
 
 export const Webhooks = () => (
-  <Section title={t('Webhooks')} actions={<Action opens={addWebhook}>{t('Add')}</Action>}>
+  <Section title={t('Webhooks')} actions={<Action opens={addReceiver}>{t('Add')}</Action>}>
     <List
       read={umpire.webhooks.list}
       everyMs={10_000}
@@ -143,14 +163,8 @@ export const Webhooks = () => (
   </Section>
 );
 
-const addRecipient = (): void =>
-  ask<NewMailRecipient>(t('E-mail'), {
-    fields: [{ name: 'address', label: t('E-mail address') }, customerField(), eventsField()],
-    submit: (recipient) => umpire.mailRecipients.create(recipient),
-  });
-
 export const MailRecipients = () => (
-  <Section title={t('E-mail')} actions={<Action opens={addRecipient}>{t('Add')}</Action>}>
+  <Section title={t('E-mail')} actions={<AddRecipient label={t('Add')} />}>
     <List
       read={umpire.mailRecipients.list}
       columns={[

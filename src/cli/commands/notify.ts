@@ -1,0 +1,105 @@
+import { Argument, Option, type Command } from 'commander';
+import { action } from '../command.ts';
+import type { ExitCode } from '../exit.ts';
+import { idOf } from '../find.ts';
+import { addReceiver } from '../receivers/add-receiver.ts';
+import { FORMATS } from '../receivers/guess-format.ts';
+import {
+  allReceivers,
+  findReceiver,
+  isWebhook,
+  nameOf,
+  routesOf,
+  warnOfSilence,
+  type Receiver,
+} from '../receivers/receivers.ts';
+import { sendTest } from '../receivers/send-test.ts';
+import type { Session } from '../session.ts';
+import type { Columns } from '../terminal/terminal.ts';
+
+const COLUMNS: Columns<Receiver> = {
+  name: nameOf,
+  format: (one) => (isWebhook(one) ? one.format : 'mail'),
+  // The rest of a URL is often a secret.
+  host: (one) => (isWebhook(one) && URL.canParse(one.url) ? new URL(one.url).host : ''),
+  customer: ({ customerName }) => customerName ?? 'all',
+  state: (one) => (isWebhook(one) ? one.state : 'active'),
+  problem: (one) => (isWebhook(one) ? (one.disabledBy ?? one.rejection)?.message : ''),
+};
+
+const list = async (session: Session): Promise<void> => {
+  const items = await allReceivers(session);
+  const none = 'There are no receivers. Add one with: umpire notify';
+  session.terminal.show({ json: { items }, rows: items, columns: COLUMNS, none });
+  if (items.length > 0) await warnOfSilence(session);
+};
+
+const test = async (session: Session, receiver: Receiver): Promise<ExitCode> => {
+  const { exitCode, text, delivery } = await sendTest(session, receiver);
+  session.terminal.done(text, delivery);
+  return exitCode;
+};
+
+const enable = async (session: Session, name: string): Promise<ExitCode> => {
+  const receiver = await findReceiver(session, name);
+  if (isWebhook(receiver)) await session.umpire.webhooks.update(receiver, { state: 'active' });
+  return test(session, receiver);
+};
+
+const remove = async (session: Session, name: string): Promise<void> => {
+  const receiver = await findReceiver(session, name);
+  await session.confirm(`Remove "${nameOf(receiver)}"?`);
+  await routesOf(session, receiver).delete(receiver);
+  session.terminal.done(`Removed "${nameOf(receiver)}".`, { id: receiver.id });
+  await warnOfSilence(session);
+};
+
+const switchRule = async (
+  session: Session,
+  name: string,
+  state: string,
+  flags: { customer?: string },
+): Promise<void> => {
+  const { alertRules } = session.umpire;
+  const owner = { customerId: await idOf(session, flags.customer, 'customer') };
+  const { severity, afterSeconds, resolveAfterSeconds } = await alertRules.get(name, owner);
+  const rule = await alertRules.set(
+    name,
+    { enabled: state === 'on', severity, afterSeconds, resolveAfterSeconds },
+    owner,
+  );
+  session.terminal.done(`The alert rule ${name} is ${state}.`, rule);
+  await warnOfSilence(session);
+};
+
+const DESCRIPTION = `Sets up a receiver for alerts, and sends it a test.
+Without an argument it asks for the URL, so that a secret in it stays out of your shell's history. It asks for a key in the same way. Without a terminal, it reads each from a line of standard input.`;
+
+export const addNotify = (program: Command): void => {
+  const notify = program
+    .command('notify [url-or-address]')
+    .summary('set up who gets alerts')
+    .description(DESCRIPTION)
+    .option('--name <name>', 'what to call it')
+    .option('--customer <name>', 'only alerts about this customer')
+    .addOption(new Option('--format <format>', 'if the URL does not show it').choices(FORMATS))
+    .option('--credential-file <file>', 'its key or token; - to be asked')
+    .option('--requester <address>', 'for Zammad: whom the tickets belong to')
+    .option('--group <name>', 'for Zammad: the group of new tickets; by default Users')
+    .addHelpText('after', '\nExamples:\n  umpire notify noc@msp.example\n  umpire notify https://events.pagerduty.com')
+    .action(action(addReceiver));
+  notify.command('list').description('list the receivers').action(action(list));
+  notify
+    .command('test <receiver>')
+    .description('send a test, and show its result')
+    .action(action(async (session, name: string) => test(session, await findReceiver(session, name))));
+  notify.command('enable <receiver>').description('enable it again, and send a test').action(action(enable));
+  notify.command('remove <receiver>').description('remove it').action(action(remove));
+
+  program
+    .command('rule <name>')
+    .addArgument(new Argument('<state>').choices(['on', 'off']))
+    .description('switch an alert rule on or off')
+    .option('--customer <name>', 'only for this customer')
+    .action(action(switchRule));
+};

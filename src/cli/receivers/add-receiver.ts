@@ -1,0 +1,134 @@
+import type { Webhook } from '../../../client/umpire.ts';
+import { collect } from '../command.ts';
+import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
+import { idOf } from '../find.ts';
+import { textOfFile } from '../hosts/fingerprints.ts';
+import type { Session } from '../session.ts';
+import { guessFormat, type Format } from './guess-format.ts';
+import { routesOf, warnOfSilence, type Receiver } from './receivers.ts';
+import { sendTest } from './send-test.ts';
+
+export interface ReceiverFlags {
+  readonly name?: string;
+  readonly customer?: string;
+  readonly format?: Format;
+  readonly credentialFile?: string;
+  readonly group?: string;
+  readonly requester?: string;
+}
+
+interface Stored {
+  readonly receiver: Receiver;
+  readonly isNew: boolean;
+  /** For checking signatures and reporting tickets, if the receiver can do that. */
+  readonly secret?: string | undefined;
+}
+
+/** Asks for something secret. Without a terminal, each answer is a line of standard input. */
+type Ask = (question: string) => Promise<string>;
+
+const CREDENTIAL_QUESTIONS: Partial<Record<Format, string>> = {
+  pagerduty: 'The integration key:',
+  jira: 'The API key of the integration:',
+  gotify: 'The token of the application:',
+  zammad: 'An access token with the permission ticket.agent:',
+};
+
+const askIn = ({ terminal }: Session): Ask => {
+  let lines: string[] | undefined;
+  return async (question) => {
+    if (terminal.canAsk) return terminal.ask(question, { isSecret: true });
+    lines ??= textOfFile('-').split('\n');
+    return lines.shift()?.trim() ?? '';
+  };
+};
+
+const storeMailRecipient = async ({ umpire }: Session, address: string, customerId?: string): Promise<Stored> => {
+  const all = await collect(umpire.mailRecipients.all({ limit: 500 }));
+  const known = all.find(
+    (one) => one.address.toLowerCase() === address.toLowerCase() && one.customerId === (customerId ?? null),
+  );
+  return { receiver: known ?? (await umpire.mailRecipients.create({ address, customerId })), isNew: !known };
+};
+
+const unusedName = (wanted: string, webhooks: readonly Webhook[]): string => {
+  const used = new Set(webhooks.map(({ name }) => name.toLowerCase()));
+  let name = wanted;
+  for (let number = 2; used.has(name); number += 1) name = `${wanted}-${number}`;
+  return name;
+};
+
+const credentialFor = async (
+  format: Format,
+  { credentialFile }: ReceiverFlags,
+  ask: Ask,
+): Promise<string | undefined> => {
+  if (credentialFile !== undefined && credentialFile !== '-') return textOfFile(credentialFile).trim();
+  const question = CREDENTIAL_QUESTIONS[format] ?? (credentialFile && 'The key or token:');
+  return (question && (await ask(question))) || undefined;
+};
+
+const storeWebhook = async (
+  session: Session,
+  url: URL,
+  customerId: string | undefined,
+  flags: ReceiverFlags,
+  ask: Ask,
+): Promise<Stored> => {
+  const { umpire, terminal } = session;
+  const all = await collect(umpire.webhooks.all({ limit: 500 }));
+  const known = all.find(
+    (one) => one.url === url.href && one.customerId === (customerId ?? null) && one.name === (flags.name ?? one.name),
+  );
+  if (known && flags.format === undefined && flags.credentialFile === undefined) {
+    terminal.say(`"${known.name}" already has this URL. For another receiver with the same URL, add --name.`);
+    const receiver = known.state === 'active' ? known : await umpire.webhooks.update(known, { state: 'active' });
+    return { receiver, isNew: false };
+  }
+  const format = flags.format ?? guessFormat(url);
+  if (flags.format === undefined) terminal.say(`Using the format ${format}. --format chooses another one.`);
+  const { group = format === 'zammad' ? 'Users' : undefined, requester } = flags;
+  if (format === 'zammad' && requester === undefined)
+    throw wrongUsage('Say with --requester whom the tickets belong to: the e-mail address of a user in Zammad.');
+  const settings = { format, credential: await credentialFor(format, flags, ask), options: { group, requester } };
+  if (known) {
+    await session.confirm(`"${known.name}" already has this URL. Replace its settings?`);
+    return { receiver: await umpire.webhooks.update(known, { ...settings, state: 'active' }), isNew: false };
+  }
+  const name = flags.name ?? unusedName(format === 'umpire' ? url.hostname : format, all);
+  const { secret, ...receiver } = await umpire.webhooks.create({ name, url: url.href, customerId, ...settings });
+  return { receiver, isNew: true, secret: format === 'umpire' || format === 'zammad' ? secret : undefined };
+};
+
+const storeReceiver = async (session: Session, given: string | undefined, flags: ReceiverFlags): Promise<Stored> => {
+  const ask = askIn(session);
+  const customerId = await idOf(session, flags.customer, 'customer');
+  const target = given ?? (await ask('Where should alerts go? A URL or an e-mail address (it is not shown):'));
+  if (/^https?:\/\//i.test(target) && URL.canParse(target))
+    return storeWebhook(session, new URL(target), customerId, flags, ask);
+  const [, address] = /^(?:mailto:)?([^\s/:]+@[^\s/:]+)$/.exec(target) ?? [];
+  if (address === undefined) throw wrongUsage('Give a URL that begins with https://, or an e-mail address.');
+  const { customer: _, ...ofWebhooks } = flags;
+  if (Object.keys(ofWebhooks).length > 0) throw wrongUsage('An e-mail address takes only the option --customer.');
+  return storeMailRecipient(session, address, customerId);
+};
+
+/** Sets up a receiver and sends it a test. A new one that fails the test is removed, so that the command can simply be repeated. */
+export const addReceiver = async (
+  session: Session,
+  given: string | undefined,
+  flags: ReceiverFlags,
+): Promise<ExitCode> => {
+  const { receiver, isNew, secret } = await storeReceiver(session, given, flags);
+  const { exitCode, text, delivery } = await sendTest(session, receiver);
+  if (isNew && exitCode === EXIT.no) {
+    await routesOf(session, receiver).delete(receiver.id, { ifMatch: '*' });
+    session.terminal.say(`${text}\nThe receiver was not saved.`);
+    if (session.terminal.format === 'json') session.terminal.json({ receiver: null, delivery });
+    return exitCode;
+  }
+  const secretLine = secret === undefined ? '' : `\nIts signing secret is shown only now: ${secret}`;
+  session.terminal.done(`${isNew ? 'Saved. ' : ''}${text}${secretLine}`, { receiver, secret, delivery });
+  await warnOfSilence(session);
+  return exitCode;
+};

@@ -1,0 +1,42 @@
+import type { FleetSummary, MailRecipient, Webhook } from '../../../client/umpire.ts';
+import { collect } from '../command.ts';
+import { EXIT, Stop } from '../exit.ts';
+import type { Session } from '../session.ts';
+import { oneLine } from '../terminal/text.ts';
+
+export type Receiver = Webhook | MailRecipient;
+
+export const isWebhook = (receiver: Receiver): receiver is Webhook => 'url' in receiver;
+
+export const nameOf = (receiver: Receiver): string => (isWebhook(receiver) ? receiver.name : receiver.address);
+
+export const routesOf = ({ umpire }: Session, receiver: Receiver) =>
+  isWebhook(receiver) ? umpire.webhooks : umpire.mailRecipients;
+
+export const allReceivers = async ({ umpire }: Session): Promise<Receiver[]> => [
+  ...(await collect(umpire.webhooks.all({ limit: 500 }))),
+  ...(await collect(umpire.mailRecipients.all({ limit: 500 }))),
+];
+
+/** By its name, its mail address or its id. */
+export const findReceiver = async (session: Session, text: string): Promise<Receiver> => {
+  const all = await allReceivers(session);
+  const [one, ...others] = all.filter((each) => each.id === text || nameOf(each).toLowerCase() === text.toLowerCase());
+  // The text is not quoted, because it may be a URL with a secret.
+  if (!one) throw new Stop(EXIT.usage, 'not_found', 'No receiver has this name. "umpire notify list" shows them.');
+  if (others.length === 0) return one;
+  const lines = [one, ...others].map(({ id, customerName }) => `  ${id}  ${oneLine(customerName ?? 'all customers')}`);
+  throw new Stop(EXIT.usage, 'ambiguous', `Several receivers have this name. Give the id of one:\n${lines.join('\n')}`);
+};
+
+/** The warning that nobody would hear of a lost vote, if that is so. An older service does not say. */
+export const silenceLines = ({ notifications }: Partial<FleetSummary>): string[] => {
+  const silence = notifications?.silence;
+  return silence ? [`${oneLine(silence.message)}\nTo change that: ${silence.action.command}`] : [];
+};
+
+export const warnOfSilence = async (session: Session): Promise<void> => {
+  // What the command has done stays a success, even if this cannot be read.
+  const summary = await session.umpire.fleet.summary().catch(() => ({}));
+  for (const line of silenceLines(summary)) session.terminal.say(line);
+};
