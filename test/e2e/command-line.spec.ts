@@ -74,6 +74,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     const { exitCode, out } = await onboarding.ended();
     expect([exitCode, out.match(/\[y\/N/g)?.length], out).toEqual([0, 2]);
     expect(out).toMatch(/duo \(ACME GmbH\) has its vote: .*■■│◆/);
+    expect(out).toContain('Nobody would hear of a lost vote.');
     (await sampler.stop()).assertNeverInquorate(STRICTNESS);
     expect((await lab.arbiter.run('nft list ruleset')).stdout).toBe('');
     expect(await succeeds(...onboardDuo())).toContain('already onboarded');

@@ -180,12 +180,20 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
   });
 
   it('adds a mail recipient, changes an alert rule and makes a report', async () => {
-    await admin.open('/settings/notifications');
+    await admin.sees('Nobody would hear of a lost vote.');
+    await admin.click('Set up a receiver');
+    await admin.heading('Settings');
+    await admin.settled();
     await admin.page.getByRole('button', { name: 'Add' }).last().click();
     await admin.fill('E-mail address', 'noc@msp.example');
     await inspect('dialog');
-    await admin.click('Save');
+    await admin.click('Save and send a test');
+    await admin.sees('The receiver has accepted a test message.');
+    await inspect('receiver-tested');
+    await admin.click('Close');
+    expect(mail.seen.splice(0)).toMatchObject([{ to: ['noc@msp.example'] }]);
     await admin.sees('noc@msp.example');
+    await admin.page.getByText('Nobody would hear').waitFor({ state: 'detached' });
     await admin.open('/settings/alerts');
     await admin.page
       .getByRole('row', { name: /one more failure|next failure/i })

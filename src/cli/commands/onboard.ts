@@ -98,7 +98,7 @@ const onboard = async (session: Session, names: string[], flags: ClusterFlags & 
     return (session.terminal.done(`${fullName(cluster)} is already onboarded.`, cluster), EXIT.yes);
   const { exitCode, results } = await new GiveVotes(session, trust, flags).to([cluster], mayPrepare);
   if (session.terminal.format === 'json') session.terminal.json(results[0]);
-  if (!flags.plan) await warnOfSilence(session);
+  if (exitCode === EXIT.yes && !flags.plan) await warnOfSilence(session);
   return exitCode;
 };
 
