@@ -2,10 +2,11 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { User } from '../../cli/user.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
-import { HEALTHY, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { ALLOWED } from '../alerts/delivery/receiver.ts';
 import { answering, KEY, SERVICES } from '../alerts/delivery/services.ts';
 import { ADMIN_TOKEN, startApp } from '../app.ts';
+import { putInstanceState, putState } from '../vote-rows.ts';
 
 const WARNING = 'Nobody would hear of a lost vote. No receiver is set up.\nTo change that: umpire notify\n';
 
@@ -20,8 +21,8 @@ describe('umpire notify', () => {
     url = `http://127.0.0.1:${web.port}`;
     const smtp = { host: '127.0.0.1', port: mail.port, isTls: false, login: null, from: 'umpire@msp.example' };
     app = await startAlertsApp(startApp, { config: { ...ALLOWED, smtp } });
-    await app.vote(HEALTHY);
-    await app.instance({});
+    await putState(app, app, 'ok');
+    await putInstanceState(app, app, 'ok');
     user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
   });
   afterAll(async () => {

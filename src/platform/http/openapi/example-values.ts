@@ -98,6 +98,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   url,
   ...same({}, 'Webhook.options', 'WebhookWithSecret.options'),
   rejection: null,
+  silence: null,
   diagnosis: { key: `cluster:${clusterId}`, ...DIAGNOSIS },
   'ExposedCluster.nodes': [address],
   advice: 'Start qnetd on the arbiter. This helps all of its clusters.',
