@@ -3782,30 +3782,6 @@ export type Silence = {
     action: Action;
 };
 
-/**
- * A remedy with its real values.
- */
-export type Action = {
-    /**
-     * Can be pasted into a shell as it is.
-     */
-    command: string;
-    /**
-     * The hosts on which root runs the command. Empty for the `umpire` command.
-     */
-    hosts: Array<string>;
-    /**
-     * Does the same as the command. null if the service cannot do it, or needs more from the user.
-     */
-    request: {
-        method: 'POST' | 'PATCH' | 'DELETE';
-        path: string;
-        body: {
-            [key: string]: unknown;
-        };
-    } | null;
-};
-
 export type NewReport = {
     kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary';
     format: 'json' | 'csv' | 'pdf';
