@@ -3,10 +3,13 @@ import type { Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { Mailer } from '../../platform/mail/mailer.ts';
 import { MailRecipient } from '../delivery/mail-recipient.entity.ts';
-import { isFor, type Listener } from '../delivery/rules/notice.ts';
+import { CHOSEN_EVENTS, isFor, type Listener } from '../delivery/rules/notice.ts';
 import { Webhook } from '../delivery/webhook.entity.ts';
 import { silenceOf, wouldHear, type Receiver, type Silence } from './rules/silence.ts';
 import { SilenceStore, type Selection } from './silence.store.ts';
+
+/** Any of these tells of a lost vote. */
+const OPENING_EVENTS = CHOSEN_EVENTS.filter((event) => event.endsWith('.opened'));
 
 export interface NotificationsState {
   readonly hasMailServer: boolean;
@@ -50,6 +53,6 @@ const receiverOf = (
   obstacle: Receiver['problem'],
 ): Receiver => {
   const { customerId, isFailing } = listener;
-  const isSubscribed = isFor({ event: 'alert.opened', customerId }, listener);
+  const isSubscribed = OPENING_EVENTS.some((event) => isFor({ event, customerId }, listener));
   return { name, customerId, isSubscribed, problem: obstacle ?? (isFailing ? 'failing' : null) };
 };
