@@ -1,0 +1,56 @@
+import { z } from 'zod';
+import { diagnosisSchema } from '../../diagnosis/diagnosis.schema.ts';
+import { pageOf, pageQuery } from '../../platform/http/paging.ts';
+import { resource } from '../../platform/http/resource.ts';
+import { time, uuid } from '../../platform/http/schemas.ts';
+import { alertSchema, severity } from '../alerts.schema.ts';
+
+const { state, ticket, takenBy, takenAt, note, mutedUntil } = alertSchema.shape;
+
+export const incidentQuery = pageQuery.extend({
+  state: state.optional(),
+  customerId: uuid.optional().describe('Those that affect this customer.'),
+  clusterId: uuid.optional().describe('Those that affect this cluster.'),
+  arbiterId: uuid.optional().describe('Those about this arbiter or one of its clusters.'),
+});
+
+const affectedCluster = z
+  .object({
+    customerId: uuid,
+    customerName: z.string(),
+    clusterId: uuid,
+    clusterName: z.string(),
+    survivesAnotherFailure: z.boolean().nullable().describe('Whether it keeps quorum if a node fails now. null if unknown.'),
+  })
+  .meta({ id: 'AffectedCluster' });
+
+export const incidentSchema = resource('Incident', {
+  id: uuid,
+  key: z.string().describe('What its cause belongs to. At most one incident with the same key is open.'),
+  state,
+  severity: severity.describe('That of its worst alert.'),
+  diagnosis: diagnosisSchema.describe('The last one that showed its cause.'),
+  customerId: uuid.nullable().describe('null if the cause is the provider’s, such as an arbiter.'),
+  clusterId: uuid.nullable(),
+  arbiterId: uuid.nullable(),
+  affected: z.object({
+    customers: z.int(),
+    clusters: z.int(),
+    first: z.array(affectedCluster).describe('At most 50, beginning with those that would not survive another failure.'),
+  }),
+  since: time.describe('When the problem began.'),
+  openedAt: time,
+  clearedAt: time.nullable().describe('Since when its cause is gone. It is resolved with its last alert.'),
+  resolvedAt: time.nullable(),
+  resolution: z
+    .enum(['healthy', 'disabled', 'gone', 'merged'])
+    .nullable()
+    .describe('As for alerts. merged: the problem is not over, and its alerts have moved to another incident.'),
+  ticket,
+  takenBy,
+  takenAt,
+  note,
+  mutedUntil,
+  version: z.int(),
+});
+export const incidentPageSchema = pageOf(incidentSchema);

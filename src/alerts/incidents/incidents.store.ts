@@ -1,0 +1,75 @@
+import { Injectable } from '@nestjs/common';
+import { In, LessThan, Raw, type FindOptionsWhere } from 'typeorm';
+import { narrowed, type Scope } from '../../kernel/scope.ts';
+import type { Instant, Period } from '../../kernel/time.ts';
+import type { Session, Transaction } from '../../platform/database/database.ts';
+import { entityRows, rowsWhere } from '../../platform/database/entity-rows.ts';
+import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
+import { insertRows, replaceRow } from '../../platform/database/rows.ts';
+import { Incident } from './incident.entity.ts';
+
+export type IncidentFilter = Partial<Pick<Incident, 'state'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>>;
+
+/** An incident concerns the customers and the clusters of its alerts, even if its cause is the provider's. */
+const withAlertsOf = (customerId: string | null, clusterId: string | null): FindOptionsWhere<Incident> => {
+  const terms = [customerId && 'customer_id = :customerId', clusterId && 'cluster_id = :clusterId'].filter(Boolean);
+  const ids = `SELECT incident_id FROM alerts WHERE ${terms.join(' AND ')}`;
+  return terms.length === 0 ? {} : { key: Raw(() => `"Incident"."id" IN (${ids})`, { customerId, clusterId }) };
+};
+
+const visibleIn = (scope: Scope): FindOptionsWhere<Incident> =>
+  withAlertsOf(scope.kind === 'all' ? null : scope.customerId, null);
+
+@Injectable()
+export class IncidentsStore {
+  find(session: Session, scope: Scope, id: string): Promise<Incident | null> {
+    return session.manager.findOneBy(Incident, { id, ...visibleIn(scope) });
+  }
+
+  async page(session: Session, scope: Scope, filter: IncidentFilter, request: PageRequest): Promise<Page<Incident>> {
+    const { state, customerId, clusterId = null, arbiterId } = filter;
+    const visible = narrowed(scope, customerId);
+    if (visible === null) return { items: [], next: null };
+    const where = {
+      ...withAlertsOf(visible.kind === 'all' ? null : visible.customerId, clusterId),
+      ...(state && { state }),
+      ...(arbiterId && { arbiterId }),
+    };
+    return findPage(session.manager, Incident, where, request);
+  }
+
+  open(session: Session): Promise<Incident[]> {
+    return rowsWhere(session, Incident, { state: 'open' }, 'ORDER BY id');
+  }
+
+  /** The open incident with this key, or else the last one. */
+  async latest(session: Session, scope: Scope, key: string): Promise<Incident | null> {
+    const [latest] = await rowsWhere(session, Incident, { key }, 'ORDER BY open_key IS NULL, id DESC LIMIT 1');
+    return latest && scope.kind !== 'all' ? this.find(session, scope, latest.id) : (latest ?? null);
+  }
+
+  resolvedIn(session: Session, { from, to }: Period): Promise<Incident[]> {
+    return entityRows(session, Incident, 'WHERE resolved_at > ? AND resolved_at < ? ORDER BY id', [from, to]);
+  }
+
+  async insert(tx: Transaction, incident: Incident): Promise<void> {
+    await insertRows(tx, Incident, incident);
+  }
+
+  /** @returns false when the row no longer has the expected version */
+  update(tx: Transaction, incident: Incident, expectedVersion: number): Promise<boolean> {
+    return replaceRow(tx, Incident, incident, expectedVersion);
+  }
+
+  /** @returns how many */
+  async pruneResolved(tx: Transaction, before: Instant, limit: number): Promise<number> {
+    const old = await tx.manager.find(Incident, {
+      select: { id: true },
+      where: { resolvedAt: LessThan(before) },
+      order: { resolvedAt: 'ASC' },
+      take: limit,
+    });
+    if (old.length > 0) await tx.manager.delete(Incident, { id: In(old.map(({ id }) => id)) });
+    return old.length;
+  }
+}

@@ -1,0 +1,86 @@
+import { ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-causes.ts';
+import { KEYS, type Assessment, type Cause, type CauseCode } from '../../../diagnosis/rules/cause.ts';
+import { pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
+import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
+import { umpireCommand, type Action } from '../../../kernel/action.ts';
+import type { Finding } from '../../../kernel/finding.ts';
+import type { Instant } from '../../../kernel/time.ts';
+import type { AlertRuleName, AlertSeverity } from '../../rules/rule.ts';
+
+/** What incidents need to know about an open alert. */
+export interface Member {
+  readonly id: string;
+  readonly dedupKey: string;
+  readonly rule: AlertRuleName;
+  readonly severity: AlertSeverity;
+  readonly subjectId: string;
+  readonly customerId: string | null;
+  readonly clusterId: string | null;
+  readonly arbiterId: string | null;
+  readonly findings: readonly Finding[];
+  readonly since: Instant;
+  readonly openedAt: Instant;
+  readonly clearedAt: Instant | null;
+  readonly incidentId: string | null;
+}
+
+/** The cluster or the arbiter that an alert is about. */
+export interface Subject {
+  readonly id: string;
+  readonly name: string;
+  /** null for an arbiter. */
+  readonly customer: { readonly id: string; readonly name: string } | null;
+  readonly nodes: readonly { readonly address: string; readonly name: string | null }[];
+}
+
+/** The rules that are not about the state of a vote or a qnetd. Each is a cause by itself. */
+const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
+  job_frozen: 'job_frozen',
+  certificate_expired: 'certificate_refused',
+  certificate_ends_soon: 'certificate_ends_soon',
+  sbd_resets_nodes: 'sbd_resets_nodes',
+  arbiter_unproven: 'arbiter_failed_test',
+  standby_not_ready: 'standby_not_ready',
+  not_conformant: 'not_conformant',
+};
+
+export const isQuorumRule = (rule: AlertRuleName): boolean =>
+  rule === 'vote_lost' || rule === 'split_brain' || rule === 'two_qnetds';
+
+/** The key that an alert has whatever else is wrong. @returns null if it has that of the cause behind it */
+export const ownKeyOf = ({ rule, dedupKey, subjectId, clusterId, arbiterId }: Member): string | null => {
+  if (isQuorumRule(rule)) return KEYS.quorum(subjectId);
+  if (rule === 'imposter') return KEYS.clients(clusterId ?? arbiterId ?? subjectId);
+  if (rule === 'certificate_expired') return KEYS.certificate(subjectId);
+  if (rule === 'job_frozen') return KEYS.job(subjectId);
+  return rule in OWN_CAUSES ? dedupKey : null;
+};
+
+export const isAboutVote = ({ rule }: Member): boolean => !(rule in OWN_CAUSES);
+
+const actionFor = ({ rule, subjectId }: Member, { id, name, customer }: Subject): Action | null => {
+  if (rule === 'job_frozen') return retry(customer ? pathOf({ name, customer }) : name, subjectId);
+  if (rule !== 'certificate_expired' && rule !== 'certificate_ends_soon') return null;
+  // Only the findings know which qnetd of an arbiter it is.
+  return customer ? rotate({ id, name, customer }) : umpireCommand(['certificates', name]);
+};
+
+const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
+  const code = alert.rule === 'imposter' ? 'unknown_client' : (OWN_CAUSES[alert.rule] ?? 'views_differ');
+  const action = actionFor(alert, subject);
+  if (subject.customer === null) {
+    if (code === 'unknown_client') return unknownClientAt(subject);
+    const ownCode = alert.rule === 'arbiter_unreachable' ? 'arbiter_down' : 'arbiter_misconfigured';
+    return ofArbiter(subject, code === 'views_differ' ? ownCode : code, { key, action });
+  }
+  const named = subject.nodes.filter(({ address }) => alert.findings.some((finding) => finding.subject === address));
+  const culprits = named.map(({ name, address }) => name ?? address);
+  return { code, key, culprits, subject: subject.name, isAboutArbiter: false, action };
+};
+
+/** For an alert that the assessment of its cluster or arbiter does not explain. */
+export const assessAlert = (alert: Member, subject: Subject, key: string): Assessment => ({
+  key,
+  causes: [causeOf(alert, subject, key)],
+  meaning: 'no_effect_yet',
+});

@@ -1,0 +1,90 @@
+import { KEYS, type Assessment, type CauseCode } from '../../../diagnosis/rules/cause.ts';
+import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
+import { isQuorumRule, ownKeyOf, type Member } from './alert-cause.ts';
+
+/**
+ * For this long after its cause has ended, an incident keeps its alerts. Devices reconnect and nodes are read one after another, and each
+ * cluster would otherwise get an incident of its own meanwhile.
+ */
+export const RECOVERY_MS = 3 * MINUTE_MS;
+
+export interface OpenIncident {
+  readonly id: string;
+  readonly key: string;
+  readonly clusterId: string | null;
+  readonly clearedAt: Instant | null;
+}
+
+export interface Surroundings {
+  /** Of the alert's cluster or arbiter; null if nothing is wrong with it now. */
+  readonly assessment: Assessment | null;
+  /** The incident that the alert is in. */
+  readonly current: OpenIncident | null;
+  /** The open incidents by their keys, including those that are opened in this round. */
+  readonly open: ReadonlyMap<string, Pick<OpenIncident, 'clearedAt'>>;
+  readonly now: Instant;
+}
+
+/** What a cluster seems to suffer from while its arbiter, or Umpire's own network, comes back. */
+const WHILE_RECONNECTING: readonly CauseCode[] = [
+  'port_blocked',
+  'firewall_may_drop_nodes',
+  'views_differ',
+  'not_read_yet',
+  'site_unreachable',
+];
+
+/** These also freeze a job, and fail the test of an arbiter. */
+const HOST_AWAY: readonly CauseCode[] = [
+  'node_down',
+  'link_cut',
+  'device_held',
+  'arbiter_down',
+  'site_dark',
+  'site_unreachable',
+  'umpire_cut_off',
+];
+const FAILED_WORK: readonly Member['rule'][] = ['job_frozen', 'arbiter_unproven', 'standby_not_ready'];
+
+export const keepsItsAlerts = ({ clearedAt }: Pick<OpenIncident, 'clearedAt'>, now: Instant): boolean =>
+  clearedAt === null || now - clearedAt < RECOVERY_MS;
+
+/** It takes a while to find that no host answers, and the first hosts to time out may have got an incident by then. */
+export const mayBeCutOff = ({ rule, openedAt }: Member, now: Instant): boolean =>
+  (rule === 'arbiter_unreachable' || rule === 'vote_unknown') && now - openedAt < RECOVERY_MS;
+
+/** The incident whose cause has just ended, and from which the cluster may still be recovering. */
+const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: Surroundings): string | undefined => {
+  const { clusterId, customerId, arbiterId } = alert;
+  if (clusterId === null) return undefined;
+  const isReconnecting = cause === undefined || WHILE_RECONNECTING.includes(cause);
+  // After a power cut, the nodes boot one after another.
+  const keys = [KEYS.quorum(clusterId), KEYS.site(customerId ?? '')];
+  return [...keys, ...(isReconnecting ? [KEYS.arbiter(arbiterId ?? ''), KEYS.umpire] : [])].find((key) => {
+    const incident = open.get(key);
+    const isOwnCause = key === KEYS.arbiter(arbiterId ?? '') || key === KEYS.umpire;
+    return incident && keepsItsAlerts(incident, now) && (incident.clearedAt !== null || (isOwnCause && !cause));
+  });
+};
+
+const firstKeyOf = (alert: Member, surroundings: Surroundings): string => {
+  const [cause] = surroundings.assessment?.causes ?? [];
+  const own = ownKeyOf(alert);
+  if (own !== null) return cause && FAILED_WORK.includes(alert.rule) && HOST_AWAY.includes(cause.code) ? cause.key : own;
+  const fallback = alert.clusterId === null ? KEYS.arbiter(alert.arbiterId ?? '') : KEYS.cluster(alert.clusterId);
+  return recoveryOf(alert, cause?.code, surroundings) ?? cause?.key ?? fallback;
+};
+
+/** @returns the key of the incident that an open alert belongs to */
+export const placeAlert = (alert: Member, surroundings: Surroundings): string => {
+  const { assessment, current, open, now } = surroundings;
+  const quorum = KEYS.quorum(alert.clusterId ?? '');
+  // A cluster that has stopped pages by itself, even if it is part of an incident that somebody has muted.
+  if (isQuorumRule(alert.rule)) return quorum;
+  const isAboutCluster = current === null || current.key === KEYS.cluster(alert.clusterId ?? '');
+  if (assessment?.key === quorum && open.has(quorum) && isAboutCluster && ownKeyOf(alert) === null) return quorum;
+  if (current === null) return firstKeyOf(alert, surroundings);
+  if (assessment?.key === KEYS.umpire && mayBeCutOff(alert, now)) return KEYS.umpire;
+  const isAboutToResolve = alert.clearedAt !== null || (assessment === null && ownKeyOf(alert) === null);
+  return keepsItsAlerts(current, now) || isAboutToResolve ? current.key : firstKeyOf(alert, surroundings);
+};

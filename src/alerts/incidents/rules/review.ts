@@ -1,0 +1,69 @@
+import type { Assessment } from '../../../diagnosis/rules/cause.ts';
+import { MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
+import type { Resolution } from '../../rules/judge.ts';
+import type { AlertAction } from '../../rules/notice.ts';
+import { ALERT_SEVERITIES, type AlertSeverity } from '../../rules/rule.ts';
+
+/** `merged`: its alerts have moved to another incident, although its cause has not ended. */
+export type IncidentResolution = Resolution | 'merged';
+
+/** What is known now about the cause of an incident. */
+export type CauseStatus = Assessment | 'over' | 'unknown';
+
+export interface Reviewed {
+  readonly severity: AlertSeverity;
+  readonly assessment: Assessment;
+  readonly changedAt: Instant;
+  readonly clearedAt: Instant | null;
+  readonly notified: { readonly severity: AlertSeverity; readonly causes: string } | null;
+  readonly updateSentAt: Instant | null;
+  readonly mutedUntil: Instant | null;
+}
+
+/** A node that boots seems to have several faults in a row, and none of them is worth a message. */
+export const STABLE_MS = 30 * SECOND_MS;
+export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
+
+export const worstOf = (severities: readonly AlertSeverity[]): AlertSeverity | undefined =>
+  ALERT_SEVERITIES.find((severity) => severities.includes(severity));
+
+const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
+  ALERT_SEVERITIES.indexOf(one) < ALERT_SEVERITIES.indexOf(other);
+
+/** Changes when people have something else to do. That more clusters are affected is no such change. */
+const causesIn = ({ causes }: Assessment): string =>
+  JSON.stringify(causes.map(({ code, culprits, action }) => [code, culprits, action?.command]));
+
+const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
+  const { severity, assessment, notified, changedAt, updateSentAt, mutedUntil } = incident;
+  if (notified === null) return false;
+  if (isWorse(severity, notified.severity)) return true;
+  const isNews = severity !== notified.severity || causesIn(assessment) !== notified.causes;
+  const isPaced = updateSentAt === null || now - updateSentAt >= UPDATE_EVERY_MS;
+  return isNews && now - changedAt >= STABLE_MS && isPaced && now >= (mutedUntil ?? now);
+};
+
+const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severity: AlertSeverity, now: Instant): T => {
+  if (status === 'over') return { ...incident, clearedAt: incident.clearedAt ?? now };
+  if (status === 'unknown') return incident;
+  const hasChanged = severity !== incident.severity || causesIn(status) !== causesIn(incident.assessment);
+  return { ...incident, severity, assessment: status, clearedAt: null, changedAt: hasChanged ? now : incident.changedAt };
+};
+
+/**
+ * Brings an incident that still has open alerts up to date. Idempotent: applied to its own result, it changes nothing.
+ * @param severity the worst of those alerts
+ * @returns with the notice that is due, if any
+ */
+export const reviewIncident = <T extends Reviewed>(
+  before: T,
+  status: CauseStatus,
+  severity: AlertSeverity,
+  now: Instant,
+): { readonly incident: T; readonly notice: Exclude<AlertAction, 'resolve'> | null } => {
+  const incident = withStatus(before, status, severity, now);
+  const notified = { severity: incident.severity, causes: causesIn(incident.assessment) };
+  if (incident.notified === null) return { incident: { ...incident, notified }, notice: 'open' };
+  if (incident.clearedAt !== null || !isUpdateDue(incident, now)) return { incident, notice: null };
+  return { incident: { ...incident, notified, updateSentAt: now }, notice: 'update' };
+};

@@ -1,0 +1,82 @@
+import { Injectable } from '@nestjs/common';
+import { AuditStore } from '../../audit/audit.store.ts';
+import { diagnosisOf, type Reader } from '../../diagnosis/rules/diagnosis.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
+import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
+import type { Session, Transaction } from '../../platform/database/database.ts';
+import { EnqueueNotice } from '../delivery/enqueue-notice.ts';
+import type { Notice } from '../delivery/rules/notice.ts';
+import { noticeData, urgencyOf, type AlertAction } from '../rules/notice.ts';
+import { SendAlertNotice } from '../send-alert-notice.ts';
+import type { Incident } from './incident.entity.ts';
+import { MembersStore } from './members.store.ts';
+import { summarise } from './rules/affected.ts';
+import { incidentText, type IncidentNews } from './rules/notice-text.ts';
+
+const EVENTS = { open: 'incident.opened', update: 'incident.updated', resolve: 'incident.resolved' } as const;
+
+/** Records the change of an incident in the audit log, and tells the provider and each affected customer. */
+@Injectable()
+export class SendIncidentNotice {
+  constructor(
+    private readonly members: MembersStore,
+    private readonly alerts: SendAlertNotice,
+    private readonly audit: AuditStore,
+    private readonly outbox: EnqueueNotice,
+  ) {}
+
+  /** @param action null if the change is not worth a notice. Customers that have joined get their first one even then */
+  async run(tx: Transaction, action: AlertAction | null, before: Incident, after: Incident, now: Instant): Promise<void> {
+    const { id: incidentId, customerId, key, severity, resolution, assessment } = after;
+    const data = { incidentId, key, severity, resolution, cause: assessment.causes[0]?.code ?? '' };
+    // Open pages follow the audit log, and need every change of the diagnosis.
+    if (action !== null || after.changedAt !== before.changedAt || after.clearedAt !== before.clearedAt)
+      await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[action ?? 'update'], data });
+    if (action !== null) await this.outbox.run(tx, await this.noticeOf(tx, action, after, null, now));
+    for (const affectedId of after.notifiedCustomerIds) {
+      const own = before.notifiedCustomerIds.includes(affectedId) ? action : 'open';
+      if (own !== null && (await this.outbox.hasListenerOf(tx, affectedId)))
+        await this.outbox.run(tx, await this.noticeOf(tx, own, after, affectedId, now));
+    }
+  }
+
+  /** @param partOf the customer who gets only their part of an incident of the provider; null for the whole incident */
+  async noticeOf(session: Session, action: AlertAction, incident: Incident, partOf: string | null, now: Instant): Promise<Notice> {
+    const { id, key, severity, assessment, resolution } = incident;
+    const customerId = partOf ?? incident.customerId;
+    const names = await this.alerts.namesOf(session, { ...incident, customerId });
+    const affected = summarise(await this.members.affected(session, incident, customerId, now));
+    const lead = await this.members.lead(session, id, customerId);
+    const contentFor = (reader: Reader): Pick<Notice, 'data' | 'subject' | 'text'> => {
+      const shown = reader === 'provider' ? names : { ...names, arbiter: null };
+      const ticket = partOf === null ? incident.ticket : null;
+      const diagnosis = diagnosisOf(assessment, reader);
+      const news: IncidentNews = { ...shown, action, severity, diagnosis, affected, since: iso(incident.since), resolution, ticket };
+      const { title, whole } = incidentText(news, 'en');
+      // Templates that were written for alerts keep their values.
+      const ofAlert = lead && noticeData(action, { ...lead, subject: { kind: lead.subjectKind, id: lead.subjectId } }, shown);
+      const data = {
+        rule: diagnosis.cause,
+        ...ofAlert,
+        ...news,
+        incidentId: id,
+        dedupKey: key,
+        summary: diagnosis.what,
+        description: whole,
+        openedAt: iso(incident.openedAt),
+        resolvedAt: isoOrNull(incident.resolvedAt),
+        links: { ...(ofAlert?.['links'] as object | undefined), incident: `/v1/incidents/${id}` },
+      };
+      return { data, subject: title, text: whole };
+    };
+    return {
+      event: EVENTS[action],
+      customerId,
+      occurredAt: now,
+      urgency: urgencyOf({ severity, rule: lead?.rule ?? 'vote_at_risk' }),
+      page: `/incidents/${id}`,
+      thread: key,
+      ...(partOf === null ? { ...contentFor('provider'), forCustomer: contentFor('customer') } : { ...contentFor('customer'), isForCustomerOnly: true }),
+    };
+  }
+}

@@ -1,0 +1,144 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Injectable } from '@nestjs/common';
+import { KEYS } from '../../diagnosis/rules/cause.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import type { Instant } from '../../kernel/time.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import { isUniqueViolation } from '../../platform/database/constraint.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
+import type { Alert } from '../alert.entity.ts';
+import { Overtaken } from '../keep-alerts.ts';
+import { earliestOf } from '../rules/judge.ts';
+import type { AlertAction } from '../rules/notice.ts';
+import { mayReopen } from '../tickets/rules/ticket.ts';
+import type { Incident } from './incident.entity.ts';
+import { IncidentsStore } from './incidents.store.ts';
+import { MembersStore, type Tally } from './members.store.ts';
+import { PlanRound, type Move, type Round } from './plan-round.ts';
+import { reviewIncident, worstOf, type IncidentResolution } from './rules/review.ts';
+import { SendIncidentNotice } from './send-incident-notice.ts';
+
+interface Change {
+  readonly before: Incident;
+  readonly after: Incident;
+  readonly notice: AlertAction | null;
+}
+
+/** Puts alerts into incidents, and saves each change of an incident with its audit event and its notices in one transaction. */
+@Injectable()
+export class UpdateIncidents {
+  constructor(
+    private readonly database: Database,
+    private readonly incidents: IncidentsStore,
+    private readonly members: MembersStore,
+    private readonly plan: PlanRound,
+    private readonly notices: SendIncidentNotice,
+  ) {}
+
+  /** Safe beside other workers: the slower one saves nothing. */
+  async run(): Promise<void> {
+    const round = await this.plan.run();
+    if (round === null) return;
+    // Most rounds change nothing, and need no write transaction.
+    if (round.moves.length === 0 && (await this.changesIn(this.database.read, round)).length === 0) return;
+    try {
+      await this.database.write((tx) => this.save(tx, round));
+    } catch (thrown) {
+      if (!(thrown instanceof Overtaken) && !isUniqueViolation(thrown)) throw thrown;
+    }
+  }
+
+  private async save(tx: Transaction, round: Round): Promise<void> {
+    const open = new Map(round.open.map((incident) => [incident.key, incident]));
+    const statuses = new Map(round.statuses);
+    for (const move of round.moves) {
+      const known = open.get(move.key);
+      const incident = known ?? (await this.openFor(tx, move, round.now));
+      if (!known) statuses.set(move.key, move.assessment);
+      open.set(move.key, incident);
+      await this.members.move(
+        tx,
+        move.alerts.map(({ id }) => id),
+        incident.id,
+      );
+    }
+    const changes = await this.changesIn(tx, { ...round, open: [...open.values()], statuses });
+    for (const { before, after, notice } of changes) {
+      const saved = { ...after, version: before.version + 1 };
+      if (!(await this.incidents.update(tx, saved, before.version))) throw new Overtaken(before.key);
+      await this.notices.run(tx, notice, before, saved, round.now);
+    }
+  }
+
+  private async openFor(tx: Transaction, { key, alerts, assessment }: Move, now: Instant): Promise<Incident> {
+    const last = await this.incidents.latest(tx, EVERYTHING, key);
+    const incident: Incident = {
+      id: randomUUIDv7(),
+      key,
+      openKey: key,
+      state: 'open',
+      severity: alerts[0].severity,
+      assessment,
+      ...ownerOf(key, alerts[0]),
+      since: earliestOf(alerts.map(({ since }) => since)) ?? now,
+      openedAt: now,
+      changedAt: now,
+      clearedAt: null,
+      resolvedAt: null,
+      resolution: null,
+      notified: null,
+      updateSentAt: null,
+      notifiedCustomerIds: [],
+      ticket: last?.resolvedAt && mayReopen(last.resolvedAt, now) ? last.ticket : null,
+      takenBy: null,
+      takenAt: null,
+      note: null,
+      mutedUntil: null,
+      version: 0,
+    };
+    await this.incidents.insert(tx, incident);
+    return incident;
+  }
+
+  private async changesIn(session: Session, round: Round): Promise<Change[]> {
+    const tallies = Map.groupBy(await this.members.tallies(session), ({ incidentId }) => incidentId);
+    const changes: Change[] = [];
+    for (const before of round.open) {
+      const change = reviewed(before, tallies.get(before.id) ?? [], round) ?? (await this.resolved(session, before, round));
+      if (!isDeepStrictEqual(asStored(change.after), asStored(before))) changes.push(change);
+    }
+    return changes;
+  }
+
+  private async resolved(session: Session, before: Incident, round: Round): Promise<Change> {
+    const resolution = await this.resolutionOf(session, before, round);
+    const after: Incident = { ...before, state: 'resolved', openKey: null, resolvedAt: round.now, resolution };
+    return { before, after, notice: 'resolve' };
+  }
+
+  private async resolutionOf(session: Session, { id, clearedAt }: Incident, { moves }: Round): Promise<IncidentResolution> {
+    const hasLostAlerts = moves.some(({ alerts }) => alerts.some(({ incidentId }) => incidentId === id));
+    if (hasLostAlerts) return clearedAt === null ? 'merged' : 'healthy';
+    return (await this.members.lastResolved(session, id))?.resolution ?? 'gone';
+  }
+}
+
+/** Without the fields that are undefined, which JSON does not keep. */
+const asStored = (incident: Incident): unknown => JSON.parse(JSON.stringify(incident));
+
+const ownerOf = (key: string, { customerId, clusterId, arbiterId }: Alert): Pick<Incident, 'customerId' | 'clusterId' | 'arbiterId'> => {
+  const nobody = { customerId: null, clusterId: null, arbiterId: null };
+  if (key === KEYS.umpire) return nobody;
+  if (key === KEYS.arbiter(arbiterId ?? '')) return { ...nobody, arbiterId };
+  return key === KEYS.site(customerId ?? '') ? { ...nobody, customerId } : { customerId, clusterId, arbiterId };
+};
+
+/** @returns null if it has no open alert left */
+const reviewed = (before: Incident, tallies: readonly Tally[], { statuses, now }: Round): Change | null => {
+  const severity = worstOf(tallies.map((tally) => tally.severity));
+  if (severity === undefined) return null;
+  const { incident, notice } = reviewIncident(before, statuses.get(before.key) ?? 'unknown', severity, now);
+  const joined = before.customerId === null ? tallies.flatMap(({ customerId }) => customerId ?? []) : [];
+  const notifiedCustomerIds = [...new Set([...before.notifiedCustomerIds, ...joined])];
+  return { before, after: { ...incident, notifiedCustomerIds }, notice };
+};
