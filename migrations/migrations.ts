@@ -43,6 +43,7 @@ import { NamesInOneLine1764000047300 } from './1764000047300-names-in-one-line.t
 import { FormerHosts1764000049000 } from './1764000049000-former-hosts.ts';
 import { LeftBehindClusters1764000049100 } from './1764000049100-left-behind-clusters.ts';
 import { AutomaticRetries1764000050000 } from './1764000050000-automatic-retries.ts';
+import { Incidents1764000051000 } from './1764000051000-incidents.ts';
 import { PacesAndLabels1764000054000 } from './1764000054000-paces-and-labels.ts';
 import { AuditByActor1764000057000 } from './1764000057000-audit-by-actor.ts';
 import { ChangedHostKeys1764000059000 } from './1764000059000-changed-host-keys.ts';
@@ -94,6 +95,7 @@ export const MIGRATIONS = [
   FormerHosts1764000049000,
   LeftBehindClusters1764000049100,
   AutomaticRetries1764000050000,
+  Incidents1764000051000,
   PacesAndLabels1764000054000,
   AuditByActor1764000057000,
   ChangedHostKeys1764000059000,

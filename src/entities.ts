@@ -40,6 +40,7 @@ import { SentLabels } from './alerts/delivery/sent-labels.entity.ts';
 import { ClearWebhookUrl, Webhook } from './alerts/delivery/webhook.entity.ts';
 import { ArbiterTest } from './failover/arbiter-test.entity.ts';
 import { Restore } from './backups/restore.entity.ts';
+import { Incident } from './alerts/incidents/incident.entity.ts';
 import { TicketRow } from './alerts/tickets/ticket.entity.ts';
 import { StatusPageRow } from './overview/status/status-page.entity.ts';
 
@@ -63,6 +64,7 @@ export const ENTITIES = [
   ...[Webhook, ClearWebhookUrl, MailRecipient, MailUsage, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
   ...[PaceRow, SentLabels],
   ...[Alert, PendingAlert, AlertRuleRow],
+  Incident,
   ...[Campaign, CampaignMember, Rollover],
   ...[RenewalPolicyRow, RotationSchedule, Renewal],
   ...[RevocationListRow, FoundRevocation, SightedCertificate, CertificateScan, ConformanceRow],

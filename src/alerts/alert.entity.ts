@@ -55,6 +55,15 @@ export class Alert {
   @Column(id({ name: 'job_id', nullable: true }))
   jobId!: string | null;
 
+  /** null for the moment between its opening and the next round of `UpdateIncidents`, which alone writes it. */
+  @Index()
+  @Column(id({ name: 'incident_id', nullable: true }))
+  incidentId!: string | null;
+
+  /** It was sent to people by itself, before an upgrade, so they are told when it is resolved. */
+  @Column(flag({ name: 'predates_incidents', nullable: true }))
+  predatesIncidents?: boolean | null;
+
   @Column(text())
   summary!: string;
 

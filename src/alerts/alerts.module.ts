@@ -4,6 +4,8 @@ import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { ConformanceModule } from '../conformance/conformance.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
+import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
+import { NamesModule } from '../inventory/names/names.module.ts';
 import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
 import { NotificationsModule } from './delivery/notifications.module.ts';
 import { RenewalModule } from '../renewal/renewal.module.ts';
@@ -28,7 +30,15 @@ import { FindSilence } from './silence/find-silence.ts';
 import { SilenceStore } from './silence/silence.store.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 import { WatchedStore } from './watched.store.ts';
-import { RepeatAlerts } from './repeat-alerts.ts';
+import { GatherEvidence } from './incidents/gather-evidence.ts';
+import { IncidentsController } from './incidents/incidents.controller.ts';
+import { IncidentsStore } from './incidents/incidents.store.ts';
+import { Incidents } from './incidents/incidents.ts';
+import { MembersStore } from './incidents/members.store.ts';
+import { PlanRound } from './incidents/plan-round.ts';
+import { RepeatIncidents } from './incidents/repeat-incidents.ts';
+import { SendIncidentNotice } from './incidents/send-incident-notice.ts';
+import { UpdateIncidents } from './incidents/update-incidents.ts';
 import { SendHeartbeat } from './send-heartbeat.ts';
 import { HearTickets } from './tickets/hear-tickets.ts';
 import { TicketsController } from './tickets/tickets.controller.ts';
@@ -44,15 +54,18 @@ import { TicketsController } from './tickets/tickets.controller.ts';
     RenewalModule,
     NotificationsModule,
     ConformanceModule,
+    DiagnosisModule,
+    NamesModule,
   ],
-  controllers: [AlertsController, AlertRulesController, TicketsController],
+  controllers: [AlertsController, IncidentsController, AlertRulesController, TicketsController],
   providers: [
     ...[AlertsStore, Alerts, AlertRulesStore, AlertRules, WatchedStore],
     ...[SilenceStore, FindSilence],
     ...[VotesSource, RegisteredClustersSource, InstancesSource],
     ...[JobsSource, CertificatesSource, ConformanceSource, UnwatchedSource],
-    ...[KeepAlerts, SendAlertNotice, EvaluateSubject, WatchAlerts, RepeatAlerts, SendHeartbeat, HearTickets],
+    ...[KeepAlerts, SendAlertNotice, EvaluateSubject, WatchAlerts, SendHeartbeat, HearTickets],
+    IncidentsStore, MembersStore, Incidents, GatherEvidence, PlanRound, UpdateIncidents, SendIncidentNotice, RepeatIncidents,
   ],
-  exports: [FindSilence, AlertsStore, KeepAlerts],
+  exports: [FindSilence, AlertsStore, IncidentsStore, Incidents, KeepAlerts],
 })
 export class AlertsModule {}

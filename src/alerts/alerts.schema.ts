@@ -19,6 +19,7 @@ export const alertQuery = pageQuery.extend({
   clusterIds: idList.optional(),
   arbiterId: uuid.optional(),
   customerId: uuid.optional(),
+  incidentId: uuid.optional(),
 });
 
 const ticket = z.strictObject({
@@ -56,6 +57,7 @@ export const alertSchema = resource('Alert', {
   clusterId: uuid.nullable(),
   arbiterId: uuid.nullable(),
   jobId: uuid.nullable(),
+  incidentId: uuid.nullable().describe('null in its first seconds, and for alerts from before version 0.5.'),
   summary: z.string(),
   findings: z.array(findingSchema),
   details: z

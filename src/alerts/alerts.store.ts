@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { And, In, LessThan, MoreThan, type FindOptionsWhere } from 'typeorm';
+import { In, LessThan, type FindOptionsWhere } from 'typeorm';
 import type { AlertRuleName, AlertSeverity } from './rules/rule.ts';
 import type { AlertSubject } from './rules/symptom.ts';
-import { type Instant, type Period } from '../kernel/time.ts';
+import { type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { insertRows, replaceRow } from '../platform/database/rows.ts';
@@ -11,7 +11,7 @@ import { Alert, PendingAlert } from './alert.entity.ts';
 import { rowsWhere } from '../platform/database/entity-rows.ts';
 
 type AlertFilter = Partial<
-  Pick<Alert, 'state' | 'rule' | 'severity'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>
+  Pick<Alert, 'state' | 'rule' | 'severity'> & Record<'customerId' | 'clusterId' | 'arbiterId' | 'incidentId', string>
 >;
 
 export interface Known {
@@ -52,16 +52,6 @@ export class AlertsStore {
     return open ?? session.manager.findOne(Alert, { where: { dedupKey, ...ownedBy(scope) }, order: { id: 'DESC' } });
   }
 
-  /** A batch of the alerts that are open or were resolved in a period, oldest first. Not later: to Alertmanager, those would still be firing. */
-  async recent(session: Session, scope: Scope, resolved: Period, afterId: string): Promise<Alert[]> {
-    const common = { id: MoreThan(afterId), ...ownedBy(scope) };
-    const where = [
-      { state: 'open' as const, ...common },
-      { resolvedAt: And(MoreThan(resolved.from), LessThan(resolved.to)), ...common },
-    ];
-    return session.manager.find(Alert, { where, order: { id: 'ASC' }, take: 100 });
-  }
-
   async linkTicket(tx: Transaction, id: string, ticket: Alert['ticket']): Promise<void> {
     await tx.manager.update(Alert, { id }, { ticket, version: () => 'version + 1' });
   }
@@ -97,8 +87,8 @@ export class AlertsStore {
   }
 
   /** @returns false when the row no longer has the expected version */
-  update(tx: Transaction, alert: Alert, expectedVersion: number): Promise<boolean> {
-    return replaceRow(tx, Alert, alert, expectedVersion);
+  update(tx: Transaction, { incidentId: _, ...alert }: Alert, expectedVersion: number): Promise<boolean> {
+    return replaceRow<Omit<Alert, 'incidentId'>>(tx, Alert, alert, expectedVersion);
   }
 
   /** Deletes alerts of all customers. @returns how many */

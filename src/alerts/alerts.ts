@@ -4,13 +4,16 @@ import type { Caller } from '../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
-import { Database, type Session } from '../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { PruneHistory } from '../votes/prune-history.ts';
 import type { Alert } from './alert.entity.ts';
 import type { AlertNotes } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
-import { parseInstant, type Clock } from '../kernel/time.ts';
+import { IncidentsStore } from './incidents/incidents.store.ts';
+import { notesOf, type Notes } from './rules/notes.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 
 @Injectable()
@@ -18,6 +21,7 @@ export class Alerts implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly alerts: AlertsStore,
+    private readonly incidents: IncidentsStore,
     private readonly audit: AuditStore,
     private readonly history: PruneHistory,
     @Inject(CONFIG) private readonly config: Config,
@@ -42,15 +46,23 @@ export class Alerts implements OnModuleInit {
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
       demandMatch(ifMatch, before.version);
-      const { ticket = before.ticket, note = before.note, taken, mutedUntil } = change;
-      const after = { ...before, ticket, note, version: before.version + 1 };
-      if (taken !== undefined) [after.takenBy, after.takenAt] = taken ? [caller.actor, this.clock.now()] : [null, null];
-      if (mutedUntil !== undefined) after.mutedUntil = parseInstant(mutedUntil ?? '');
+      const notes = notesOf(change, caller.actor, this.clock.now());
+      const after = { ...before, ...notes, version: before.version + 1 };
       demandWritten(await this.alerts.update(tx, after, before.version));
+      await this.annotateIncident(tx, before, notes);
       const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
       await this.audit.recordAll(tx, caller.actor, events);
       return after;
     });
+  }
+
+  /** Programs that mute an alert expect people to hear no more of it. An incident of many clusters stays as it is. */
+  private async annotateIncident(tx: Transaction, alert: Alert, notes: Partial<Notes>): Promise<void> {
+    const incident = alert.incidentId === null ? null : await this.incidents.find(tx, EVERYTHING, alert.incidentId);
+    if (incident?.state !== 'open' || incident.clusterId !== alert.clusterId || incident.arbiterId !== alert.arbiterId)
+      return;
+    const { version } = incident;
+    demandWritten(await this.incidents.update(tx, { ...incident, ...notes, version: version + 1 }, version));
   }
 }
 

@@ -111,6 +111,7 @@ const openedBy = (
     clusterId,
     arbiterId,
     jobId,
+    incidentId: null,
     summary,
     findings,
     details,

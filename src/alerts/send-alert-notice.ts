@@ -47,12 +47,13 @@ export class SendAlertNotice {
       urgency: urgencyOf(alert),
       page: `/alerts/${alertId}`,
       thread: alert.dedupKey,
+      isForPeopleToo: action === 'resolve' && alert.predatesIncidents === true,
       ...contentWith(names),
       forCustomer: contentWith({ ...names, arbiter: null }),
     };
   }
 
-  private async namesOf(session: Session, { customerId, clusterId, arbiterId }: Alert): Promise<Names> {
+  async namesOf(session: Session, { customerId, clusterId, arbiterId }: Pick<Alert, 'customerId' | 'clusterId' | 'arbiterId'>): Promise<Names> {
     const customer = customerId === null ? null : await this.customers.find(session, EVERYTHING, customerId);
     const cluster = clusterId === null ? null : await this.clusters.find(session, EVERYTHING, clusterId);
     const arbiter = arbiterId === null ? null : await this.arbiters.find(session, EVERYTHING, arbiterId);

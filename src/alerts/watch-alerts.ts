@@ -14,6 +14,7 @@ import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { AlertSource } from './alert-source.ts';
 import { EvaluateSubject } from './evaluate-subject.ts';
+import { UpdateIncidents } from './incidents/update-incidents.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
 import { InstancesSource } from './sources/instances.ts';
@@ -27,12 +28,13 @@ const BATCH = 500;
 /** On SQLite, subjects evaluated side by side share a commit. On PostgreSQL each takes a connection from everyone else. */
 const SIDE_BY_SIDE = 8;
 
-/** Evaluates the alert rules for every subject that is due, in each worker process. */
+/** Evaluates the alert rules for every subject that is due, and groups the alerts into incidents, in each worker process. */
 @Injectable()
 export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly log = new Logger('alerts');
   /** One for each source, so that a slow source does not hold up the others. */
   private readonly loops: readonly Repeat[];
+  private readonly incidentsLoop: Repeat;
   private votesEvaluatedAt = performance.now();
 
   constructor(
@@ -45,11 +47,13 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
     unwatched: UnwatchedSource,
     private readonly database: Database,
     private readonly evaluate: EvaluateSubject,
+    incidents: UpdateIncidents,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {
     const sources = [votes, registered, instances, jobs, certificates, conformance, unwatched];
     this.loops = sources.map((source) => this.loopOver(source));
+    this.incidentsLoop = new Repeat({ everyMs: EVERY_MS, what: 'updating incidents', log: this.log, run: () => incidents.run() });
   }
 
   get msSinceVotesWereEvaluated(): number {
@@ -57,17 +61,18 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
   }
 
   onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') for (const loop of this.loops) loop.start();
+    if (this.config.role !== 'api') for (const loop of [...this.loops, this.incidentsLoop]) loop.start();
   }
 
   /** The database is closed after this. */
   async beforeApplicationShutdown(): Promise<void> {
-    await Promise.all(this.loops.map((loop) => loop.stop()));
+    await Promise.all([...this.loops, this.incidentsLoop].map((loop) => loop.stop()));
   }
 
   /** Evaluates all sources that are due, or waits for the evaluation that is under way. Never rejects. */
   async evaluateDue(): Promise<void> {
     await Promise.all(this.loops.map((loop) => loop.now()));
+    await this.incidentsLoop.again();
   }
 
   private loopOver(source: AlertSource): Repeat {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { approvalSchema } from '../access/approvals/approvals.schema.ts';
 import { alertSchema } from '../alerts/alerts.schema.ts';
+import { incidentSchema } from '../alerts/incidents/incidents.schema.ts';
 import { auditEventSchema } from '../audit/audit.schema.ts';
 import { freezeSchema } from '../changes/freeze/freeze.schema.ts';
 import { jobSchema } from '../changes/jobs.schema.ts';
@@ -41,6 +42,7 @@ export const eventSchema = z
     event('arbiter', arbiterSchema, 'An arbiter or one of its instances has changed.'),
     event('job', jobSchema, 'A job was requested, began a step or ended.'),
     event('alert', alertSchema, 'An alert was opened, changed or resolved.'),
+    event('incident', incidentSchema, 'An incident was opened, changed or resolved.'),
     event('approval', approvalSchema, 'An approval was requested or decided.'),
     event('freeze', freezeSchema, 'The service was frozen or released.'),
     event('audit', auditEventSchema, 'Any entry of the audit log.'),

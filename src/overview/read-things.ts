@@ -3,6 +3,8 @@ import { presentApproval } from '../access/approvals/approvals.schema.ts';
 import { ApprovalsStore } from '../access/approvals/approvals.store.ts';
 import { presentAlert } from '../alerts/alerts.schema.ts';
 import { AlertsStore } from '../alerts/alerts.store.ts';
+import { IncidentsStore } from '../alerts/incidents/incidents.store.ts';
+import { Incidents } from '../alerts/incidents/incidents.ts';
 import { presentFreeze } from '../changes/freeze/freeze.schema.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { presentJob } from '../changes/jobs.schema.ts';
@@ -27,6 +29,8 @@ export class ReadThings {
     private readonly arbiters: ArbitersStore,
     private readonly jobs: JobsStore,
     private readonly alerts: AlertsStore,
+    private readonly incidentRows: IncidentsStore,
+    private readonly incidents: Incidents,
     private readonly approvals: ApprovalsStore,
     private readonly freezes: FreezeStore,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -54,6 +58,10 @@ export class ReadThings {
       case 'alert': {
         const alert = await this.alerts.find(session, scope, id);
         return alert && presentAlert(alert);
+      }
+      case 'incident': {
+        const incident = await this.incidentRows.find(session, scope, id);
+        return incident && this.incidents.present(scope, incident);
       }
       case 'approval': {
         const approval = await this.approvals.find(session, scope, id);

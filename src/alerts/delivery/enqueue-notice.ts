@@ -48,6 +48,11 @@ export class EnqueueNotice {
     await this.store(tx, { ...notice, ...notice.forCustomer }, ofCustomer);
   }
 
+  /** Whether any target listens to this customer alone. */
+  async hasListenerOf(tx: Transaction, customerId: string): Promise<boolean> {
+    return (await this.webhooks.countOf(tx, customerId)) + (await this.recipients.countOf(tx, customerId)) > 0;
+  }
+
   /** To one target, whatever it subscribes to. */
   async to(tx: Transaction, notice: Notice, target: Target): Promise<Delivery> {
     const [delivery] = await this.store(tx, notice, [target]);

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { LANGUAGES } from '../../kernel/language.ts';
 import { mailAddress } from '../../kernel/mail-text.ts';
 import { CHOSEN_EVENTS } from './rules/notice.ts';
 import { iso } from '../../kernel/time.ts';
@@ -14,6 +15,7 @@ export const newMailRecipient = z
     address: named(mailAddress, 'name@domain.example'),
     customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
     events: chosenEvents.optional().describe('Default: all events.'),
+    language: z.enum(LANGUAGES).optional().describe('Of mails about incidents. Default: English.'),
   })
   .meta({ id: 'NewMailRecipient' });
 export type NewMailRecipient = z.output<typeof newMailRecipient>;
@@ -23,6 +25,7 @@ export const mailRecipientSchema = resource('MailRecipient', {
   address: z.string(),
   customerId: uuid.nullable(),
   events: z.array(z.enum(CHOSEN_EVENTS)).nullable(),
+  language: z.enum(LANGUAGES),
   version: z.int(),
   createdAt: time,
 });
@@ -30,5 +33,6 @@ export const mailRecipientPageSchema = pageOf(mailRecipientSchema);
 
 export const presentMailRecipient = (recipient: MailRecipient) => ({
   ...recipient,
+  language: recipient.language ?? 'en',
   createdAt: iso(recipient.createdAt),
 });

@@ -37,7 +37,7 @@ export class MailRecipients {
   }
 
   /** @throws Refusal when no mail server is configured, the customer does not exist, or it has reached a limit */
-  async create(caller: Caller, { address, events, customerId: asked }: NewMailRecipient): Promise<MailRecipient> {
+  async create(caller: Caller, { address, events, language, customerId: asked }: NewMailRecipient): Promise<MailRecipient> {
     const customerId = ownerFor(caller, asked);
     if (!this.mailer.isConfigured)
       throw conflict('mail_not_configured', 'No mail server is configured. Set UMPIRE_SMTP_URL and UMPIRE_MAIL_FROM.');
@@ -47,6 +47,7 @@ export class MailRecipients {
       customerId,
       byCustomer: caller.scope.kind === 'customer',
       events: events ?? null,
+      language: language ?? null,
       lastSequence: 0,
       version: 1,
       createdAt: this.clock.now(),

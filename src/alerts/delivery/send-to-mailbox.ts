@@ -3,6 +3,8 @@ import { error } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { Mailer } from '../../platform/mail/mailer.ts';
+import type { Language } from '../../kernel/language.ts';
+import { incidentText, isIncidentNews } from '../incidents/rules/notice-text.ts';
 import { NoticeAttachments } from './notice-attachments.ts';
 import { unanswered, type AttemptOutcome } from './attempt-outcome.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
@@ -39,7 +41,7 @@ export class SendToMailbox {
     // Not retried, because a backlog would use up the following days too.
     if (overLimit) return { ...unanswered(overLimit), retry: 'never' };
     const attachments = await this.attachments.of(notice.event, notice.data);
-    const answer = await this.mailer.send({ to, subject: notice.subject, text: notice.text, id, attachments }, signal);
+    const answer = await this.mailer.send({ to, ...wordsOf(notice, recipient.language), id, attachments }, signal);
     if (answer === null) return unanswered(error('mail_not_configured', to, 'UMPIRE_SMTP_URL is not set.'));
     if (answer.kind === 'unreached') {
       const message = `The connection to the mail server failed: ${answer.code}.`;
@@ -60,3 +62,11 @@ export class SendToMailbox {
     return isBusyReply(log.at(-1)?.status);
   }
 }
+
+/** A stored notice is in English, but one about an incident has all that it takes to say it in another language. */
+const wordsOf = ({ subject, text, data }: NoticeRow, language: Language | null): Pick<NoticeRow, 'subject' | 'text'> => {
+  const page = (data['links'] as { page?: string } | undefined)?.page;
+  if (language === null || !isIncidentNews(data)) return { subject, text };
+  const { title, whole } = incidentText(data, language);
+  return { subject: title, text: page ? `${whole}\n\n${page}\n` : whole };
+};

@@ -48,6 +48,7 @@ export class IncidentsStore {
     return latest && scope.kind !== 'all' ? this.find(session, scope, latest.id) : (latest ?? null);
   }
 
+  /** Not those resolved later, while the clock was ahead: to Alertmanager, they would still be firing. */
   resolvedIn(session: Session, { from, to }: Period): Promise<Incident[]> {
     return entityRows(session, Incident, 'WHERE resolved_at > ? AND resolved_at < ? ORDER BY id', [from, to]);
   }

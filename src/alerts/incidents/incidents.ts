@@ -64,14 +64,13 @@ export class Incidents implements OnModuleInit {
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
       if (!covers(caller.scope, before.customerId))
-        throw forbidden('only_for_the_msp', 'This incident is the provider’s, so only the provider can change it.');
+        throw forbidden('forbidden', 'This incident is the provider’s, so only the provider can change it.');
       demandMatch(ifMatch, before.version);
       const notes = notesOf(change, caller.actor, this.clock.now());
       const after = { ...before, ...notes, version: before.version + 1 };
       demandWritten(await this.incidents.update(tx, after, before.version));
       // Customers see their alerts, so those of the provider's incidents get only the mute.
-      const { mutedUntil } = notes;
-      await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil } : notes);
+      await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil: after.mutedUntil } : notes);
       const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
       await this.audit.recordAll(tx, caller.actor, events);
       return after;

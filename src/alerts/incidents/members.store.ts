@@ -6,6 +6,7 @@ import { entityRows, marks, rowsWhere } from '../../platform/database/entity-row
 import { plainRows } from '../../platform/database/plain-rows.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
 import { Alert } from '../alert.entity.ts';
+import type { Notes } from '../rules/notes.ts';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES, type AlertSeverity } from '../rules/rule.ts';
 import type { Incident } from './incident.entity.ts';
 import type { AffectedCluster } from './rules/affected.ts';
@@ -16,8 +17,6 @@ export interface Tally {
   readonly severity: AlertSeverity;
   readonly customerId: string | null;
 }
-
-export type Notes = Partial<Pick<Alert, 'ticket' | 'takenBy' | 'takenAt' | 'note' | 'mutedUntil'>>;
 
 const AT_ONCE = 500;
 
@@ -84,7 +83,7 @@ export class MembersStore {
   }
 
   /** For programs that read only alerts. */
-  async annotate(tx: Transaction, incidentId: string, notes: Notes): Promise<void> {
+  async annotate(tx: Transaction, incidentId: string, notes: Partial<Notes>): Promise<void> {
     await tx.manager.update(Alert, { incidentId, state: 'open' }, { ...notes, version: () => 'version + 1' });
   }
 }

@@ -56,7 +56,8 @@ export class SendIncidentNotice {
       // Templates that were written for alerts keep their values.
       const ofAlert = lead && noticeData(action, { ...lead, subject: { kind: lead.subjectKind, id: lead.subjectId } }, shown);
       const data = {
-        rule: diagnosis.cause,
+        rule: 'vote_at_risk',
+        findings: [],
         ...ofAlert,
         ...news,
         incidentId: id,

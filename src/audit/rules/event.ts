@@ -135,6 +135,16 @@ const EVENTS = [
   events('alert.ticket-changed').with<{ alertId: string; ticket: string | null }>(),
   events('alert.taken', 'alert.given-back', 'alert.note-changed').with<{ alertId: string }>(),
   events('alert.muted').with<{ alertId: string; until: string | null }>(),
+  events('incident.opened', 'incident.updated', 'incident.resolved').with<{
+    incidentId: string;
+    key: string;
+    cause: string;
+    severity: string;
+    resolution: string | null;
+  }>(),
+  events('incident.ticket-changed').with<{ incidentId: string; ticket: string | null }>(),
+  events('incident.taken', 'incident.given-back', 'incident.note-changed').with<{ incidentId: string }>(),
+  events('incident.muted').with<{ incidentId: string; until: string | null }>(),
   events('alert-rule.set').with<{
     rule: string;
     enabled: boolean;

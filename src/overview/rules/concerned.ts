@@ -1,4 +1,4 @@
-export const THING_TYPES = ['vote', 'cluster', 'customer', 'arbiter', 'job', 'alert', 'approval', 'freeze'] as const;
+export const THING_TYPES = ['vote', 'cluster', 'customer', 'arbiter', 'job', 'alert', 'incident', 'approval', 'freeze'] as const;
 
 export interface Thing {
   readonly type: (typeof THING_TYPES)[number];
@@ -16,6 +16,7 @@ const CONCERNED: Readonly<Record<string, readonly [Thing['type'], string]>> = {
   job: ['job', 'jobId'],
   step: ['job', 'jobId'],
   alert: ['alert', 'alertId'],
+  incident: ['incident', 'incidentId'],
   approval: ['approval', 'approvalId'],
   freeze: ['freeze', 'none'],
 };

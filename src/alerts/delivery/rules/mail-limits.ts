@@ -34,5 +34,5 @@ export const chargedCustomer = (
   recipient: { readonly customerId: string | null; readonly byCustomer: boolean },
 ): string | null => {
   if (recipient.byCustomer) return recipient.customerId;
-  return notice.event.startsWith('alert.') ? null : notice.customerId;
+  return /^(alert|incident)\./.test(notice.event) ? null : notice.customerId;
 };

@@ -5,6 +5,9 @@ export const CHOSEN_EVENTS = [
   'alert.opened',
   'alert.updated',
   'alert.resolved',
+  'incident.opened',
+  'incident.updated',
+  'incident.resolved',
   'audit.checkpoint',
   'audit.damaged',
   'report.ready',
@@ -34,6 +37,8 @@ export interface Notice {
   readonly page?: string;
   /** Skips those who listen to all customers, and has no link: its readers need not have an account. */
   readonly isForCustomerOnly?: boolean;
+  /** A notice about an alert that also goes to those who get incidents instead. */
+  readonly isForPeopleToo?: boolean;
   /** Default: all channels. */
   readonly channels?: readonly ('webhook' | 'mail')[];
   /** Lower goes first when many notices wait. Default: last. */
@@ -65,19 +70,29 @@ export const NOT_URGENT = 1_000;
 export interface Listener {
   readonly customerId: string | null;
   readonly events: readonly ChosenEvent[] | null;
+  /** Of a webhook. */
+  readonly format?: string;
 }
 
 /** Interests every customer, but goes only to those who have subscribed to it explicitly. */
 export const concernsAll = (event: NoticeEvent): boolean => event === 'audit.checkpoint';
 
+type Addressed = Pick<Notice, 'event' | 'customerId' | 'isForCustomerOnly' | 'isForPeopleToo'>;
+
+const includes = (events: readonly ChosenEvent[] | null, ...wanted: readonly string[]): boolean | undefined =>
+  events?.some((event) => wanted.includes(event));
+
+/** Programs get every alert, and incidents only on request. People get incidents, whichever of the two they have chosen. */
+const isSubscribed = ({ event, isForPeopleToo = false }: Addressed, { events, format }: Listener): boolean => {
+  const [kind, action] = event.split('.');
+  if (kind !== 'alert' && kind !== 'incident')
+    return includes(events, event === 'report.failed' ? 'report.ready' : event) ?? !concernsAll(event);
+  if (format === 'umpire') return includes(events, event) ?? kind === 'alert';
+  return (kind === 'incident' || isForPeopleToo) && (includes(events, `alert.${action}`, `incident.${action}`) ?? true);
+};
+
 /** A notice about no customer is for those who listen to all customers. */
-export const isFor = (
-  notice: Pick<Notice, 'event' | 'customerId' | 'isForCustomerOnly'>,
-  { customerId, events }: Listener,
-): boolean => {
-  const chosen = notice.event === 'report.failed' ? 'report.ready' : notice.event;
-  const isChosen = events?.some((event) => event === chosen);
-  if (concernsAll(notice.event)) return isChosen ?? false;
-  const isOwn = customerId === null ? !notice.isForCustomerOnly : customerId === notice.customerId;
-  return isOwn && (isChosen ?? true);
+export const isFor = (notice: Addressed, listener: Listener): boolean => {
+  const isOwn = listener.customerId === null ? !notice.isForCustomerOnly : listener.customerId === notice.customerId;
+  return (isOwn || concernsAll(notice.event)) && isSubscribed(notice, listener);
 };

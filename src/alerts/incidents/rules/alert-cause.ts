@@ -56,8 +56,6 @@ export const ownKeyOf = ({ rule, dedupKey, subjectId, clusterId, arbiterId }: Me
   return rule in OWN_CAUSES ? dedupKey : null;
 };
 
-export const isAboutVote = ({ rule }: Member): boolean => !(rule in OWN_CAUSES);
-
 const actionFor = ({ rule, subjectId }: Member, { id, name, customer }: Subject): Action | null => {
   if (rule === 'job_frozen') return retry(customer ? pathOf({ name, customer }) : name, subjectId);
   if (rule !== 'certificate_expired' && rule !== 'certificate_ends_soon') return null;

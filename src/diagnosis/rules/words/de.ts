@@ -183,5 +183,5 @@ export const DE: Words = {
     votes_unknown: 'Die Cluster haben ihre Stimmen vielleicht noch, aber Umpire kann das nicht bestätigen.',
     no_effect_yet: 'Das kann später eine Stimme kosten.',
   },
-  leaveToProvider: 'Ihr Dienstleister muss den Arbiter reparieren. Starten Sie bis dahin keinen Knoten neu.',
+  leaveToProvider: 'Ihr Dienstleister muss das reparieren. Starten Sie bis dahin keinen Knoten neu.',
 };

@@ -182,5 +182,5 @@ export const EN: Words = {
     votes_unknown: 'The clusters may still have their votes, but Umpire cannot confirm it.',
     no_effect_yet: 'This can cost a vote later.',
   },
-  leaveToProvider: 'Your provider has to repair the arbiter. Until then, do not restart any node.',
+  leaveToProvider: 'Your provider has to repair this. Until then, do not restart any node.',
 };

@@ -182,5 +182,5 @@ export const FR: Words = {
     votes_unknown: 'Les clusters ont peut-être encore leur voix, mais Umpire ne peut pas le confirmer.',
     no_effect_yet: 'Cela peut coûter une voix plus tard.',
   },
-  leaveToProvider: 'Votre prestataire doit réparer l’arbitre. D’ici là, ne redémarrez aucun nœud.',
+  leaveToProvider: 'Votre prestataire doit réparer cela. D’ici là, ne redémarrez aucun nœud.',
 };

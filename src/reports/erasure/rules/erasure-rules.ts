@@ -64,6 +64,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'mail_usage', action: 'delete', where: OWN },
   { table: 'alerts', action: 'delete', where: OWN },
   { table: 'alerts', action: 'keep', because: IN_FINDINGS },
+  { table: 'incidents', action: 'delete', where: OWN },
   { table: 'alert_rules', action: 'delete', where: OWN },
   {
     table: 'pending_alerts',

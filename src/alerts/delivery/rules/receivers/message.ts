@@ -1,5 +1,6 @@
 import type { Finding } from '../../../../kernel/finding.ts';
 import { iso } from '../../../../kernel/time.ts';
+import { incidentText, isIncidentNews } from '../../../incidents/rules/notice-text.ts';
 import { headlineOf, RESOLUTIONS, type AlertAction, type Names, type NoticeAlert } from '../../../rules/notice.ts';
 import { alertRule, type AlertSeverity } from '../../../rules/rule.ts';
 import type { Notice, NoticeEvent } from '../notice.ts';
@@ -47,7 +48,12 @@ type Stored = Pick<Notice, 'event' | 'occurredAt' | 'data' | 'subject' | 'text'>
 export const messageOf = ({ id, event, occurredAt, data, subject: title, text }: Stored): Message => {
   const link = (data['links'] as { page?: string } | undefined)?.page ?? null;
   const common = { event, title, link, at: iso(occurredAt), data };
-  if ('dedupKey' in data) return { ...common, ...aboutAlert(data as unknown as AlertData) };
+  if ('dedupKey' in data) {
+    const about = aboutAlert(data as unknown as AlertData);
+    if (!isIncidentNews(data)) return { ...common, ...about };
+    const { headline, problem, remedy } = incidentText(data, 'en');
+    return { ...common, ...about, headline, text: problem, remedy };
+  }
   return {
     ...common,
     action: 'inform',

@@ -1,0 +1,40 @@
+import type { Finding } from '../../kernel/finding.ts';
+import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
+import type { AlertRuleName } from './rule.ts';
+import { withCodes, type Symptom } from './symptom.ts';
+
+interface Vote {
+  readonly findings: readonly Finding[];
+  readonly judgedAt: Instant;
+}
+
+/** Never a lost quorum, two votes or a held device: no job is told to cause those. */
+const EXCUSABLE: readonly AlertRuleName[] = ['vote_absent', 'next_failure_fatal', 'vote_at_risk', 'membership_differs'];
+
+/** A job stops devices and qnetds, but no node and no host. */
+const NOT_BY_JOBS = ['node_offline', 'corosync_down', 'arbiter_unreadable'];
+
+/** Until every node has been read again, also in a large fleet. */
+const OUTDATED_FOR_MS = 2 * MINUTE_MS;
+
+/**
+ * qnetd grants the vote to every node that says it is not connected, so one of the two readings is out of date. Either the vote is already
+ * back, or the next reading of the arbiter shows why it is not.
+ */
+const isOutdated = ({ findings, judgedAt }: Vote, now: Instant): boolean => {
+  const granted = withCodes(findings, ['views_disagree']).filter(({ params }) => params['arbiterSays'] === 'ack');
+  const disconnected = withCodes(findings, ['device_not_connected']);
+  return (
+    now - judgedAt < OUTDATED_FOR_MS &&
+    disconnected.length > 0 &&
+    disconnected.every((node) => granted.some(({ subject }) => subject === node.subject))
+  );
+};
+
+/** Whether what the vote lacks is the work of a running job, or has probably ended already. */
+export const isExcused = (vote: Vote, isJobRunning: boolean, now: Instant): boolean =>
+  withCodes(vote.findings, NOT_BY_JOBS).length === 0 && (isJobRunning || isOutdated(vote, now));
+
+/** An unclear verdict neither opens an alert nor resolves one. */
+export const excused = (symptom: Symptom): Symptom =>
+  symptom.verdict === 'bad' && EXCUSABLE.includes(symptom.rule) ? { ...symptom, verdict: 'unclear' } : symptom;

@@ -1,0 +1,45 @@
+import type { Alert, ClusterWithVote, Incident } from '../../../client/umpire.ts';
+import { pathOf } from '../find.ts';
+import { diagnosisText } from './diagnosis.ts';
+import { stateLabel } from './tally.ts';
+import { age, counted, indented } from './text.ts';
+
+const MOST_NAMES = 5;
+
+type Handled = Pick<Alert, 'takenBy' | 'ticket' | 'mutedUntil'>;
+
+/** Who is working on it, its ticket, and whether it is muted. */
+export const handlingOf = ({ takenBy, ticket, mutedUntil }: Handled): string =>
+  [
+    takenBy?.kind === 'token' && (takenBy.subject ?? takenBy.tokenName ?? 'somebody'),
+    ticket?.id,
+    Date.parse(mutedUntil ?? '') > Date.now() && 'muted',
+  ]
+    .filter(Boolean)
+    .join(', ');
+
+const listed = (names: readonly string[], total: number): string =>
+  `${names.slice(0, MOST_NAMES).join(', ')}${total > MOST_NAMES ? ` and ${total - MOST_NAMES} more` : ''}`;
+
+const affectedText = ({ clusterId, affected: { customers, clusters, first } }: Incident): string[] => {
+  if (clusterId !== null || clusters === 0) return [];
+  const names = first.map(({ customerName, clusterName: name }) => pathOf({ customerName, name }));
+  return [`Affects ${counted(clusters, 'cluster')} of ${counted(customers, 'customer')}: ${listed(names, clusters)}`];
+};
+
+export const incidentText = (incident: Incident): string => {
+  const { severity, diagnosis, clusterName, customerName, arbiterName, since, clearedAt, note } = incident;
+  const subject = clusterName ? pathOf({ customerName, name: clusterName }) : (arbiterName ?? customerName ?? 'Umpire');
+  if (clearedAt !== null) return `over  ${subject}  for ${age(clearedAt)}. It was: ${diagnosis.what}`;
+  const handling = handlingOf(incident);
+  const body = [diagnosisText(diagnosis), ...affectedText(incident), ...(note ? [`Note: ${note}`] : [])];
+  return `${severity}  ${subject}  for ${age(since)}${handling && `  (${handling})`}\n${indented(body.join('\n'))}`;
+};
+
+/** Clusters with one diagnosis that has no incident: its alert still waits, or maintenance was announced. */
+export const troubleText = (clusters: readonly ClusterWithVote[]): string => {
+  const vote = clusters[0]?.vote;
+  if (!vote?.diagnosis) return '';
+  const names = listed(clusters.map(pathOf), clusters.length);
+  return `${stateLabel(vote.state)}  ${names}  for ${age(vote.since)}\n${indented(diagnosisText(vote.diagnosis))}`;
+};
