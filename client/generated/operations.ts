@@ -355,6 +355,20 @@ export const operationsOn = (connection: Connection) => ({
     scan: (body: T.NewScan, options?: CallOptions) =>
       connection.json<T.Scan>('POST', '/v1/host-keys/scan', { ...options, body }),
   },
+  incidents: {
+    /** Get an incident. A customer’s token sees only that customer’s part. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Incident>('GET', '/v1/incidents/{id}', { ...options, refs: [id] }),
+    /** List incidents. Alerts with one cause are one incident. Filter by `state=open` to see what needs attention. Needs the scope `read`. */
+    list: (query?: T.IncidentsListData['query'], options?: CallOptions) =>
+      connection.json<T.IncidentPage>('GET', '/v1/incidents', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.IncidentsListData['query'], options?: CallOptions) =>
+      connection.all<T.IncidentPage['items'][number]>('/v1/incidents', { ...options, query }),
+    /** Take, mute or annotate an incident. Fields that you leave out keep their values. No notice is sent for this change. Needs the scope `operate`. */
+    update: (id: Ref, body: T.AlertChange = {}, options?: CallOptions) =>
+      connection.json<T.Incident>('PATCH', '/v1/incidents/{id}', { ...options, refs: [id], body }),
+  },
   jobs: {
     /** Give up a frozen job. Touches no host, and frees the cluster or qnetd for other jobs. Use it if the job can be neither continued nor undone. Needs the scope `operate`. */
     abandon: (id: Ref, options?: CallOptions) =>

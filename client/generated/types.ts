@@ -33,7 +33,7 @@ export type AuditEvent = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -3171,7 +3171,7 @@ export type NewWebhook = {
     /**
      * Default: all events; for pagers and ticket systems, all except reports.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
 };
 
 export type WebhookOptions = {
@@ -3209,7 +3209,7 @@ export type WebhookWithSecret = {
      * Why the receiver rejected the last message; null once it accepts one.
      */
     rejection: Finding | null;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     state: 'active' | 'disabled';
     /**
      * Why the service disabled it; null if a user did.
@@ -3252,7 +3252,7 @@ export type Webhook = {
      * Why the receiver rejected the last message; null once it accepts one.
      */
     rejection: Finding | null;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     state: 'active' | 'disabled';
     /**
      * Why the service disabled it; null if a user did.
@@ -3282,7 +3282,7 @@ export type WebhookChange = {
     /**
      * null: all events.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     state?: 'active' | 'disabled';
 };
 
@@ -3299,7 +3299,7 @@ export type Delivery = {
      * The `webhook-id` of the message, the same in every attempt.
      */
     noticeId: string;
-    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'test';
+    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'test';
     /**
      * Counts the notices for this receiver.
      */
@@ -3353,7 +3353,11 @@ export type NewMailRecipient = {
     /**
      * Default: all events.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+    /**
+     * Of mails about incidents. Default: English.
+     */
+    language?: 'en' | 'fr' | 'de';
 };
 
 export type MailRecipient = {
@@ -3364,7 +3368,8 @@ export type MailRecipient = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    language: 'en' | 'fr' | 'de';
     version: number;
     createdAt: string;
 };
@@ -3417,6 +3422,10 @@ export type Alert = {
      */
     arbiterName: string | null;
     jobId: string | null;
+    /**
+     * null in its first seconds, and for alerts from before version 0.5.
+     */
+    incidentId: string | null;
     summary: string;
     findings: Array<Finding>;
     /**
@@ -3492,6 +3501,99 @@ export type AlertChange = {
      * No update is sent before this. The notice that it is resolved is always sent.
      */
     mutedUntil?: string | null;
+};
+
+export type IncidentPage = {
+    items: Array<Incident>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Incident = {
+    id: string;
+    /**
+     * What its cause belongs to. At most one incident with the same key is open.
+     */
+    key: string;
+    state: 'open' | 'resolved';
+    /**
+     * That of its worst alert.
+     */
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    /**
+     * The last one that showed its cause.
+     */
+    diagnosis: Diagnosis;
+    /**
+     * null if the cause is the provider’s, such as an arbiter.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    arbiterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    affected: {
+        customers: number;
+        clusters: number;
+        /**
+         * At most 50, beginning with those that would not survive another failure.
+         */
+        first: Array<AffectedCluster>;
+    };
+    /**
+     * When the problem began.
+     */
+    since: string;
+    openedAt: string;
+    /**
+     * Since when its cause is gone. It is resolved with its last alert.
+     */
+    clearedAt: string | null;
+    resolvedAt: string | null;
+    /**
+     * As for alerts. merged: the problem is not over, and its alerts have moved to another incident.
+     */
+    resolution: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
+    ticket: {
+        system: string;
+        id: string;
+        /**
+         * As the ticket system has last reported it.
+         */
+        state?: 'open' | 'closed';
+        url?: string;
+    } | null;
+    /**
+     * Who is working on it.
+     */
+    takenBy: Actor | null;
+    takenAt: string | null;
+    note: string | null;
+    mutedUntil: string | null;
+    version: number;
+};
+
+export type AffectedCluster = {
+    customerId: string;
+    customerName: string;
+    clusterId: string;
+    clusterName: string;
+    /**
+     * Whether it keeps quorum if a node fails now. null if unknown.
+     */
+    survivesAnotherFailure: boolean | null;
 };
 
 export type AlertRulePage = {
@@ -4188,6 +4290,9 @@ export type Event = {
     event: 'alert';
     data: Alert;
 } | {
+    event: 'incident';
+    data: Incident;
+} | {
     event: 'approval';
     data: Approval;
 } | {
@@ -4199,13 +4304,13 @@ export type Event = {
 } | {
     event: 'changed';
     data: {
-        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'approval' | 'freeze' | 'audit';
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'audit';
         id: string;
     };
 } | {
     event: 'deleted';
     data: {
-        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'approval' | 'freeze' | 'audit';
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'audit';
         id: string;
     };
 } | {
@@ -4277,7 +4382,7 @@ export type Activity = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -4409,7 +4514,7 @@ export type AuditListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.
@@ -5023,8 +5128,38 @@ export type AlertsListData = {
         clusterIds?: string;
         arbiterId?: string;
         customerId?: string;
+        incidentId?: string;
     };
     url: '/v1/alerts';
+};
+
+export type IncidentsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        state?: 'open' | 'resolved';
+        /**
+         * Those that affect this customer.
+         */
+        customerId?: string;
+        /**
+         * Those that affect this cluster.
+         */
+        clusterId?: string;
+        /**
+         * Those about this arbiter or one of its clusters.
+         */
+        arbiterId?: string;
+    };
+    url: '/v1/incidents';
 };
 
 export type AlertRulesListData = {
@@ -5167,7 +5302,7 @@ export type EventsFollowData = {
     path?: never;
     query?: {
         /**
-         * Some of vote, cluster, customer, arbiter, job, alert, approval, freeze, audit, separated by commas. By default all except audit.
+         * Some of vote, cluster, customer, arbiter, job, alert, incident, approval, freeze, audit, separated by commas. By default all except audit.
          */
         types?: string;
         /**
@@ -5214,7 +5349,7 @@ export type AuditActivityData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.

@@ -11,6 +11,8 @@ export interface SubjectStatus {
   readonly jobId: string | null;
   /** One for each rule of the source. */
   readonly symptoms: readonly Symptom[];
+  /** When the symptoms can change although the subject does not become due. */
+  readonly recheckAt?: Instant;
 }
 
 /** Supplies the data for some alert rules. */

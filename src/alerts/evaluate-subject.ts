@@ -63,7 +63,9 @@ export class EvaluateSubject {
     const keys = source.rules.map((rule) => dedupKeyOf(rule, subject));
     const known = await this.alerts.known(session, keys);
     const hasProblem = status?.symptoms.some(isBad) ?? false;
-    if (!hasProblem && known.open.length + known.pending.length === 0) return { status, decisions: [], next: null };
+    const recheckAt = status?.recheckAt ?? null;
+    if (!hasProblem && known.open.length + known.pending.length === 0)
+      return { status, decisions: [], next: recheckAt };
     const customerId = status?.customerId ?? null;
     const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
     const windows = status && hasProblem ? await this.calendar.windowsOf(session, windowSubject(status), now) : [];
@@ -73,7 +75,7 @@ export class EvaluateSubject {
     return {
       status,
       decisions: judged.flatMap(({ decision }) => decision ?? []),
-      next: earliestOf(judged.map(({ next }) => next)),
+      next: earliestOf([recheckAt, ...judged.map(({ next }) => next)]),
     };
   }
 }

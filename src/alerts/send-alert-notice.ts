@@ -53,7 +53,10 @@ export class SendAlertNotice {
     };
   }
 
-  async namesOf(session: Session, { customerId, clusterId, arbiterId }: Pick<Alert, 'customerId' | 'clusterId' | 'arbiterId'>): Promise<Names> {
+  async namesOf(
+    session: Session,
+    { customerId, clusterId, arbiterId }: Pick<Alert, 'customerId' | 'clusterId' | 'arbiterId'>,
+  ): Promise<Names> {
     const customer = customerId === null ? null : await this.customers.find(session, EVERYTHING, customerId);
     const cluster = clusterId === null ? null : await this.clusters.find(session, EVERYTHING, clusterId);
     const arbiter = arbiterId === null ? null : await this.arbiters.find(session, EVERYTHING, arbiterId);

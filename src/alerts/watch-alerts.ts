@@ -53,7 +53,12 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
   ) {
     const sources = [votes, registered, instances, jobs, certificates, conformance, unwatched];
     this.loops = sources.map((source) => this.loopOver(source));
-    this.incidentsLoop = new Repeat({ everyMs: EVERY_MS, what: 'updating incidents', log: this.log, run: () => incidents.run() });
+    this.incidentsLoop = new Repeat({
+      everyMs: EVERY_MS,
+      what: 'updating incidents',
+      log: this.log,
+      run: () => incidents.run(),
+    });
   }
 
   get msSinceVotesWereEvaluated(): number {

@@ -5,6 +5,7 @@ import { ConformanceRow } from '../conformance/conformance.entity.ts';
 import type { AlertSubject } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
 import { Job } from '../changes/job.entity.ts';
+import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { Renewal } from '../renewal/renewal.entity.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/vote.entity.ts';
@@ -95,6 +96,15 @@ export class WatchedStore {
   async frozenJobs(session: Session): Promise<string[]> {
     const rows = await session.manager.find(Job, { select: { id: true }, where: { state: 'frozen' } });
     return rows.map(({ id }) => id);
+  }
+
+  /** On the cluster, or on its qnetd. */
+  async isJobRunningOn(
+    session: Session,
+    { jobId, instanceId }: Pick<Cluster, 'jobId' | 'instanceId'>,
+  ): Promise<boolean> {
+    const sql = `SELECT id FROM jobs WHERE state = 'running' AND id IN (?, (SELECT job_id FROM qnetd_instances WHERE id = ?))`;
+    return (await plainRows(session, sql, [jobId, instanceId])).length > 0;
   }
 
   job(session: Session, id: string): Promise<Job | null> {

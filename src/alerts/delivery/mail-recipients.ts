@@ -37,7 +37,10 @@ export class MailRecipients {
   }
 
   /** @throws Refusal when no mail server is configured, the customer does not exist, or it has reached a limit */
-  async create(caller: Caller, { address, events, language, customerId: asked }: NewMailRecipient): Promise<MailRecipient> {
+  async create(
+    caller: Caller,
+    { address, events, language, customerId: asked }: NewMailRecipient,
+  ): Promise<MailRecipient> {
     const customerId = ownerFor(caller, asked);
     if (!this.mailer.isConfigured)
       throw conflict('mail_not_configured', 'No mail server is configured. Set UMPIRE_SMTP_URL and UMPIRE_MAIL_FROM.');

@@ -23,6 +23,8 @@ import { WebhooksController } from './webhooks.controller.ts';
 import { WebhooksStore } from './webhooks.store.ts';
 import { Webhooks } from './webhooks.ts';
 import { AlertsStore } from '../alerts.store.ts';
+import { IncidentsStore } from '../incidents/incidents.store.ts';
+import { MembersStore } from '../incidents/members.store.ts';
 import { KeepTickets } from '../tickets/keep-tickets.ts';
 import { TicketsStore } from '../tickets/tickets.store.ts';
 import { CallWebhook } from './call-webhook.ts';
@@ -41,6 +43,8 @@ import { SentLabelsStore } from './sent-labels.store.ts';
     ...[DeliveriesStore, Deliveries, EnqueueNotice],
     ...[DeliverNotices, AttemptDelivery, SendToWebhook, SendToMailbox, DeliveryMetrics, PruneNotices],
     ...[SendCheckpoints, NoticeAttachments, CallWebhook, TicketsStore, KeepTickets, AlertsStore],
+    IncidentsStore,
+    MembersStore,
   ],
   exports: [
     ...[EnqueueNotice, NoticeAttachments, WebhooksStore, WebhookSecrets, SendToWebhook, PacesStore],

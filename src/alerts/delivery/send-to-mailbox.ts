@@ -64,7 +64,10 @@ export class SendToMailbox {
 }
 
 /** A stored notice is in English, but one about an incident has all that it takes to say it in another language. */
-const wordsOf = ({ subject, text, data }: NoticeRow, language: Language | null): Pick<NoticeRow, 'subject' | 'text'> => {
+const wordsOf = (
+  { subject, text, data }: NoticeRow,
+  language: Language | null,
+): Pick<NoticeRow, 'subject' | 'text'> => {
   const page = (data['links'] as { page?: string } | undefined)?.page;
   if (language === null || !isIncidentNews(data)) return { subject, text };
   const { title, whole } = incidentText(data, language);

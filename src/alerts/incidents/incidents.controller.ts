@@ -23,7 +23,11 @@ export class IncidentsController {
   ) {}
 
   @Get()
-  @Operation('incidents.list', 'List incidents', 'Alerts with one cause are one incident. Filter by `state=open` to see what needs attention.')
+  @Operation(
+    'incidents.list',
+    'List incidents',
+    'Alerts with one cause are one incident. Filter by `state=open` to see what needs attention.',
+  )
   @Requires('read')
   @Answers(200, 'The incidents, open and resolved, newest first.', incidentPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: incidentQuery }) query: z.output<typeof incidentQuery>) {

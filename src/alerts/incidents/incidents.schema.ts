@@ -20,7 +20,10 @@ const affectedCluster = z
     customerName: z.string(),
     clusterId: uuid,
     clusterName: z.string(),
-    survivesAnotherFailure: z.boolean().nullable().describe('Whether it keeps quorum if a node fails now. null if unknown.'),
+    survivesAnotherFailure: z
+      .boolean()
+      .nullable()
+      .describe('Whether it keeps quorum if a node fails now. null if unknown.'),
   })
   .meta({ id: 'AffectedCluster' });
 
@@ -36,7 +39,9 @@ export const incidentSchema = resource('Incident', {
   affected: z.object({
     customers: z.int(),
     clusters: z.int(),
-    first: z.array(affectedCluster).describe('At most 50, beginning with those that would not survive another failure.'),
+    first: z
+      .array(affectedCluster)
+      .describe('At most 50, beginning with those that would not survive another failure.'),
   }),
   since: time.describe('When the problem began.'),
   openedAt: time,

@@ -8,7 +8,9 @@ import { findPage, type Page, type PageRequest } from '../../platform/database/p
 import { insertRows, replaceRow } from '../../platform/database/rows.ts';
 import { Incident } from './incident.entity.ts';
 
-export type IncidentFilter = Partial<Pick<Incident, 'state'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>>;
+export type IncidentFilter = Partial<
+  Pick<Incident, 'state'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>
+>;
 
 /** An incident concerns the customers and the clusters of its alerts, even if its cause is the provider's. */
 const withAlertsOf = (customerId: string | null, clusterId: string | null): FindOptionsWhere<Incident> => {
@@ -60,6 +62,10 @@ export class IncidentsStore {
   /** @returns false when the row no longer has the expected version */
   update(tx: Transaction, incident: Incident, expectedVersion: number): Promise<boolean> {
     return replaceRow(tx, Incident, incident, expectedVersion);
+  }
+
+  async linkTicket(tx: Transaction, id: string, ticket: Incident['ticket']): Promise<void> {
+    await tx.manager.update(Incident, { id }, { ticket, version: () => 'version + 1' });
   }
 
   /** @returns how many */

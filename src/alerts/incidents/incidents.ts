@@ -82,8 +82,12 @@ export class Incidents implements OnModuleInit {
 const eventsOf = (incidentId: string, { ticket, taken, note, mutedUntil: until }: AlertNotes): AuditEvent[] => {
   const events: AuditEvent[] = [];
   if (ticket !== undefined)
-    events.push({ kind: 'incident.ticket-changed', data: { incidentId, ticket: ticket && `${ticket.system} ${ticket.id}` } });
-  if (taken !== undefined) events.push({ kind: taken ? 'incident.taken' : 'incident.given-back', data: { incidentId } });
+    events.push({
+      kind: 'incident.ticket-changed',
+      data: { incidentId, ticket: ticket && `${ticket.system} ${ticket.id}` },
+    });
+  if (taken !== undefined)
+    events.push({ kind: taken ? 'incident.taken' : 'incident.given-back', data: { incidentId } });
   if (note !== undefined) events.push({ kind: 'incident.note-changed', data: { incidentId } });
   if (until !== undefined) events.push({ kind: 'incident.muted', data: { incidentId, until } });
   return events;

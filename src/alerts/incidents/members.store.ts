@@ -29,7 +29,8 @@ const MOST_URGENT_FIRST = `${rank('severity', ALERT_SEVERITIES)}, ${rank('rule',
 export class MembersStore {
   /** The open alerts that are in none of these incidents. */
   openOutside(session: Session, incidentIds: readonly string[]): Promise<Alert[]> {
-    const outside = incidentIds.length === 0 ? '' : `AND (incident_id IS NULL OR incident_id NOT IN (${marks(incidentIds)}))`;
+    const outside =
+      incidentIds.length === 0 ? '' : `AND (incident_id IS NULL OR incident_id NOT IN (${marks(incidentIds)}))`;
     return entityRows(session, Alert, `WHERE state = 'open' ${outside} ORDER BY id`, incidentIds);
   }
 
@@ -47,7 +48,12 @@ export class MembersStore {
   }
 
   async lastResolved(session: Session, incidentId: string): Promise<Alert | null> {
-    const [last] = await rowsWhere(session, Alert, { incidentId, state: 'resolved' }, 'ORDER BY resolved_at DESC LIMIT 1');
+    const [last] = await rowsWhere(
+      session,
+      Alert,
+      { incidentId, state: 'resolved' },
+      'ORDER BY resolved_at DESC LIMIT 1',
+    );
     return last ?? null;
   }
 
@@ -55,7 +61,12 @@ export class MembersStore {
    * The clusters of its alerts. If its cause is an arbiter, also those on the failed qnetds, whose alerts may not have opened yet.
    * @param customerId only of this customer
    */
-  async affected(session: Session, incident: Incident, customerId: string | null, now: Instant): Promise<AffectedCluster[]> {
+  async affected(
+    session: Session,
+    incident: Incident,
+    customerId: string | null,
+    now: Instant,
+  ): Promise<AffectedCluster[]> {
     const { id, key, arbiterId, clearedAt, state } = incident;
     const isAboutQnetds = key === `arbiter:${arbiterId}` && state === 'open' && clearedAt === null;
     const onFailedQnetds = `UNION SELECT c.id FROM clusters c JOIN instance_states i ON i.instance_id = c.instance_id
@@ -65,8 +76,16 @@ export class MembersStore {
       FROM clusters c JOIN customers o ON o.id = c.customer_id LEFT JOIN vote_states v ON v.cluster_id = c.id
       WHERE c.id IN (SELECT cluster_id FROM alerts WHERE incident_id = ? ${isAboutQnetds ? onFailedQnetds : ''})
       ${customerId === null ? '' : 'AND c.customer_id = ?'}`;
-    const values = [countsSince(now), id, ...(isAboutQnetds ? [arbiterId] : []), ...(customerId === null ? [] : [customerId])];
-    type Row = Record<'id' | 'name' | 'customer_id' | 'customer', string> & { state: string | null; losses: number | string | null };
+    const values = [
+      countsSince(now),
+      id,
+      ...(isAboutQnetds ? [arbiterId] : []),
+      ...(customerId === null ? [] : [customerId]),
+    ];
+    type Row = Record<'id' | 'name' | 'customer_id' | 'customer', string> & {
+      state: string | null;
+      losses: number | string | null;
+    };
     return (await plainRows<Row>(session, sql, values)).map((row) => ({
       customerId: row.customer_id,
       customerName: row.customer,

@@ -54,7 +54,8 @@ export class PlanRound {
     const open = await this.incidents.open(session);
     const isCutOff = open.some(isFleetWide) && (await this.assess.isUmpireCutOff());
     const settled = open.filter(
-      (incident) => isFleetWide(incident) && keepsItsAlerts(incident, now) && (!isCutOff || incident.key === KEYS.umpire),
+      (incident) =>
+        isFleetWide(incident) && keepsItsAlerts(incident, now) && (!isCutOff || incident.key === KEYS.umpire),
     );
     const alerts = await this.members.openOutside(
       session,
@@ -64,7 +65,9 @@ export class PlanRound {
 
     const evidence = await this.evidenceFor(alerts, open);
     const placed = placeAll(alerts, open, evidence, now);
-    const statuses = new Map([...placed].map(([key, own]) => [key, statusOfAll(own.map((one) => statusOf(key, one, evidence)))]));
+    const statuses = new Map(
+      [...placed].map(([key, own]) => [key, statusOfAll(own.map((one) => statusOf(key, one, evidence)))]),
+    );
     for (const { key, arbiterId } of open.filter(isFleetWide)) {
       const assessment = key === KEYS.umpire ? (isCutOff ? CUT_OFF : null) : evidence.assessments.get(arbiterId ?? '');
       statuses.set(key, statusIn(key, assessment ?? null));
@@ -91,7 +94,12 @@ export class PlanRound {
   }
 }
 
-const placeAll = (alerts: readonly Alert[], incidents: readonly Incident[], { assessments }: Evidence, now: Instant): Map<string, Alert[]> => {
+const placeAll = (
+  alerts: readonly Alert[],
+  incidents: readonly Incident[],
+  { assessments }: Evidence,
+  now: Instant,
+): Map<string, Alert[]> => {
   const byId = new Map(incidents.map((incident) => [incident.id, incident]));
   const stopped = alerts.filter(({ rule }) => isQuorumRule(rule)).map(({ subjectId }) => KEYS.quorum(subjectId));
   const open = new Map<string, Pick<Incident, 'clearedAt'>>([
@@ -114,7 +122,12 @@ const statusOf = (key: string, alert: Alert, { subjects, assessments }: Evidence
 };
 
 /** @returns null if the subject of the alert was deleted, which resolves the alert */
-const openingAssessment = (key: string, alert: Alert, status: CauseStatus | undefined, { subjects, assessments }: Evidence): Assessment | null => {
+const openingAssessment = (
+  key: string,
+  alert: Alert,
+  status: CauseStatus | undefined,
+  { subjects, assessments }: Evidence,
+): Assessment | null => {
   const ofArbiter = key === KEYS.arbiter(alert.arbiterId ?? '') ? assessments.get(alert.arbiterId ?? '') : undefined;
   const known = (ofArbiter && narrowTo(key, ofArbiter)) ?? (typeof status === 'object' ? status : null);
   const subject = subjects.get(subjectIdOf(alert));

@@ -5,7 +5,7 @@ import { THE_SERVICE } from '../../kernel/actor.ts';
 import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { EnqueueNotice } from '../delivery/enqueue-notice.ts';
-import type { Notice } from '../delivery/rules/notice.ts';
+import { noticeFor, type Listener, type Notice } from '../delivery/rules/notice.ts';
 import { noticeData, urgencyOf, type AlertAction } from '../rules/notice.ts';
 import { SendAlertNotice } from '../send-alert-notice.ts';
 import type { Incident } from './incident.entity.ts';
@@ -26,7 +26,13 @@ export class SendIncidentNotice {
   ) {}
 
   /** @param action null if the change is not worth a notice. Customers that have joined get their first one even then */
-  async run(tx: Transaction, action: AlertAction | null, before: Incident, after: Incident, now: Instant): Promise<void> {
+  async run(
+    tx: Transaction,
+    action: AlertAction | null,
+    before: Incident,
+    after: Incident,
+    now: Instant,
+  ): Promise<void> {
     const { id: incidentId, customerId, key, severity, resolution, assessment } = after;
     const data = { incidentId, key, severity, resolution, cause: assessment.causes[0]?.code ?? '' };
     // Open pages follow the audit log, and need every change of the diagnosis.
@@ -40,8 +46,26 @@ export class SendIncidentNotice {
     }
   }
 
+  /** The notice as one listener may see it. */
+  async noticeFor(
+    session: Session,
+    action: AlertAction,
+    incident: Incident,
+    listener: Pick<Listener, 'customerId'>,
+    now: Instant,
+  ): Promise<Notice> {
+    const partOf = incident.customerId === null ? listener.customerId : null;
+    return noticeFor(await this.noticeOf(session, action, incident, partOf, now), listener);
+  }
+
   /** @param partOf the customer who gets only their part of an incident of the provider; null for the whole incident */
-  async noticeOf(session: Session, action: AlertAction, incident: Incident, partOf: string | null, now: Instant): Promise<Notice> {
+  private async noticeOf(
+    session: Session,
+    action: AlertAction,
+    incident: Incident,
+    partOf: string | null,
+    now: Instant,
+  ): Promise<Notice> {
     const { id, key, severity, assessment, resolution } = incident;
     const customerId = partOf ?? incident.customerId;
     const names = await this.alerts.namesOf(session, { ...incident, customerId });
@@ -51,10 +75,20 @@ export class SendIncidentNotice {
       const shown = reader === 'provider' ? names : { ...names, arbiter: null };
       const ticket = partOf === null ? incident.ticket : null;
       const diagnosis = diagnosisOf(assessment, reader);
-      const news: IncidentNews = { ...shown, action, severity, diagnosis, affected, since: iso(incident.since), resolution, ticket };
+      const news: IncidentNews = {
+        ...shown,
+        action,
+        severity,
+        diagnosis,
+        affected,
+        since: iso(incident.since),
+        resolution,
+        ticket,
+      };
       const { title, whole } = incidentText(news, 'en');
       // Templates that were written for alerts keep their values.
-      const ofAlert = lead && noticeData(action, { ...lead, subject: { kind: lead.subjectKind, id: lead.subjectId } }, shown);
+      const ofAlert =
+        lead && noticeData(action, { ...lead, subject: { kind: lead.subjectKind, id: lead.subjectId } }, shown);
       const data = {
         rule: 'vote_at_risk',
         findings: [],
@@ -77,7 +111,9 @@ export class SendIncidentNotice {
       urgency: urgencyOf({ severity, rule: lead?.rule ?? 'vote_at_risk' }),
       page: `/incidents/${id}`,
       thread: key,
-      ...(partOf === null ? { ...contentFor('provider'), forCustomer: contentFor('customer') } : { ...contentFor('customer'), isForCustomerOnly: true }),
+      ...(partOf === null
+        ? { ...contentFor('provider'), forCustomer: contentFor('customer') }
+        : { ...contentFor('customer'), isForCustomerOnly: true }),
     };
   }
 }

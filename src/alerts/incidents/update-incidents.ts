@@ -104,7 +104,8 @@ export class UpdateIncidents {
     const tallies = Map.groupBy(await this.members.tallies(session), ({ incidentId }) => incidentId);
     const changes: Change[] = [];
     for (const before of round.open) {
-      const change = reviewed(before, tallies.get(before.id) ?? [], round) ?? (await this.resolved(session, before, round));
+      const change =
+        reviewed(before, tallies.get(before.id) ?? [], round) ?? (await this.resolved(session, before, round));
       if (!isDeepStrictEqual(asStored(change.after), asStored(before))) changes.push(change);
     }
     return changes;
@@ -116,7 +117,11 @@ export class UpdateIncidents {
     return { before, after, notice: 'resolve' };
   }
 
-  private async resolutionOf(session: Session, { id, clearedAt }: Incident, { moves }: Round): Promise<IncidentResolution> {
+  private async resolutionOf(
+    session: Session,
+    { id, clearedAt }: Incident,
+    { moves }: Round,
+  ): Promise<IncidentResolution> {
     const hasLostAlerts = moves.some(({ alerts }) => alerts.some(({ incidentId }) => incidentId === id));
     if (hasLostAlerts) return clearedAt === null ? 'merged' : 'healthy';
     return (await this.members.lastResolved(session, id))?.resolution ?? 'gone';
@@ -126,7 +131,10 @@ export class UpdateIncidents {
 /** Without the fields that are undefined, which JSON does not keep. */
 const asStored = (incident: Incident): unknown => JSON.parse(JSON.stringify(incident));
 
-const ownerOf = (key: string, { customerId, clusterId, arbiterId }: Alert): Pick<Incident, 'customerId' | 'clusterId' | 'arbiterId'> => {
+const ownerOf = (
+  key: string,
+  { customerId, clusterId, arbiterId }: Alert,
+): Pick<Incident, 'customerId' | 'clusterId' | 'arbiterId'> => {
   const nobody = { customerId: null, clusterId: null, arbiterId: null };
   if (key === KEYS.umpire) return nobody;
   if (key === KEYS.arbiter(arbiterId ?? '')) return { ...nobody, arbiterId };

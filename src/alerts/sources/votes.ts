@@ -1,15 +1,19 @@
 import { Injectable } from '@nestjs/common';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
+import { excused, isExcused } from '../rules/excuses.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { TWO_VOTE_RULES } from '../rules/two-vote-symptoms.ts';
 import { voteSymptoms } from '../rules/vote-symptoms.ts';
-import { SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { VoteStateRow } from '../../votes/vote.entity.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { WatchedStore } from '../watched.store.ts';
+
+/** The end of a job does not make its cluster due. */
+const RECHECK_MS = 5 * SECOND_MS;
 
 /** The vote of each onboarded cluster. */
 @Injectable()
@@ -35,11 +39,20 @@ export class VotesSource implements AlertSource {
     return rows.map(({ clusterId: id }) => ({ kind: 'cluster', id }));
   }
 
-  async statusOf(session: Session, { id }: AlertSubject): Promise<SubjectStatus | null> {
+  async statusOf(session: Session, { id }: AlertSubject, now: Instant): Promise<SubjectStatus | null> {
     const row = await this.watched.vote(session, id);
     const cluster = row && (await this.clusters.find(session, EVERYTHING, id));
     if (!row || cluster?.state !== 'onboarded') return null;
     const { customerId, arbiterId, name: clusterName } = cluster;
-    return { customerId, clusterId: id, arbiterId, jobId: null, symptoms: voteSymptoms({ ...row, clusterName }) };
+    const status = {
+      customerId,
+      clusterId: id,
+      arbiterId,
+      jobId: null,
+      symptoms: voteSymptoms({ ...row, clusterName }),
+    };
+    if (row.state !== 'at-risk' || !isExcused(row, await this.watched.isJobRunningOn(session, cluster), now))
+      return status;
+    return { ...status, symptoms: status.symptoms.map(excused), recheckAt: plus(now, RECHECK_MS) };
   }
 }

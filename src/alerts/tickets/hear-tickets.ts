@@ -1,16 +1,20 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { invalid, unauthenticated } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
+import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Database } from '../../platform/database/database.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
 import { knowsSecret, type Proof } from '../../platform/webhook/sign.ts';
+import type { Alert } from '../alert.entity.ts';
 import { EnqueueNotice } from '../delivery/enqueue-notice.ts';
-import { noticeFor } from '../delivery/rules/notice.ts';
+import { isFor, noticeFor, type Notice } from '../delivery/rules/notice.ts';
 import { WebhookSecrets } from '../delivery/webhook-secrets.ts';
 import { WebhooksStore } from '../delivery/webhooks.store.ts';
+import type { Webhook } from '../delivery/webhook.entity.ts';
+import type { Incident } from '../incidents/incident.entity.ts';
+import { SendIncidentNotice } from '../incidents/send-incident-notice.ts';
 import { SendAlertNotice } from '../send-alert-notice.ts';
-import { KeepTickets } from './keep-tickets.ts';
+import { KeepTickets, type Problem } from './keep-tickets.ts';
 import { ticketNewsIn } from './rules/ticket.ts';
 import { TicketsStore } from './tickets.store.ts';
 
@@ -24,6 +28,7 @@ export class HearTickets {
     private readonly tickets: TicketsStore,
     private readonly keep: KeepTickets,
     private readonly notices: SendAlertNotice,
+    private readonly incidentNotices: SendIncidentNotice,
     private readonly outbox: EnqueueNotice,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -40,12 +45,28 @@ export class HearTickets {
       const now = this.clock.now();
       const keys = body.dedupKey ? [body.dedupKey] : await this.tickets.problemsOn(tx, webhookId, news.foreignId);
       for (const dedupKey of keys) {
-        const alert = await this.keep.run(tx, webhook, dedupKey, news);
-        // Closing a ticket does not end the problem. To keep it closed, mute the alert.
-        if (alert?.state !== 'open' || alert.clearedAt !== null || now < (alert.mutedUntil ?? now)) continue;
-        const reminder = await this.notices.noticeOf(tx, 'update', alert, now);
-        await this.outbox.to(tx, noticeFor(reminder, webhook), { channel: 'webhook', id: webhookId });
+        const problem = await this.keep.run(tx, webhook, dedupKey, news);
+        const reminder = problem && (await this.reminderOf(tx, problem, webhook, now));
+        if (reminder) await this.outbox.to(tx, reminder, { channel: 'webhook', id: webhookId });
       }
     });
   }
+
+  /** Closing a ticket does not end the problem. To keep it closed, mute the incident. */
+  private async reminderOf(
+    tx: Transaction,
+    { alert, incident }: Problem,
+    webhook: Webhook,
+    now: Instant,
+  ): Promise<Notice | null> {
+    const getsIncidents = isFor({ event: 'incident.opened', customerId: webhook.customerId }, webhook);
+    if (incident && getsIncidents)
+      return lasts(incident, now) ? this.incidentNotices.noticeFor(tx, 'update', incident, webhook, now) : null;
+    return alert && lasts(alert, now)
+      ? noticeFor(await this.notices.noticeOf(tx, 'update', alert, now), webhook)
+      : null;
+  }
 }
+
+const lasts = ({ state, clearedAt, mutedUntil }: Alert | Incident, now: Instant): boolean =>
+  state === 'open' && clearedAt === null && now >= (mutedUntil ?? now);

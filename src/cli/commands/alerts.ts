@@ -5,8 +5,8 @@ import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
 import { find, fullName, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
+import { handlingOf } from '../terminal/incidents.ts';
 import { age, counted, duration } from '../terminal/text.ts';
-import { takerOf } from './status.ts';
 
 const SEVERITIES: readonly Alert['severity'][] = ['critical', 'error', 'warning', 'info'];
 
@@ -14,7 +14,6 @@ const list = async (session: Session, name: string | undefined) => {
   const subject = name === undefined ? {} : subjectOf(await find(session, name, 'cluster', 'arbiter', 'customer'));
   const open = await collect(session.umpire.alerts.all({ ...subject, state: 'open', limit: 500 }));
   const items = open.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
-  const isMuted = ({ mutedUntil }: Alert): boolean => Date.parse(mutedUntil ?? '') > Date.now();
   session.terminal.show({
     json: { items },
     rows: items,
@@ -23,25 +22,41 @@ const list = async (session: Session, name: string | undefined) => {
       name: ({ clusterName, arbiterName }) => clusterName ?? arbiterName,
       customer: ({ customerName }) => customerName,
       since: ({ since }) => (session.terminal.format === 'csv' ? since : age(since)),
-      taken: (alert) => [takerOf(alert), alert.ticket?.id, isMuted(alert) && 'muted'].filter(Boolean).join(', '),
-      what: ({ summary }) => summary,
+      taken: handlingOf,
+      what: ({ summary, clearedAt }) => (clearedAt === null ? summary : `Over: ${summary}`),
     },
     none: 'No alert is open.',
   });
   return yesIf(items.length === 0);
 };
 
-/** Changes all open alerts of a cluster, or those of an arbiter itself. */
-const change = async (session: Session, name: string, body: AlertChange, done: string): Promise<void> => {
-  const { alerts } = session.umpire;
-  const hit = await find(session, name, 'cluster', 'arbiter');
-  const open = (await collect(alerts.all({ ...subjectOf(hit), state: 'open' }))).filter(
-    ({ clusterId }) => hit.type === 'cluster' || clusterId === null,
+/** A cluster may be named after its customer, and is then meant. */
+const findSubject = (session: Session, name: string): ReturnType<typeof find> =>
+  find(session, name, 'cluster', 'arbiter').catch((thrown: unknown) =>
+    find(session, name, 'customer').catch(() => Promise.reject(thrown)),
   );
-  if (open.length === 0) throw new Stop(EXIT.no, 'no_alert', `${fullName(hit)} has no open alert.`);
-  // The service changes an open alert all the time, and none of those changes conflicts with this one.
-  const items = await Promise.all(open.map((alert) => alerts.update(alert, body, { ifMatch: '*' })));
-  session.terminal.done(`${fullName(hit)}: ${counted(items.length, 'alert')} ${done}.`, { items });
+
+/** Changes the open incidents of a cluster, of an arbiter itself, of a customer's site, or of Umpire, together with their alerts. */
+const change = async (session: Session, name: string, body: AlertChange, done: string): Promise<void> => {
+  const { alerts, incidents } = session.umpire;
+  const open = await collect(incidents.all({ state: 'open', limit: 500 }));
+  const cutOff = open.filter(({ key }) => key === 'umpire' && name.toLowerCase() === 'umpire');
+  const hit = cutOff.length > 0 ? null : await findSubject(session, name);
+  const own = hit ? open.filter((one) => (one.clusterId ?? one.arbiterId ?? one.customerId) === hit.id) : cutOff;
+  const ownAlerts =
+    hit && hit.type !== 'customer'
+      ? (await collect(alerts.all({ ...subjectOf(hit), state: 'open' }))).filter(
+          ({ clusterId }) => hit.type === 'cluster' || clusterId === null,
+        )
+      : [];
+  const subject = hit ? fullName(hit) : 'Umpire';
+  if (own.length + ownAlerts.length === 0) throw new Stop(EXIT.no, 'no_alert', `${subject} has no open alert.`);
+  // The service changes what is open all the time, and none of those changes conflicts with this one.
+  const items: Alert[] = [];
+  for (const alert of ownAlerts) items.push(await alerts.update(alert, body, { ifMatch: '*' }));
+  const changed = await Promise.all(own.map((incident) => incidents.update(incident, body, { ifMatch: '*' })));
+  const what = changed.length > 0 ? counted(changed.length, 'incident') : counted(items.length, 'alert');
+  session.terminal.done(`${subject}: ${what} ${done}.`, { items, incidents: changed });
 };
 
 const noteOf = (words: readonly string[]): string | undefined => words.join(' ') || undefined;
@@ -66,7 +81,7 @@ export const addAlerts = (program: Command): void => {
     .action(action(list));
   program
     .command('take <name> [note...]')
-    .description('say that you are working on its alerts')
+    .description('say that you are working on its incident')
     .option('--give-back', 'say that you no longer are')
     .action(
       action((session, name: string, words: string[], { giveBack }: { giveBack?: boolean }) =>
@@ -75,7 +90,7 @@ export const addAlerts = (program: Command): void => {
     );
   program
     .command('ticket <name> <system:id>')
-    .description('link its alerts to a ticket')
+    .description('link its incident to a ticket')
     .action(
       action((session, name: string, ticket: string) =>
         change(session, name, { ticket: referenceIn(ticket) }, `linked to ${ticket}`),
@@ -83,6 +98,6 @@ export const addAlerts = (program: Command): void => {
     );
   program
     .command('mute <name> <duration> [reason...]')
-    .description('send no updates about its open alerts for a while, or "off"')
+    .description('send no updates about its incident for a while, or "off"')
     .action(action(mute));
 };

@@ -1,12 +1,13 @@
 import { Option, type Command } from 'commander';
-import type { Alert, ClustersListData, ClusterWithVote, FleetSummary, Freeze } from '../../../client/umpire.ts';
+import type { ClustersListData, ClusterWithVote, FleetSummary, Freeze, Incident } from '../../../client/umpire.ts';
 import { action, collect } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
 import { silenceLines } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
+import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
-import { table, type Columns } from '../terminal/terminal.ts';
+import type { Columns } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
 import { keepShowing } from './keep-showing.ts';
 
@@ -23,16 +24,6 @@ const columnsFor = ({ terminal }: Session): Columns<ClusterWithVote> => {
   };
 };
 
-export const reasonOf = ({
-  state,
-  findings,
-}: Pick<NonNullable<ClusterWithVote['vote']>, 'state' | 'findings'>): string =>
-  findings.find(({ severity }) => severity !== 'info')?.message ??
-  (state === 'unknown' ? 'There is no recent information.' : '');
-
-export const takerOf = ({ takenBy }: Alert): string =>
-  takenBy?.kind === 'token' ? (takenBy.subject ?? takenBy.tokenName ?? 'somebody') : '';
-
 const headline = (troubled: number, { clusters: { onboarded } }: FleetSummary): string => {
   if (onboarded === 0)
     return 'No cluster has its vote yet. Start with: umpire onboard --customer NAME --arbiter HOST root@NODE';
@@ -40,53 +31,48 @@ const headline = (troubled: number, { clusters: { onboarded } }: FleetSummary): 
   return `${troubled.toLocaleString('en')} of ${counted(onboarded, 'cluster')} ${troubled === 1 ? 'needs' : 'need'} attention`;
 };
 
-const otherTrouble = ({ arbiters, jobs }: FleetSummary, freeze: Freeze): string[] => [
+/** What has no incident yet, or none at all. */
+const otherTrouble = ({ arbiters, jobs }: FleetSummary, freeze: Freeze, keys: ReadonlySet<string>): string[] => [
   ...(freeze.frozen ? [`All changes are frozen: ${freeze.reason ?? ''}`] : []),
-  ...(arbiters?.notOk ?? []).map(
-    ({ arbiter, instance, state }) => `The qnetd "${instance}" on ${arbiter} is ${state}.`,
-  ),
+  ...(arbiters?.notOk ?? [])
+    .filter(({ arbiterId }) => !keys.has(`arbiter:${arbiterId}`) && !keys.has('umpire'))
+    .map(({ arbiter, instance, state }) => `The qnetd "${instance}" on ${arbiter} is ${state}.`),
   ...(jobs.frozen > 0 ? [`Frozen: ${counted(jobs.frozen, 'job')}. See "umpire jobs --state frozen".`] : []),
 ];
 
-/** One cause, one line: a customer's clusters with the same finding since the same minute. */
-const byCause = (clusters: readonly ClusterWithVote[]): ClusterWithVote[] => {
-  const lines = new Map<string, ClusterWithVote>();
-  for (const cluster of clusters) {
-    const { vote, customerId } = cluster;
-    const cause = JSON.stringify([
-      customerId,
-      vote?.state,
-      vote?.votes,
-      vote?.since?.slice(0, 16),
-      vote?.findings.map(({ code }) => code),
-    ]);
-    const first = lines.get(cause);
-    lines.set(cause, first ? { ...first, name: `${first.name}, ${cluster.name}` } : cluster);
-  }
-  return [...lines.values()];
-};
+const SEVERITIES: readonly Incident['severity'][] = ['critical', 'error', 'warning', 'info'];
+
+const urgencyOf = ({ severity, clearedAt }: Incident): number =>
+  clearedAt === null ? SEVERITIES.indexOf(severity) : SEVERITIES.length;
+
+const NOT_HANDLED = { takenBy: null, ticket: null, mutedUntil: null };
+
+const keyOf = ({ id, vote }: ClusterWithVote): string => vote?.diagnosis?.key ?? id;
 
 const status = async (session: Session): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const [summary, freeze, clusters, alerts] = await Promise.all([
+  const [summary, freeze, clusters, open] = await Promise.all([
     umpire.fleet.summary(),
     umpire.freeze.get(),
     collect(umpire.clusters.all({ state: 'not-ok', sort: 'trouble', limit: 500 })),
-    collect(umpire.alerts.all({ state: 'open', limit: 500 })),
+    collect(umpire.incidents.all({ state: 'open', limit: 500 })),
   ]);
-  const handled = new Map(
-    alerts.filter(({ takenBy, ticket }) => takenBy ?? ticket).map((alert) => [alert.clusterId, alert]),
-  );
-  const who = ({ id }: ClusterWithVote): string => {
-    const alert = handled.get(id);
-    return alert ? [takerOf(alert), alert.ticket?.id].filter(Boolean).join(', ') : '';
+  const incidents = open.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
+  const lasting = new Map(incidents.filter(({ clearedAt }) => clearedAt === null).map((one) => [one.key, one]));
+  const byKey = new Map<string, ClusterWithVote[]>();
+  for (const cluster of clusters) byKey.set(keyOf(cluster), [...(byKey.get(keyOf(cluster)) ?? []), cluster]);
+  const withoutIncident = [...byKey].filter(([key]) => !lasting.has(key)).map(([, alike]) => troubleText(alike));
+  const others = otherTrouble(summary, freeze, new Set([...lasting.keys(), ...byKey.keys()]));
+  const columns = {
+    ...columnsFor(session),
+    taken: (cluster: ClusterWithVote) => handlingOf(lasting.get(keyOf(cluster)) ?? NOT_HANDLED),
+    why: ({ vote }: ClusterWithVote) => vote?.diagnosis?.what,
   };
-  const columns = { ...columnsFor(session), taken: who, why: ({ vote }: ClusterWithVote) => vote && reasonOf(vote) };
-  const others = otherTrouble(summary, freeze);
-  const rows = clusters.length > 0 ? [table(byCause(clusters), columns, process.stdout.columns)] : [];
-  const text = [headline(clusters.length, summary), ...rows, ...others, ...silenceLines(summary)].join('\n');
-  terminal.show({ json: { summary, freeze, clusters }, rows: clusters, columns, nameOf: pathOf, text });
-  return yesIf(clusters.length + others.length === 0);
+  const blocks = [headline(clusters.length, summary), ...incidents.map(incidentText), ...withoutIncident];
+  const text = [blocks.join('\n\n'), ...others, ...silenceLines(summary)].join('\n');
+  terminal.show({ json: { summary, freeze, clusters, incidents }, rows: clusters, columns, nameOf: pathOf, text });
+  const hasArbiterTrouble = (summary.arbiters?.notOk.length ?? 0) > 0;
+  return yesIf(clusters.length + others.length === 0 && !hasArbiterTrouble);
 };
 
 export const addStatus = (program: Command): void => {

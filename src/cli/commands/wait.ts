@@ -8,7 +8,6 @@ import { find, fullName } from '../find.ts';
 import { exitCodeOfJob, jobOf, outcomeOf } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { duration } from '../terminal/text.ts';
-import { reasonOf } from './status.ts';
 import { obstaclesTo } from './vote.ts';
 
 /** How things stand. Without an exit code, the wait goes on. */
@@ -23,7 +22,7 @@ const CONDITIONS = {
     const cluster = await find(session, name, 'cluster');
     return async (): Promise<Look> => {
       const json = await session.umpire.votes.get(cluster.id);
-      const text = `${fullName(cluster)} is ${json.state.replace('-', ' ')}. ${reasonOf(json)}`.trim();
+      const text = `${fullName(cluster)} is ${json.state.replace('-', ' ')}. ${json.diagnosis?.what ?? ''}`.trim();
       return { exitCode: json.state === 'ok' ? EXIT.yes : undefined, text, json };
     };
   },

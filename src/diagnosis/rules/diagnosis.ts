@@ -60,7 +60,10 @@ const sentencesOf = (
   return {
     what: [first, ...others].map((cause) => asSentence(say(cause).what, cause)).join(' '),
     meaning: words.meanings[meaning],
-    next: isHidden(first, reader) || (reader === 'customer' && first.code === 'umpire_cut_off') ? words.leaveToProvider : say(first).next,
+    next:
+      isHidden(first, reader) || (reader === 'customer' && first.code === 'umpire_cut_off')
+        ? words.leaveToProvider
+        : say(first).next,
   };
 };
 

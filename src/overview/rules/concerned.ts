@@ -1,4 +1,14 @@
-export const THING_TYPES = ['vote', 'cluster', 'customer', 'arbiter', 'job', 'alert', 'incident', 'approval', 'freeze'] as const;
+export const THING_TYPES = [
+  'vote',
+  'cluster',
+  'customer',
+  'arbiter',
+  'job',
+  'alert',
+  'incident',
+  'approval',
+  'freeze',
+] as const;
 
 export interface Thing {
   readonly type: (typeof THING_TYPES)[number];

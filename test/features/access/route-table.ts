@@ -280,6 +280,11 @@ const REST: Readonly<Record<string, Row>> = {
   'patch /v1/alerts/{id}': operate(({ alertId }) => `/v1/alerts/${alertId}`, {
     body: () => ({ ticket: { system: 'psa', id: '1' } }),
   }),
+  'get /v1/incidents': read('/v1/incidents'),
+  'get /v1/incidents/{id}': read(({ incidentId }) => `/v1/incidents/${incidentId}`),
+  'patch /v1/incidents/{id}': operate(({ incidentId }) => `/v1/incidents/${incidentId}`, {
+    body: () => ({ ticket: { system: 'psa', id: '1' } }),
+  }),
   'get /v1/alert-rules': read('/v1/alert-rules'),
   'get /v1/alert-rules/{rule}': read(whoseRule),
   'put /v1/alert-rules/{rule}': admin(whoseRule, { own: 403, msp: 200, body: () => RULE }),

@@ -1,3 +1,4 @@
+import { Incident } from '../../../src/alerts/incidents/incident.entity.ts';
 import { Alert } from '../../../src/alerts/alert.entity.ts';
 import { Approval } from '../../../src/access/approvals/approval.entity.ts';
 import { Campaign, CampaignMember } from '../../../src/renewal/campaigns/campaign.entity.ts';
@@ -34,6 +35,7 @@ export interface OwnRows {
   readonly certificateId: string;
   readonly sightingId: string;
   readonly alertId: string;
+  readonly incidentId: string;
   readonly campaignId: string;
   readonly deliveryId: string;
   readonly mailDeliveryId: string;
@@ -55,6 +57,7 @@ export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> =>
     certificateId: randomUUIDv7(),
     sightingId: randomUUIDv7(),
     alertId: randomUUIDv7(),
+    incidentId: randomUUIDv7(),
     campaignId: randomUUIDv7(),
     deliveryId: randomUUIDv7(),
     mailDeliveryId: randomUUIDv7(),
@@ -203,12 +206,53 @@ const putCertificates = async (tx: Transaction, { clock }: TestApp, whose: Whose
   });
 };
 
-const putAlert = (tx: Transaction, { clock }: TestApp, whose: Whose, { alertId }: OwnRows): Promise<void> => {
+const putAlert = async (
+  tx: Transaction,
+  { clock }: TestApp,
+  whose: Whose,
+  { alertId, incidentId }: OwnRows,
+): Promise<void> => {
   const { low, customerId, clusterId, arbiterId } = whose;
   const at = clock.now();
   const dedupKey = `vote_absent cluster ${clusterId}`;
-  return insertRows(tx, Alert, {
+  const key = `cluster:${clusterId}`;
+  const cause = {
+    code: 'node_down',
+    key,
+    culprits: [`${low}-1`],
+    subject: low,
+    isAboutArbiter: false,
+    action: null,
+  } as const;
+  await insertRows(tx, Incident, {
+    id: incidentId,
+    key,
+    openKey: key,
+    state: 'open',
+    severity: 'critical',
+    assessment: { key, causes: [cause], meaning: 'next_failure_stops_it' },
+    customerId,
+    clusterId,
+    arbiterId,
+    since: at,
+    openedAt: at,
+    changedAt: at,
+    clearedAt: null,
+    resolvedAt: null,
+    resolution: null,
+    notified: { severity: 'critical', causes: '' },
+    updateSentAt: null,
+    notifiedCustomerIds: [],
+    ticket: null,
+    takenBy: null,
+    takenAt: null,
+    note: null,
+    mutedUntil: null,
+    version: 1,
+  });
+  await insertRows(tx, Alert, {
     id: alertId,
+    incidentId,
     dedupKey,
     openKey: dedupKey,
     rule: 'vote_absent',

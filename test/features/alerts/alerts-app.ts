@@ -65,8 +65,10 @@ export interface AlertsApp extends TestApp {
   readonly arbiterId: string;
   readonly instanceId: string;
   readonly clusterId: string;
-  /** The notices that any process has sent so far. */
+  /** The notices that any process has sent so far, except those about incidents. */
   readonly notices: readonly Notice[];
+  /** The same about incidents. */
+  readonly incidentNotices: readonly Notice[];
   /** Stores a vote state for the cluster, as vote monitoring would. */
   vote(state: Partial<VoteStateRow>, clusterId?: string): Promise<void>;
   instance(state: Partial<InstanceStateRow>): Promise<void>;
@@ -118,19 +120,21 @@ export const startAlertsApp = async (
 export const handsOn = (
   app: TestApp,
   ids: Pick<AlertsApp, 'customerId' | 'arbiterId' | 'instanceId' | 'clusterId'>,
-): Pick<AlertsApp, 'notices' | 'vote' | 'instance' | 'pass' | 'alerts' | 'announce'> => {
+): Pick<AlertsApp, 'notices' | 'incidentNotices' | 'vote' | 'instance' | 'pass' | 'alerts' | 'announce'> => {
   const { app: nest } = app.umpire;
   const watch = nest.get(WatchAlerts, { strict: false });
   const notices: Notice[] = [];
+  const incidentNotices: Notice[] = [];
   const outbox = nest.get(EnqueueNotice, { strict: false });
   const put = outbox.run.bind(outbox);
   vi.spyOn(outbox, 'run').mockImplementation(async (tx, notice) => {
     await put(tx, notice);
-    tx.afterCommit(() => notices.push(notice));
+    tx.afterCommit(() => (notice.event.startsWith('incident.') ? incidentNotices : notices).push(notice));
   });
   const { customerId, arbiterId } = ids;
   return {
     notices,
+    incidentNotices,
     vote: (state, clusterId = ids.clusterId) =>
       app.database.write(async (tx) => {
         const now = app.clock.now();

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { RepeatAlerts } from '../../../src/alerts/repeat-alerts.ts';
+import { RepeatIncidents } from '../../../src/alerts/incidents/repeat-incidents.ts';
 import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { heartbeatOf } from '../../../src/platform/config/heartbeat-config.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
@@ -33,7 +33,7 @@ describe('a real Alertmanager', () => {
     const config = { ...ALLOWED, publicUrl: 'https://umpire.example' };
     const app = await startAlertsApp(startApp, { config, clock: clockAt(-200_000) });
     onTestFinished(() => app.close());
-    const repeat = () => app.umpire.app.get(RepeatAlerts, { strict: false }).loop.again();
+    const repeat = () => app.umpire.app.get(RepeatIncidents, { strict: false }).loop.again();
     const { id } = await registerAt(app, web, { format: 'alertmanager', url: manager.url });
     await app.vote(LOST);
     await app.pass();

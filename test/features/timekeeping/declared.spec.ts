@@ -18,7 +18,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'access/sealing/shared-keys.ts': STORED,
   'alerts/delivery/deliver-notices.ts': STORED,
   'alerts/delivery/prune-notices.ts': COMPARED,
-  'alerts/repeat-alerts.ts': INTERVAL,
+  'alerts/incidents/repeat-incidents.ts': INTERVAL,
   'alerts/send-heartbeat.ts': INTERVAL,
   'alerts/watch-alerts.ts': COMPARED,
   'audit/keep-checkpoints.ts': COMPARED,

@@ -43,7 +43,8 @@ const affectedLines = ({ clusters, customers, first }: Affected, words: NoticeWo
 const remedyOf = ({ action }: Diagnosis, { next }: Sentences, language: Language): string => {
   if (action === null) return next;
   const words = NOTICE_WORDS[language];
-  const where = action.hosts.length === 0 ? words.labels.run : words.runOn(new Intl.ListFormat(language).format(action.hosts));
+  const where =
+    action.hosts.length === 0 ? words.labels.run : words.runOn(new Intl.ListFormat(language).format(action.hosts));
   return `${next} ${where}${words.colon}\n${action.command}`;
 };
 

@@ -70,7 +70,8 @@ const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: 
 const firstKeyOf = (alert: Member, surroundings: Surroundings): string => {
   const [cause] = surroundings.assessment?.causes ?? [];
   const own = ownKeyOf(alert);
-  if (own !== null) return cause && FAILED_WORK.includes(alert.rule) && HOST_AWAY.includes(cause.code) ? cause.key : own;
+  if (own !== null)
+    return cause && FAILED_WORK.includes(alert.rule) && HOST_AWAY.includes(cause.code) ? cause.key : own;
   const fallback = alert.clusterId === null ? KEYS.arbiter(alert.arbiterId ?? '') : KEYS.cluster(alert.clusterId);
   return recoveryOf(alert, cause?.code, surroundings) ?? cause?.key ?? fallback;
 };

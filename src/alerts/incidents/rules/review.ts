@@ -47,7 +47,13 @@ const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severi
   if (status === 'over') return { ...incident, clearedAt: incident.clearedAt ?? now };
   if (status === 'unknown') return incident;
   const hasChanged = severity !== incident.severity || causesIn(status) !== causesIn(incident.assessment);
-  return { ...incident, severity, assessment: status, clearedAt: null, changedAt: hasChanged ? now : incident.changedAt };
+  return {
+    ...incident,
+    severity,
+    assessment: status,
+    clearedAt: null,
+    changedAt: hasChanged ? now : incident.changedAt,
+  };
 };
 
 /**

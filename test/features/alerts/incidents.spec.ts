@@ -1,0 +1,260 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Incident } from '../../../client/umpire.ts';
+import { Alert } from '../../../src/alerts/alert.entity.ts';
+import { WatchedStore } from '../../../src/alerts/watched.store.ts';
+import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
+import type { Finding, Params } from '../../../src/kernel/finding.ts';
+import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
+import type { VoteStateRow } from '../../../src/votes/vote.entity.ts';
+import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
+import { onEachDatabasePreferringPostgres } from '../each-database.ts';
+import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
+
+const found = (code: string, subject: string, params: Params = {}): Finding =>
+  ({ code, severity: 'error', subject, message: 'A message.', params }) as Finding;
+const TIMEOUT = { reason: 'ssh_connect_timeout' };
+const ARBITER_AWAY = found('arbiter_unreadable', 'arbiter', TIMEOUT);
+const onBoth = (name: string, code: string, params?: Params) =>
+  [1, 2].map((id) => found(code, `${name}-${id}.example`, params));
+
+type Vote = Partial<VoteStateRow>;
+const absent = (...findings: Finding[]): Vote => ({
+  state: 'at-risk',
+  presence: 'absent',
+  arbiterVote: 'none',
+  lossesWithArbiter: 0,
+  findings,
+});
+const withoutArbiter = (name: string): Vote => absent(ARBITER_AWAY, ...onBoth(name, 'device_not_connected'));
+const reconnecting = (name: string): Vote =>
+  absent(found('cluster_absent_at_arbiter', name), ...onBoth(name, 'device_not_connected'));
+const nodeDown = (name: string): Vote => ({
+  state: 'at-risk',
+  presence: 'degraded',
+  lossesWithArbiter: 0,
+  findings: [found('one_failure_from_loss', name), found('node_offline', `${name}-2.example`)],
+});
+const stopped = (name: string, ...more: Finding[]): Vote => ({
+  state: 'lost',
+  presence: 'absent',
+  findings: [
+    found('quorum_lost', name),
+    found('node_offline', `${name}-2.example`),
+    found('node_unreachable', `${name}-2.example`, TIMEOUT),
+    ...more,
+  ],
+});
+const silent = (name: string, ...more: Finding[]): Vote => ({
+  state: 'unknown',
+  presence: 'unknown',
+  findings: [found('no_fresh_node_view', name), ...onBoth(name, 'node_unreachable', TIMEOUT), ...more],
+});
+
+onEachDatabasePreferringPostgres('incidents', (start) => {
+  let app: AlertsApp;
+  let mail: MailServer;
+  let millId: string;
+  const ids: Record<string, string> = {};
+
+  beforeEach(async () => {
+    mail = await startMailServer();
+    const smtp = { host: '127.0.0.1', port: mail.port, isTls: false, login: null, from: 'umpire@msp.example' };
+    app = await startAlertsApp(start, { config: { smtp } });
+    millId = await app.customer('Mill');
+    Object.assign(ids, { duo: app.clusterId, pair: await app.cluster('pair'), mill: await app.cluster('mill') });
+    await app.database.write((tx) => tx.manager.update(Cluster, { id: ids['mill'] }, { customerId: millId }));
+    await all(() => ({}));
+    await app.instance({});
+  });
+  afterEach(async () => {
+    await app.close();
+    await mail.close();
+  });
+
+  const vote = (name: string, state: Vote) =>
+    app.vote(
+      {
+        ...state,
+        customerId: name === 'mill' ? millId : app.customerId,
+        freshUntil: plus(app.clock.now(), DAY_MS),
+      },
+      ids[name],
+    );
+  const all = async (stateOf: (name: string) => Vote) => {
+    for (const name of Object.keys(ids)) await vote(name, stateOf(name));
+  };
+  const arbiterAway = () => app.instance({ state: 'unreachable', findings: [found('ssh_connect_timeout', 'north')] });
+  const open = async (): Promise<Incident[]> =>
+    (await app.admin.get('/v1/incidents?state=open').expect(200)).body.items;
+  const toProvider = () => app.incidentNotices.filter((one) => !one.isForCustomerOnly).map(({ subject }) => subject);
+  const minutes = async (count: number) => {
+    for (let half = 0; half < 2 * count; half += 1) await app.pass(30);
+  };
+  const change = (id: string, body: object) => app.admin.patch(`/v1/incidents/${id}`).set('If-Match', '*').send(body);
+
+  it('a dead arbiter is one incident and three messages, however its clusters fail and return', async () => {
+    await arbiterAway();
+    await app.pass(31);
+    await vote('duo', withoutArbiter('duo'));
+    await app.pass();
+    await all(withoutArbiter);
+    await vote('duo', { ...withoutArbiter('duo'), lossesWithArbiter: 1, lossesWithoutArbiter: 1 });
+    await minutes(7);
+    const [incident, ...others] = await open();
+    expect(others).toEqual([]);
+    expect(incident).toMatchObject({
+      key: `arbiter:${app.arbiterId}`,
+      severity: 'critical',
+      diagnosis: { cause: 'arbiter_down', culprits: ['north'] },
+      affected: { customers: 2, clusters: 3 },
+    });
+    expect(incident?.affected.first.map(({ clusterName }) => clusterName)).toEqual(['pair', 'mill', 'duo']);
+    expect(await app.alerts(`?incidentId=${incident?.id}`)).toHaveLength(7);
+
+    await app.instance({});
+    await all(reconnecting);
+    await minutes(1);
+    expect(await open()).toMatchObject([{ id: incident?.id, clearedAt: expect.any(String) }]);
+    await all(() => ({}));
+    await minutes(3);
+    expect(await open()).toEqual([]);
+    expect(toProvider()).toEqual([
+      '[error] The arbiter north does not answer.',
+      '[critical] Update: The arbiter north does not answer.',
+      '[critical] Resolved: The arbiter north does not answer.',
+    ]);
+  });
+
+  it('a customer gets only their part, in their language, without the arbiter or the notes of the provider', async () => {
+    const recipient = { address: 'it@mill.example', customerId: millId, language: 'de' };
+    await app.admin.post('/v1/mail-recipients').send(recipient).expect(201);
+    await arbiterAway();
+    await all(withoutArbiter);
+    await app.pass();
+    await expect.poll(() => mail.seen.length).toBe(1);
+    const source = mail.seen[0]?.source.replaceAll('=\r\n', '');
+    expect(source).toMatch(/Subject: \[kritisch\] Der Arbiter antwortet nicht\..*Mill\/mill/s);
+    expect(JSON.stringify(app.incidentNotices.filter((one) => one.isForCustomerOnly))).not.toMatch(/north|Bakery|duo/);
+
+    const [{ id } = { id: '' }] = await open();
+    await change(id, { note: 'The rack has no power', taken: true }).expect(200);
+    const { agent: customer } = await app.tokenFor({ scopes: ['operate'], customerId: millId });
+    const { body } = await customer.get('/v1/incidents').expect(200);
+    expect(body.items).toMatchObject([{ id, note: null, takenBy: null, affected: { clusters: 1 } }]);
+    expect(JSON.stringify([body, (await customer.get('/v1/alerts')).body])).not.toMatch(/north|Bakery|rack/);
+    await customer.patch(`/v1/incidents/${id}`).set('If-Match', '*').send({ taken: true }).expect(403);
+  });
+
+  it('a cluster that loses its quorum pages by itself, even if its incident is muted', async () => {
+    await vote('pair', nodeDown('pair'));
+    await app.pass();
+    const [{ id } = { id: '' }] = await open();
+    await change(id, { mutedUntil: iso(plus(app.clock.now(), DAY_MS)) }).expect(200);
+    await arbiterAway();
+    await all(withoutArbiter);
+    await vote('pair', stopped('pair', ARBITER_AWAY));
+    await app.pass();
+    expect((await open()).map(({ key }) => key).toSorted()).toEqual([
+      `arbiter:${app.arbiterId}`,
+      `quorum:${ids['pair']}`,
+    ]);
+    expect(toProvider().toSorted()).toEqual([
+      '[critical] The arbiter north does not answer.',
+      '[critical] pair-2.example is down. The arbiter north does not answer. (Bakery/pair)',
+      '[error] Continued in another incident: pair-2.example is down. (Bakery/pair)',
+      '[error] pair-2.example is down. (Bakery/pair)',
+    ]);
+  });
+
+  it('a cluster that does not return with the others gets an incident of its own', async () => {
+    await arbiterAway();
+    await all(withoutArbiter);
+    await app.pass();
+    await app.instance({});
+    await all((name) => (name === 'mill' ? reconnecting(name) : {}));
+    await minutes(4);
+    expect(await open()).toMatchObject([{ key: `cluster:${ids['mill']}`, diagnosis: { cause: 'port_blocked' } }]);
+  });
+
+  it('a dark site is one incident for all its clusters', async () => {
+    for (const name of ['duo', 'pair']) await vote(name, silent(name, found('cluster_absent_at_arbiter', name)));
+    await minutes(3);
+    expect(await open()).toMatchObject([
+      { key: `site:${app.customerId}`, diagnosis: { cause: 'site_dark' }, affected: { customers: 1, clusters: 2 } },
+    ]);
+    expect(toProvider()).toHaveLength(1);
+  });
+
+  it('if no host answers, the incident is about Umpire, also for the arbiter that timed out first', async () => {
+    await arbiterAway();
+    await app.pass(31);
+    await all((name) => silent(name, ARBITER_AWAY));
+    await minutes(3);
+    expect(await open()).toMatchObject([{ key: 'umpire', affected: { clusters: 3 } }]);
+    await app.instance({});
+    await all(() => ({}));
+    await minutes(2);
+    expect(await open()).toEqual([]);
+  });
+
+  it('another cause is told once it has lasted, and muting an alert mutes its incident', async () => {
+    await vote('duo', nodeDown('duo'));
+    await app.pass();
+    const cutOff = nodeDown('duo');
+    await vote('duo', { ...cutOff, findings: [...(cutOff.findings ?? []), found('node_inquorate', 'duo-2.example')] });
+    await app.pass();
+    expect(toProvider()).toHaveLength(1);
+    await app.pass(30);
+    expect(toProvider()[1]).toMatch(/Update: duo-2.example is running, but cut off/);
+
+    const [alert] = await app.alerts('?state=open');
+    const mutedUntil = iso(plus(app.clock.now(), DAY_MS));
+    await app.admin.patch(`/v1/alerts/${alert?.id}`).set('If-Match', '*').send({ mutedUntil }).expect(200);
+    await vote('duo', nodeDown('duo'));
+    await minutes(7);
+    expect(await open()).toMatchObject([{ mutedUntil, diagnosis: { cause: 'node_down' } }]);
+    expect(toProvider()).toHaveLength(2);
+  });
+
+  it('no alert opens for what a running job does, but one does if that outlasts the job, or a node dies', async () => {
+    const isRunning = vi
+      .spyOn(app.umpire.app.get(WatchedStore, { strict: false }), 'isJobRunningOn')
+      .mockResolvedValue(true);
+    await vote('duo', absent(...onBoth('duo', 'qdevice_down')));
+    await minutes(1);
+    expect(await app.alerts()).toEqual([]);
+    await vote('duo', nodeDown('duo'));
+    await app.pass();
+    expect((await app.alerts()).map(({ rule }) => rule)).toEqual(['next_failure_fatal']);
+
+    await vote('duo', absent(...onBoth('duo', 'qdevice_down')));
+    await app.pass();
+    isRunning.mockRestore();
+    await app.pass(6);
+    expect((await app.alerts()).map(({ rule }) => rule)).toContain('vote_absent');
+    expect(await open()).toHaveLength(1);
+  });
+
+  it('no alert opens from the old view of a node that qnetd already gives its vote', async () => {
+    const granted = onBoth('duo', 'views_disagree', { nodeSays: 'not-cast', arbiterSays: 'ack' });
+    await vote('duo', absent(...onBoth('duo', 'device_not_connected'), ...granted));
+    await minutes(1);
+    expect(await app.alerts()).toEqual([]);
+    await minutes(2);
+    expect((await app.alerts()).map(({ rule }) => rule)).toEqual(['vote_absent']);
+  });
+
+  it('people hear when an alert is resolved that they were told of before the upgrade', async () => {
+    await vote('duo', nodeDown('duo'));
+    await app.pass();
+    await app.database.write((tx) => tx.manager.update(Alert, { state: 'open' }, { predatesIncidents: true }));
+    await app.admin
+      .post('/v1/mail-recipients')
+      .send({ address: 'noc@msp.example', events: ['alert.resolved'] })
+      .expect(201);
+    await vote('duo', {});
+    await minutes(3);
+    await expect.poll(() => mail.seen.length).toBe(2);
+    expect(mail.seen.map(({ source }) => source).join()).toMatch(/Resolved: Next failure stops the cluster/);
+  });
+});
