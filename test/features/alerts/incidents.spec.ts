@@ -173,7 +173,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     await app.instance({});
     await all((name) => (name === 'mill' ? reconnecting(name) : {}));
     await minutes(4);
-    expect(await open()).toMatchObject([{ key: `cluster:${ids['mill']}`, diagnosis: { cause: 'port_blocked' } }]);
+    expect(await open()).toMatchObject([{ key: `site:${millId}`, diagnosis: { cause: 'port_blocked' } }]);
   });
 
   it('a dark site is one incident for all its clusters', async () => {
