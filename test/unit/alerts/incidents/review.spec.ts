@@ -1,0 +1,89 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { reviewIncident, type CauseStatus, type Reviewed } from '../../../../src/alerts/incidents/rules/review.ts';
+import { ALERT_SEVERITIES } from '../../../../src/alerts/rules/rule.ts';
+import { CAUSE_CODES, type Assessment, type CauseCode } from '../../../../src/diagnosis/rules/cause.ts';
+import { diagnosisOf } from '../../../../src/diagnosis/rules/diagnosis.ts';
+import { instant, MINUTE_MS, plus } from '../../../../src/kernel/time.ts';
+
+const assessed = (code: CauseCode, culprits = ['pve-2'], isAboutArbiter = false): Assessment => ({
+  key: 'key',
+  meaning: 'vote_missing',
+  causes: [{ code, key: 'key', culprits, subject: culprits[0] ?? '', isAboutArbiter, action: null, detail: '5403' }],
+});
+
+const START = instant(0);
+const NEW: Reviewed = {
+  severity: 'error',
+  assessment: assessed('node_down'),
+  changedAt: START,
+  clearedAt: null,
+  notified: null,
+  updateSentAt: null,
+  mutedUntil: null,
+};
+
+const events = fc.array(
+  fc.record({
+    status: fc.constantFrom<CauseStatus>('over', 'unknown', assessed('node_down'), assessed('link_cut')),
+    severity: fc.constantFrom(...ALERT_SEVERITIES),
+    seconds: fc.integer({ min: 0, max: 200 }),
+  }),
+  { minLength: 1, maxLength: 40 },
+);
+
+describe('the review of an incident', () => {
+  it('opens it once, and changes nothing when repeated', () => {
+    fc.assert(
+      fc.property(events, (all) => {
+        let incident = NEW;
+        let now = START;
+        const notices = all.map(({ status, severity, seconds }) => {
+          now = plus(now, seconds * 1000);
+          const first = reviewIncident(incident, status, severity, now);
+          expect(reviewIncident(first.incident, status, severity, now)).toEqual({ ...first, notice: null });
+          incident = first.incident;
+          return first.notice;
+        });
+        expect(notices.lastIndexOf('open')).toBe(0);
+      }),
+    );
+  });
+
+  it('sends at most one update in five minutes, however its cause flaps', () => {
+    fc.assert(
+      fc.property(events, (all) => {
+        let incident = NEW;
+        let now = START;
+        let lastAt = -Infinity;
+        for (const { status, seconds } of all) {
+          now = plus(now, seconds * 1000);
+          const reviewed = reviewIncident(incident, status, 'error', now);
+          incident = reviewed.incident;
+          if (reviewed.notice !== 'update') continue;
+          expect(now - lastAt).toBeGreaterThanOrEqual(5 * MINUTE_MS);
+          lastAt = now;
+        }
+      }),
+    );
+  });
+
+  it('tells a rise in severity at once, even while it is muted and its cause cannot be seen', () => {
+    const { incident } = reviewIncident({ ...NEW, mutedUntil: plus(START, MINUTE_MS) }, NEW.assessment, 'error', START);
+    for (const status of [NEW.assessment, 'unknown'] as const)
+      expect(reviewIncident(incident, status, 'critical', START).notice).toBe('update');
+  });
+});
+
+describe('the words of a diagnosis', () => {
+  it.each(CAUSE_CODES)('for %s are whole sentences, which differ in each language', (code) => {
+    const { translations, ...english } = diagnosisOf(assessed(code, ['Pve-1', 'Pve-2']), 'provider');
+    const texts = [english, translations.de, translations.fr].flatMap(({ what, next }) => [what, next]);
+    for (const text of texts) expect(text).toMatch(/^\p{Lu}[^{}]*\.$/u);
+    expect(new Set(texts).size).toBe(texts.length);
+  });
+
+  it.each(CAUSE_CODES)('for %s of an arbiter do not name it to a customer', (code) => {
+    expect(JSON.stringify(diagnosisOf(assessed(code, ['north'], true), 'customer'))).not.toContain('north');
+  });
+});
