@@ -3092,7 +3092,7 @@ export type Diagnosis = {
     /**
      * Stable, but later versions may add more.
      */
-    cause: 'split_brain' | 'two_qnetds' | 'node_down' | 'link_cut' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'node_missed_change' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_misconfigured' | 'left_behind' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'port_blocked' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'unknown_client' | 'cluster_changed' | 'job_running' | 'job_frozen' | 'views_differ' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant';
+    cause: 'split_brain' | 'two_qnetds' | 'node_down' | 'link_cut' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'node_missed_change' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_misconfigured' | 'left_behind' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'port_blocked' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'unknown_client' | 'cluster_changed' | 'job_running' | 'job_frozen' | 'too_few_votes' | 'views_differ' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant';
     /**
      * The names of the hosts at fault; empty if no single host is.
      */
@@ -3423,7 +3423,7 @@ export type Alert = {
     arbiterName: string | null;
     jobId: string | null;
     /**
-     * null in its first seconds, and for alerts from before version 0.5.
+     * null in its first seconds, and for alerts that were resolved before Umpire had incidents.
      */
     incidentId: string | null;
     summary: string;

@@ -57,7 +57,9 @@ export const alertSchema = resource('Alert', {
   clusterId: uuid.nullable(),
   arbiterId: uuid.nullable(),
   jobId: uuid.nullable(),
-  incidentId: uuid.nullable().describe('null in its first seconds, and for alerts that were resolved before Umpire had incidents.'),
+  incidentId: uuid
+    .nullable()
+    .describe('null in its first seconds, and for alerts that were resolved before Umpire had incidents.'),
   summary: z.string(),
   findings: z.array(findingSchema),
   details: z

@@ -12,15 +12,19 @@ export type IncidentFilter = Partial<
   Pick<Incident, 'state'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>
 >;
 
-/** An incident concerns the customers and the clusters of its alerts, even if its cause is the provider's. */
-const withAlertsOf = (customerId: string | null, clusterId: string | null): FindOptionsWhere<Incident> => {
+/**
+ * An incident concerns its own customer and cluster, and those of its alerts. The condition is attached to `key`, because paging sets the
+ * one on `id`.
+ */
+const concerning = (customerId: string | null, clusterId: string | null): FindOptionsWhere<Incident> => {
   const terms = [customerId && 'customer_id = :customerId', clusterId && 'cluster_id = :clusterId'].filter(Boolean);
-  const ids = `SELECT incident_id FROM alerts WHERE ${terms.join(' AND ')}`;
+  const matches = terms.join(' AND ');
+  const ids = `SELECT id FROM incidents WHERE ${matches} UNION SELECT incident_id FROM alerts WHERE ${matches}`;
   return terms.length === 0 ? {} : { key: Raw(() => `"Incident"."id" IN (${ids})`, { customerId, clusterId }) };
 };
 
 const visibleIn = (scope: Scope): FindOptionsWhere<Incident> =>
-  withAlertsOf(scope.kind === 'all' ? null : scope.customerId, null);
+  concerning(scope.kind === 'all' ? null : scope.customerId, null);
 
 @Injectable()
 export class IncidentsStore {
@@ -33,7 +37,7 @@ export class IncidentsStore {
     const visible = narrowed(scope, customerId);
     if (visible === null) return { items: [], next: null };
     const where = {
-      ...withAlertsOf(visible.kind === 'all' ? null : visible.customerId, clusterId),
+      ...concerning(visible.kind === 'all' ? null : visible.customerId, clusterId),
       ...(state && { state }),
       ...(arbiterId && { arbiterId }),
     };

@@ -103,6 +103,6 @@ export class MembersStore {
 
   /** For programs that read only alerts. */
   async annotate(tx: Transaction, incidentId: string, notes: Partial<Notes>): Promise<void> {
-    await tx.manager.update(Alert, { incidentId, state: 'open' }, { ...notes, version: () => 'version + 1' });
+    await tx.manager.update(Alert, { incidentId }, { ...notes, version: () => 'version + 1' });
   }
 }

@@ -35,6 +35,7 @@ const CAUSED_BY_JOBS: readonly CauseCode[] = [
 /** What is left to say if no rule explains why the vote is not ok. */
 const remainingCause = (facts: ClusterFacts): Cause => {
   const { job, vote } = facts;
+  if (vote.state === 'lost') return ofCluster(facts, 'too_few_votes');
   if (job?.isFrozen && job.isOnCluster)
     return ofCluster(facts, 'job_frozen', { key: KEYS.job(job.id), action: retry(pathOf(facts), job.id) });
   if (job && !job.isFrozen) return ofCluster(facts, 'job_running');

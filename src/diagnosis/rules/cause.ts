@@ -43,6 +43,7 @@ export const CAUSE_CODES = [
   'cluster_changed',
   'job_running',
   'job_frozen',
+  'too_few_votes',
   'views_differ',
   'certificate_ends_soon',
   'sbd_resets_nodes',

@@ -5,7 +5,7 @@ import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import type { MaintenanceWindow } from '../../../src/inventory/maintenance/rules/window.ts';
 import type { Finding } from '../../../src/kernel/finding.ts';
-import { SECOND_MS } from '../../../src/kernel/time.ts';
+import { DAY_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import type { Notice } from '../../../src/alerts/delivery/rules/notice.ts';
 import { EnqueueNotice } from '../../../src/alerts/delivery/enqueue-notice.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
@@ -144,7 +144,7 @@ export const handsOn = (
           arbiterVote: 'ack' as const,
           lossesWithArbiter: 1,
           lossesWithoutArbiter: 0,
-          freshUntil: null,
+          freshUntil: plus(now, 30 * DAY_MS),
         };
         const row = { clusterId, customerId, since, ...figures, judgedAt: now, evaluateAt: now };
         const healthy = { state: 'ok' as const, presence: 'present' as const, findings: [] };

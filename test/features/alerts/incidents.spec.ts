@@ -72,14 +72,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   });
 
   const vote = (name: string, state: Vote) =>
-    app.vote(
-      {
-        ...state,
-        customerId: name === 'mill' ? millId : app.customerId,
-        freshUntil: plus(app.clock.now(), DAY_MS),
-      },
-      ids[name],
-    );
+    app.vote({ ...state, customerId: name === 'mill' ? millId : app.customerId }, ids[name]);
   const all = async (stateOf: (name: string) => Vote) => {
     for (const name of Object.keys(ids)) await vote(name, stateOf(name));
   };
@@ -160,7 +153,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     ]);
     expect(toProvider().toSorted()).toEqual([
       '[critical] The arbiter north does not answer.',
-      '[critical] pair-2.example is down. The arbiter north does not answer. (Bakery/pair)',
+      '[critical] pair-2.example is down. The arbiter north does not answer. The cluster has lost its quorum, and has stopped. (Bakery/pair)',
       '[error] Continued in another incident: pair-2.example is down. (Bakery/pair)',
       '[error] pair-2.example is down. (Bakery/pair)',
     ]);

@@ -40,8 +40,11 @@ describe('a real Alertmanager', () => {
     await settled(app, id);
     const alert = {
       labels: { alertname: 'vote_lost', severity: 'critical', cluster_id: app.clusterId },
-      annotations: { summary: 'Quorum lost: duo, Bakery', remedy: expect.stringContaining('Bring back') },
-      generatorURL: `https://umpire.example/alerts/${(await app.alerts())[0]?.id}`,
+      annotations: {
+        summary: expect.stringContaining('has lost its quorum'),
+        remedy: expect.stringContaining('Bring back'),
+      },
+      generatorURL: `https://umpire.example/incidents/${(await app.admin.get('/v1/incidents')).body.items[0]?.id}`,
     };
     expect(await manager.firing()).toMatchObject([alert]);
 

@@ -27,8 +27,9 @@ describe('the umpire command on a small fleet', () => {
     const { exitCode, out } = await user.run('status');
     expect(exitCode).toBe(1);
     expect(out).toMatch(
-      /^2 of 4 clusters need attention\n.*\n✖ lost +pve +Spedition Krüger +■□│◇ .*\n▲ at risk +hansen-pve +Bäckerei Hansen +■◆│□/,
+      /^2 of 4 clusters need attention\n\n.* Spedition Krüger\/pve .*\n {2}Cluster pve has too few votes/,
     );
+    expect(out).toMatch(/Bäckerei Hansen\/hansen-pve .*\n.*\n {2}What to do: /);
   });
 
   it('status --watch shows a change by itself', async () => {

@@ -1,3 +1,4 @@
+import { KEYS } from '../../../diagnosis/rules/cause.ts';
 import type { Diagnosis, Sentences } from '../../../diagnosis/rules/diagnosis.ts';
 import type { Language } from '../../../kernel/language.ts';
 import type { AlertAction, Names, Ticket } from '../../rules/notice.ts';
@@ -60,7 +61,13 @@ export const incidentText = (news: IncidentNews, language: Language): IncidentTe
   const sentences = language === 'en' ? diagnosis : diagnosis.translations[language];
   const labelled = (label: keyof NoticeWords['labels'], value: string | null | undefined): string[] =>
     value ? [`${words.labels[label]}${words.colon} ${value}`] : [];
-  const headline = [sentences.what, customer && `(${[customer.name, cluster?.name].filter(Boolean).join('/')})`]
+  // A pager may show nothing but the headline.
+  const hasStopped = diagnosis.key === KEYS.quorum(cluster?.id ?? '');
+  const headline = [
+    sentences.what,
+    hasStopped && sentences.meaning,
+    customer && `(${[customer.name, cluster?.name].filter(Boolean).join('/')})`,
+  ]
     .filter(Boolean)
     .join(' ');
   const problem =

@@ -45,7 +45,8 @@ const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
 
 const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severity: AlertSeverity, now: Instant): T => {
   if (status === 'over') return { ...incident, clearedAt: incident.clearedAt ?? now };
-  if (status === 'unknown') return isWorse(severity, incident.severity) ? { ...incident, severity, changedAt: now } : incident;
+  if (status === 'unknown')
+    return isWorse(severity, incident.severity) ? { ...incident, severity, changedAt: now } : incident;
   const hasChanged = severity !== incident.severity || causesIn(status) !== causesIn(incident.assessment);
   return {
     ...incident,

@@ -144,6 +144,10 @@ export const DE: Words = {
       what: `${subject} hat einen Auftrag, der weder enden noch zurückgenommen werden konnte und andere Änderungen blockiert.`,
       next: 'Beheben Sie, was der Auftrag meldet, und setzen Sie ihn dann fort.',
     }),
+    too_few_votes: ({ subject }) => ({
+      what: `${subject} hat zu wenige Stimmen.`,
+      next: 'Holen Sie zurück, was am schnellsten geht: einen Knoten oder den Arbiter. Senken Sie nie die erwarteten Stimmen, solange stumme Knoten noch laufen könnten.',
+    }),
     views_differ: ({ subject }) => ({
       what: `${subject} und der Arbiter sind sich über die Stimme nicht einig.`,
       next: 'Warten Sie eine Minute, denn vielleicht ändern sich gerade die Mitglieder. Bleibt es so, prüfen Sie das Netz zwischen den Knoten.',

@@ -144,6 +144,10 @@ export const EN: Words = {
       what: `A job on ${subject} could neither finish nor be undone, and blocks other changes.`,
       next: 'Fix what the job reports, then continue it.',
     }),
+    too_few_votes: ({ subject }) => ({
+      what: `${subject} has too few votes.`,
+      next: 'Bring back whatever is quickest: a node or the arbiter. Never lower the expected votes while silent nodes may still be running.',
+    }),
     views_differ: ({ subject }) => ({
       what: `The nodes of ${subject} and the arbiter do not agree on its vote.`,
       next: 'Wait a minute, because the membership may just be changing. If this lasts, check the network between the nodes.',

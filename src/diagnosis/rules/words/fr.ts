@@ -144,6 +144,10 @@ export const FR: Words = {
       what: `Une tâche sur ${subject} n’a pu ni se terminer ni être annulée, et bloque les autres modifications.`,
       next: 'Corrigez ce que signale la tâche, puis reprenez-la.',
     }),
+    too_few_votes: ({ subject }) => ({
+      what: `${subject} a trop peu de voix.`,
+      next: 'Rétablissez ce qui est le plus rapide : un nœud ou l’arbitre. Ne baissez jamais les voix attendues tant que des nœuds muets peuvent encore tourner.',
+    }),
     views_differ: ({ subject }) => ({
       what: `${subject} et l’arbitre ne sont pas d’accord sur la voix.`,
       next: 'Attendez une minute, car les membres sont peut-être en train de changer. Si cela dure, vérifiez le réseau entre les nœuds.',

@@ -25,9 +25,9 @@ afterAll(async () => {
   vi.restoreAllMocks();
 });
 
-describe('an alert from opening to resolving', () => {
+describe('an incident from opening to resolving', () => {
   const at = {} as Record<(typeof FORMATS)[number] | 'template', { web: WebServer; id: string }>;
-  let alert: { id: string; dedupKey: string };
+  let incident: { id: string; key: string };
 
   beforeAll(async () => {
     for (const format of FORMATS) {
@@ -56,11 +56,12 @@ describe('an alert from opening to resolving', () => {
     };
     await app.vote(LOST);
     await pass();
-    alert = (await app.alerts())[0]!;
+    [incident] = (await app.admin.get('/v1/incidents')).body.items;
     const long = Array.from({ length: 40 }, (_, node) =>
       error('node_offline', `n${node}`, '<&> @all 🥐\n'.repeat(900)),
     );
-    await app.vote({ ...LOST, findings: [...found('quorum_lost'), ...long] });
+    await app.vote({ ...LOST, findings: [...found('quorum_lost'), ...found('quorum_differs'), ...long] });
+    await pass();
     await pass(301);
     await app.vote(HEALTHY);
     await pass();
@@ -72,42 +73,42 @@ describe('an alert from opening to resolving', () => {
     const { web, id } = at[format];
     const outcomes = (await settled(app, id)).map(({ event, state, attempts }) => `${event} ${state} ${attempts}`);
     expect(outcomes).toEqual(
-      ['test', 'alert.resolved', 'alert.updated', 'alert.opened'].map((event) => `${event} delivered 1`),
+      ['test', 'incident.resolved', 'incident.updated', 'incident.opened'].map((event) => `${event} delivered 1`),
     );
-    for (const { body } of web.seen.slice(0, 2)) {
-      expect(body).toContain(`${PUBLIC_URL}/alerts/${alert.id}`);
-      expect(body).toContain('Bring back whatever is quickest');
-    }
+    const [opened, updated] = web.seen.map(({ body }) => body);
+    for (const body of [opened, updated]) expect(body).toContain(`${PUBLIC_URL}/incidents/${incident.id}`);
+    expect(opened).toContain('Bring back whatever is quickest');
+    expect(updated).toContain('umpire reconcile');
   });
 
   it('is one alert at PagerDuty', () => {
     expect(bodiesAt(at.pagerduty.web).slice(0, 3)).toMatchObject([
       {
         event_action: 'trigger',
-        dedup_key: alert.dedupKey,
+        dedup_key: incident.key,
         payload: { severity: 'critical', source: 'duo', group: NAME },
       },
-      { event_action: 'trigger', dedup_key: alert.dedupKey },
-      { event_action: 'resolve', dedup_key: alert.dedupKey },
+      { event_action: 'trigger', dedup_key: incident.key },
+      { event_action: 'resolve', dedup_key: incident.key },
     ]);
   });
 
   it('is created, annotated and closed in Jira Service Management', () => {
     const paths = at.jira.web.seen.map(({ path }) => decodeURIComponent(path).replace(/^.*\/alerts|\?.*/g, ''));
-    expect(paths.slice(0, 4)).toEqual(['', '', `/${alert.dedupKey}/notes`, `/${alert.dedupKey}/close`]);
-    expect(bodiesAt(at.jira.web)[0]).toMatchObject({ alias: alert.dedupKey, priority: 'P1' });
+    expect(paths.slice(0, 4)).toEqual(['', '', `/${incident.key}/notes`, `/${incident.key}/close`]);
+    expect(bodiesAt(at.jira.web)[0]).toMatchObject({ alias: incident.key, priority: 'P1' });
   });
 
   it('rings a phone when it opens, and not when it is resolved', () => {
     const ntfy = bodiesAt(at.ntfy.web).slice(0, 3);
-    expect(ntfy).toMatchObject([5, 5, 2].map((priority) => ({ priority, sequence_id: alert.id })));
+    expect(ntfy).toMatchObject([5, 5, 2].map((priority) => ({ priority, sequence_id: incident.id })));
     expect(bodiesAt(at.gotify.web).map(({ priority }) => priority)).toEqual([10, 10, 2, 4]);
   });
 
   it('fills a template without reading names as placeholders', () => {
     const { web } = at.template;
     expect(bodiesAt(web)[0]).toEqual({
-      id: alert.dedupKey,
+      id: incident.key,
       what: `open: ${NAME}`,
       refs: [{ system: 'psa', id: '4711' }],
       n: [1],

@@ -13,6 +13,7 @@ export const enqueue = (app: TestApp, notice: Partial<Notice> = {}): Promise<voi
   app.database.write((tx) =>
     app.umpire.app.get(EnqueueNotice, { strict: false }).run(tx, {
       event: 'alert.opened',
+      isForPeopleToo: true,
       customerId: null,
       occurredAt: app.clock.now(),
       data: { what: 'lost' },

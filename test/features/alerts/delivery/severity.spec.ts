@@ -5,7 +5,7 @@ import { startAlertmanager } from '../alertmanager.ts';
 import { ALLOWED, enqueue, registerAt, settled } from './receiver.ts';
 import { answering, KEY, SERVICES } from './services.ts';
 
-const EVENTS = { open: 'alert.opened', update: 'alert.updated', resolve: 'alert.resolved' } as const;
+const EVENTS = { open: 'incident.opened', update: 'incident.updated', resolve: 'incident.resolved' } as const;
 
 let app: TestApp;
 let since: string;

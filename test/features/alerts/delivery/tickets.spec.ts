@@ -24,6 +24,8 @@ onEachDatabase('tickets', (start) => {
 
   const lose = async (...codes: string[]): Promise<void> => {
     await app.vote({ ...LOST, findings: found('quorum_lost', ...codes) });
+    await app.pass();
+    await settled(app, webhook.id);
     await app.pass(301);
     await settled(app, webhook.id);
   };
@@ -54,14 +56,14 @@ onEachDatabase('tickets', (start) => {
     it('open, update, close and reopen with the alert, and are new after a week', async () => {
       const ticket = zammad.tickets.get(1)!;
       expect(ticket).toMatchObject({
-        title: 'Quorum lost: duo, Bakery',
+        title: 'Cluster duo has too few votes. The cluster has lost its quorum, and has stopped. (Bakery/duo)',
         customer: 'guess:noc@msp.example',
         state: 'new',
       });
       const url = `http://127.0.0.1:${web.port}/#ticket/zoom/1`;
       expect((await newest()).ticket).toEqual({ system: 'zammad', id: '22001', state: 'open', url });
       await setState(1, 'pending reminder');
-      await lose('corosync_down');
+      await lose('quorum_differs');
       expect(ticket).toMatchObject({
         state: 'pending reminder',
         notes: [expect.anything(), expect.stringContaining('Update')],
@@ -99,11 +101,11 @@ onEachDatabase('tickets', (start) => {
 
     it('get the priority of a new severity, and otherwise keep the one that a person has chosen', async () => {
       const ticket = Object.assign(zammad.tickets.get(1)!, { priority: '1 low' });
-      await lose('corosync_down');
+      await lose('quorum_differs');
       expect(ticket).toMatchObject({ priority: '1 low', notes: { length: 2 } });
       const settings = { enabled: true, severity: 'warning', afterSeconds: 0, resolveAfterSeconds: 60 };
       await app.admin.put('/v1/alert-rules/vote_lost').send(settings).expect(200);
-      await lose('corosync_down');
+      await lose('quorum_differs');
       expect(ticket.priority).toBe('2 normal');
     });
 
@@ -112,7 +114,7 @@ onEachDatabase('tickets', (start) => {
       ['only its answers show it', () => Object.assign(zammad.tickets.get(1)!, { state: 'merged' })],
     ])('stay merged if %s, and a problem that returns gets a new one', async (_, merge) => {
       await merge();
-      await lose('corosync_down');
+      await lose('quorum_differs');
       await heal();
       await lose();
       expect([...zammad.tickets.values()].map(({ state }) => state)).toEqual(['merged', 'new']);
@@ -120,7 +122,8 @@ onEachDatabase('tickets', (start) => {
 
     it('are replaced if somebody has deleted them', async () => {
       zammad.tickets.clear();
-      await app.vote({ ...LOST, findings: found('quorum_lost', 'corosync_down') });
+      await app.vote({ ...LOST, findings: found('quorum_lost', 'quorum_differs') });
+      await app.pass();
       await app.pass(301);
       await expect
         .poll(async () => (await deliveriesOf(app, `/v1/webhooks/${webhook.id}`))[0]?.log[0]?.status)

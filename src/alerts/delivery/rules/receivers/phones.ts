@@ -25,7 +25,7 @@ export const ntfy: Format = {
       // From 4,096 bytes on it would become an attachment.
       message: wholeText(message, 3_000),
       click: message.link ?? undefined,
-      sequence_id: message.data['alertId'],
+      sequence_id: message.data['incidentId'] ?? message.data['alertId'],
       ...NTFY_LOOKS[moodOf(message)],
     };
     return { url: root.href, headers: authorization(credential), body };
