@@ -198,7 +198,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     await lab.host('duo-2').powerOff();
     await expect
       .poll(async () => (await user.run('status')).out, { timeout: 90_000 })
-      .toMatch(/▲ at risk +duo +ACME GmbH +■◆│□/);
+      .toMatch(/ACME GmbH\/duo .*\n {2}duo-2 is down\. The cluster is running, but one more failure can stop it\./);
     expect([(await user.run('vote', 'duo')).exitCode, (await user.run('check', 'duo')).exitCode]).toEqual([1, 1]);
     await expect
       .poll(() => user.run('restart-safe', 'south'), { timeout: 60_000 })

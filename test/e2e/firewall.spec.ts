@@ -136,7 +136,8 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
     await expect.poll(first, PATIENTLY).toMatchObject({ code: 'firewall_drops_node', params });
     const command = `umpire firewall ${lab.arbiter.address} --customer 'O'\\''Neill & Co' --admit 10.77.9.20`;
     expect(dropped?.params['command']).toBe(command);
-    expect((await user.run('vote', 'shut')).out).toMatch(/\n\nerror: .*Umpire's own firewall .*--admit 10\.77\.9\.20`/);
+    expect((await user.run('vote', 'shut')).out).toContain('\n\nUmpire’s own firewall drops the nodes');
+    expect((await user.run('vote', 'shut')).out).toContain(`\n  ${command}\n`);
 
     const alerts = async () => (await user.json<{ items: Alert[] }>('api', 'GET', 'alerts?state=open')).items;
     const absent = async () =>
