@@ -1,4 +1,4 @@
-const LISTS = ['clusters', 'arbiters', 'customers', 'alerts', 'jobs', 'certificates', 'reports', 'audit'];
+const LISTS = ['clusters', 'arbiters', 'customers', 'incidents', 'jobs', 'certificates', 'reports', 'audit'];
 const SETTINGS = ['alerts', 'notifications', 'maintenance', 'renewal', 'ssh', 'access', 'service'];
 
 /** The address of each page, by the name of its screenshot. */

@@ -8,6 +8,7 @@ import { launchBrowser, LOOKS, SCREENSHOTS, Visitor } from '../browser/browser.t
 import { changeSettings } from '../browser/change-settings.ts';
 import { everyPage } from '../browser/every-page.ts';
 import { filterClusters, pointAtList, writeNotes } from '../browser/find-clusters.ts';
+import { handleIncident } from '../browser/handle-incident.ts';
 import { makeReport } from '../browser/make-report.ts';
 import { openMenus } from '../browser/open-menus.ts';
 import { readAudit } from '../browser/read-audit.ts';
@@ -239,6 +240,8 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await node.run('systemctl stop corosync-qdevice');
     await admin.sees('The cluster would stop. 1 of 3 votes, 2 needed');
     await admin.sees('lacks the arbiter’s vote');
+    await admin.sees('systemctl start corosync-qdevice');
+    await inspect('cluster-command');
     await admin.click('Back to now');
     await admin.sees('3 of 3 votes, 2 needed. None to spare.');
     await node.run('systemctl start corosync-qdevice');
@@ -261,9 +264,9 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await Promise.all([admin.page, ...tabs].map((tab) => tab.locator('h1 .state:not(.ok)').waitFor()));
     console.log(`seven tabs showed the power cut after ${Math.round(performance.now() - cutAt)} ms`);
     await Promise.all(tabs.map((tab) => tab.close()));
-    await admin.heading('at risk: one more failure stops it');
+    await admin.heading('at risk: hansen-pve-2 is down.');
     await admin.sees('2 of 3 votes, 2 needed');
-    await admin.sees('Bring hansen-pve-2 back');
+    await admin.sees('Check the power and the network of hansen-pve-2.');
     await admin.page.locator('span:text-is("hansen-pve-2") + .lane .risk').waitFor();
     expect(await admin.page.locator('span:text-is("hansen-pve-1") + .lane b').count()).toBe(0);
     await admin.click(/^hansen-pve-2/);
@@ -271,9 +274,9 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.click('Back to now');
   });
 
-  it('leads from a link in a mail through the identity provider to the alert', async () => {
+  it('leads from a link in a mail through the identity provider to the incident', async () => {
     const linkIn = (): string | undefined =>
-      /http:\S+\/alerts\/\S+/.exec(mail.seen[0]?.source.replaceAll('=\r\n', '') ?? '')?.[0];
+      /http:\S+\/incidents\/\S+/.exec(mail.seen[0]?.source.replaceAll('=\r\n', '') ?? '')?.[0];
     await expect.poll(linkIn, { timeout: 60_000 }).toBeDefined();
     issuer.user = { sub: 'night shift', groups: ['sales'] };
     await second.page.goto(linkIn() ?? '');
@@ -285,14 +288,11 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await second.sees('taken by night shift');
     expect(second.page.url()).toBe(linkIn());
     expect(await second.page.getByRole('link', { name: 'Reports' }).count()).toBe(0);
-    await inspect('alert', second);
+    await inspect('incident', second);
   });
 
   it('says who would not survive the next failure, also on a page for the customer', async () => {
-    await admin.open('/exposure');
-    await admin.heading('1 cluster would not survive the next failure');
-    await admin.sees(`Bring ${lab.host('hansen-pve-2').address} back`);
-    await inspect('exposure');
+    await handleIncident(admin, service.client);
     const { customerId } = await service.client.get<{ customerId: string }>(`/v1${paths.cluster}`);
     const stranger = await Visitor.of(browser, URL);
     expect(await shareStatus(admin, stranger, `/customers/${customerId}`)).toMatch(
@@ -338,7 +338,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.heading('This cluster has no vote yet');
     const storageState = await admin.page.context().storageState();
     for (const [locale, sentence, date, step] of [
-      ['de-DE', 'gefährdet: ein weiterer Ausfall', /Seit \d\d\.\d\d\.\d{4}/, 'Zertifikat signieren'],
+      ['de-DE', 'gefährdet: hansen-pve-2 ist ausgefallen', /Seit \d\d\.\d\d\.\d{4}/, 'Zertifikat signieren'],
       ['fr-FR', 'à risque', /Depuis le \d+ \S+ \d{4}/, 'Signer un certificat'],
     ] as const) {
       const visitor = await Visitor.of(browser, URL, { locale, storageState });
@@ -349,6 +349,8 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
       await inspect(`cluster-${locale}`, visitor);
       await visitor.page.locator('a[href^="/jobs/"]').first().click();
       await visitor.sees(step);
+      await visitor.open('/');
+      await inspect(`now-${locale}`, visitor);
       await visitor.page.context().close();
     }
   });
@@ -371,7 +373,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     for (const path of [
       '/',
       paths.cluster,
-      '/alerts',
+      '/incidents',
       '/jobs',
       '/certificates',
       '/audit',
@@ -409,6 +411,15 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     if ((await lab.host('hansen-pve-2').pid()) === null) await lab.host('hansen-pve-2').powerOn();
     await admin.open(paths.cluster);
     await admin.heading('ok');
+    await admin.open('/incidents');
+    await admin.page
+      .getByRole('row', { name: /^(over|resolved) hansen-pve-2 is down/ })
+      .first()
+      .waitFor();
+    await admin.open('/');
+    await inspect('now-over');
+    expect(await admin.page.locator('.incident').count()).toBe(0);
+    await admin.open(paths.cluster);
     await admin.click('Plan a change…');
     await admin.click('Take the vote away');
     await admin.fill('to confirm', 'hansen-pve');

@@ -10,10 +10,10 @@ const Shortcuts = () => (
   <Facts
     rows={[
       [t('Find'), <kbd>/</kbd>],
-      [t('Now, clusters, alerts, jobs'), <kbd>g n · g c · g a · g j</kbd>],
+      [t('Now, clusters, incidents, jobs'), <kbd>g n · g c · g i · g j</kbd>],
       [t('Next and previous row'), <kbd>j · k</kbd>],
       [t('Select the row'), <kbd>x</kbd>],
-      [t('Take the alert'), <kbd>t</kbd>],
+      [t('Take the incident'), <kbd>t</kbd>],
       [t('Help'), <kbd>?</kbd>],
       [t('Filter'), <code>{FILTER_EXAMPLE}</code>],
     ]}

@@ -2,7 +2,7 @@ import { go } from './address.ts';
 import { showHelp } from './help.tsx';
 import { showSearch } from './search.tsx';
 
-const PLACES: Readonly<Record<string, string>> = { n: '/', c: '/clusters', a: '/alerts', j: '/jobs' };
+const PLACES: Readonly<Record<string, string>> = { n: '/', c: '/clusters', i: '/incidents', j: '/jobs' };
 
 const ROW = 'tbody tr, [data-row]';
 

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { useFleet } from '../service/fleet.tsx';
+import { isOpen } from '../pages/incidents/incident-state.ts';
+import { useFleet, useOpenIncidents } from '../service/fleet.tsx';
 import { useLive } from '../service/live.ts';
 import { isMsp, may, me } from '../service/session.ts';
 import { umpire } from '../service/umpire.ts';
@@ -23,19 +24,19 @@ const Entry = ({ to, name, count }: { to: string; name: string; count?: number |
 
 const FleetEntries = () => {
   const { value: fleet } = useFleet();
+  const { value: incidents } = useOpenIncidents();
   const approvals = useLive((options) => umpire.approvals.list({ state: 'awaiting' }, options), [], {
     on: ['approval'],
     everyMs: 60_000,
   });
   return (
     <>
-      <Entry to="/" name={t('Now')} count={fleet && fleet.clusters.onboarded - fleet.clusters.byState.ok} />
-      <Entry to="/alerts" name={t('Alerts')} count={fleet && sum(fleet.alerts)} />
+      <Entry to="/" name={t('Now')} count={incidents?.filter(isOpen).length} />
       <Entry to="/clusters" name={t('Clusters')} />
-      <Entry to="/exposure" name={t('Next failure')} />
       {isMsp() && <Entry to="/arbiters" name={t('Arbiters')} />}
       {isMsp() && <Entry to="/customers" name={t('Customers')} />}
       <hr />
+      <Entry to="/incidents" name={t('Incidents')} />
       <Entry to="/jobs" name={t('Jobs')} count={fleet && sum(fleet.jobs)} />
       <Entry to="/approvals" name={t('Approvals')} count={approvals.value?.items.length} />
       <Entry to="/certificates" name={t('Certificates')} />
@@ -46,15 +47,15 @@ const FleetEntries = () => {
 
 /** On a phone, the entries are behind a button, and close again when one is chosen. */
 export const Menu = () => {
-  const [isOpen, setOpen] = useState(false);
-  useEffect(() => setOpen(false), [address.value]);
+  const [isShown, setShown] = useState(false);
+  useEffect(() => setShown(false), [address.value]);
   const version = useLive(() => umpire.service.health(), []).value?.version;
   return (
-    <nav class={`menu ${isOpen ? 'open' : ''}`} aria-label={t('Main menu')}>
+    <nav class={`menu ${isShown ? 'open' : ''}`} aria-label={t('Main menu')}>
       <strong>
         Umpire <small>{version}</small>
       </strong>
-      <button class="toggle" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      <button class="toggle" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
         {t('Menu')}
       </button>
       {may('read') && <FleetEntries />}

@@ -6,7 +6,7 @@ export { NewArbiterPage } from '../pages/arbiters/new-arbiter.tsx';
 export { AuditPage } from '../pages/audit.tsx';
 export { CertificatesPage } from '../pages/certificates/certificates.tsx';
 export { CustomerPage, CustomersPage } from '../pages/customers.tsx';
-export { ExposurePage } from '../pages/fleet/exposure.tsx';
+export { IncidentsPage } from '../pages/incidents/incidents.tsx';
 export { CampaignPage } from '../pages/jobs/campaign.tsx';
 export { JobPage } from '../pages/jobs/job.tsx';
 export { JobsPage } from '../pages/jobs/jobs.tsx';

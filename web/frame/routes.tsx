@@ -1,14 +1,16 @@
 import type { ComponentType } from 'preact';
-import { AlertPage, AlertsPage } from '../pages/alerts/alerts.tsx';
+import { useEffect } from 'preact/hooks';
 import { ClusterPage } from '../pages/cluster/cluster.tsx';
 import { ClustersPage } from '../pages/fleet/clusters.tsx';
 import { NowPage } from '../pages/fleet/now.tsx';
+import { AlertPage } from '../pages/incidents/alerts.tsx';
+import { IncidentPage } from '../pages/incidents/incident.tsx';
 import { Waiting } from '../parts/findings.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { useLive } from '../service/live.ts';
 import { may } from '../service/session.ts';
 import { t } from '../words/translate.ts';
-import { address } from './address.ts';
+import { address, go } from './address.ts';
 import type * as RarePages from './rare-pages.ts';
 import { GoPage } from './search.tsx';
 
@@ -20,13 +22,18 @@ const rare = (name: keyof typeof RarePages) => (props: { id: string; kind: strin
   return Page ? <Page {...props} /> : <Waiting error={error} />;
 };
 
+/** For bookmarks of pages whose content is now on the first one. */
+const FormerPage = () => {
+  useEffect(() => go('/', 'replaceState'), []);
+  return null;
+};
+
 /** A page gets the first `*` of its route as `id`, and the second as `kind`. */
 const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }>>> = {
   '/': NowPage,
   '/clusters': ClustersPage,
   '/clusters/*': ClusterPage,
   '/clusters/*/plan/*': rare('ClusterPlanPage'),
-  '/exposure': rare('ExposurePage'),
   '/onboard': rare('OnboardPage'),
   '/arbiters': rare('ArbitersPage'),
   '/arbiters/new': rare('NewArbiterPage'),
@@ -34,7 +41,8 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/arbiters/*/plan/*': rare('ArbiterPlanPage'),
   '/customers': rare('CustomersPage'),
   '/customers/*': rare('CustomerPage'),
-  '/alerts': AlertsPage,
+  '/incidents': rare('IncidentsPage'),
+  '/incidents/*': IncidentPage,
   '/alerts/*': AlertPage,
   '/jobs': rare('JobsPage'),
   '/jobs/*': rare('JobPage'),
@@ -47,6 +55,8 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/settings': rare('SettingsPage'),
   '/settings/*': rare('SettingsPage'),
   '/go/*': GoPage,
+  '/alerts': FormerPage,
+  '/exposure': FormerPage,
 };
 
 const decoded = (part: string): string =>

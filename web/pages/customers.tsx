@@ -86,7 +86,9 @@ const Counts = ({ of: { counts } }: { of: Counted }) => (
   <span class="row">
     {counts.length === 0 && <span class="soft">{t('no cluster')}</span>}
     {counts.map(({ state, clusters }) => (
-      <State is={state}>{`${number(clusters)} ${STATES[state][1]}`}</State>
+      <State is={state}>
+        {state === 'registered' ? t('{n} without a vote', { n: clusters }) : `${number(clusters)} ${STATES[state][1]}`}
+      </State>
     ))}
   </span>
 );

@@ -29,7 +29,7 @@ const reportFields = ({ customerId, kind }: Partial<NewReport> = {}): (Field | f
 ];
 
 /** @param next the page to show afterwards */
-export const createReport = (given: Partial<NewReport>, next?: string): void => {
+const createReport = (given: Partial<NewReport>, next?: string): void => {
   const today = iso(serviceNow()).slice(0, 10);
   ask<NewReport>(t('Create a report'), {
     fields: [

@@ -2,17 +2,30 @@ import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { useLive, type Live } from './live.ts';
 import { staleSummary } from './stale.ts';
-import { umpire, type FleetSummary } from './umpire.ts';
+import { firstOf, umpire, type FleetSummary, type Incident } from './umpire.ts';
 
-const Fleet = createContext<Live<FleetSummary>>({ value: undefined, error: undefined, isStale: false });
+const UNREAD = { value: undefined, error: undefined, isStale: false };
+const Fleet = createContext<Live<FleetSummary>>(UNREAD);
+const Incidents = createContext<Live<Incident[]>>(UNREAD);
 
-/** Reads the summary of the fleet once for the menu and the page, so that they always agree. */
+/** All of them, because the newest warnings must not push out what is critical. */
+const readOpenIncidents = async (options: { signal: AbortSignal }): Promise<Incident[]> =>
+  (await firstOf(Infinity, (page) => umpire.incidents.list({ state: 'open', ...page }, options))).items;
+
+/** Reads the summary of the fleet and its open incidents once for the menu and the page, so that they always agree. */
 export const WithFleet = ({ children }: { children: ComponentChildren }) => {
   const summary = useLive((options) => umpire.fleet.summary(options), [], {
     on: ['vote', 'cluster', 'arbiter', 'job', 'alert'],
     whenStale: staleSummary,
   });
-  return <Fleet.Provider value={summary}>{children}</Fleet.Provider>;
+  const incidents = useLive(readOpenIncidents, [], { on: ['incident'] });
+  return (
+    <Fleet.Provider value={summary}>
+      <Incidents.Provider value={incidents}>{children}</Incidents.Provider>
+    </Fleet.Provider>
+  );
 };
 
 export const useFleet = (): Live<FleetSummary> => useContext(Fleet);
+
+export const useOpenIncidents = (): Live<Incident[]> => useContext(Incidents);

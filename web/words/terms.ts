@@ -36,6 +36,8 @@ export const STATES = {
   error: ['serious', t('error')],
   warning: ['risk', t('warning')],
   info: ['unknown', t('note')],
+  cleared: ['ok', t('over')],
+  closed: ['unknown', t('closed')],
   resolved: ['ok', t('resolved')],
   muted: ['unknown', t('muted')],
   met: ['ok', t('passed')],

@@ -40,7 +40,8 @@ const openFirstPage = async ({ page }: Visitor): Promise<number> => {
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('Performance.enable');
   await page.goto(`/#token=${TOKEN}`);
-  for (const part of ['.field figure', 'tbody a']) await page.locator(part).first().waitFor();
+  await page.locator('.field figure').first().waitFor();
+  await page.locator('.waiting').first().waitFor({ state: 'detached' });
   const { metrics } = await devTools.send('Performance.getMetrics');
   return 1_000 * (metrics.find(({ name }) => name === 'ProcessTime')?.value ?? NaN);
 };

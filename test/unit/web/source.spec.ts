@@ -22,6 +22,8 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'renewalPolicies.update',
     'certificates.ofCluster',
     'customers.getByRef',
+    'alerts.update',
+    'fleet.exposure',
   ],
   'called through a variable': ['webhooks', 'mailRecipients'].flatMap((noun) =>
     ['test', 'deliveries', 'redeliver'].map((verb) => `${noun}.${verb}`),

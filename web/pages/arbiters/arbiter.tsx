@@ -2,6 +2,7 @@ import { link } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { ConformanceSection } from '../../parts/conformance.tsx';
+import { FoldedFindings, sentencesOf } from '../../parts/diagnosis.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { ClusterLink, CustomerLink } from '../../parts/links.tsx';
@@ -10,9 +11,10 @@ import { State } from '../../parts/state.tsx';
 import { List, Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { may } from '../../service/session.ts';
-import { umpire } from '../../service/umpire.ts';
+import { umpire, type Diagnosis } from '../../service/umpire.ts';
 import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
+import { DoNow } from '../incidents/do-now.tsx';
 import { JobList } from '../jobs/jobs.tsx';
 import { chooseArbiterChange, chooseInstanceChange } from './arbiter-changes.tsx';
 import { useInstanceStates } from './arbiter-state.ts';
@@ -108,25 +110,38 @@ const Clients = ({ id }: { id: string }) => (
 export const ArbiterPage = ({ id }: { id: string }) => {
   const { value: arbiter, error } = useLive((options) => umpire.arbiters.get(id, options), [], { on: ['arbiter'] });
   const stateOf = useInstanceStates();
+  const { value: diagnosis = null } = useLive<Diagnosis | null>(
+    async (options) => (await umpire.arbiters.diagnosis(id, options)).diagnosis,
+    [],
+    { on: ['arbiter', 'vote', 'incident'], whenStale: () => null },
+  );
   if (!arbiter) return <Waiting error={error} />;
   const { state, findings } = stateOf(arbiter.instances);
   const standby = arbiter.standbyForName && `${t('Standby for')} ${arbiter.standbyForName}`;
+  const place = [arbiter.address, standby].filter(Boolean).join(' · ');
+  const sentences = diagnosis && sentencesOf(diagnosis);
   return (
     <>
       <Heading
         above={<a href="/arbiters">{t('Arbiters')}</a>}
-        state={state}
-        title={arbiter.name}
-        lead={[arbiter.address, standby].filter(Boolean).join(' · ')}
+        name={sentences ? `${arbiter.name} · ${place}` : undefined}
+        state={diagnosis && state === 'ok' ? 'degraded' : state}
+        title={sentences?.what ?? arbiter.name}
+        lead={sentences?.meaning ?? place}
       >
         <Action to={link('/clusters', { arbiterId: id })}>{t('Clusters')}</Action>
         <Action needs="operate" opens={() => chooseArbiterChange(arbiter)}>
           {t('Plan a change…')}
         </Action>
       </Heading>
-      <Findings of={findings} />
       <div class="grid">
         <div>
+          <DoNow
+            isAbout={({ arbiterId, customerId }) => arbiterId === id && customerId === null}
+            diagnosis={diagnosis}
+            tone={state === 'unreachable' ? 'lost' : 'risk'}
+          />
+          <FoldedFindings of={findings} />
           <Restart id={id} />
           <Section title={t('qnetd')}>
             <Table

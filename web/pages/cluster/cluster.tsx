@@ -3,7 +3,8 @@ import { AboutCustomer } from '../../parts/about-customer.tsx';
 import { Action } from '../../parts/action.tsx';
 import { pathOf, Terminal } from '../../parts/command.tsx';
 import { ConformanceSection } from '../../parts/conformance.tsx';
-import { Findings, Prose, Waiting } from '../../parts/findings.tsx';
+import { FoldedFindings, sentencesOf } from '../../parts/diagnosis.tsx';
+import { Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { ArbiterLink, CustomerLink } from '../../parts/links.tsx';
 import { Facts, Section } from '../../parts/section.tsx';
@@ -14,40 +15,22 @@ import { staleVote } from '../../service/stale.ts';
 import { umpire, type Cluster, type Vote } from '../../service/umpire.ts';
 import { age, day, dayAndTime } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
-import { causesOf, meaningOf } from '../../words/vote-words.ts';
-import { AlertActions, titleOf } from '../alerts/alert-actions.tsx';
+import { survives } from '../../words/vote-words.ts';
+import { DoNow } from '../incidents/do-now.tsx';
 import { JobList } from '../jobs/jobs.tsx';
 import { chooseClusterChange } from './cluster-changes.tsx';
 import { History } from './history.tsx';
 import { Nodes } from './nodes.tsx';
 import { Seats } from './seats.tsx';
 
-const DoNow = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
-  const open = useLive((options) => umpire.alerts.list({ clusterId: cluster.id, state: 'open' }, options), [], {
-    on: ['alert'],
-  });
-  const alerts = open.value?.items ?? [];
-  const causes = vote.state === 'ok' ? [] : causesOf(vote, cluster);
-  if (causes.length + alerts.length === 0) return null;
-  return (
-    <Section title={t('Do now')} tone={vote.state === 'lost' ? 'lost' : 'risk'} class="first">
-      {causes.length > 0 && (
-        <ol>
-          {causes.map(({ advice }) => (
-            <li>
-              <Prose text={advice} />
-            </li>
-          ))}
-        </ol>
-      )}
-      {alerts.map((alert) => (
-        <a href={`/alerts/${alert.id}`} class="soft">
-          {titleOf(alert)}
-        </a>
-      ))}
-      {alerts.length > 0 && <AlertActions alerts={alerts} />}
-    </Section>
-  );
+const headingOf = ({ state, since, diagnosis, lossesSurvived }: Vote): { title: string; lead: string } => {
+  const when = since ? t('Since {time} ({age}).', { time: dayAndTime(since), age: age(since) }) : '';
+  if (diagnosis) {
+    const { what, meaning } = sentencesOf(diagnosis);
+    return { title: what, lead: `${meaning} ${when}` };
+  }
+  const title = state === 'ok' ? survives(lossesSurvived.withArbiter ?? 0) : t('there is no recent information');
+  return { title, lead: when };
 };
 
 const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
@@ -92,19 +75,12 @@ export const ClusterPage = ({ id }: { id: string }) => {
   });
   if (!cluster || !vote) return <Waiting error={error} />;
   const isOnboarded = cluster.state === 'onboarded';
-  const since = vote.since && t('Since {time} ({age}).', { time: dayAndTime(vote.since), age: age(vote.since) });
-  const lead = [...(vote.state === 'ok' ? [] : causesOf(vote, cluster).map(({ what }) => what)), since]
-    .filter(Boolean)
-    .join(' ');
-  const findings = [...vote.findings, ...cluster.findings];
   return (
     <>
       <Heading
         above={<CustomerLink of={cluster} />}
         name={cluster.name}
-        {...(isOnboarded
-          ? { state: vote.state, title: meaningOf(vote), lead }
-          : { title: t('This cluster has no vote yet') })}
+        {...(isOnboarded ? { state: vote.state, ...headingOf(vote) } : { title: t('This cluster has no vote yet') })}
       >
         {!isOnboarded && (
           <Action needs="operate" class="primary" to={link('/onboard', { clusterId: id })}>
@@ -118,12 +94,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
       <div class="grid">
         <div>
           {isOnboarded && <Seats cluster={cluster} vote={vote} />}
-          {findings.length > 0 && (
-            <details class="sheet section">
-              <summary>{t('What Umpire found ({n})', { n: findings.length })}</summary>
-              <Findings of={findings} />
-            </details>
-          )}
+          <FoldedFindings of={[...vote.findings, ...cluster.findings]} />
           {isOnboarded && <History cluster={cluster} vote={vote} />}
           <Section title={t('Changes')}>
             <JobList only={{ clusterId: id }} step={4} />
@@ -131,7 +102,11 @@ export const ClusterPage = ({ id }: { id: string }) => {
           <Nodes cluster={cluster} />
         </div>
         <div>
-          {isOnboarded && <DoNow cluster={cluster} vote={vote} />}
+          <DoNow
+            isAbout={({ clusterId }) => clusterId === id}
+            diagnosis={isOnboarded ? vote.diagnosis : null}
+            tone={vote.state === 'lost' ? 'lost' : 'risk'}
+          />
           <ClusterFacts cluster={cluster} vote={vote} />
           <AboutCustomer id={cluster.customerId} />
           {isOnboarded && (

@@ -3,16 +3,14 @@ import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { ArbiterLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
-import { State } from '../../parts/state.tsx';
 import { Tally } from '../../parts/tally.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire, type FleetSummary } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { ClusterList } from './clusters.tsx';
 import { FleetField } from './fleet-field.tsx';
-import { Trouble } from './trouble.tsx';
+import { OpenIncidents } from './open-incidents.tsx';
 
 const headlineOf = ({ clusters: { onboarded, byState } }: FleetSummary, isStale: boolean) => {
   const n = onboarded - byState.ok;
@@ -36,26 +34,6 @@ const headlineOf = ({ clusters: { onboarded, byState } }: FleetSummary, isStale:
       }),
   } as const;
 };
-
-const OtherTrouble = ({ summary: { arbiters, jobs } }: { summary: FleetSummary }) => (
-  <>
-    {[...Map.groupBy(arbiters?.notOk ?? [], ({ arbiterId }) => arbiterId).values()].slice(0, 5).map(
-      ([first]) =>
-        first && (
-          <p class="sheet call risk bar">
-            <State is={first.state} /> <ArbiterLink of={first} /> <span lang="en">{first.findings[0]?.message}</span>
-          </p>
-        ),
-    )}
-    {jobs.frozen > 0 && (
-      <p class="sheet call risk bar">
-        <a href="/jobs?state=frozen">
-          {t('{n} job is frozen and needs you.|{n} jobs are frozen and need you.', { n: jobs.frozen })}
-        </a>
-      </p>
-    )}
-  </>
-);
 
 const Welcome = () => (
   <>
@@ -101,10 +79,9 @@ export const NowPage = () => {
           </Action>
         </Heading>
       )}
-      {!isStale && <OtherTrouble summary={summary} />}
-      {byState.ok < onboarded && <Trouble />}
-      {onboarded > 1 && <FleetField />}
-      {(onboarded > 0 || hasRegistered) && <ClusterList step={20} />}
+      <OpenIncidents hasTrouble={byState.ok < onboarded} />
+      {onboarded > 0 && <FleetField />}
+      {hasRegistered && <ClusterList step={20} />}
       <Terminal args={['status']} />
     </>
   );

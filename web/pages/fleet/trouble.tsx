@@ -1,89 +1,62 @@
 import { link } from '../../frame/address.ts';
-import { Prose } from '../../parts/findings.tsx';
-import { Age } from '../../parts/section.tsx';
+import { Advice, sentencesOf } from '../../parts/diagnosis.tsx';
+import { Age, Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
-import { Tally } from '../../parts/tally.tsx';
 import { useLive } from '../../service/live.ts';
-import { umpire, type Alert, type ClusterWithVote } from '../../service/umpire.ts';
+import { umpire, type ClusterWithVote } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
-import { causesOf, meaningOf } from '../../words/vote-words.ts';
-import { whoHas } from '../alerts/alert-actions.tsx';
 
-const MOST_CLUSTERS = 20;
+const MOST_CLUSTERS = 50;
 const MOST_LINES = 6;
-const MOST_NAMES = 3;
+const NOT_OK = { state: 'not-ok', sort: 'trouble' } as const;
 
-/** One cause, one line: a customer's clusters with the same findings since the same minute. */
-const causeOf = ({ customerId, vote }: ClusterWithVote): string =>
-  JSON.stringify([
-    customerId,
-    vote?.state,
-    vote?.votes,
-    vote?.since?.slice(0, 16),
-    vote?.findings.map(({ code }) => code),
-  ]);
-
-const Line = ({ clusters, alerts }: { clusters: readonly ClusterWithVote[]; alerts: readonly Alert[] }) => {
-  const [first] = clusters;
-  if (!first?.vote) return null;
-  const { vote } = first;
-  const [cause] = causesOf(vote, first);
-  const handled = alerts.find(({ clusterId, takenBy, ticket }) => clusterId === first.id && (takenBy ?? ticket));
-  const more = clusters.length - MOST_NAMES;
+/** @param clusters those whose diagnoses have the same key */
+const Line = ({ clusters: [first, ...others] }: { clusters: readonly ClusterWithVote[] }) => {
+  if (!first?.vote?.diagnosis) return null;
+  const { state, since, diagnosis } = first.vote;
+  const { what, meaning } = sentencesOf(diagnosis);
   return (
     <li data-row>
-      <State is={vote.state} />
+      <State is={state} />
       <span>
-        {clusters.slice(0, MOST_NAMES).map(({ id, name }, at) => (
-          <>
-            {at > 0 && ', '}
-            <a href={`/clusters/${id}`}>{name}</a>
-          </>
-        ))}
-        {more > 0 && <a href={link('/clusters', { customerId: first.customerId, state: 'not-ok' })}> +{more}</a>}
+        <a href={`/clusters/${first.id}`}>{first.name}</a>{' '}
+        {others.length > 0 && <a href={link('/clusters', NOT_OK)}>{t('and others')}</a>}
         <small>{first.customerName}</small>
       </span>
-      <Tally votes={vote.votes} deviceVotes={first.device?.votes ?? 0} />
-      <p>
-        <strong class="sentence">{meaningOf(vote)}.</strong> {cause?.what}
-        <small>
-          <Prose text={cause?.advice ?? ''} />
-        </small>
-      </p>
+      <div>
+        <p>
+          <strong>{what}</strong> {meaning}
+        </p>
+        <Advice of={diagnosis} />
+      </div>
       <span class="soft">
-        <Age of={vote.since} />
-        <small>{handled && whoHas(handled)}</small>
+        <Age of={since} />
       </span>
     </li>
   );
 };
 
-const readTrouble = async (options: { signal: AbortSignal }) => {
-  const { items, total } = await umpire.clusters.list(
-    { state: 'not-ok', sort: 'trouble', limit: MOST_CLUSTERS },
-    options,
+/** Clusters that are not ok but have no incident: it has not opened yet, they are in maintenance, or the rule is off. */
+export const Trouble = ({ except: incidentKeys }: { except: readonly string[] }) => {
+  const { value, isStale } = useLive(
+    (options) => umpire.clusters.list({ ...NOT_OK, limit: MOST_CLUSTERS }, options),
+    [],
+    { on: ['vote', 'cluster'] },
   );
-  const lines = [...Map.groupBy(items, causeOf).values()].slice(0, MOST_LINES);
-  const clusterIds = lines.map(([first]) => first?.id).join();
-  const alerts = clusterIds ? (await umpire.alerts.list({ state: 'open', clusterIds }, options)).items : [];
-  return { lines, total, alerts };
-};
-
-/** What is broken, how urgent it is, and what to do. */
-export const Trouble = () => {
-  const { value, isStale } = useLive(readTrouble, [], { on: ['vote', 'cluster', 'alert'] });
-  if (isStale || !value?.lines.length) return null;
-  const { lines, total, alerts } = value;
+  if (isStale || !value) return null;
+  const lines = [...Map.groupBy(value.items, ({ vote }) => vote?.diagnosis?.key)].filter(
+    ([key]) => key !== undefined && !incidentKeys.includes(key),
+  );
+  const all = <a href={link('/clusters', NOT_OK)}>{t('All {n} clusters that are not ok', { n: value.total })}</a>;
+  const hasMore = lines.length > MOST_LINES || value.nextCursor !== null;
+  if (lines.length === 0) return hasMore ? <p>{all}</p> : null;
   return (
-    <ul class="needs sheet" aria-label={t('Need attention')}>
-      {lines.map((clusters) => (
-        <Line key={clusters[0]?.id} clusters={clusters} alerts={alerts} />
-      ))}
-      {lines.flat().length < total && (
-        <li class="all">
-          <a href="/clusters?state=not-ok&sort=trouble">{t('Show all {n}', { n: total })}</a>
-        </li>
-      )}
-    </ul>
+    <Section title={t('Not ok, but without an incident')} actions={hasMore && all}>
+      <ul class="needs">
+        {lines.slice(0, MOST_LINES).map(([key, clusters]) => (
+          <Line key={key} clusters={clusters} />
+        ))}
+      </ul>
+    </Section>
   );
 };

@@ -1,0 +1,21 @@
+import { expect } from 'vitest';
+import type { Client } from '../e2e/client.ts';
+import type { Visitor } from './browser.ts';
+
+/** "Now" shows the dead node once, as an incident that takes a note and that the link of its alert leads to. */
+export const handleIncident = async (admin: Visitor, client: Client): Promise<void> => {
+  await admin.open('/');
+  await admin.sees('Would not survive another failure: hansen-pve (Bäckerei Hansen)');
+  expect(await admin.page.getByText('hansen-pve-2 is down.').count()).toBe(1);
+  await admin.click('Note');
+  await admin.fill(/^Note/, 'Jens is on his way');
+  await admin.click('Save');
+  await admin.sees(/taken by night shift.*Jens is on his way/);
+  const { items } = await client.get<{ items: { id: string; incidentId: string }[] }>('/v1/alerts?state=open');
+  await admin.open(`/alerts/${items[0]?.id}`);
+  await admin.heading('hansen-pve-2 is down.');
+  expect(admin.page.url()).toContain(`/incidents/${items[0]?.incidentId}`);
+  expect(await admin.page.getByText('Next failure stops the cluster').count()).toBe(0);
+  await admin.page.getByText('Its alerts').click();
+  await admin.sees('Next failure stops the cluster');
+};

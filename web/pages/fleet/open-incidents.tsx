@@ -1,0 +1,41 @@
+import { useState } from 'preact/hooks';
+import { Waiting } from '../../parts/findings.tsx';
+import { useOpenIncidents } from '../../service/fleet.tsx';
+import type { Incident } from '../../service/umpire.ts';
+import { t } from '../../words/translate.ts';
+import { ClearedLine, IncidentCard } from '../incidents/incident-card.tsx';
+import { isOpen } from '../incidents/incident-state.ts';
+import { Trouble } from './trouble.tsx';
+
+const MOST_CARDS = 10;
+const MOST_CLEARED = 3;
+const SEVERITIES = ['critical', 'error', 'warning', 'info'];
+
+/** Among equals the oldest comes first, so that a new one moves no button under the pointer. */
+const byUrgency = (a: Incident, b: Incident): number =>
+  SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) || a.id.localeCompare(b.id);
+
+export const OpenIncidents = ({ hasTrouble }: { hasTrouble: boolean }) => {
+  const { value: incidents, error, isStale } = useOpenIncidents();
+  const [most, setMost] = useState(MOST_CARDS);
+  if (!incidents) return <Waiting error={error} />;
+  if (isStale) return null;
+  const open = incidents.filter(isOpen).toSorted(byUrgency);
+  const cleared = incidents.filter((one) => !isOpen(one)).slice(0, MOST_CLEARED);
+  return (
+    <>
+      {open.slice(0, most).map((incident) => (
+        <IncidentCard key={incident.id} of={incident} />
+      ))}
+      {open.length > most && (
+        <div class="acts">
+          <button onClick={() => setMost(Infinity)}>{t('Show all {n}', { n: open.length })}</button>
+        </div>
+      )}
+      {hasTrouble && <Trouble except={open.map(({ key }) => key)} />}
+      {cleared.map((incident) => (
+        <ClearedLine key={incident.id} of={incident} />
+      ))}
+    </>
+  );
+};

@@ -1,0 +1,39 @@
+import { Advice, sentencesOf } from '../../parts/diagnosis.tsx';
+import { Section } from '../../parts/section.tsx';
+import { useOpenIncidents } from '../../service/fleet.tsx';
+import type { Diagnosis, Incident } from '../../service/umpire.ts';
+import type { Tone } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
+import { IncidentActions } from './incident-actions.tsx';
+import { isOpen, whoHas } from './incident-state.ts';
+
+interface DoNowProps {
+  /** Chooses the incidents that belong on this page. */
+  readonly isAbout: (incident: Incident) => boolean;
+  readonly diagnosis: Diagnosis | null;
+  readonly tone: Tone;
+}
+
+/** On the page of a cluster or an arbiter: what to do, who is doing it, and its other incidents. */
+export const DoNow = ({ isAbout, diagnosis, tone }: DoNowProps) => {
+  const open = useOpenIncidents().value?.filter(isOpen) ?? [];
+  const own = open.find(({ key }) => key === diagnosis?.key);
+  const others = open.filter((one) => one !== own && isAbout(one));
+  if (!diagnosis && others.length === 0) return null;
+  return (
+    <Section title={t('Do now')} tone={tone} class="first">
+      {diagnosis && <Advice of={diagnosis} />}
+      {own && (
+        <>
+          <p class="soft">
+            <a href={`/incidents/${own.id}`}>{t('Incident')}</a> · {whoHas(own) || t('unassigned')}
+          </p>
+          <IncidentActions of={own} />
+        </>
+      )}
+      {others.map((other) => (
+        <a href={`/incidents/${other.id}`}>{sentencesOf(other.diagnosis).what}</a>
+      ))}
+    </Section>
+  );
+};

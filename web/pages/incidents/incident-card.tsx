@@ -1,0 +1,44 @@
+import { Advice, sentencesOf } from '../../parts/diagnosis.tsx';
+import { Age } from '../../parts/section.tsx';
+import { State } from '../../parts/state.tsx';
+import type { Incident } from '../../service/umpire.ts';
+import { age } from '../../words/format.ts';
+import { STATES } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
+import { AffectedLine } from './affected.tsx';
+import { IncidentActions } from './incident-actions.tsx';
+import { whoHas } from './incident-state.ts';
+
+/** What is broken, what that means, what to do, and for whom. */
+export const IncidentCard = ({ of: incident }: { of: Incident }) => {
+  const { id, severity, diagnosis, since, note } = incident;
+  const { what, meaning } = sentencesOf(diagnosis);
+  return (
+    <article class={`sheet section incident ${STATES[severity][0]}`} data-row>
+      <div>
+        <h2>
+          <a href={`/incidents/${id}`}>{what}</a>
+        </h2>
+        <p>{meaning}</p>
+      </div>
+      <Advice of={diagnosis} />
+      <AffectedLine of={incident} />
+      <footer class="row">
+        <State is={severity} />
+        <span class="soft">
+          <Age of={since} /> · {whoHas(incident) || t('unassigned')} {note && `· ${note}`}
+        </span>
+        <IncidentActions of={incident} />
+      </footer>
+    </article>
+  );
+};
+
+/** Its sentence is no longer true, so it is only quoted. */
+export const ClearedLine = ({ of: { id, diagnosis, clearedAt } }: { of: Incident }) => (
+  <p class="sheet bar soft" data-row>
+    <State is="cleared" />
+    <a href={`/incidents/${id}`}>{t('Was: {what}', { what: sentencesOf(diagnosis).what })}</a>
+    <span class="end">{clearedAt && t('{age} ago', { age: age(clearedAt) })}</span>
+  </p>
+);

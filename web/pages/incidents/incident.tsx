@@ -1,0 +1,93 @@
+import { AboutCustomer } from '../../parts/about-customer.tsx';
+import { Advice, sentencesOf } from '../../parts/diagnosis.tsx';
+import { Waiting } from '../../parts/findings.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { SubjectLink } from '../../parts/links.tsx';
+import { Facts, Section, When } from '../../parts/section.tsx';
+import { useLive } from '../../service/live.ts';
+import { umpire, type Incident } from '../../service/umpire.ts';
+import { dayAndTime } from '../../words/format.ts';
+import { STATES } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
+import { AffectedClusters } from './affected.tsx';
+import { FoldedAlerts } from './alerts.tsx';
+import { IncidentActions } from './incident-actions.tsx';
+import { isOpen, stateOf, whoHas } from './incident-state.ts';
+
+const RESOLUTIONS = {
+  healthy: (time: string) => t('Resolved on {time}.', { time }),
+  merged: (time: string) => t('Closed on {time}, because its alerts moved to another incident.', { time }),
+  disabled: (time: string) => t('Closed on {time}, because its alert rule was switched off.', { time }),
+  gone: (time: string) => t('Closed on {time}, because Umpire no longer watches what it was about.', { time }),
+};
+
+const leadOf = ({ diagnosis, clearedAt, resolvedAt, resolution }: Incident): string => {
+  if (resolvedAt && resolution) return RESOLUTIONS[resolution](dayAndTime(resolvedAt));
+  return clearedAt
+    ? t('The cause ended on {time}. The incident closes soon, unless the cause returns.', {
+        time: dayAndTime(clearedAt),
+      })
+    : sentencesOf(diagnosis).meaning;
+};
+
+const IncidentFacts = ({ of: incident }: { of: Incident }) => {
+  const { since, clearedAt, resolvedAt, ticket, note, clusterId, arbiterName, customerId } = incident;
+  const endedAt = clearedAt ?? resolvedAt;
+  return (
+    <Section title={t('Facts')}>
+      <Facts
+        rows={[
+          [t('Where'), (clusterId ?? arbiterName ?? customerId) && <SubjectLink of={incident} />],
+          [t('Since'), <When at={since} />],
+          [t('Until'), endedAt && <When at={endedAt} />],
+          [t('Who'), whoHas(incident) || t('unassigned')],
+          [
+            t('Ticket'),
+            ticket?.url && (
+              <a href={ticket.url} rel="noreferrer">
+                {ticket.id}
+              </a>
+            ),
+          ],
+          [t('Note'), note],
+        ]}
+      />
+    </Section>
+  );
+};
+
+export const IncidentPage = ({ id }: { id: string }) => {
+  const {
+    value: incident,
+    error,
+    isStale,
+  } = useLive((options) => umpire.incidents.get(id, options), [], { on: ['incident'] });
+  if (!incident) return <Waiting error={error} />;
+  const { what } = sentencesOf(incident.diagnosis);
+  return (
+    <>
+      <Heading
+        above={<a href="/incidents">{t('Incidents')}</a>}
+        state={isStale && incident.state === 'open' ? 'unknown' : stateOf(incident)}
+        title={isOpen(incident) ? what : t('Was: {what}', { what })}
+        lead={leadOf(incident)}
+      />
+      <div class="grid">
+        <div>
+          {isOpen(incident) && (
+            <Section title={t('Do now')} tone={STATES[incident.severity][0]}>
+              <Advice of={incident.diagnosis} />
+              <IncidentActions of={incident} />
+            </Section>
+          )}
+          <AffectedClusters of={incident} />
+          <FoldedAlerts incidentId={id} />
+        </div>
+        <div>
+          <IncidentFacts of={incident} />
+          <AboutCustomer id={incident.customerId} />
+        </div>
+      </div>
+    </>
+  );
+};
