@@ -187,13 +187,14 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.settled();
     await admin.page.getByRole('button', { name: 'Add' }).last().click();
     await admin.fill('E-mail address', 'noc@msp.example');
+    await admin.page.getByLabel('Language').selectOption('Français');
     await inspect('dialog');
     await admin.click('Save and send a test');
     await admin.sees('The receiver has accepted a test message.');
     await inspect('receiver-tested');
     await admin.click('Close');
     expect(mail.seen.splice(0)).toMatchObject([{ to: ['noc@msp.example'] }]);
-    await admin.sees('noc@msp.example');
+    await admin.page.getByRole('row', { name: /noc@msp.example Français/ }).waitFor();
     await admin.page.getByText('Nobody would hear').waitFor({ state: 'detached' });
     await admin.open('/settings/alerts');
     await admin.page

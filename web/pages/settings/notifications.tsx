@@ -8,25 +8,38 @@ import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
 import { useFleet } from '../../service/fleet.tsx';
 import { umpire, type NewMailRecipient, type SecretRotation, type Webhook } from '../../service/umpire.ts';
-import { t } from '../../words/translate.ts';
+import { language, LANGUAGES, t } from '../../words/translate.ts';
 import { sendTest, type Receivers } from './receiver-test.tsx';
 import { receiverFields, RECEIVERS, requestOf, type ReceiverValues } from './receivers.ts';
 
-const eventsField = (value?: readonly string[] | null): Field => ({
-  name: 'events',
-  label: t('Events'),
-  type: 'several',
-  options: {
-    'alert.opened': t('An alert opens'),
-    'alert.updated': t('An alert changes'),
-    'alert.resolved': t('An alert is resolved'),
-    'report.ready': t('A report is ready'),
-    'audit.damaged': t('The audit log is damaged'),
-    'audit.checkpoint': t('A checkpoint of the audit log is signed'),
-  },
-  hint: t('If you choose none, it gets all except checkpoints.'),
-  value,
-});
+const ALERT_EVENTS = {
+  'alert.opened': t('An alert opens'),
+  'alert.updated': t('An alert changes'),
+  'alert.resolved': t('An alert is resolved'),
+};
+
+/** Only the generic format gets single alerts. For every other receiver, a choice of alerts stands for their incidents. */
+const eventsField = (format: Webhook['format'] | 'mail', value?: readonly string[] | null): Field => {
+  const getsAlerts = format === 'umpire';
+  return {
+    name: 'events',
+    label: t('Events'),
+    type: 'several',
+    options: {
+      'incident.opened': t('An incident opens'),
+      'incident.updated': t('An incident changes'),
+      'incident.resolved': t('An incident is resolved'),
+      ...(getsAlerts && ALERT_EVENTS),
+      'report.ready': t('A report is ready'),
+      'audit.damaged': t('The audit log is damaged'),
+      'audit.checkpoint': t('A checkpoint of the audit log is signed'),
+    },
+    hint: getsAlerts
+      ? t('If you choose none, it gets all except incidents and checkpoints.')
+      : t('If you choose none, it gets all except checkpoints.'),
+    value: getsAlerts ? value : value?.map((event) => event.replace('alert.', 'incident.')),
+  };
+};
 
 const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
   show(
@@ -72,7 +85,7 @@ const NameAndProblem = ({ webhook: { name, format, disabledBy, rejection } }: { 
 const addWebhook = (format: Webhook['format']): void =>
   ask<ReceiverValues>(RECEIVERS[format].name, {
     fields: [...receiverFields(format), customerField()],
-    rarely: [eventsField()],
+    rarely: [eventsField(format)],
     button: t('Save and send a test'),
     submit: async (values) => {
       const { id, secret } = await umpire.webhooks.create({ format, ...requestOf(values) });
@@ -87,8 +100,12 @@ const addWebhook = (format: Webhook['format']): void =>
 
 const addRecipient = (): void =>
   ask<NewMailRecipient>(t('E-mail'), {
-    fields: [{ name: 'address', label: t('E-mail address') }, customerField()],
-    rarely: [eventsField()],
+    fields: [
+      { name: 'address', label: t('E-mail address') },
+      { name: 'language', label: t('Language'), options: LANGUAGES, value: language },
+      customerField(),
+    ],
+    rarely: [eventsField('mail')],
     button: t('Save and send a test'),
     submit: async (recipient) => sendTest(umpire.mailRecipients, (await umpire.mailRecipients.create(recipient)).id),
   });
@@ -123,7 +140,7 @@ const editWebhook = (webhook: Webhook): void =>
   ask<ReceiverValues>(webhook.name, {
     fields: [
       ...receiverFields(webhook.format, webhook),
-      eventsField(webhook.events),
+      eventsField(webhook.format, webhook.events),
       { name: 'state', label: t('State'), options: { active: t('on'), disabled: t('off') }, value: webhook.state },
     ],
     submit: (values) => umpire.webhooks.update(webhook, { events: null, ...requestOf(values) }),
@@ -169,6 +186,7 @@ export const MailRecipients = () => (
       read={umpire.mailRecipients.list}
       columns={[
         [t('E-mail address'), (recipient) => recipient.address],
+        [t('Language'), (recipient) => LANGUAGES[recipient.language], 'wide'],
         [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
         [
           t('Actions'),
