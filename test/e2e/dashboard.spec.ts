@@ -12,6 +12,7 @@ import { handleIncident } from '../browser/handle-incident.ts';
 import { makeReport } from '../browser/make-report.ts';
 import { openMenus } from '../browser/open-menus.ts';
 import { readAudit } from '../browser/read-audit.ts';
+import { readTranslations } from '../browser/read-translations.ts';
 import { rehearseChanges } from '../browser/rehearse-changes.ts';
 import { shareStatus } from '../browser/share-status.ts';
 import { AUDIENCE, TestIssuer } from '../features/access/issuer.ts';
@@ -337,23 +338,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.settled();
     await admin.page.keyboard.type('jj\n');
     await admin.heading('This cluster has no vote yet');
-    const storageState = await admin.page.context().storageState();
-    for (const [locale, sentence, date, step] of [
-      ['de-DE', 'gefährdet: hansen-pve-2 ist ausgefallen', /Seit \d\d\.\d\d\.\d{4}/, 'Zertifikat signieren'],
-      ['fr-FR', 'à risque', /Depuis le \d+ \S+ \d{4}/, 'Signer un certificat'],
-    ] as const) {
-      const visitor = await Visitor.of(browser, URL, { locale, storageState });
-      await visitor.page.goto('/go/hansen-pve');
-      await visitor.heading(sentence);
-      await visitor.sees(date);
-      await visitor.settled();
-      await inspect(`cluster-${locale}`, visitor);
-      await visitor.page.locator('a[href^="/jobs/"]').first().click();
-      await visitor.sees(step);
-      await visitor.open('/');
-      await inspect(`now-${locale}`, visitor);
-      await visitor.page.context().close();
-    }
+    await readTranslations(admin, (options) => Visitor.of(browser, URL, options), inspect);
   });
 
   it('changes the settings, and changes them back', { tags: ['thorough'] }, () =>
