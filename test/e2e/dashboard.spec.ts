@@ -242,11 +242,11 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await node.run('systemctl stop corosync-qdevice');
     await admin.sees('The cluster would stop. 1 of 3 votes, 2 needed');
     await admin.sees('lacks the arbiter’s vote');
-    await admin.sees('systemctl start corosync-qdevice');
+    await admin.sees('As root on hansen-pve-1:');
     await inspect('cluster-command');
     await admin.click('Back to now');
     await admin.sees('3 of 3 votes, 2 needed. None to spare.');
-    await node.run('systemctl start corosync-qdevice');
+    await node.run(await admin.page.locator('.advice code').innerText());
     await admin.heading('survives 1 loss');
   });
 
