@@ -278,7 +278,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
 
   it('leads from a link in a mail through the identity provider to the incident', async () => {
     const linkIn = (): string | undefined =>
-      /http:\S+\/incidents\/\S+/.exec(mail.seen[0]?.source.replaceAll('=\r\n', '') ?? '')?.[0];
+      /http:\S+\/incidents\/\S+/.exec(mail.seen.at(-1)?.source.replaceAll('=\r\n', '') ?? '')?.[0];
     await expect.poll(linkIn, { timeout: 60_000 }).toBeDefined();
     issuer.user = { sub: 'night shift', groups: ['sales'] };
     await second.page.goto(linkIn() ?? '');
