@@ -5,7 +5,7 @@ import { NextStep } from './next-step.tsx';
 import { State } from './state.tsx';
 
 /** Shows what stands between backticks as code. */
-export const Prose = ({ text }: { text: string }) => (
+const Prose = ({ text }: { text: string }) => (
   <>{text.split('`').map((part, at) => (at % 2 === 1 ? <code>{part}</code> : part))}</>
 );
 

@@ -12,7 +12,7 @@ const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'cep
 const texts = new Set([
   ...Object.values(STEP_WORDS).flat(),
   ...Object.values(MINOR_EVENTS),
-  ...ALERT_RULES.flatMap(({ why, remedy }) => [why, remedy]),
+  ...ALERT_RULES.map(({ why }) => why),
 ]);
 const codes = new Set([...VOTE_FINDING_CODES, ...ODD_RISKS]);
 
