@@ -8,7 +8,7 @@ import { launchBrowser, LOOKS, SCREENSHOTS, Visitor } from '../browser/browser.t
 import { changeSettings } from '../browser/change-settings.ts';
 import { everyPage } from '../browser/every-page.ts';
 import { filterClusters, pointAtList, writeNotes } from '../browser/find-clusters.ts';
-import { handleIncident } from '../browser/handle-incident.ts';
+import { handleIncident, seeIncidentEnd } from '../browser/handle-incident.ts';
 import { makeReport } from '../browser/make-report.ts';
 import { openMenus } from '../browser/open-menus.ts';
 import { readAudit } from '../browser/read-audit.ts';
@@ -397,14 +397,8 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     if ((await lab.host('hansen-pve-2').pid()) === null) await lab.host('hansen-pve-2').powerOn();
     await admin.open(paths.cluster);
     await admin.heading('ok');
-    await admin.open('/incidents');
-    await admin.page
-      .getByRole('row', { name: /^(over|resolved) hansen-pve-2 is down/ })
-      .first()
-      .waitFor();
-    await admin.open('/');
+    await seeIncidentEnd(admin);
     await inspect('now-over');
-    expect(await admin.page.locator('.incident').count()).toBe(0);
     await admin.open(paths.cluster);
     await admin.click('Plan a change…');
     await admin.click('Take the vote away');
