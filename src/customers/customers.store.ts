@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { In } from 'typeorm';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
+import { rowsWhere, rowWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import { insertRows } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
@@ -20,7 +20,7 @@ export type CustomerWithRefs = Customer & { readonly externalRefs: readonly Exte
 export class CustomersStore {
   async find(session: Session, scope: Scope, id: string): Promise<CustomerWithRefs | null> {
     if (!covers(scope, id)) return null;
-    const customer = await session.manager.findOneBy(Customer, { id });
+    const customer = await rowWhere(session, Customer, { id });
     return customer ? ((await this.withRefs(session, [customer]))[0] ?? null) : null;
   }
 
@@ -95,10 +95,7 @@ export class CustomersStore {
 
   private async withRefs(session: Session, customers: readonly Customer[]): Promise<CustomerWithRefs[]> {
     if (customers.length === 0) return [];
-    const refs = await session.manager.find(CustomerRef, {
-      where: { customerId: In(customers.map((c) => c.id)) },
-      order: { id: 'ASC' },
-    });
+    const refs = await rowsWhere(session, CustomerRef, { customerId: customers.map(({ id }) => id) }, 'ORDER BY id');
     return customers.map((customer) => ({
       ...customer,
       externalRefs: refs.filter((r) => r.customerId === customer.id).map((r) => ({ system: r.system, id: r.ref })),

@@ -4,18 +4,20 @@ import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
 import type { HostConnections } from '../platform/ssh/host-connections.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 
+const isCheckedOften = (everyMs: number): boolean => everyMs <= 2 * MINUTE_MS;
+
 /**
  * How long an unused connection stays open. Logging in costs the host more than a check, so connections outlast the time between two
  * checks. But a host that is checked once an hour is not worth some hundred kilobytes of memory in the meantime.
  * @param everyMs the time between two regular checks
  */
-const idleMs = (everyMs: number): number => (everyMs <= 2 * MINUTE_MS ? 1.5 * everyMs : MINUTE_MS / 2);
+const idleMs = (everyMs: number): number => (isCheckedOften(everyMs) ? 1.5 * everyMs : MINUTE_MS / 2);
 
 /**
- * The most connections that stay open. When an arbiter that serves ten thousand clusters fails, all their nodes are checked within
- * minutes, and twenty thousand open connections need more memory than the process has.
+ * The most connections that stay open. Those that the next regular check uses again are worth their memory, because a login costs several
+ * checks. But when an arbiter fails in a fleet of ten thousand clusters with agents, their nodes are checked only a few times.
  */
-const MAX_OPEN = 2_000;
+const maxOpen = (everyMs: number): number => (isCheckedOften(everyMs) ? 8_000 : 2_000);
 
 interface Pooled {
   readonly connections: HostConnections<string>;
@@ -32,12 +34,14 @@ export class ConnectionPool {
   private readonly open: (host: HostRef) => HostConnections<string>;
   private readonly clock: Clock;
   private readonly idleMs: number;
+  private readonly maxOpen: number;
 
   /** @param everyMs the time between two regular checks of the least often checked hosts */
   constructor(open: (host: HostRef) => HostConnections<string>, clock: Clock, everyMs: number) {
     this.open = open;
     this.clock = clock;
     this.idleMs = idleMs(everyMs);
+    this.maxOpen = maxOpen(everyMs);
   }
 
   to(host: HostRef): HostConnections<string> {
@@ -48,7 +52,7 @@ export class ConnectionPool {
 
   /** Call this after a check: it closes the connection if too many are open. */
   async release(host: HostRef): Promise<void> {
-    if (this.pooled.size > MAX_OPEN) await this.close(host);
+    if (this.pooled.size > this.maxOpen) await this.close(host);
   }
 
   async close(host: HostRef): Promise<void> {

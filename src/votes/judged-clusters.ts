@@ -13,9 +13,9 @@ const PAUSE_MS = 2 * SECOND_MS;
 
 /**
  * The most extra checks per second over all clusters. When an arbiter that serves thousands of clusters fails, logging in to all their nodes
- * at once would leave no time for the reports of the agents, nor for alerts.
+ * at once would leave no time for the reports of the agents, nor for alerts. With the regular checks, this covers 3,000 clusters in 40 s.
  */
-const MAX_PER_SECOND = 30;
+const MAX_PER_SECOND = 40;
 
 interface Note {
   readonly instanceId: string;
@@ -25,8 +25,9 @@ interface Note {
   readonly changedAt: Instant | null;
   /** When the last extra check of its nodes was granted. */
   readonly checkedAt: Instant | null;
-  /** An extra check was due but exceeded the limit, so it stays due, however long that takes. */
-  readonly isOverdue: boolean;
+  /** When its nodes were last read before the judgement. */
+  readonly readAt: number;
+  readonly isVoteAbsent: boolean;
 }
 
 /**
@@ -38,19 +39,25 @@ export class JudgedClusters {
   private readonly notes = new Map<string, Note>();
   /** The unhealthy clusters, by instance. */
   private readonly unhealthy = new Map<string, Set<string>>();
+  /** Clusters whose extra check was due but exceeded the limit. It stays due, however long that takes. */
+  private readonly overdue = new Map<string, Note>();
+  /** The instances whose arbiter did not answer its last check. */
+  private readonly silent = new Set<string>();
   private granted = { second: 0, checks: 0 };
 
   constructor(@Inject(CLOCK) private readonly clock: Clock) {}
 
   /** @param since when the cluster entered its state; for a cluster that is new to this process, that is not now */
-  note({ cluster, vote, sources, at }: Judgement, since: Instant = at): void {
+  note({ cluster, vote, sources, evidence, at }: Judgement, since: Instant = at): void {
     const { id, instanceId } = cluster;
     const before = this.notes.get(id);
     const changedAt = vote.state === 'ok' ? null : before ? at : since;
     const checkedAt = before?.checkedAt ?? null;
     const registration = registrationOf(cluster);
+    const readAt = Math.max(0, ...evidence.nodes.flatMap((view) => (view.source === 'push' ? [] : view.at)));
+    const isVoteAbsent = vote.state === 'at-risk' && vote.presence === 'absent';
     this.forget(id);
-    this.notes.set(id, { instanceId, sources, registration, changedAt, checkedAt, isOverdue: false });
+    this.notes.set(id, { instanceId, sources, registration, changedAt, checkedAt, readAt, isVoteAbsent });
     if (changedAt === null) return;
     const others = this.unhealthy.get(instanceId) ?? new Set();
     this.unhealthy.set(instanceId, others.add(id));
@@ -60,6 +67,7 @@ export class JudgedClusters {
     const note = this.notes.get(clusterId);
     if (!note) return;
     this.notes.delete(clusterId);
+    this.overdue.delete(clusterId);
     this.unhealthy.get(note.instanceId)?.delete(clusterId);
   }
 
@@ -78,6 +86,25 @@ export class JudgedClusters {
     return [...(this.unhealthy.get(instanceId) ?? [])].filter((clusterId) => this.claimCheck(clusterId));
   }
 
+  noteArbiterCheck(instanceId: string, wasReached: boolean): void {
+    if (wasReached) this.silent.delete(instanceId);
+    else this.silent.add(instanceId);
+  }
+
+  /**
+   * The extra checks that must not wait for the next reading of an arbiter, as far as the limit allows now: those that exceeded the limit,
+   * and those whose arbiter is silent, because such a reading takes up to 20 s.
+   */
+  claimOverdueChecks(): readonly string[] {
+    const now = this.clock.now();
+    for (const clusterId of [...this.silent].flatMap((instanceId) => [...(this.unhealthy.get(instanceId) ?? [])])) {
+      const note = this.notes.get(clusterId);
+      if (note && isCheckDue(note, now)) this.overdue.set(clusterId, note);
+    }
+    const next = [...this.overdue].toSorted(([, a], [, b]) => byUrgency(a, b)).slice(0, MAX_PER_SECOND);
+    return next.map(([clusterId]) => clusterId).filter((clusterId) => this.claimCheck(clusterId));
+  }
+
   /**
    * Whether the caller is to check the nodes of a cluster now, in addition to the regular checks. That is so after the state of an unhealthy
    * cluster changed, and then after three times as long each time, so that an unchanging fault costs little.
@@ -85,10 +112,14 @@ export class JudgedClusters {
   claimCheck(clusterId: string): boolean {
     const note = this.notes.get(clusterId);
     const now = this.clock.now();
-    if (!note || !(note.isOverdue || isCheckDue(note, now))) return false;
-    const isGranted = this.grant(now);
-    this.notes.set(clusterId, { ...note, checkedAt: isGranted ? now : note.checkedAt, isOverdue: !isGranted });
-    return isGranted;
+    if (!note || !(this.overdue.has(clusterId) || isCheckDue(note, now))) return false;
+    if (!this.grant(now)) {
+      this.overdue.set(clusterId, note);
+      return false;
+    }
+    this.overdue.delete(clusterId);
+    this.notes.set(clusterId, { ...note, checkedAt: now });
+    return true;
   }
 
   private grant(now: Instant): boolean {
@@ -99,6 +130,9 @@ export class JudgedClusters {
     return true;
   }
 }
+
+/** A vote that is known to be missing can wait. Otherwise the nodes that were read last go first: their regular check is furthest away. */
+const byUrgency = (a: Note, b: Note): number => Number(a.isVoteAbsent) - Number(b.isVoteAbsent) || b.readAt - a.readAt;
 
 const isCheckDue = ({ changedAt, checkedAt }: Note, now: Instant): boolean => {
   if (changedAt === null || hasElapsed(changedAt, UNSETTLED_MS, now)) return false;

@@ -66,10 +66,9 @@ export class ReadVotes {
     const asked = instances.map((instance) => ({ source: sourceOf(instance), key: placeOf(instance).key }));
     const readings = await this.probeInstances(asked, session);
     await Promise.all(readings.map((reading) => this.readings.run([reading])));
-    return {
-      wasReached: readings.some(wasReached),
-      unsettled: instances.flatMap(({ id }) => this.judged.claimChecksOf(id)),
-    };
+    const isReached = readings.some(wasReached);
+    for (const { id } of instances) this.judged.noteArbiterCheck(id, isReached);
+    return { wasReached: isReached, unsettled: instances.flatMap(({ id }) => this.judged.claimChecksOf(id)) };
   }
 
   /** Reads the stock qnetd of an arbiter. @returns whether it runs */

@@ -27,6 +27,7 @@ import { VotesController } from './votes.controller.ts';
 import { StoppedUnits } from './stopped-units.ts';
 import { VotesStore } from './votes.store.ts';
 import { WatchClosely } from './watch-closely.ts';
+import { WatchOverdue } from './watch-overdue.ts';
 import { WatchFreshness } from './watch-freshness.ts';
 import { WatchRegistered } from './watch-registered.ts';
 import { WatchVotes } from './watch-votes.ts';
@@ -39,7 +40,8 @@ import { WatchVotes } from './watch-votes.ts';
     ...[VotesStore, FreshnessStore, OutagesStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
     ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadingSessions, ReadVotes],
     ...[PortFirewalls, TraceFirewall, WatchFirewalls],
-    ...[WatchVotes, WatchRegistered, WatchClosely, WatchFreshness, PruneHistory, ReportSequences, TakeReport],
+    ...[WatchVotes, WatchRegistered, WatchClosely, WatchOverdue, WatchFreshness],
+    ...[PruneHistory, ReportSequences, TakeReport],
   ],
   exports: [
     ReadVotes,

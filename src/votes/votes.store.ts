@@ -1,17 +1,16 @@
 import { Injectable } from '@nestjs/common';
-import { Between, In, LessThan, Like, Not, type FindOptionsWhere } from 'typeorm';
+import { Between, In, LessThan, Like, type FindOptionsWhere } from 'typeorm';
 import { instant, type Instant, type Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../platform/database/each-row.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
-import { lockIfShared } from '../platform/database/rows.ts';
+import { forUpdateIfShared } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { needsSecondReading } from './rules/split-brain.ts';
-import type { State } from './rules/vote-state.ts';
 import type { NodeSource, Source } from './source.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
-import { rowWhere } from '../platform/database/entity-rows.ts';
+import { rowsWhere, rowWhere } from '../platform/database/entity-rows.ts';
 
 /** Properties with their columns, for tables that get hundreds of rows a second and are therefore written without TypeORM. */
 const READING_COLUMNS = [
@@ -124,8 +123,7 @@ export class VotesStore {
   /** Those of the clusters whose state rests on a sign of a split brain that no second reading has confirmed yet. */
   async awaitingSecondReading(session: Session, clusterIds: readonly string[]): Promise<string[]> {
     if (clusterIds.length === 0) return [];
-    const where = { clusterId: In([...clusterIds]), state: Not<State>('ok') };
-    const rows = await session.manager.find(VoteStateRow, { select: { clusterId: true, findings: true }, where });
+    const rows = await rowsWhere(session, VoteStateRow, { clusterId: clusterIds }, `AND state <> 'ok'`);
     return rows.filter(needsSecondReading).map(({ clusterId }) => clusterId);
   }
 
@@ -134,8 +132,8 @@ export class VotesStore {
    * judgements of one cluster follow each other.
    */
   async statesForChange(tx: Transaction, clusterIds: readonly string[]): Promise<Map<string, VoteStateRow>> {
-    const where = { clusterId: In([...clusterIds].toSorted()) };
-    const rows = await tx.manager.find(VoteStateRow, { where, order: { clusterId: 'ASC' }, ...lockIfShared(tx) });
+    const tail = `ORDER BY cluster_id ${forUpdateIfShared(tx)}`;
+    const rows = await rowsWhere(tx, VoteStateRow, { clusterId: clusterIds }, tail);
     return new Map(rows.map((row) => [row.clusterId, row]));
   }
 

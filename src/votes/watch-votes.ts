@@ -121,7 +121,6 @@ export class WatchVotes implements OnModuleInit {
   }
 
   private async readNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
-    await this.yielder.yieldIfDue();
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
     if (cluster?.state !== 'onboarded') {
       await this.queue.cancel(LOOK_AT_NODES, clusterId);

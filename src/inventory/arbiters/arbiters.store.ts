@@ -100,7 +100,7 @@ export class ArbitersStore {
   }
 
   findInstance(session: Session, id: string): Promise<QnetdInstance | null> {
-    return session.manager.findOneBy(QnetdInstance, { id });
+    return rowWhere(session, QnetdInstance, { id });
   }
 
   /** The CAs whose clients an instance accepts now. */

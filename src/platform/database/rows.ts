@@ -71,3 +71,6 @@ export const updateRow = async <T extends ObjectLiteral>(
 /** Locks a row that is read in order to change it. SQLite needs no lock, because it has one writer at a time. */
 export const lockIfShared = (tx: Transaction) =>
   isPostgres(tx) ? ({ lock: { mode: 'pessimistic_write' } } as const) : {};
+
+/** The same as the end of a plain statement. */
+export const forUpdateIfShared = (tx: Transaction): string => (isPostgres(tx) ? 'FOR UPDATE' : '');

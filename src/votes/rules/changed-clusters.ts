@@ -8,9 +8,13 @@ type Sight = Omit<ArbiterView, 'at'>;
 /** The form in which `nameIsUnique` compares names: a cluster that appears or disappears affects others of the same folded name. */
 export const foldedName = (name: string): string => foldClusterName(name as ClusterName);
 
+/** An arbiter that dies lets a command time out first, and then each login. To its clusters that is the same. */
+const TIMEOUTS: readonly string[] = ['ssh_command_timeout', 'ssh_connect_timeout'];
+
 /** The state of qnetd itself, which affects every cluster. */
 const qnetdStateOf = (sight: Sight): string => {
   const seen = seenAtArbiter(sight);
+  if ('finding' in seen && TIMEOUTS.includes(seen.finding.code)) return 'silent';
   const tls = sight.status?.kind === 'known' ? sight.status.value.tls : null;
   return JSON.stringify(seen.kind === 'seen' ? [tls] : seen);
 };

@@ -52,21 +52,25 @@ describe('pooled connections', () => {
     expect(closed).toEqual(['a']);
   });
 
-  it('are closed right after use only if two thousand are already open', async () => {
-    const { opened, closed, connections } = kept();
-    const hosts = Array.from({ length: 2_001 }, (_, index) => host(String(index)));
+  it.each([
+    [8_000, 1],
+    [2_000, 60],
+  ])('are closed after use only if %i are open, with checks every %i min', async (most, minutes) => {
+    const { opened, closed, connections } = kept(minutes * MINUTE_MS);
+    const last = String(most);
+    const hosts = Array.from({ length: most + 1 }, (_, index) => host(String(index)));
     for (const one of hosts.slice(0, -1)) {
       connections.to(one);
       await connections.release(one);
     }
     expect(closed).toEqual([]);
-    connections.to(host('2000'));
+    connections.to(host(last));
     expect(closed).toEqual([]);
-    await connections.release(host('2000'));
+    await connections.release(host(last));
     await connections.release(host('0'));
-    expect(closed).toEqual(['2000']);
-    connections.to(host('2000'));
-    expect(opened.filter((id) => id === '2000')).toHaveLength(2);
+    expect(closed).toEqual([last]);
+    connections.to(host(last));
+    expect(opened.filter((id) => id === last)).toHaveLength(2);
   });
 
   it('are all closed at the end', async () => {

@@ -16,11 +16,17 @@ beforeEach(() => {
   judged = new JudgedClusters(clock);
 });
 
-const found = (state: State, id = 'a', instanceId = 'one', sinceMsAgo?: number): void => {
+const found = (state: State, id = 'a', instanceId = 'one', sinceMsAgo?: number, readMsAgo = 0): void => {
   const at = clock.now();
-  const judgement = { cluster: clusterOf(id, instanceId), vote: { state } as VoteState, at, sources: [] };
+  const judgement = {
+    cluster: clusterOf(id, instanceId),
+    vote: { state, presence: state === 'at-risk' ? 'absent' : 'unknown' } as VoteState,
+    at,
+    sources: [],
+  };
   const since = sinceMsAgo === undefined ? undefined : ((at - sinceMsAgo) as typeof at);
-  judged.note({ ...judgement, evidence: {} as VoteEvidence, freshUntil: null }, since);
+  const evidence = { nodes: [{ at: at - readMsAgo }] } as unknown as VoteEvidence;
+  judged.note({ ...judgement, evidence, freshUntil: null }, since);
 };
 
 /** The seconds at which a check is granted if one is requested every second. */
@@ -53,7 +59,7 @@ describe('the nodes of an unhealthy cluster', () => {
     expect(askedAt(10)).toEqual([0, 2, 6]);
   });
 
-  it('take turns, thirty clusters a second, when an arbiter outage affects the whole fleet', () => {
+  it('take turns, forty clusters a second, when an arbiter outage affects the whole fleet', () => {
     const fleet = Array.from({ length: 100 }, (_, index) => `cluster ${index}`);
     for (const id of fleet) found('ok', id);
     for (const id of fleet) found('at-risk', id);
@@ -63,7 +69,7 @@ describe('the nodes of an unhealthy cluster', () => {
       clock.advance(SECOND_MS);
       return now;
     });
-    expect(asked.every((now) => now.length <= 30)).toBe(true);
+    expect(asked.every((now) => now.length <= 40)).toBe(true);
     expect(new Set(asked.flat())).toEqual(new Set(fleet));
   });
 
@@ -74,10 +80,40 @@ describe('the nodes of an unhealthy cluster', () => {
     const first = judged.claimChecksOf('one');
     clock.advance(6 * MINUTE_MS);
     const later = judged.claimChecksOf('one');
-    expect([first.length, later.length]).toEqual([30, 20]);
+    expect([first.length, later.length]).toEqual([40, 10]);
     expect(new Set([...first, ...later])).toEqual(new Set(fleet));
     clock.advance(SECOND_MS);
     expect(judged.claimChecksOf('one')).toEqual([]);
+  });
+
+  it('that had to wait need no further arbiter reading: unknown ones go first, then those whose regular check is furthest away', () => {
+    const fleet = Array.from({ length: 40 }, (_, index) => `cluster ${index}`);
+    for (const id of fleet) found('at-risk', id);
+    found('at-risk', 'read long ago', 'one', 0, 50 * SECOND_MS);
+    found('at-risk', 'just read', 'one', 0, SECOND_MS);
+    found('unknown', 'unknown', 'one', 0, 55 * SECOND_MS);
+    found('at-risk', 'recovers');
+    expect(judged.claimChecksOf('one')).toEqual(fleet);
+    expect(judged.claimOverdueChecks()).toEqual([]);
+    found('ok', 'recovers');
+    clock.advance(SECOND_MS);
+    expect(judged.claimOverdueChecks()).toEqual(['unknown', 'just read', 'read long ago']);
+    clock.advance(MINUTE_MS);
+    expect(judged.claimOverdueChecks()).toEqual([]);
+  });
+
+  it('need no arbiter reading for their checks while the arbiter is silent', () => {
+    found('ok');
+    found('unknown');
+    expect(judged.claimOverdueChecks()).toEqual([]);
+    judged.noteArbiterCheck('one', false);
+    expect(judged.claimOverdueChecks()).toEqual(['a']);
+    expect(judged.claimOverdueChecks()).toEqual([]);
+    clock.advance(2 * SECOND_MS);
+    expect(judged.claimOverdueChecks()).toEqual(['a']);
+    judged.noteArbiterCheck('one', true);
+    clock.advance(MINUTE_MS);
+    expect(judged.claimOverdueChecks()).toEqual([]);
   });
 
   it('are checked at most every two seconds, however often the state changes', () => {
