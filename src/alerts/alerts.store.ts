@@ -8,6 +8,7 @@ import { findPage, type Page, type PageRequest } from '../platform/database/page
 import { insertRows, replaceRow } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Alert, PendingAlert } from './alert.entity.ts';
+import { changeRows } from '../platform/database/each-row.ts';
 import { rowsWhere } from '../platform/database/entity-rows.ts';
 
 type AlertFilter = Partial<
@@ -47,9 +48,10 @@ export class AlertsStore {
 
   /** The open alert for a problem, or else the last one. */
   async latest(session: Session, scope: Scope, dedupKey: string): Promise<Alert | null> {
+    const where = { dedupKey, ...ownedBy(scope) };
     // The id of an alert that was opened while the clock was ahead sorts after those of later ones.
-    const open = await session.manager.findOneBy(Alert, { openKey: dedupKey, ...ownedBy(scope) });
-    return open ?? session.manager.findOne(Alert, { where: { dedupKey, ...ownedBy(scope) }, order: { id: 'DESC' } });
+    const [latest] = await rowsWhere(session, Alert, where, 'ORDER BY open_key IS NULL, id DESC LIMIT 1');
+    return latest ?? null;
   }
 
   async linkTicket(tx: Transaction, id: string, ticket: Alert['ticket']): Promise<void> {
@@ -108,6 +110,6 @@ export class AlertsStore {
   }
 
   async deletePending(tx: Transaction, dedupKey: string): Promise<void> {
-    await tx.manager.delete(PendingAlert, { dedupKey });
+    await changeRows(tx, 'DELETE FROM pending_alerts WHERE dedup_key = ?', [dedupKey]);
   }
 }

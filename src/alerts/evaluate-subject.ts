@@ -8,6 +8,7 @@ import { AlertRulesStore } from './alert-rules.store.ts';
 import type { AlertSource, SubjectStatus } from './alert-source.ts';
 import { AlertsStore, type Known } from './alerts.store.ts';
 import { KeepAlerts, Overtaken, type Decision } from './keep-alerts.ts';
+import { withoutAftermath } from './rules/aftermath.ts';
 import { earliestOf, judgeAlert, type Circumstances, type OnRecord } from './rules/judge.ts';
 import { rulesInForce } from './rules/settings.ts';
 import { dedupKeyOf, type AlertSubject, type Symptom } from './rules/symptom.ts';
@@ -74,7 +75,11 @@ export class EvaluateSubject {
       .map((rule) => judgeRule({ rule, windows, now }, subject, status, known));
     return {
       status,
-      decisions: judged.flatMap(({ decision }) => decision ?? []),
+      decisions: withoutAftermath(
+        judged.flatMap(({ decision }) => decision ?? []),
+        known.open,
+        status?.symptoms ?? [],
+      ),
       next: earliestOf([recheckAt, ...judged.map(({ next }) => next)]),
     };
   }

@@ -101,11 +101,14 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
     const subjects = await source.due(this.database.read, this.clock.now(), BATCH);
     const yielder = new EventLoopYielder();
     let evaluated = 0;
-    await loop.each(subjects, SIDE_BY_SIDE, async (subject) => {
+    for (let first = 0; first < subjects.length; first += SIDE_BY_SIDE) {
+      // Once for all of them: subjects that began in different turns of the event loop would each get a commit of their own.
       await yielder.yieldIfDue();
-      await this.evaluate.run(source, subject);
-      evaluated += 1;
-    });
+      await loop.each(subjects.slice(first, first + SIDE_BY_SIDE), SIDE_BY_SIDE, async (subject) => {
+        await this.evaluate.run(source, subject);
+        evaluated += 1;
+      });
+    }
     if (source === this.votes && (evaluated > 0 || subjects.length === 0)) this.votesEvaluatedAt = performance.now();
     // A subject that failed is still due and would come first again, so the next batch waits for the next run.
     return source.schedule !== undefined && evaluated >= BATCH;

@@ -5,5 +5,5 @@ import { SubscribersStore } from './subscribers.store.ts';
 @Injectable()
 export class MailRecipientsStore extends SubscribersStore<MailRecipient> {
   protected readonly entity = MailRecipient;
-  protected readonly active = {};
+  protected readonly active = 'TRUE';
 }

@@ -1,5 +1,6 @@
-import { IsNull, type FindOptionsWhere } from 'typeorm';
+import type { FindOptionsWhere } from 'typeorm';
 import type { Session, Transaction } from '../../platform/database/database.ts';
+import { entityRows } from '../../platform/database/entity-rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
@@ -8,8 +9,8 @@ import type { Subscriber } from './subscriber.entity.ts';
 /** The queries that webhooks and mail recipients share. */
 export abstract class SubscribersStore<T extends Subscriber> {
   protected abstract readonly entity: new () => T;
-  /** Selects the rows that receive notices. */
-  protected abstract readonly active: FindOptionsWhere<T>;
+  /** The SQL condition for the rows that receive notices. */
+  protected abstract readonly active: string;
 
   /** Selects the rows that exist for a caller. Every route finds its subscriber through this. */
   protected visibleIn(scope: Scope): FindOptionsWhere<T> {
@@ -30,10 +31,9 @@ export abstract class SubscribersStore<T extends Subscriber> {
 
   /** Active subscribers to notices about this customer (null: about none, `anybody`: about all), oldest first. */
   listeningTo(session: Session, customerId: string | null): Promise<Subscriber[]> {
-    const owners = customerId === null ? [IsNull()] : [IsNull(), customerId];
-    const where =
-      customerId === 'anybody' ? this.active : owners.map((owner) => ({ ...this.active, customerId: owner }));
-    return session.manager.createQueryBuilder(this.entity, 'row').where(where).orderBy('row.id').getMany();
+    if (customerId === 'anybody') return entityRows(session, this.entity, `WHERE ${this.active} ORDER BY id`, []);
+    const tail = `WHERE ${this.active} AND (customer_id IS NULL OR customer_id IN (?)) ORDER BY id`;
+    return entityRows(session, this.entity, tail, [customerId]);
   }
 
   async insert(tx: Transaction, subscriber: T): Promise<void> {

@@ -9,7 +9,7 @@ import { ClearWebhookUrl, Webhook } from './webhook.entity.ts';
 @Injectable()
 export class WebhooksStore extends SubscribersStore<Webhook> {
   protected readonly entity = Webhook;
-  protected readonly active = { state: 'active' } as const;
+  protected readonly active = `state = 'active'`;
 
   /** A webhook that the provider has created may lead into its network, or carry its credentials, even if it is about one customer. */
   protected override visibleIn(scope: Scope): FindOptionsWhere<Webhook> {

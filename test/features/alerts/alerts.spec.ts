@@ -118,6 +118,27 @@ onEachDatabase('alerts', (start) => {
     expect(await app.alerts()).toEqual([expect.objectContaining({ rule: 'vote_at_risk', since: began })]);
   });
 
+  it('do not open while a missing vote returns, but once it is back and a problem remains', async () => {
+    await app.vote(ABSENT);
+    await app.pass(290);
+    await app.vote({ ...ABSENT, findings: found('views_disagree') });
+    await app.pass(20);
+    await app.vote({ ...AT_RISK, findings: found('client_absent', 'one_failure_from_loss') });
+    await app.pass();
+    await app.pass(50);
+    expect(await rules()).toEqual(['vote_absent']);
+    await app.pass(10);
+    expect(await rules()).toEqual(['next_failure_fatal', 'vote_at_risk']);
+  });
+
+  it('open at once if a node fails while a missing vote returns', async () => {
+    await app.vote(ABSENT);
+    await app.pass();
+    await app.vote({ ...AT_RISK, findings: found('node_offline', 'one_failure_from_loss') });
+    await app.pass();
+    expect(await rules()).toEqual(['next_failure_fatal', 'vote_absent']);
+  });
+
   it('stay open when the state becomes unknown (invariant 21)', async () => {
     await app.vote(ABSENT);
     await app.pass(300);
