@@ -93,7 +93,7 @@ export class JudgedClusters {
 
   /**
    * The extra checks that must not wait for the next reading of an arbiter, as far as the limit allows now: those that exceeded the limit,
-   * and those whose arbiter is silent, because such a reading takes up to 20 s.
+   * and those whose arbiter is silent, because such readings are 15 s apart.
    */
   claimOverdueChecks(): readonly string[] {
     const now = this.clock.now();

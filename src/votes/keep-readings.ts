@@ -25,6 +25,13 @@ interface Waiting {
   readonly reject: (reason: unknown) => void;
 }
 
+/**
+ * These go first. Behind the readings of a thousand nodes, the view of an arbiter would expire, and all its clusters would have to be
+ * judged twice more.
+ */
+const isOfArbiter = ({ readings }: Pick<Waiting, 'readings'>): boolean =>
+  readings.length > 0 && readings.every(({ source }) => source.kind === 'arbiter');
+
 /** The most readings in one transaction, so that the first of them does not wait too long. */
 const MAX_BATCH = 500;
 
@@ -82,7 +89,8 @@ export class KeepReadings {
 
   private enqueue(work: Pick<Waiting, 'readings' | 'clusterIds'>): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
-    this.waiting.push({ ...work, resolve, reject });
+    const firstOther = isOfArbiter(work) ? this.waiting.findIndex((one) => !isOfArbiter(one)) : -1;
+    this.waiting.splice(firstOther === -1 ? this.waiting.length : firstOther, 0, { ...work, resolve, reject });
     if (!this.isRunning) void this.work();
     return promise;
   }

@@ -57,18 +57,18 @@ export class ReadVotes {
 
   /**
    * Reads some instances of an arbiter, with all their clusters.
-   * @returns whether the arbiter was reached, and the clusters whose nodes should be read soon
+   * @returns the clusters whose nodes should be read soon
    */
   async ofInstances(
     instances: readonly Pick<QnetdInstance, 'arbiterId' | 'id' | keyof InstanceIdentity>[],
     session: HostSession,
-  ): Promise<{ wasReached: boolean; unsettled: readonly string[] }> {
+  ): Promise<readonly string[]> {
     const asked = instances.map((instance) => ({ source: sourceOf(instance), key: placeOf(instance).key }));
     const readings = await this.probeInstances(asked, session);
     await Promise.all(readings.map((reading) => this.readings.run([reading])));
     const isReached = readings.some(wasReached);
     for (const { id } of instances) this.judged.noteArbiterCheck(id, isReached);
-    return { wasReached: isReached, unsettled: instances.flatMap(({ id }) => this.judged.claimChecksOf(id)) };
+    return instances.flatMap(({ id }) => this.judged.claimChecksOf(id));
   }
 
   /** Reads the stock qnetd of an arbiter. @returns whether it runs */

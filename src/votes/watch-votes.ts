@@ -53,7 +53,7 @@ export class WatchVotes implements OnModuleInit {
     this.queue.register({
       name: LOOK_AT_ARBITER,
       concurrency: ARBITERS_AT_ONCE,
-      process: (id, context) => this.readArbiter(id, context),
+      process: (id) => this.readArbiter(id),
     });
     this.queue.register({
       name: LOOK_AT_NODES,
@@ -104,7 +104,7 @@ export class WatchVotes implements OnModuleInit {
     await this.queue.wake(LOOK_AT_NODES, clusterId);
   }
 
-  private async readArbiter(arbiterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
+  private async readArbiter(arbiterId: string): Promise<WorkOutcome> {
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
     const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiterId);
     const prepared = instances.filter(({ state }) => state === 'prepared');
@@ -112,9 +112,7 @@ export class WatchVotes implements OnModuleInit {
       await this.queue.cancel(LOOK_AT_ARBITER, arbiterId);
       return 'done';
     }
-    if (beat && !this.unreachable.isDue(arbiter.id)) return 'done';
-    const { wasReached, unsettled } = await this.votes.ofInstances(prepared, this.sessions.to(arbiter));
-    this.unreachable.record(arbiter.id, wasReached);
+    const unsettled = await this.votes.ofInstances(prepared, this.sessions.to(arbiter));
     // The views of the nodes should be as recent as the change that the arbiter shows.
     for (const clusterId of unsettled) await this.nodesNow(clusterId);
     return 'done';

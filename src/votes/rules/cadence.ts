@@ -2,7 +2,7 @@ import type { Cadence } from '../../kernel/cadence.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { isFresh, type FreshnessLimits, type VoteEvidence } from './views.ts';
 
-/** Reading a host that drops packets takes ten seconds, and happens only every other time (`UnreachableHosts`). */
+/** Reading a host that drops packets takes ten seconds, and for a node happens only every other time (`UnreachableHosts`). */
 const SLOWEST_READING_MS = 20 * SECOND_MS;
 
 /** A view stays fresh until two more should have followed, and in any case as long as an unreachable host needs. */

@@ -17,7 +17,7 @@ beforeAll(async () => {
   app = await startWellApp();
   well = await newest();
   // Hours pass here, and a regular check would return something other than the test's readings.
-  vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue({ wasReached: false, unsettled: [] });
+  vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue([]);
   vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue([]);
 });
 afterAll(async () => {

@@ -17,6 +17,14 @@ afterEach(() => app.close());
 
 const { rows, state, instance, newest, saying, keep, sweep } = sourcesOf(() => app);
 
+it('stores the reading of an arbiter before a backlog of readings of nodes', async () => {
+  const [ofNode, ofArbiter] = [await saying(1), await saying('arbiter')];
+  const stored: string[] = [];
+  const backlog = Array.from({ length: 600 }, () => keep(ofNode).then(() => stored.push('node')));
+  await Promise.all([...backlog, keep(ofArbiter).then(() => stored.push('arbiter'))]);
+  expect(stored.indexOf('arbiter')).toBeLessThan(100);
+});
+
 describe('a repeated reading', () => {
   it('extends the time span and count of its row, while a different reading gets a new row', async () => {
     const { arbiter } = await newest();

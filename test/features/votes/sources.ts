@@ -101,7 +101,7 @@ export const startWellApp = async (start?: Start): Promise<JobsApp> => {
   await eventually(state, (row) => row?.state === 'ok');
   // On a slow machine, the service's own readings would otherwise interleave with those of the test.
   suspended.push(
-    vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue({ wasReached: true, unsettled: [] }),
+    vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue([]),
     vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue([]),
   );
   return app;
