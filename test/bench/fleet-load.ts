@@ -1,22 +1,23 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { Service } from '../e2e/service.ts';
 import { Browsers } from './fleet-load/browsers.ts';
 import { GeneratorProcess } from './fleet-load/generator-process.ts';
 import { Lists } from './fleet-load/lists.ts';
-import type { Generated, ServiceOrder, ServiceReport } from './fleet-load/messages.ts';
+import type { Generated, ServiceReport } from './fleet-load/messages.ts';
 import { MachineSpeed } from './fleet-load/machine-speed.ts';
+import { requireBuild, startMeasured } from './fleet-load/measured-service.ts';
 import { onRecord } from './fleet-load/record.ts';
-import { seed } from './fleet-load/seed.ts';
+import { grantTokens, seed } from './fleet-load/seed.ts';
+import { layoutOf } from './fleet-load/world.ts';
 
 /*
  * The service under the reports and probes of a whole fleet, for some minutes: `npm run build && npm run bench -- fleet-load
- * [--clusters 10000] [--minutes 10] [--browsers 0] [--profile] [--outage]`. The built service in a process of its own on SQLite, the fleet in
- * another: two nodes a cluster that report every 60 s over HTTP, qnetds of 200 clusters each that are probed every 10 s over SSH; with
- * `--outage` none of them has its clusters any more while it is measured. See docs/metrics.md.
+ * [--clusters 10000] [--minutes 10] [--browsers 0] [--profile]`. The built service in a process of its own on SQLite, the fleet in
+ * another: two nodes a cluster that report every 60 s over HTTP, qnetds of 200 clusters each that are probed every 10 s over SSH.
+ * See docs/metrics.md.
  */
 const { values } = parseArgs({
   options: {
@@ -24,7 +25,6 @@ const { values } = parseArgs({
     minutes: { type: 'string', default: '10' },
     browsers: { type: 'string', default: '0' },
     profile: { type: 'boolean', default: false },
-    outage: { type: 'boolean', default: false },
   },
 });
 const [CLUSTERS, MINUTES] = [Number(values.clusters), Number(values.minutes)];
@@ -37,43 +37,18 @@ const GOALS = { lagP99Ms: 50, listP99Ms: 100, rssGrowth: 1.1, firstPageMs: 1_000
 const RESULT = 'bench-results/fleet-load.json';
 const PROFILE = 'bench-results/fleet-load.cpuprofile';
 
-if (!existsSync('dist/.built')) {
-  process.stderr.write('run `npm run build` first: the benchmark measures the built service\n');
-  process.exit(69);
-}
-
-/** The service with in-process instrumentation. */
-const watched = async (dataDirectory: string) => {
-  let hear: (report: ServiceReport) => void = () => undefined;
-  const begun = performance.now();
-  const service = await Service.start({
-    dataDirectory,
-    env: {
-      UMPIRE_ARBITER_EVERY_SECONDS: '10',
-      UMPIRE_NODES_EVERY_SECONDS: '3600',
-      ...(values.profile ? { UMPIRE_BENCH_STATEMENTS: 'yes' } : {}),
-    },
-    main: new URL('./fleet-load/watched-service.ts', import.meta.url).pathname,
-    listener: (report) => hear(report as ServiceReport),
-  });
-  const startMs = performance.now() - begun;
-  const ended = service.died().then(() => null);
-  const ask = async (order: ServiceOrder): Promise<ServiceReport> => {
-    const { promise, resolve } = Promise.withResolvers<ServiceReport>();
-    hear = resolve;
-    service.tell({ ...order });
-    const report = await Promise.race([promise, ended]);
-    if (report === null) throw new Error(`the service has ended:\n${service.log.slice(-3_000)}`);
-    return report;
-  };
-  return { service, ask, startMs };
-};
+requireBuild();
 
 const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
-  const agents = await seed(dataDirectory, CLUSTERS, await generator.hosts());
+  await seed(dataDirectory, layoutOf(CLUSTERS), await generator.hosts());
+  const agents = grantTokens(dataDirectory);
   const agentsFile = join(dataDirectory, 'agents.json');
   writeFileSync(agentsFile, JSON.stringify(agents));
-  const { service, ask, startMs } = await watched(dataDirectory);
+  const { service, ask, startMs } = await startMeasured(dataDirectory, {
+    UMPIRE_ARBITER_EVERY_SECONDS: '10',
+    UMPIRE_NODES_EVERY_SECONDS: '3600',
+    ...(values.profile ? { UMPIRE_BENCH_STATEMENTS: 'yes' } : {}),
+  });
   using browsers = new Browsers();
   try {
     console.log(`${CLUSTERS} clusters, ${agents.length} agents; the service was ready after ${startMs.toFixed(0)} ms`);
@@ -83,11 +58,11 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
     const speed = new MachineSpeed();
     await wait(SETTLE_MS);
     await browsers.open(service.client.url, Number(values.browsers));
-    await generator.measure(values.outage);
+    await generator.measure();
     await ask({ kind: 'measure', profile: values.profile });
     lists.begin();
     speed.begin();
-    const minutes: Omit<ServiceReport, 'kind' | 'statements'>[] = [];
+    const minutes: Omit<ServiceReport, 'kind' | 'statements' | 'statementCounts'>[] = [];
     for (let minute = 1; minute <= MINUTES; minute += 1) {
       await wait(MINUTE_MS);
       const { rssMb, heapMb, externalMb, cpuMs, lag, ownLag, collections } = await ask({ kind: 'sample' });
@@ -173,7 +148,8 @@ try {
   console.log(JSON.stringify(figures, null, 2));
   writeFileSync(RESULT, `${JSON.stringify(figures, null, 2)}\n`);
   const { lagMs, listMs, rssMb, record, browsers } = figures;
-  const onEachDay = [
+  const missed = [
+    record.lost > 0 ? 'reports were lost' : '',
     lagMs.p99 > GOALS.lagP99Ms ? 'the event loop lags' : '',
     ...Object.entries(listMs).map(([path, { p99 }]) =>
       path.startsWith('/v1') && p99 > GOALS.listP99Ms ? `${path} is slow` : '',
@@ -181,11 +157,7 @@ try {
     browsers && browsers.live < browsers.open ? 'pages went stale' : '',
     browsers && browsers.firstPageMs.p50 > GOALS.firstPageMs ? 'the first page is slow' : '',
     rssMb.last > GOALS.rssGrowth * rssMb.half ? 'memory grows' : '',
-  ];
-  const inAnOutage = [record.states['ok'] ? 'clusters without their arbiter are reported as healthy' : ''];
-  const missed = [record.lost > 0 ? 'reports were lost' : '', ...(values.outage ? inAnOutage : onEachDay)].filter(
-    (text) => text !== '',
-  );
+  ].filter((text) => text !== '');
   if (missed.length > 0) {
     console.error(`missed: ${missed.join(', ')}`);
     process.exitCode = 1;

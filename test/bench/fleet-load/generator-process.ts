@@ -18,8 +18,8 @@ export class GeneratorProcess {
     this.tell({ kind: 'begin', url, agentsFile });
   }
 
-  async measure(outage: boolean): Promise<void> {
-    this.tell({ kind: 'measure', outage });
+  async measure(): Promise<void> {
+    this.tell({ kind: 'measure' });
     await this.next('measuring');
   }
 

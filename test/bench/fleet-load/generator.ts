@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { SimulatedAgents } from './agents.ts';
 import { SimulatedHosts } from './hosts.ts';
-import { stayOnLastCore } from './last-core.ts';
+import { stayOnLastCore } from './cores.ts';
 import type { AgentSeed, GeneratorOrder, GeneratorReport } from './messages.ts';
-import { beginOutage } from './world.ts';
+import { everydayWorld } from './world.ts';
 
 /* The fleet, in a process of its own: its hosts behind SSH, and the agents that report. `node generator.ts CLUSTERS`, controlled over IPC. */
 stayOnLastCore();
-const hosts = new SimulatedHosts(Number(process.argv[2]));
+const hosts = new SimulatedHosts(everydayWorld(Number(process.argv[2])));
 let agents: SimulatedAgents | null = null;
 let usedBefore = process.cpuUsage();
 
@@ -19,7 +19,6 @@ const obey = async (order: GeneratorOrder): Promise<void> => {
     agents.begin();
   } else if (order.kind === 'measure') {
     agents?.measure();
-    if (order.outage) beginOutage();
     usedBefore = process.cpuUsage();
     say({ kind: 'measuring' });
   } else if (agents) {

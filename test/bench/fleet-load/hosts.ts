@@ -1,6 +1,7 @@
-import { createServer, type AddressInfo } from 'node:net';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
 import ssh2, { type Connection, type ServerChannel } from 'ssh2';
 import { SCRIPTS } from '../../../src/corosync/scripts.ts';
+import { DAY_MS } from '../../../src/kernel/time.ts';
 import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
 import { generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { offeredHostKey } from '../../../src/platform/ssh/host-key.ts';
@@ -8,43 +9,62 @@ import { parsedPrivateKey } from '../../../src/platform/ssh/user-key.ts';
 import { report, told } from '../../unit/corosync/facts/frames.ts';
 import { addressOf, arbiterTools, nodeTools } from '../readings/fleet.ts';
 import type { HostsPlace } from './messages.ts';
-import { clustersOf, conditionNow, hostsByAddress, secondOfDay, type Host } from './world.ts';
+import { secondOfDay, type Host, type World } from './world.ts';
 
 /** See `scriptInput`: this marks the end of the script. */
 const END_OF_SCRIPT = 'exit "$umpire_status"\n}\n';
 const NONCE = /[0-9a-f]{32}/;
-/** The last argument of an arbiter probe: each of these has a single instance. */
-const INSTANCE = /\w+(?='?$)/;
+
+/** The arguments of an arbiter probe: the keys of its instances. */
+const keysIn = (command: string): readonly string[] => command.split(NONCE).at(-1)?.match(/\w+/g) ?? [];
 
 /** All arbiters and nodes behind one SSH server on every loopback address. The destination address identifies the host. */
 export class SimulatedHosts {
   readonly looks = { arbiter: 0, node: 0 };
-  private readonly hosts: ReadonlyMap<string, Host>;
-  private readonly clusters: number;
+  private readonly world: World;
+  private readonly server = createServer();
+  private readonly sockets = new Map<Socket, Host>();
+  private silent: readonly Host['kind'][] = [];
 
-  constructor(clusters: number) {
-    this.clusters = clusters;
-    this.hosts = hostsByAddress(clusters);
+  constructor(world: World) {
+    this.world = world;
   }
 
   async listen(): Promise<HostsPlace> {
     const { privateKey } = await generateSshKey('fleet');
     const publicKey = parsedPrivateKey(privateKey)?.getPublicSSH();
     if (!publicKey) throw new Error('not a private key');
-    const server = createServer((socket) => {
-      const host = this.hosts.get(socket.localAddress ?? '');
+    // By default sshd sends no keepalives (`ClientAliveInterval`), but ssh2 does.
+    const settings = { hostKeys: [privateKey.reveal()], keepaliveInterval: DAY_MS };
+    this.server.on('connection', (socket) => {
+      const host = this.world.hosts.get(socket.localAddress ?? '');
       if (!host || !socket.remoteAddress?.startsWith('127.')) return void socket.destroy();
       socket.setNoDelay(true);
-      const protocol = new ssh2.Server({ hostKeys: [privateKey.reveal()] }, (connection) =>
-        this.serve(connection, host),
-      );
+      this.sockets.set(socket, host);
+      socket.on('close', () => this.sockets.delete(socket));
+      if (this.silent.includes(host.kind)) socket.cork();
+      const protocol = new ssh2.Server(settings, (connection) => this.serve(connection, host));
       protocol.injectSocket(socket);
     });
-    await new Promise<void>((resolve) => server.listen(0, '0.0.0.0', resolve));
+    await new Promise<void>((resolve) => this.server.listen(0, '0.0.0.0', resolve));
     return {
-      port: (server.address() as AddressInfo).port,
+      port: (this.server.address() as AddressInfo).port,
       hostKeyFingerprint: offeredHostKey(publicKey).fingerprint,
     };
+  }
+
+  /** From now on these hosts, and only these, send nothing, as if their packets were dropped. Their connections stay open. */
+  silence(kinds: readonly Host['kind'][]): void {
+    this.silent = kinds;
+    for (const [socket, { kind }] of this.sockets) {
+      if (kinds.includes(kind)) socket.cork();
+      else socket.uncork();
+    }
+  }
+
+  [Symbol.dispose](): void {
+    this.server.close();
+    for (const socket of this.sockets.keys()) socket.destroy();
   }
 
   private serve(connection: Connection, host: Host): void {
@@ -67,21 +87,24 @@ export class SimulatedHosts {
       if (!input.endsWith(END_OF_SCRIPT)) return;
       const isMark = input.includes(SCRIPTS.historyMark.text);
       if (!isMark) this.looks[host.kind] += 1;
-      const sections = isMark ? { mark: told('\n') } : this.answer(host, INSTANCE.exec(command)?.[0] ?? '');
+      const sections = isMark ? { mark: told('\n') } : this.answer(host, command);
       channel.write(report(sections, nonce));
       channel.exit(0);
       channel.end();
     });
   }
 
-  private answer(host: Host, instance: string): Readonly<Record<string, ToolOutput>> {
-    if (host.kind === 'arbiter') {
-      const clusters = clustersOf(host.instance, this.clusters);
-      const tools = arbiterTools(clusters.map((cluster) => ({ cluster, condition: conditionNow(cluster) })));
-      return Object.fromEntries(Object.entries(tools).map(([name, output]) => [`${name}.${instance}`, output]));
-    }
+  private answer(host: Host, command: string): Readonly<Record<string, ToolOutput>> {
+    if (host.kind === 'arbiter')
+      return Object.fromEntries(keysIn(command).flatMap((key) => this.sectionsOf(host.arbiter, key)));
     const { cluster, node } = host;
-    const tools = nodeTools(cluster, node, conditionNow(cluster), secondOfDay());
+    const tools = nodeTools(cluster, node, this.world.conditionOf(cluster), secondOfDay());
     return { ...tools, ownAddresses: told(`${addressOf(cluster, node)}\n`) };
+  }
+
+  private sectionsOf(arbiter: number, key: string): [string, ToolOutput][] {
+    const clusters = this.world.clustersAt(arbiter, key);
+    const tools = arbiterTools(clusters.map((cluster) => ({ cluster, condition: this.world.conditionOf(cluster) })));
+    return Object.entries(tools).map(([name, output]) => [`${name}.${key}`, output]);
   }
 }

@@ -1,4 +1,4 @@
-import type { StatementTime } from './statement-times.ts';
+import type { StatementCounts, StatementTime } from './statement-times.ts';
 
 /** Messages between the benchmark's processes. */
 
@@ -19,8 +19,8 @@ export interface HostsPlace {
 
 export type GeneratorOrder =
   | { readonly kind: 'begin'; readonly url: string; readonly agentsFile: string }
-  /** From now on latencies and processor time count; with `outage` no cluster reaches its arbiter any more. */
-  | { readonly kind: 'measure'; readonly outage: boolean }
+  /** From now on latencies and processor time count. */
+  | { readonly kind: 'measure' }
   | { readonly kind: 'end' };
 
 export type GeneratorReport =
@@ -61,6 +61,7 @@ export interface ServiceReport {
   readonly collections: Readonly<
     Record<string, { readonly count: number; readonly p50: number; readonly p99: number; readonly max: number }>
   >;
-  /** With `--profile`: the SQLite statements with the highest total time. */
+  /** With `UMPIRE_BENCH_STATEMENTS`: the SQLite statements with the highest total time, and how many ran in all. */
   readonly statements: readonly StatementTime[];
+  readonly statementCounts: StatementCounts;
 }

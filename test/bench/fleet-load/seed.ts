@@ -12,34 +12,32 @@ import { told } from '../../unit/corosync/facts/frames.ts';
 import { addressOf, nodeTools, NODES_OF_ONE } from '../readings/fleet.ts';
 import { openPipeline, register, type RegisteredNode } from '../readings/pipeline.ts';
 import type { AgentSeed, HostsPlace } from './messages.ts';
-import { arbiterAddress, CLUSTERS_OF_AN_INSTANCE, conditionNow, secondOfDay } from './world.ts';
-
-const CLUSTERS_OF_A_CUSTOMER = 20;
+import { arbiterAddress, secondOfDay, type Layout } from './world.ts';
 
 /**
- * Writes the fleet into a fresh data directory, as if it had been onboarded long ago and each node probed just now.
- * @returns the agents, in the order of their nodes
+ * Writes the fleet into a fresh data directory, as if it had been onboarded long ago and each node had been healthy just now. Each
+ * instance has an arbiter of its own.
  */
-export const seed = async (dataDirectory: string, clusters: number, hosts: HostsPlace): Promise<AgentSeed[]> => {
+export const seed = async (dataDirectory: string, layout: Layout, hosts: HostsPlace): Promise<void> => {
   const { database } = await openPipeline(dataDirectory);
-  const { instances, nodes } = await register(database, clusters, CLUSTERS_OF_AN_INSTANCE);
+  const { instances, nodes } = await register(database, layout.clusters, layout.clustersOfInstance);
   await database.close();
-  const file = new Sqlite(join(dataDirectory, 'umpire.sqlite'));
-  try {
-    const keys = await sealedKey(file, dataDirectory);
-    return file.transaction(() => {
-      makeReachable(file, hosts, keys);
-      instances.forEach(({ arbiterId }, index) =>
-        file.prepare('UPDATE arbiters SET address = ? WHERE id = ?').run(arbiterAddress(index), arbiterId),
-      );
-      shareOut(file, nodes);
-      insertLooks(file);
-      insertDailyLooks(file);
-      return grantTokens(file);
-    })();
-  } finally {
-    file.close();
-  }
+  using file = openStored(dataDirectory);
+  const keys = await sealedKey(file, dataDirectory);
+  file.transaction(() => {
+    makeReachable(file, hosts, keys);
+    instances.forEach(({ arbiterId }, index) =>
+      file.prepare('UPDATE arbiters SET address = ? WHERE id = ?').run(arbiterAddress(index), arbiterId),
+    );
+    shareOut(file, nodes, layout);
+    insertLooks(file);
+    insertDailyLooks(file);
+  })();
+};
+
+export const openStored = (dataDirectory: string, options: Sqlite.Options = {}): Sqlite.Database & Disposable => {
+  const file = new Sqlite(join(dataDirectory, 'umpire.sqlite'), options);
+  return Object.assign(file, { [Symbol.dispose]: () => void file.close() });
 };
 
 interface SealedKey {
@@ -63,18 +61,18 @@ const makeReachable = (file: Sqlite.Database, { port, hostKeyFingerprint }: Host
 };
 
 /** Assigns each batch of clusters to its own customer. */
-const shareOut = (file: Sqlite.Database, nodes: readonly RegisteredNode[]): void => {
+const shareOut = (file: Sqlite.Database, nodes: readonly RegisteredNode[], { clustersOfCustomer }: Layout): void => {
   const insert = file.prepare(
     'INSERT INTO customers (id, name, folded_name, version, created_at, updated_at) VALUES (?, ?, ?, 1, 0, 0)',
   );
   const moveCluster = file.prepare('UPDATE clusters SET customer_id = ? WHERE id = ?');
   const moveNodes = file.prepare('UPDATE nodes SET customer_id = ? WHERE cluster_id = ?');
   const clusterIds = [...new Set(nodes.map(({ clusterId }) => clusterId))];
-  for (let first = 0; first < clusterIds.length; first += CLUSTERS_OF_A_CUSTOMER) {
+  for (let first = 0; first < clusterIds.length; first += clustersOfCustomer) {
     const customerId = randomUUIDv7();
-    const name = `Customer ${first / CLUSTERS_OF_A_CUSTOMER}`;
+    const name = `Customer ${first / clustersOfCustomer}`;
     insert.run(customerId, name, name.toLowerCase());
-    for (const clusterId of clusterIds.slice(first, first + CLUSTERS_OF_A_CUSTOMER)) {
+    for (const clusterId of clusterIds.slice(first, first + clustersOfCustomer)) {
       moveCluster.run(customerId, clusterId);
       moveNodes.run(customerId, clusterId);
     }
@@ -102,7 +100,7 @@ const insertLooks = (file: Sqlite.Database): void => {
   const now = Date.now();
   for (const { id, cluster_id, customer_id, cluster, node } of nodesOf(file)) {
     const tools = {
-      ...nodeTools(cluster, node, conditionNow(cluster), secondOfDay()),
+      ...nodeTools(cluster, node, 'well', secondOfDay()),
       ownAddresses: told(`${addressOf(cluster, node)}\n`),
     };
     insert.run(randomUUIDv7(), cluster_id, customer_id, id, now, now, digestOf({ tools }), textOf({ tools }));
@@ -119,7 +117,13 @@ const insertDailyLooks = (file: Sqlite.Database): void => {
       SELECT id, 'cluster', customer_id, arbiter_id, 'conformant', 0, 0, '[]', ${Date.now()}, ${next} FROM clusters`);
 };
 
-const grantTokens = (file: Sqlite.Database): AgentSeed[] => {
+/** Gives each node an agent. @returns the agents, in the order of their nodes */
+export const grantTokens = (dataDirectory: string): AgentSeed[] => {
+  using file = openStored(dataDirectory);
+  return file.transaction(() => insertTokens(file))();
+};
+
+const insertTokens = (file: Sqlite.Database): AgentSeed[] => {
   const insert = file.prepare(
     'INSERT INTO agent_tokens (id, node_id, cluster_id, customer_id, secret_hash, sequence, created_at) VALUES (?, ?, ?, ?, ?, 0, 0)',
   );

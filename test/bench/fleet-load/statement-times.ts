@@ -22,6 +22,17 @@ export interface StatementTime extends Spent {
   readonly sql: string;
 }
 
+export interface StatementCounts {
+  readonly statements: number;
+  readonly commits: number;
+}
+
+const keyOf = (sql: string): string =>
+  sql
+    .replace(/^SELECT .*? FROM /s, 'SELECT … FROM ')
+    .replace(/\?(, ?\?)+/g, '?…')
+    .slice(0, 200);
+
 /** How long the statements of this process have taken, by their text without the columns and values. */
 export class StatementTimes {
   private readonly spent = new Map<string, Spent>();
@@ -30,9 +41,10 @@ export class StatementTimes {
   listen(): void {
     const prototype = Sqlite.prototype as unknown as Prototype;
     const prepare = Reflect.get<Prototype, 'prepare'>(prototype, 'prepare');
-    const note = (sql: string, ms: number): void => this.note(sql, ms);
+    const note = (key: string, ms: number): void => this.note(key, ms);
     prototype.prepare = function (sql) {
       const statement = prepare.call(this, sql);
+      const key = keyOf(sql);
       for (const method of ['run', 'all', 'get'] as const) {
         const original = statement[method].bind(statement);
         statement[method] = (...values: unknown[]) => {
@@ -40,7 +52,7 @@ export class StatementTimes {
           try {
             return original(...values);
           } finally {
-            note(sql, performance.now() - begun);
+            note(key, performance.now() - begun);
           }
         };
       }
@@ -60,11 +72,12 @@ export class StatementTimes {
       .map(([sql, spent]) => ({ sql, ...spent, ms: Math.round(spent.ms), maxMs: Math.round(spent.maxMs) }));
   }
 
-  private note(sql: string, ms: number): void {
-    const key = sql
-      .replace(/^SELECT .*? FROM /s, 'SELECT … FROM ')
-      .replace(/\?(, ?\?)+/g, '?…')
-      .slice(0, 200);
+  counts(): StatementCounts {
+    const statements = [...this.spent.values()].reduce((sum, { count }) => sum + count, 0);
+    return { statements, commits: this.spent.get('COMMIT')?.count ?? 0 };
+  }
+
+  private note(key: string, ms: number): void {
     const known = this.spent.get(key) ?? { ms: 0, count: 0, maxMs: 0, long: 0 };
     this.spent.set(key, {
       ms: known.ms + ms,

@@ -7,7 +7,7 @@ import type { Browser } from 'playwright-core';
 import { launchBrowser, SCREENSHOTS, Visitor } from '../../browser/browser.ts';
 import { TOKEN } from '../../e2e/service.ts';
 import type { Pages } from './browsers.ts';
-import { stayOnLastCore } from './last-core.ts';
+import { stayOnLastCore } from './cores.ts';
 import { percentiles } from './percentiles.ts';
 
 /* People who keep the first page of the dashboard open, each with their own session and stream. A process of its own. */

@@ -55,6 +55,7 @@ const sample = (): ServiceReport => {
     ownLag: percentiles(turns),
     collections: collections(),
     statements: statements.longest(25),
+    statementCounts: statements.counts(),
   };
 };
 
@@ -66,6 +67,7 @@ const beginProfile = async (): Promise<void> => {
 
 const endProfile = async (file: string): Promise<void> => {
   const { profile } = await profiler.post('Profiler.stop');
+  profiler.disconnect();
   writeFileSync(file, JSON.stringify(profile));
 };
 

@@ -4,8 +4,8 @@ import { printQnetdList, printQnetdStatus } from '../../unit/corosync/tools/prin
 import { printQuorumStatus } from '../../unit/corosync/tools/print-quorumtool.ts';
 import { CLUSTER, withStatus, world } from '../../unit/votes/rules/worlds.ts';
 
-/** What a two-node cluster and its arbiter print, in the two conditions that the benchmark knows. */
-export type Condition = 'well' | 'without-arbiter';
+/** What a two-node cluster and its arbiter print, in the conditions that the benchmarks know. */
+export type Condition = 'well' | 'one-disconnected' | 'without-arbiter';
 
 /** Which cluster is without the arbiter in which minute. */
 export type Fortune = (cluster: number, minute: number) => Condition;
@@ -17,7 +17,11 @@ export const CLUSTERS_OF_ONE = 100;
 export const NODES_OF_ONE = 2;
 
 const FORMAT = { hexadecimalIds: false, decimalRingId: false, quorateIsExitCode1: false };
-const WORLDS = { well: world({ nodeCount: 2 }), 'without-arbiter': world({ nodeCount: 2, arbiter: 'down' }) };
+const WORLDS = {
+  well: world({ nodeCount: 2 }),
+  'one-disconnected': world({ nodeCount: 2, disconnected: [2] }),
+  'without-arbiter': world({ nodeCount: 2, arbiter: 'down' }),
+};
 
 const told = (stdout: string): ToolOutput => ({ exitCode: 0, stdout, stderr: '' });
 const twoDigits = (value: number): string => String(value).padStart(2, '0');
@@ -64,21 +68,26 @@ export const nodeTools = (cluster: number, node: number, condition: Condition, s
   };
 };
 
-const ofArbiter = withStatus({})(WORLDS.well).arbiter;
-if (ofArbiter?.status?.kind !== 'known' || ofArbiter.reading.kind !== 'known') throw new Error('no arbiter here');
-const STATUS = ofArbiter.status.value;
-const LISTED = printQnetdList(ofArbiter.reading.value.filter(({ name }) => name === CLUSTER));
+const qnetdIn = (condition: Condition) => {
+  const { arbiter } = withStatus({})(WORLDS[condition]);
+  if (arbiter?.status?.kind !== 'known' || arbiter.reading.kind !== 'known') throw new Error('no arbiter here');
+  const own = arbiter.reading.value.filter(({ name }) => name === CLUSTER);
+  return { status: arbiter.status.value, listed: printQnetdList(own), clients: own[0]?.clients.length ?? 0 };
+};
+const QNETDS = { well: qnetdIn('well'), 'one-disconnected': qnetdIn('one-disconnected') };
 
 /** The output of these clusters' qnetd; clusters that have lost it are not connected. */
 export const arbiterTools = (clusters: readonly { readonly cluster: number; readonly condition: Condition }[]) => {
-  const connected = clusters.filter(({ condition }) => condition === 'well');
+  const connected = clusters.flatMap(({ cluster, condition }) =>
+    condition === 'without-arbiter' ? [] : { cluster, ...QNETDS[condition] },
+  );
   const status = {
-    ...STATUS,
+    ...QNETDS.well.status,
     connectedClusters: connected.length,
-    connectedClients: connected.length * NODES_OF_ONE,
+    connectedClients: connected.reduce((sum, { clients }) => sum + clients, 0),
   };
   return {
     status: told(printQnetdStatus(status)),
-    clients: told(connected.map(({ cluster }) => renamed(LISTED, cluster)).join('')),
+    clients: told(connected.map(({ cluster, listed }) => renamed(listed, cluster)).join('')),
   };
 };

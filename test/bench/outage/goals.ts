@@ -1,0 +1,35 @@
+import { PROVIDER_RECEIVERS, type Receiver } from './receivers.ts';
+import type { Figures } from './run-outage.ts';
+
+export const GOALS = { messages: 3, firstMessageSeconds: 15, recordedSeconds: 60, healthySeconds: 90 };
+
+/** When a receiver got its messages, in seconds since the outage began. */
+export const timesOf = ({ messages }: Figures, receiver: Receiver): readonly number[] =>
+  messages.filter((message) => message.receiver === receiver).map(({ seconds }) => seconds);
+
+const missedMessages = (figures: Figures, receiver: Receiver): (string | false)[] => {
+  const times = timesOf(figures, receiver);
+  const isProvider = PROVIDER_RECEIVERS.some((name) => name === receiver);
+  const isVoteMissing = figures.fault === 'arbiter';
+  const first = Math.min(...times);
+  return [
+    times.length > GOALS.messages && `${receiver} got ${times.length} messages`,
+    times.length < 2 && (isProvider || isVoteMissing) && `${receiver} did not hear of both beginning and end`,
+    isProvider && isVoteMissing && first > GOALS.firstMessageSeconds && `${receiver} first heard after ${first} s`,
+  ];
+};
+
+/** A lost uplink has no goals for its beginning: no vote is missing, and each host has to time out first. */
+export const missedGoals = (figures: Figures): readonly string[] => {
+  const { fault, phases, incidents, lateAlerts, errors } = figures;
+  const { recording, recovering } = phases;
+  return [
+    ...Object.entries(phases).map(([name, { isComplete }]) => !isComplete && `the phase "${name}" did not end`),
+    ...[...PROVIDER_RECEIVERS, 'customer' as const].flatMap((receiver) => missedMessages(figures, receiver)),
+    incidents !== 1 && `${incidents} incidents`,
+    fault === 'arbiter' && recording.seconds > GOALS.recordedSeconds && `recorded after ${recording.seconds} s`,
+    recovering.seconds > GOALS.healthySeconds && `healthy after ${recovering.seconds} s`,
+    ...Object.entries(lateAlerts).map(([rule, count]) => `${count} alerts ${rule} opened after their cause had ended`),
+    errors.length > 0 && `${errors.length} errors in the log`,
+  ].filter((missed) => missed !== false);
+};
