@@ -24,6 +24,8 @@ import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
 
 const EVERY_MS = 2 * SECOND_MS;
+/** A new alert waits this long for its first message. */
+const INCIDENTS_EVERY_MS = SECOND_MS;
 const BATCH = 500;
 /** On SQLite, subjects evaluated side by side share a commit. On PostgreSQL each takes a connection from everyone else. */
 const SIDE_BY_SIDE = 8;
@@ -54,7 +56,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
     const sources = [votes, registered, instances, jobs, certificates, conformance, unwatched];
     this.loops = sources.map((source) => this.loopOver(source));
     this.incidentsLoop = new Repeat({
-      everyMs: EVERY_MS,
+      everyMs: INCIDENTS_EVERY_MS,
       what: 'updating incidents',
       log: this.log,
       run: () => incidents.run(),

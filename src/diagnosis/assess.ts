@@ -10,7 +10,7 @@ import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
-import { isCutOff, type Login } from './rules/access.ts';
+import { isCutOff, isFallingSilent, type Login } from './rules/access.ts';
 import { assessArbiter } from './rules/arbiter-causes.ts';
 import { assessCluster } from './rules/assess-cluster.ts';
 import type { Assessment } from './rules/cause.ts';
@@ -93,6 +93,10 @@ export class Assess {
   async isUmpireCutOff(): Promise<boolean> {
     const session = this.database.read;
     return !(await this.store.hasKnownCluster(session)) && isCutOff(await this.store.reachability(session));
+  }
+
+  async isFleetFallingSilent(): Promise<boolean> {
+    return isFallingSilent(await this.store.reachability(this.database.read));
   }
 
   /** A certificate matters only while the arbiter answers, so an outage of the arbiter loads none. */

@@ -14,6 +14,7 @@ import { assessAlert, isQuorumRule, ownKeyOf } from './rules/alert-cause.ts';
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { keepsItsAlerts, placeAlert } from './rules/placement.ts';
 import type { CauseStatus } from './rules/review.ts';
+import { isTooEarly } from './rules/too-early.ts';
 
 /** Alerts that go to the incident with one key. */
 export interface Move {
@@ -64,7 +65,7 @@ export class PlanRound {
     if (open.length + alerts.length === 0) return null;
 
     const evidence = await this.evidenceFor(alerts, open);
-    const placed = placeAll(alerts, open, evidence, now);
+    const placed = placeAll(await this.withoutEarly(alerts, evidence, now), open, evidence, now);
     const statuses = new Map(
       [...placed].map(([key, own]) => [key, statusOfAll(own.map((one) => statusOf(key, one, evidence)))]),
     );
@@ -79,6 +80,14 @@ export class PlanRound {
       return first && assessment ? [{ key, alerts: [first, ...others], assessment }] : [];
     });
     return { now, open, moves, statuses };
+  }
+
+  private async withoutEarly(alerts: readonly Alert[], { assessments }: Evidence, now: Instant): Promise<Alert[]> {
+    const isArbiterNew = alerts.some(({ rule, incidentId }) => rule === 'arbiter_unreachable' && incidentId === null);
+    const isFallingSilent = isArbiterNew && (await this.assess.isFleetFallingSilent());
+    return alerts.filter(
+      (alert) => !isTooEarly(alert, { assessment: assessments.get(subjectIdOf(alert)), isFallingSilent, now }),
+    );
   }
 
   private async evidenceFor(alerts: readonly Alert[], open: readonly Incident[]): Promise<Evidence> {

@@ -41,6 +41,10 @@ export const isCutOff = (fleet: Reachability): boolean =>
   fleet.silentClusters * 2 > fleet.clusters &&
   (fleet.answeringArbiters === 0 || fleet.silentCustomers > 1);
 
+/** Whether Umpire may turn out to be cut off when more nodes have timed out. */
+export const isFallingSilent = (fleet: Reachability): boolean =>
+  fleet.knownClusters === 0 && fleet.silentClusters > 0 && !isCutOff(fleet);
+
 export const CUT_OFF: Assessment = {
   key: KEYS.umpire,
   meaning: 'votes_unknown',

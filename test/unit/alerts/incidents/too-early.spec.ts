@@ -1,0 +1,42 @@
+import { describe, expect, it } from 'vitest';
+import type { Member } from '../../../../src/alerts/incidents/rules/alert-cause.ts';
+import { isTooEarly } from '../../../../src/alerts/incidents/rules/too-early.ts';
+import type { Assessment, CauseCode } from '../../../../src/diagnosis/rules/cause.ts';
+import { instant, SECOND_MS } from '../../../../src/kernel/time.ts';
+
+const alertOf = (rule: Member['rule'], codes: readonly string[] = [], incidentId: string | null = null): Member =>
+  ({ rule, incidentId, openedAt: instant(0), findings: codes.map((code) => ({ code })) }) as unknown as Member;
+
+const waits = (alert: Member, cause: CauseCode, seconds: number, isFallingSilent = false): boolean => {
+  const assessment = { causes: [{ code: cause }] } as unknown as Assessment;
+  return isTooEarly(alert, { assessment, isFallingSilent, now: instant(seconds * SECOND_MS) });
+};
+
+const CONTRADICTION = ['device_not_connected', 'views_disagree'];
+
+describe('an alert about a device that the arbiter still lists', () => {
+  const alert = alertOf('vote_absent', CONTRADICTION);
+
+  it('waits for the next check of the arbiter, but no longer', () => {
+    expect([7, 8].map((seconds) => waits(alert, 'port_blocked', seconds))).toEqual([true, false]);
+  });
+
+  it('does not wait once the arbiter is known to be down, or confirms the loss', () => {
+    expect(waits(alert, 'arbiter_down', 0)).toBe(false);
+    expect(waits(alertOf('vote_absent', ['device_not_connected']), 'port_blocked', 0)).toBe(false);
+  });
+
+  it('never waits if the quorum is lost, or if it has an incident', () => {
+    expect(waits(alertOf('vote_lost', CONTRADICTION), 'port_blocked', 0)).toBe(false);
+    expect(waits(alertOf('vote_absent', CONTRADICTION, 'an incident'), 'port_blocked', 0)).toBe(false);
+  });
+});
+
+describe('an alert about an unreachable arbiter', () => {
+  const alert = alertOf('arbiter_unreachable');
+
+  it('waits for at most a minute, and only while the nodes fall silent too', () => {
+    expect([59, 60].map((seconds) => waits(alert, 'arbiter_down', seconds, true))).toEqual([true, false]);
+    expect(waits(alert, 'arbiter_down', 0)).toBe(false);
+  });
+});
