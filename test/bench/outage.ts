@@ -31,7 +31,13 @@ const RESULT = 'bench-results/outage.json';
 const print = (figures: Figures, missed: readonly string[]): void => {
   for (const receiver of [...PROVIDER_RECEIVERS, 'customer' as const]) {
     const times = timesOf(figures, receiver);
-    console.log(`  ${receiver}: ${times.length} messages, the first after ${times.slice(0, 5).join(', ')} s`);
+    console.log(
+      `  ${receiver}: ${times.length} messages`,
+      times
+        .slice(0, 5)
+        .map((seconds) => `${seconds} s`)
+        .join(', '),
+    );
   }
   console.log(`  incidents: ${figures.incidents}, alerts: ${JSON.stringify(figures.alerts)}`);
   console.log(missed.length === 0 ? '  all goals are met' : `  missed: ${missed.join('; ')}`);

@@ -26,7 +26,11 @@ export class StoredRecord {
 
   /** Whether no further message is to be expected. */
   isQuiet(): boolean {
-    const unfinished = ["alerts WHERE state = 'open'", "deliveries WHERE state = 'pending'"];
+    const unfinished = [
+      "alerts WHERE state = 'open'",
+      "incidents WHERE state = 'open'",
+      "deliveries WHERE state = 'pending'",
+    ];
     return unfinished.every((rows) => this.count(rows) === 0);
   }
 

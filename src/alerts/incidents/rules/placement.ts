@@ -58,12 +58,14 @@ const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: 
   const { clusterId, customerId, arbiterId } = alert;
   if (clusterId === null) return undefined;
   const isReconnecting = cause === undefined || WHILE_RECONNECTING.includes(cause);
+  // In the rush of an outage, a reading may be late.
+  const isUnexplained = cause === undefined || cause === 'not_read_yet';
   // After a power cut, the nodes boot one after another.
   const keys = [KEYS.quorum(clusterId), KEYS.site(customerId ?? '')];
   return [...keys, ...(isReconnecting ? [KEYS.arbiter(arbiterId ?? ''), KEYS.umpire] : [])].find((key) => {
     const incident = open.get(key);
     const isOwnCause = key === KEYS.arbiter(arbiterId ?? '') || key === KEYS.umpire;
-    return incident && keepsItsAlerts(incident, now) && (incident.clearedAt !== null || (isOwnCause && !cause));
+    return incident && keepsItsAlerts(incident, now) && (incident.clearedAt !== null || (isOwnCause && isUnexplained));
   });
 };
 
