@@ -62,8 +62,6 @@ export class CaKeys implements OnApplicationBootstrap {
     }
     if (keyUri === null) return fail(caKeyMissing(subject));
     if (this.token !== null) return this.token.signer(keyUri, spki);
-    const message =
-      "The CA's key is in a PKCS#11 token, but no token is configured. Set UMPIRE_PKCS11_MODULE and the related variables.";
-    return fail(error('token_not_configured', subject, message, { uri: keyUri }));
+    return fail(error('token_not_configured', subject, { uri: keyUri }));
   }
 }

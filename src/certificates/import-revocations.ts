@@ -119,10 +119,4 @@ export class ImportRevocations {
   }
 }
 
-const notOurs = (subject: string, number: number) =>
-  error(
-    'crl_not_ours',
-    subject,
-    `The arbiter has revocation list ${number} of "${subject}", but that CA did not sign it. Find out who installed it.`,
-    { number },
-  );
+const notOurs = (subject: string, number: number) => error('crl_not_ours', subject, { number });

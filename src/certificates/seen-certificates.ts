@@ -42,9 +42,4 @@ export const seenCertificates = (sections: Sections, side: DatabaseSide): readon
   return seen ? [...new Map(seen.map((one) => [`${one.nickname}\n${one.description.sha256}`, one])).values()] : null;
 };
 
-export const databaseUnreadable = (subject: string): Finding =>
-  error(
-    'nss_database_unreadable',
-    subject,
-    `The NSS database on ${subject} could not be read. Check that libnss3-tools is installed there.`,
-  );
+export const databaseUnreadable = (subject: string): Finding => error('nss_database_unreadable', subject);

@@ -1,4 +1,4 @@
-import type { FindingCode } from './findings/catalogue.ts';
+import { messageFor, type FindingCode, type ParamsOf, type WordedCode } from './findings/catalogue.ts';
 
 /**
  * Problems are data: a stable code, a severity, a subject and the figures behind it. Only `message` is text for users. Findings know nothing
@@ -19,15 +19,32 @@ export interface Finding {
   readonly params: Params;
 }
 
-const finding =
-  (severity: Severity) =>
-  (code: FindingCode, subject: string, message: string, params: Params = {}): Finding => ({
-    code,
-    severity,
-    subject,
-    message,
-    params,
-  });
+/** A subject that the sentence calls by other words, such as `node 1 (10.0.0.1)` for its address. */
+export interface CalledSubject {
+  readonly subject: string;
+  readonly called: string;
+}
+
+export interface FindingMaker<Code extends FindingCode = FindingCode, Made extends Finding = Finding> {
+  /** With the sentence from the catalogue. */
+  <Worded extends Code & WordedCode>(code: Worded, subject: string | CalledSubject, ...params: ParamsOf<Worded>): Made;
+  (code: Code, subject: string, message: string, params?: Params): Made;
+}
+
+const finding = (severity: Severity): FindingMaker => {
+  const make = (
+    code: FindingCode,
+    about: string | CalledSubject,
+    third: unknown = {},
+    params: Params = {},
+  ): Finding => {
+    const { subject, called } = typeof about === 'string' ? { subject: about, called: about } : about;
+    if (typeof third === 'string') return { code, severity, subject, message: third, params };
+    const given = third as Params;
+    return { code, severity, subject, message: messageFor(code as WordedCode, called, given), params: given };
+  };
+  return make as FindingMaker;
+};
 
 /** A finding because of which a request fails or is refused. */
 export const error = finding('error');

@@ -70,12 +70,7 @@ const afterJob = (row: Renewal, job: Job | null, now: Instant): Remembered => {
 };
 
 const leftDue = ({ reason }: Renewal, { id: jobId, state, kind }: Job): Finding =>
-  warning(
-    'rotation_left_it_due',
-    kind,
-    `The rotation ended as "${state}", but a certificate still has to be replaced. See the job's steps.`,
-    { jobId, state, reason: reason ?? '' },
-  );
+  warning('rotation_left_it_due', kind, { jobId, state, reason: reason ?? '' });
 
 const rowOf = (row: Renewal, target: TargetNeed | null, judged: Due | Resting, now: Instant): Renewal => {
   const { permission: _, ...progress } = { permission: null, ...judged };

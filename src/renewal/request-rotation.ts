@@ -118,10 +118,6 @@ export class RequestRotation {
       return first ?? error(thrown.code, ROTATE, thrown.detail);
     }
     this.log.error(thrown);
-    return error(
-      'rotation_not_planned',
-      ROTATE,
-      'The rotation could not be planned. See the log of the service for the cause.',
-    );
+    return error('rotation_not_planned', ROTATE);
   }
 }

@@ -74,9 +74,7 @@ export class MakeReport {
     if (customerId === null) return null;
     const customer = await this.customers.find(this.database.read, EVERYTHING, customerId);
     if (customer) return { id: customer.id, name: customer.name };
-    throw new ReportFailure(
-      error('report_customer_gone', customerId, 'The customer was deleted before the report was created.'),
-    );
+    throw new ReportFailure(error('report_customer_gone', customerId));
   }
 }
 

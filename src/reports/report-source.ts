@@ -76,10 +76,4 @@ export class Pace {
   }
 }
 
-export const tooLarge = (bound: string): Finding =>
-  error(
-    'report_too_large',
-    'report',
-    `The report would have more than ${bound}. Request a shorter period or a single customer.`,
-    { bound },
-  );
+export const tooLarge = (bound: string): Finding => error('report_too_large', 'report', { bound });

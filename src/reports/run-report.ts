@@ -130,8 +130,4 @@ export class RunReport {
   }
 }
 
-const GAVE_UP = error(
-  'report_gave_up',
-  'report',
-  'The report failed three times. The log of the service says why. Fix the cause, then request the report again.',
-);
+const GAVE_UP = error('report_gave_up', 'report');

@@ -58,9 +58,8 @@ const rowOf = (known: VoteStateRow | undefined, { cluster, vote, at, freshUntil 
  */
 export const closing = (before: VoteStateRow, now: Instant): NewTransition | null => {
   if (before.state === 'unknown' && before.presence === 'unknown') return null;
-  const text = 'The cluster was off-boarded, so its vote is no longer monitored.';
   const at = Math.min(before.freshUntil ?? now, now) as Instant;
-  return toUnknown(before, at, info('vote_watched_no_more', 'service', text));
+  return toUnknown(before, at, info('vote_watched_no_more', 'service'));
 };
 
 const toUnknown = ({ clusterId, customerId, state }: VoteStateRow, at: Instant, finding: Finding): NewTransition => ({
@@ -80,8 +79,7 @@ const toUnknown = ({ clusterId, customerId, state }: VoteStateRow, at: Instant, 
 export const gapBetween = (before: VoteStateRow, now: Instant): NewTransition | null => {
   const { freshUntil, presence } = before;
   if (freshUntil === null || now - freshUntil <= UNWATCHED_MS || presence === 'unknown') return null;
-  const text = `The vote was not monitored from ${iso(freshUntil)} to ${iso(now)}, because the service was down or overloaded. Its state during that time is unknown.`;
-  const finding = warning('vote_not_watched', 'service', text, { from: iso(freshUntil), to: iso(now) });
+  const finding = warning('vote_not_watched', 'service', { from: iso(freshUntil), to: iso(now) });
   return toUnknown(before, freshUntil, finding);
 };
 

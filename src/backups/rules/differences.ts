@@ -47,18 +47,9 @@ export const jobFromBackup = (kind: string, jobId: string): Finding =>
   );
 
 export const campaignFromBackup = (campaignId: string): Finding =>
-  warning(
-    'campaign_from_backup',
-    campaignId,
-    'This campaign was running when the backup was made, and may have been finished or aborted since. It is stopped: resume or abort it.',
-    { campaignId },
-  );
+  warning('campaign_from_backup', campaignId, { campaignId });
 
-export const NOT_ON_HOSTS: Finding = warning(
-  'restore_cannot_know',
-  'service',
-  'Hosts know nothing of tokens, settings and erasures. Repeat such changes if they were made after the backup: a revoked token is valid again.',
-);
+export const NOT_ON_HOSTS: Finding = warning('restore_cannot_know', 'service');
 
 /** A longer list would not be read. */
 const MAX_LISTED = 2_000;

@@ -12,9 +12,4 @@ export const readCaName = (subject: string): CaName | null => {
   return shortId === undefined ? null : { shortId, generation: Number(generation) };
 };
 
-export const caKeyMissing = (subject: string): Finding =>
-  error(
-    'ca_key_missing',
-    subject,
-    'This CA was created after the backup, so its key is lost. Its certificates keep working, but none can be issued. Start a ca-rollover campaign for its qnetd.',
-  );
+export const caKeyMissing = (subject: string): Finding => error('ca_key_missing', subject);

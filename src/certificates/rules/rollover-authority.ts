@@ -51,5 +51,4 @@ export const distrustObstacles = (
   return [error('ca_in_use', subject, message, { users: users.length })];
 };
 
-const notOfInstance = (subject: string): Finding =>
-  error('ca_not_of_instance', subject, 'This arbiter has no such CA. "umpire api GET authorities" lists its CAs.');
+const notOfInstance = (subject: string): Finding => error('ca_not_of_instance', subject);

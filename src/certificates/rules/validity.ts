@@ -34,12 +34,7 @@ export const validityAt = (profile: Profile, now: Instant, issuer: Validity | nu
   const begun = issuer.notBefore > notBefore ? issuer.notBefore : notBefore;
   if (notAfter <= issuer.notAfter) return succeed({ notBefore: begun, notAfter });
   return succeed({ notBefore: begun, notAfter: issuer.notAfter }, [
-    warning(
-      'shortened_to_issuer',
-      'certificateAuthority',
-      'The certificate expires with its CA, earlier than its profile says. Create the next generation of the CA.',
-      { notAfter: iso(issuer.notAfter), wanted: iso(notAfter) },
-    ),
+    warning('shortened_to_issuer', 'certificateAuthority', { notAfter: iso(issuer.notAfter), wanted: iso(notAfter) }),
   ]);
 };
 

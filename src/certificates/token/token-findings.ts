@@ -58,12 +58,7 @@ export const isWrongPin = ({ code, params }: Finding): boolean =>
 export const pinUnreadable = (token: string): Finding =>
   error('token_pin_unreadable', token, 'The PIN file (UMPIRE_PKCS11_PIN_FILE) is empty or cannot be read.');
 
-export const keyMayLeave = (token: string): Finding =>
-  error(
-    'token_key_extractable',
-    token,
-    'The token created a key that can be extracted, so the service does not use it. Check the settings of the token.',
-  );
+export const keyMayLeave = (token: string): Finding => error('token_key_extractable', token);
 
 export const otherToken = (token: string, uri: string): Finding =>
   error(

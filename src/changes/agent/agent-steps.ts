@@ -89,8 +89,7 @@ export class StartAgent implements Step<Nothing> {
 }
 
 const elsewhere = (subject: string) => {
-  const message = `Something other than this service answered the report of ${subject}. Check where its address for reports leads from there.`;
-  return error('agent_heard_elsewhere', subject, message);
+  return error('agent_heard_elsewhere', subject);
 };
 
 export const removeAgent = (subject: string, hostId: string) => ({

@@ -81,6 +81,5 @@ const requirePreviousQnetd = async ({ subject, input: { nodes, sides }, hostOf }
   const { host, port } = sides.previous;
   const printed = await hostOf(node.hostId).wait(SCRIPTS.tryPort, [host, String(port)], 25_000);
   if (readPortTest(printed).result === 'connected') return;
-  const message = `The previous qnetd (${host}, port ${port}) does not answer, so "${subject}" stays with the new one. Start the previous one again, or give this job up and run: umpire reconcile ${subject}.`;
-  throw new StepFailure(error('previous_qnetd_away', subject, message, { host, port }));
+  throw new StepFailure(error('previous_qnetd_away', subject, { host, port }));
 };

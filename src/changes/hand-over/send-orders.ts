@@ -90,6 +90,5 @@ const within = async (ms: number, subject: string, answer: Promise<Answer>): Pro
 };
 
 const superseded = (subject: string): Finding => {
-  const message = `Someone else keeps giving orders to the devices of ${subject} with umpire-device. Let them finish, then try again.`;
-  return error('hand_over_superseded', subject, message);
+  return error('hand_over_superseded', subject);
 };

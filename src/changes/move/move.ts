@@ -116,5 +116,4 @@ const stepsFor = (
   );
 };
 
-const alreadyThere = (cluster: string) =>
-  info('already_there', cluster, `"${cluster}" is already served by this qnetd instance, so there is nothing to do.`);
+const alreadyThere = (cluster: string) => info('already_there', cluster);

@@ -50,12 +50,7 @@ export class Onboard implements JobKind<Options> {
   }
 }
 
-const alreadyOnboarded = ({ name }: ClusterWithNodes): Finding =>
-  error(
-    'already_onboarded',
-    name,
-    `"${name}" is already onboarded. Run "umpire verify" to check its vote, or "umpire reconcile" if the cluster has changed.`,
-  );
+const alreadyOnboarded = ({ name }: ClusterWithNodes): Finding => error('already_onboarded', name);
 
 const stepsFor = (
   request: PlanRequest<Options>,

@@ -55,8 +55,7 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     if (!isReady) return this.planStart(request, found.facts, findings);
     const unit = found.facts.units.get(seen.place.unit);
     if (unit && unit.enabled !== 'enabled') return { steps: inStages(enabling(arbiter)), findings, quorum: null };
-    const message = `"${arbiter.name}" is already prepared, so there is nothing to do.`;
-    return { steps: [], findings: [...findings, info('already_prepared', arbiter.name, message)], quorum: null };
+    return { steps: [], findings: [...findings, info('already_prepared', arbiter.name)], quorum: null };
   }
 
   private async planStart(request: Request, facts: ArbiterFacts, findings: readonly Finding[]): Promise<Plan> {

@@ -52,8 +52,7 @@ const stillAccepted = (subject: string) => {
 };
 
 const notProven = (subject: string, control: Trial | null, trial: Trial) => {
-  const message = `The certificate of ${subject} is on the arbiter’s revocation list, but a test could not confirm that it is refused. Result before: ${control?.verdict ?? 'not tried'}; after: ${trial.verdict}.`;
-  return warning('revocation_not_proven', subject, message, {
+  return warning('revocation_not_proven', subject, {
     before: control?.verdict ?? 'not tried',
     after: trial.verdict,
   });

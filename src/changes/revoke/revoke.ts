@@ -137,11 +137,9 @@ const notThere = (cluster: string): Finding => {
 };
 
 const noConnection = (cluster: string): Finding => {
-  const message = `No node of "${cluster}" uses this certificate, so there is no connection to end. Try again without "now".`;
-  return error('no_connection_to_end', cluster, message);
+  return error('no_connection_to_end', cluster);
 };
 
 const cannotBeTried = (subject: string): Finding => {
-  const message = `The arbiter will refuse this certificate, but that cannot be tested: no reachable node uses it (${subject}).`;
-  return warning('refusal_cannot_be_tried', subject, message);
+  return warning('refusal_cannot_be_tried', subject);
 };

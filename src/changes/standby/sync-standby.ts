@@ -107,8 +107,7 @@ const nodesToTry = ({ served }: JobTarget) =>
     .toSorted((one, other) => one.position - other.position)
     .slice(0, MAX_NODES);
 
-export const noStandby = (arbiter: string): Finding =>
-  error('no_standby', arbiter, `"${arbiter}" has no standby. Register a second arbiter with --standby-for.`);
+export const noStandby = (arbiter: string): Finding => error('no_standby', arbiter);
 
 /** These are not on record, for example because a corosync.conf was edited by hand. */
 const hasClients = ({ status }: ArbiterFacts, standby: string): Finding[] => {

@@ -53,8 +53,7 @@ export const votesToReload = ({ votesAfter, dropsNodes }: ConfigChange): string 
 export const isFromEarlierHandOver = ({ restore }: ConfigChange): boolean => restore?.device === 'returns';
 
 export const plannedEarlier = (subject: string): Finding => {
-  const message = `An earlier version of Umpire planned this job, with a hand-over that is not safe to continue. It is undone instead. Request it again.`;
-  return error('planned_by_earlier_version', subject, message);
+  return error('planned_by_earlier_version', subject);
 };
 
 export const LOCAL = '/etc/corosync/corosync.conf';

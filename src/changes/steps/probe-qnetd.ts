@@ -49,12 +49,9 @@ export class ProbeQnetd implements Step<Input, null> {
 const differenceOf = (seen: QnetdProbe, expected: string, subject: string): Finding | null => {
   if (seen.tls !== 'required')
     return error('arbiter_tls_not_required', subject, 'qnetd answers, but does not require TLS.', { tls: seen.tls });
-  if (!seen.clientCertificateRequired)
-    return error('arbiter_asks_no_certificate', subject, 'qnetd answers, but does not ask clients for a certificate.');
+  if (!seen.clientCertificateRequired) return error('arbiter_asks_no_certificate', subject);
   if (seen.certificate === null || sha256(seen.certificate) !== expected) {
-    const message =
-      'qnetd uses a different certificate from the one that was installed. Check whether something else listens on its port.';
-    return error('arbiter_certificate_differs', subject, message);
+    return error('arbiter_certificate_differs', subject);
   }
   return null;
 };

@@ -122,8 +122,7 @@ export class ProveRefusal implements Step<Input, Trial & PassedOn> {
 }
 
 const stillAccepted = (subject: string) => {
-  const message = `qnetd still accepts the certificate of ${subject} although it should refuse it. Check whether it uses the NSS database of this service.`;
-  return error('certificate_still_accepted', subject, message);
+  return error('certificate_still_accepted', subject);
 };
 
 const wordsOf = (trial: Trial | null): string =>

@@ -32,10 +32,4 @@ const linesThatMustStay = (conf: CorosyncConf): readonly string[] => {
   return rawLines(rest.entries);
 };
 
-const forbiddenDifference = (line: number): Finding =>
-  error(
-    'forbidden_difference',
-    'corosync.conf',
-    'The file contains changes other than to quorum.device, two_node, expected_votes and config_version. Another person or program has edited it. Compare both versions and start again.',
-    { line },
-  );
+const forbiddenDifference = (line: number): Finding => error('forbidden_difference', 'corosync.conf', { line });

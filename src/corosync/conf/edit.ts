@@ -189,12 +189,7 @@ const nodeCountChanged = (key: string, before: number, now: number): Finding =>
     `${key} was not restored, because the cluster had ${before} nodes then and has ${now} now.`,
     { before, now },
   );
-const setAsideNotUsable = (): Finding =>
-  error(
-    'set_aside_not_usable',
-    'quorum.two_node',
-    'The saved two_node lines no longer fit this file. Add two_node by hand if the cluster needs it.',
-  );
+const setAsideNotUsable = (): Finding => error('set_aside_not_usable', 'quorum.two_node');
 const configVersionMissing = (): Finding =>
   error(
     'config_version_missing',
@@ -202,6 +197,6 @@ const configVersionMissing = (): Finding =>
     'The file has no totem section to hold a config_version. Add one.',
   );
 const configVersionNotHigher = (version: number): Finding =>
-  error('config_version_not_higher', 'totem.config_version', 'The new config_version must be higher than the old.', {
+  error('config_version_not_higher', 'totem.config_version', {
     version,
   });

@@ -26,7 +26,7 @@ export const netDevice = (
   port: number = DEFAULT_PORT,
 ): Result<NetDevice> => {
   if (!Number.isInteger(port) || port < 1 || port > 65_535) {
-    return fail(error('device_port_not_allowed', 'port', 'The port must be a whole number from 1 to 65535.', { port }));
+    return fail(error('device_port_not_allowed', 'port', { port }));
   }
   const arbiter = { host, port, tls: 'required' } as const;
   return succeed(

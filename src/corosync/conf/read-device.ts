@@ -134,10 +134,8 @@ const toIpVersion: Reader<DeviceNet['forceIpVersion']> = (text) => {
   return IP_VERSIONS.find((version) => number === BigInt(version)) ?? null;
 };
 
-const modelMissing = (): Finding =>
-  error('device_model_missing', 'quorum.device', 'The device section has no model. Remove the section.');
-const hostMissing = (): Finding =>
-  error('device_host_missing', 'quorum.device.net.host', 'The device has no arbiter. Set quorum.device.net.host.');
+const modelMissing = (): Finding => error('device_model_missing', 'quorum.device');
+const hostMissing = (): Finding => error('device_host_missing', 'quorum.device.net.host');
 const notAllowed = (key: string, allowed: string, line: number): Finding =>
   errorAt(
     'device_value_not_allowed',

@@ -112,8 +112,7 @@ const repeatedIds = (nodes: readonly ConfNode[]): readonly Finding[] => {
   return [...repeated].map(idRepeated);
 };
 
-const nodelistMissing = (): Finding =>
-  error('nodelist_missing', 'nodelist', 'The file has no nodelist, which corosync-qdevice requires. Add one.');
+const nodelistMissing = (): Finding => error('nodelist_missing', 'nodelist');
 const idMissing = (index: number, line: number, runningId: number | null): Finding => {
   const id = runningId ?? 'the "Node ID" that corosync-quorumtool shows there';
   const message = `This node has no nodeid. Give it the one that it runs with, ${id}; any other needs a restart of corosync.`;
@@ -125,7 +124,6 @@ const addressMissing = (index: number, line: number): Finding =>
   errorAt('node_address_missing', nodeName(index), line, 'This node has no address. Add ring0_addr.', { index });
 const addressNotAllowed = (path: string, line: number): Finding =>
   errorAt('node_address_not_allowed', path, line, 'Write one host name or IP address here, and nothing else.');
-const idRepeated = (id: NodeId): Finding =>
-  error('node_id_repeated', 'nodelist.node.nodeid', `The nodeid ${id} is used twice. Give each node its own.`, { id });
+const idRepeated = (id: NodeId): Finding => error('node_id_repeated', 'nodelist.node.nodeid', { id });
 
 const nodeName = (index: number): string => `nodelist.node.${index}`;

@@ -75,12 +75,7 @@ const readConfigVersion = (cmap: Cmap): Result<number> => {
     : fail(configVersionTooHigh(stored.line));
 };
 
-const clusterNameMissing = (): Finding =>
-  error(
-    'cluster_name_missing',
-    'totem.cluster_name',
-    'The file has no cluster name, which corosync-qdevice requires. Add totem.cluster_name.',
-  );
+const clusterNameMissing = (): Finding => error('cluster_name_missing', 'totem.cluster_name');
 const clusterNameNotAllowed = (line: number): Finding =>
   errorAt(
     'cluster_name_not_allowed',

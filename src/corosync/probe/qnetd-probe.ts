@@ -94,31 +94,26 @@ const fetchCertificate = async (socket: Socket): Promise<Uint8Array | undefined>
 };
 
 const timedOut = ({ host, port }: ProbeTarget, deadlineMs: number): Finding =>
-  error(
-    'qnetd_timeout',
-    host,
-    'qnetd did not answer in time. Check that all firewalls between this service and the arbiter allow the port.',
-    {
-      port,
-      deadlineMs,
-    },
-  );
+  error('qnetd_timeout', host, {
+    port,
+    deadlineMs,
+  });
 
 const tlsFailed = (why: string): Finding => error('qnetd_tls_failed', 'qnetd', `The TLS handshake failed. ${why}`);
 
 const transportFailure = (thrown: unknown, { host, port }: ProbeTarget): Finding => {
   const cause = codeOf(thrown);
   if (cause === 'ECONNREFUSED') {
-    return error('qnetd_refused', host, 'Nothing listens on this port. Check that corosync-qnetd is running.', {
+    return error('qnetd_refused', host, {
       port,
     });
   }
   if (cause === 'ConnectionClosed' || cause === 'ECONNRESET') {
-    return error('qnetd_closed', host, 'qnetd closed the connection without an answer. Check its journal.', { port });
+    return error('qnetd_closed', host, { port });
   }
   return cause.startsWith('ERR_SSL') || cause.startsWith('ERR_TLS')
     ? tlsFailed(`OpenSSL reports ${cause}.`)
-    : error('qnetd_unreachable', host, 'qnetd cannot be reached. Check the address of the arbiter and the network.', {
+    : error('qnetd_unreachable', host, {
         port,
         cause,
       });

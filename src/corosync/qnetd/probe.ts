@@ -92,7 +92,7 @@ const notQnetd = (why: string) =>
 
 const serverError = (read: Message) =>
   fail(
-    error('qnetd_error', 'qnetd', 'qnetd refused the connection test. Check its journal.', {
+    error('qnetd_error', 'qnetd', {
       errorCode: numberIn(read.options, OptionType.errorCode, 2) ?? 'unreadable',
     }),
   );

@@ -27,10 +27,9 @@ export interface TakeOver {
 /** What will happen, for the person who asked. */
 export const summaryOf = (takeOver: TakeOver): Finding[] => {
   const { arbiter, oldAddress, newAddress, stopsOldHost, instances } = takeOver;
-  const stopped = `qnetd on the old host is stopped for good just before the new one starts, and its clusters are without the vote in between. A move campaign would cost none.`;
   const start = `Start ${instances} qnetd ${instances === 1 ? 'instance' : 'instances'} at ${newAddress}.`;
   return [
-    ...(stopsOldHost ? [warning('old_host_stopped', oldAddress, stopped)] : []),
+    ...(stopsOldHost ? [warning('old_host_stopped', oldAddress)] : []),
     ...[start, ...consequencesOf(takeOver)].map((sentence) => info('change_planned', arbiter, sentence)),
   ];
 };

@@ -187,6 +187,5 @@ const differs = ({ address, fingerprint }: HostKey, expected: string) => {
 };
 
 const credentialNotOwn = (address: string) => {
-  const message = `The nodes are reached with an SSH credential of the provider, so only the provider can confirm the host key of ${address}.`;
-  return error('credential_not_own', address, message);
+  return error('credential_not_own', address);
 };

@@ -81,14 +81,7 @@ export class ReachHosts {
   /** @throws HostRefusal when the host's credential cannot be used */
   private async target(host: HostRef, hostKey: string): Promise<{ target: SshTarget; login: SshLogin }> {
     const credential = await this.hosts.findCredential(this.database.read, EVERYTHING, host.credentialId);
-    if (!credential)
-      throw new HostRefusal(
-        error(
-          'credential_missing',
-          host.address,
-          `The SSH credential of ${host.address} no longer exists. Assign another one to the host.`,
-        ),
-      );
+    if (!credential) throw new HostRefusal(error('credential_missing', host.address));
     const target = {
       address: host.address as HostAddress,
       port: host.sshPort,

@@ -2,10 +2,14 @@ import { each, type Declarations } from './declaration.ts';
 
 export const AGENTS = {
   invalid_report_target: {
+    message: () =>
+      'reportTo must be the URL at which the nodes reach this service: https://HOST, optionally with :PORT and a path, but without user, query or fragment.',
     remedy:
       'The address to which agents report is an https URL, perhaps with a port and a path; no user, query or fragment.',
   },
   report_target_in_the_open: {
+    message: () =>
+      'Over http, others could read the tokens of the agents. Use an https URL, or http with a private IP address in your own network.',
     remedy: 'With http to a name or a public address, anybody on the way could read the tokens. Use an https URL.',
   },
   report_target_in_clear: {
@@ -26,6 +30,8 @@ export const AGENTS = {
       'The service received no report from that node. The message has what curl said there: `(6)` the name does not resolve, `(7)` or `(28)` no connection, `(60)` the node does not trust the certificate, 404 or 502 a proxy.',
   },
   agent_heard_elsewhere: {
+    message: (subject: string) =>
+      `Something other than this service answered the report of ${subject}. Check where its address for reports leads from there.`,
     remedy:
       "Something other than this service answered the node's report. Check where its address for reports leads from that node.",
   },

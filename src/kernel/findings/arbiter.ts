@@ -2,7 +2,10 @@ import { each, type Declarations } from './declaration.ts';
 
 export const ARBITER = {
   arbiter_not_prepared: { remedy: 'Run `umpire prepare` first.' },
-  already_prepared: { remedy: 'Nothing to do: it has a certificate from Umpire and demands TLS.' },
+  already_prepared: {
+    message: (subject: string) => `"${subject}" is already prepared, so there is nothing to do.`,
+    remedy: 'Nothing to do: it has a certificate from Umpire and demands TLS.',
+  },
   arbiter_is_a_guest: {
     remedy:
       'The arbiter is a guest of the cluster. Use an arbiter outside it. If that guest is only an old copy, delete it or change its MAC addresses and UUID.',
@@ -15,6 +18,8 @@ export const ARBITER = {
     see: ['backups.md#if-the-key-file-is-lost'],
   },
   arbiter_full: {
+    message: (subject: string, { connectedClients, most }: { connectedClients: number; most: number }) =>
+      `qnetd on "${subject}" already has ${connectedClients} clients and can accept new clusters only up to ${most}. Use another arbiter, or raise the limit on open files of its unit.`,
     remedy:
       "Its qnetd can hardly open more connections, and a full one does not let clients reconnect. Use another arbiter. Debian's own unit allows 1024 files: a drop-in with `LimitNOFILE=4096` makes room after its next restart (which clusters can afford that). The limit is 4,000 clients for each qnetd.",
     see: ['risk.md#may-qnetd-be-stopped'],
@@ -24,8 +29,13 @@ export const ARBITER = {
       'qnetd accepts clients without TLS. Put `COROSYNC_QNETD_OPTIONS="-s req"` into `/etc/default/corosync-qnetd`, and check which clusters need their vote before you restart it.',
     see: ['arbiter.md#restarting-it'],
   }),
-  arbiter_asks_no_certificate: { remedy: "Something added `-c off` to qnetd's options. Remove it." },
+  arbiter_asks_no_certificate: {
+    message: () => 'qnetd answers, but does not ask clients for a certificate.',
+    remedy: "Something added `-c off` to qnetd's options. Remove it.",
+  },
   arbiter_certificate_differs: {
+    message: () =>
+      'qnetd uses a different certificate from the one that was installed. Check whether something else listens on its port.',
     remedy:
       "Another certificate answers on qnetd's port than the one that was installed. `ss -ltnp` on the arbiter shows what listens there.",
   },
@@ -53,13 +63,31 @@ export const ARBITER = {
   qnetd_not_started: { remedy: 'See `journalctl -t corosync-qnetd` on the arbiter. The reason is only in syslog.' },
   qnetd_privileged: { remedy: "qnetd runs as root. Restore Debian's unit, which has `User=coroqnetd`." },
   qnetd_timeout: {
+    message: (_subject: string, _params: { port: number; deadlineMs: number }) =>
+      'qnetd did not answer in time. Check that all firewalls between this service and the arbiter allow the port.',
     remedy:
       "The service cannot reach qnetd's port on the arbiter (5410 and up, or 5403 if shared). Open it in every firewall, for the service and for the nodes.",
   },
-  qnetd_refused: { remedy: 'Nothing listens on the port. `systemctl status corosync-qnetd`.' },
-  qnetd_unreachable: { remedy: "The arbiter's name does not resolve, or there is no route to it." },
-  qnetd_closed: { remedy: 'qnetd closed the connection. See its journal, and check any firewall or proxy in between.' },
-  qnetd_error: { remedy: 'qnetd refused the test. See its journal and its version; Umpire is tested with 3.0.3.' },
+  qnetd_refused: {
+    message: (_subject: string, _params: { port: number }) =>
+      'Nothing listens on this port. Check that corosync-qnetd is running.',
+    remedy: 'Nothing listens on the port. `systemctl status corosync-qnetd`.',
+  },
+  qnetd_unreachable: {
+    message: (_subject: string, _params: { port: number; cause: string }) =>
+      'qnetd cannot be reached. Check the address of the arbiter and the network.',
+    remedy: "The arbiter's name does not resolve, or there is no route to it.",
+  },
+  qnetd_closed: {
+    message: (_subject: string, _params: { port: number }) =>
+      'qnetd closed the connection without an answer. Check its journal.',
+    remedy: 'qnetd closed the connection. See its journal, and check any firewall or proxy in between.',
+  },
+  qnetd_error: {
+    message: (_subject: string, _params: { errorCode: number | string }) =>
+      'qnetd refused the connection test. Check its journal.',
+    remedy: 'qnetd refused the test. See its journal and its version; Umpire is tested with 3.0.3.',
+  },
   qnetd_tls_failed: {
     remedy:
       'The TLS handshake with qnetd failed. Check what listens on its port (`ss -ltnp`), and its certificate: `certutil -L -d /etc/corosync/qnetd/nssdb`.',
@@ -78,6 +106,8 @@ export const ARBITER = {
       'The arbiter answers, so the steps on it are needed too: leave `--arbiter-gone` out. If it was cut off a moment ago, try again after half a minute.',
   },
   arbiter_left_behind: {
+    message: (subject: string, { database }: { database: string }) =>
+      `Nothing was done on "${subject}". If that host ever comes back, its qnetd still accepts the old certificates. Keep it off the network until ${database} is deleted there.`,
     remedy:
       "Nothing to do now. If that host ever comes back, delete qnetd's NSS database there before it is on the network.",
   },
@@ -105,7 +135,10 @@ export const ARBITER = {
     remedy:
       'The job is done, but the directory still exists. Delete it by hand: it holds the key of a qnetd that no longer runs.',
   },
-  already_there: { remedy: 'Nothing to do: that qnetd already serves the cluster.' },
+  already_there: {
+    message: (subject: string) => `"${subject}" is already served by this qnetd instance, so there is nothing to do.`,
+    remedy: 'Nothing to do: that qnetd already serves the cluster.',
+  },
   no_port_left: { remedy: 'Widen `UMPIRE_QNETD_PORTS` and restart the service, or use another arbiter.' },
   unit_not_written: { remedy: "Check the arbiter's disk: `df /etc /var`." },
   qnetd_not_stopped: {

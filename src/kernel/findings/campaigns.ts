@@ -13,18 +13,25 @@ export const CAMPAIGNS = {
     see: ['campaigns.md#what-stops-a-campaign'],
   },
   rollover_rests: {
+    message: (subject: string, { until }: { until: string }) =>
+      `Phase "${subject}" is complete. The next one begins at ${until}.`,
     remedy: 'Nothing to do: this phase of the rollover is complete, and the next one begins by itself.',
   },
   older_job_under_way: {
+    message: (subject: string, _params: { jobId: string }) =>
+      `Waiting for a job that began before this phase: "umpire watch ${subject}".`,
     remedy:
       'A job from before this phase of a rollover is still running and may install an old certificate. If it is frozen, it waits for you: `umpire jobs --state frozen`.',
   },
   awaits_renewal: {
+    message: () =>
+      'Automatic renewal replaces its certificates, within its own schedule. "umpire certificates" shows when.',
     remedy:
       "The rollover leaves this cluster's certificates to the automatic renewal. `umpire certificates` says when, and what it waits for.",
     action: command('certificates'),
   },
   phase_not_reached: {
+    message: () => 'This phase has not reached this target yet.',
     remedy:
       "The phase has not reached this cluster or arbiter. Umpire tries again by itself. The member's job says what happened.",
   },

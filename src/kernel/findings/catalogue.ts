@@ -1,4 +1,5 @@
 import type { Action } from '../action.ts';
+import type { Params } from '../finding.ts';
 import type { Circumstances } from './actions.ts';
 import { AGENTS } from './agents.ts';
 import { API } from './api.ts';
@@ -67,11 +68,27 @@ export const SUBJECTS = {
 type CodesOf<Subject> = Subject extends unknown ? keyof Subject : never;
 export type FindingCode = CodesOf<(typeof SUBJECTS)[keyof typeof SUBJECTS]>;
 
+type Declared<Code, Subject = (typeof SUBJECTS)[keyof typeof SUBJECTS]> = Subject extends unknown
+  ? Subject[Code & keyof Subject]
+  : never;
+
+/** The codes whose sentence is in the catalogue. */
+export type WordedCode = {
+  [Code in FindingCode]: Declared<Code> extends { message: unknown } ? Code : never;
+}[FindingCode];
+
+/** What the sentence of a code takes after its subject: its parameters, or nothing. */
+export type ParamsOf<Code extends WordedCode> =
+  Declared<Code> extends { message: (subject: string, ...params: infer Rest) => string } ? Rest : never;
+
 const DECLARATIONS: ReadonlyMap<string, Declaration> = new Map(
   Object.values(SUBJECTS).flatMap((subject) => Object.entries<Declaration>(subject)),
 );
 
 export const isFindingCode = (code: string): code is FindingCode => DECLARATIONS.has(code);
+
+export const messageFor = (code: WordedCode, subject: string, params: Params): string =>
+  DECLARATIONS.get(code)?.message?.(subject, params as never) ?? '';
 
 /** What to do about a finding or a refusal. null only for a code that an older version stored. */
 export const remedyFor = (code: string): string | null => {

@@ -6,12 +6,18 @@ export const CERTIFICATES = {
     remedy: 'Check the clock of the service. If the CA has really expired.',
     see: ['rollover.md#after-the-ca-has-expired'],
   },
-  shortened_to_issuer: { remedy: 'A certificate expires together with its CA. Replace the CA.', see: ['rollover.md'] },
+  shortened_to_issuer: {
+    message: (_subject: string, _params: { notAfter: string; wanted: string }) =>
+      'The certificate expires with its CA, earlier than its profile says. Create the next generation of the CA.',
+    remedy: 'A certificate expires together with its CA. Replace the CA.',
+    see: ['rollover.md'],
+  },
   issuer_unusable: {
     remedy: 'The signing key does not belong to the CA. Restore the right key, or replace the CA.',
     see: ['rollover.md'],
   },
   ca_not_of_instance: {
+    message: () => 'This arbiter has no such CA. "umpire api GET authorities" lists its CAs.',
     remedy: 'This CA belongs to another arbiter. `umpire api GET authorities` lists the right one.',
   },
   ca_distrusted: { remedy: 'This CA was taken out of use for good. Start a rollover to the next one.' },
@@ -76,10 +82,15 @@ export const CERTIFICATES = {
     see: ['rollover.md#the-jobs'],
   },
   rotation_left_it_due: {
+    message: (_subject: string, { state }: { jobId: string; state: string; reason: string }) =>
+      `The rotation ended as "${state}", but a certificate still has to be replaced. See the job's steps.`,
     remedy:
       "A rotation has finished, but a certificate is still due. Read the job's steps. The next attempt comes by itself.",
   },
-  rotation_not_planned: { remedy: 'The service could not plan the rotation. Its log says why.' },
+  rotation_not_planned: {
+    message: () => 'The rotation could not be planned. See the log of the service for the cause.',
+    remedy: 'The service could not plan the rotation. Its log says why.',
+  },
   invalid_validity: { remedy: 'Choose a lifetime within the limits that the message names, in whole minutes.' },
   ...each(['renewal_window_too_long', 'renewal_window_too_short'], {
     remedy: 'Choose how early to renew within the limits that the message names, or leave it empty.',
@@ -96,6 +107,8 @@ export const CERTIFICATES = {
     remedy: 'A bug in the service, or damaged data. Report it.',
   }),
   nss_database_unreadable: {
+    message: (subject: string) =>
+      `The NSS database on ${subject} could not be read. Check that libnss3-tools is installed there.`,
     remedy:
       'The certificates on a host could not be read, or not all of them. Install `libnss3-tools` there. `certutil -L -d sql:…` shows whether the database can be read. A node with more than 50 certificates is ignored. The next check is in an hour.',
   },

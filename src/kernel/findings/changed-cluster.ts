@@ -14,21 +14,31 @@ export const CHANGED_CLUSTER = {
     remedy:
       'Umpire cannot prove that the repair is safe; the message says why. Copy `/etc/corosync/corosync.conf` from a member, then run `systemctl reset-failed; systemctl restart corosync` on the node. Start `corosync-qdevice` if the cluster has a device.',
   },
-  node_absent: { remedy: 'Bring the node back. If it is switched off for good, name it with `--dead`.' },
+  node_absent: {
+    message: (subject: string) =>
+      `${subject} is in corosync.conf, but is not a member of the cluster. Bring it back. If it is switched off for good, repeat this with "--dead ${subject}".`,
+    remedy: 'Bring the node back. If it is switched off for good, name it with `--dead`.',
+  },
   dead_node_online: { remedy: 'Take the node out of `--dead`, or switch it off and wait 15 s for qnetd to notice.' },
   ...each(['node_not_found', 'cluster_not_found'], {
     remedy:
       'The findings before this one say why a login failed. If a node has a new SSH address, give it with `--address`.',
   }),
   credential_not_own: {
+    message: (subject: string) =>
+      `The nodes are reached with an SSH credential of the provider, so only the provider can confirm the host key of ${subject}.`,
     remedy:
       "Only the provider can confirm the host key of a node that uses the provider's SSH credential. Ask the provider to confirm it or to run the job.",
   },
   awaiting_replacement: {
+    message: (subject: string) =>
+      `${subject} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run "umpire reconcile" again.`,
     remedy: 'Remove the dead node, add the new one, and run another job.',
     see: ['reconcile.md#a-dead-node'],
   },
   node_left: {
+    message: (subject: string) =>
+      `${subject} is no longer a node, and nothing was done on it. If it belongs to another cluster, leave it as it is. Otherwise it must not start corosync with its old file: if you keep the machine, run there: systemctl disable --now corosync-qdevice corosync && rm -rf /etc/corosync/qdevice`,
     remedy: 'Unless it belongs to another cluster, keep corosync on that machine from starting with its old file.',
   },
   device_provisional: { remedy: 'Run `umpire reconcile` again when the nodes have changed.' },
@@ -39,16 +49,22 @@ export const CHANGED_CLUSTER = {
     see: ['hand-over.md'],
   },
   hand_over_superseded: {
+    message: (subject: string) =>
+      `Someone else keeps giving orders to the devices of ${subject} with umpire-device. Let them finish, then try again.`,
     remedy: 'Someone is finishing the hand-over by hand. Let them finish, then try again.',
     see: ['hand-over.md#if-the-service-never-returns'],
   },
   hand_over_not_stored: { remedy: 'Free some space in `/etc` and `/usr/local` on that node, then try again.' },
   previous_qnetd_away: {
+    message: (subject: string, { host, port }: { host: string; port: number }) =>
+      `The previous qnetd (${host}, port ${port}) does not answer, so "${subject}" stays with the new one. Start the previous one again, or give this job up and run: umpire reconcile ${subject}.`,
     remedy:
       'The job cannot go back, because the qnetd that the cluster had before does not answer. The cluster keeps its vote at the new one. Start the previous qnetd and retry the job, or give the job up and run `umpire reconcile`.',
     see: ['reconcile.md'],
   },
   planned_by_earlier_version: {
+    message: () =>
+      `An earlier version of Umpire planned this job, with a hand-over that is not safe to continue. It is undone instead. Request it again.`,
     remedy: 'The job was begun before the upgrade, and has been undone. Request it again.',
   },
   device_timeout_too_short: {

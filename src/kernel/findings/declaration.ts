@@ -2,6 +2,8 @@ import type { ActionMaker } from './actions.ts';
 
 /** What the catalogue knows about a code. */
 export interface Declaration {
+  /** What was found. The type of `params` is what raising the code requires. Without it, the place that raises the code words it. */
+  readonly message?: (subject: string, params: never) => string;
   /** What to do about it. It must be understandable alone, at a terminal and on a page. Backticks mark what is typed. */
   readonly remedy: string;
   /** The remedy with its real values. Only for a remedy that needs no decision of the user. */

@@ -10,6 +10,8 @@ export const FAILOVER = {
       'A node is still connected to the old host, so it is not off. Switch it off. Nodes take up to 20 s to notice.',
   },
   old_host_stopped: {
+    message: () =>
+      `qnetd on the old host is stopped for good just before the new one starts, and its clusters are without the vote in between. A move campaign would cost none.`,
     remedy: 'qnetd on the old host will be stopped for good. A move campaign would cost no vote.',
     see: ['failover.md#move-it'],
   },
@@ -23,6 +25,7 @@ export const FAILOVER = {
       'Nodes cannot refuse an expired certificate, so the new host could later vote beside another. Run `umpire rotate` for the arbiter first.',
   },
   no_standby: {
+    message: (subject: string) => `"${subject}" has no standby. Register a second arbiter with --standby-for.`,
     remedy: 'Register a second arbiter with `umpire add arbiter --standby-for`, or rebuild instead.',
     see: ['failover.md#rebuild-it'],
   },

@@ -3,34 +3,61 @@ import { type Declarations } from './declaration.ts';
 
 export const HOSTS = {
   missing_rights: {
+    message: (subject: string) =>
+      `The login on ${subject} cannot become root. Log in as root, or allow the user NOPASSWD sudo.`,
     remedy: 'The login cannot become root. Log in as root, or give the user sudo without a password.',
     see: ['security.md#ssh'],
   },
   clock_skew: { remedy: 'Use NTP. With clocks more than 30 s apart, no certificate is issued.' },
-  clock_unknown: { remedy: 'The host did not report its time. Try `date +%s%3N` there.' },
+  clock_unknown: {
+    message: (subject: string) => `${subject} did not report its time. Run "date" there to see why.`,
+    remedy: 'The host did not report its time. Try `date +%s%3N` there.',
+  },
   disk_full: { remedy: 'Free some space: 50 MiB are needed for `/etc/corosync` and `/var/lib`.' },
-  machine_id_missing: { remedy: 'Run `systemd-machine-id-setup`.', action: onNode('systemd-machine-id-setup') },
+  machine_id_missing: {
+    message: (subject: string) => `${subject} has no machine id. Run systemd-machine-id-setup there.`,
+    remedy: 'Run `systemd-machine-id-setup`.',
+    action: onNode('systemd-machine-id-setup'),
+  },
   read_only: {
+    message: (subject: string, { path }: { path: string }) =>
+      `${path} on ${subject} is read-only. Check the journal for the reason (a failing disk?), and remount it.`,
     remedy:
       'The file system is read-only. `findmnt -T` with the path shows which, and `dmesg` whether its disk is failing. Then `mount -o remount,rw` it.',
   },
   package_manager_locked: {
+    message: (subject: string, { name, pid, path }: { name: string; pid: string; path: string }) =>
+      `${name} (process ${pid}) on ${subject} holds ${path}. Wait for its end, then try again.`,
     remedy: 'apt or dpkg is running, often unattended-upgrades. Wait until it has finished.',
   },
   other_tool_running: {
+    message: (subject: string, { name, pid }: { name: string; pid: string }) =>
+      `${name} (process ${pid}) is running on ${subject}. Wait for its end, then try again.`,
     remedy: '`pvecm`, `pcs`, `crm` or a certificate script of corosync is running. Wait until it has finished.',
   },
   other_umpire: {
     remedy:
       'Another installation of Umpire is changing that host, or did less than two minutes ago. Only one should manage a cluster: decide which. `cat /run/umpire/change` there.',
   },
-  host_going_down: { remedy: 'The host is shutting down, is about to, or is still starting. `shutdown -c`, or wait.' },
+  host_going_down: {
+    message: (subject: string, { path }: { path: string }) =>
+      `${subject} is shutting down or still starting, according to ${path}. Cancel the shutdown (shutdown -c), or wait.`,
+    remedy: 'The host is shutting down, is about to, or is still starting. `shutdown -c`, or wait.',
+  },
   host_in_maintenance: {
+    message: (subject: string, { path }: { path: string }) =>
+      `${subject} is in maintenance mode, according to ${path}. End it first with "ha-manager crm-command node-maintenance disable" and the name of the node.`,
     remedy:
       "A node of the cluster is in Proxmox VE's maintenance mode. End it with `ha-manager crm-command node-maintenance disable` and the name of the node.",
   },
-  reboot_required: { remedy: 'A warning. Reboot the host at some time while all others are online.' },
+  reboot_required: {
+    message: (subject: string) =>
+      `${subject} needs a reboot after an upgrade. Reboot it once the device’s vote is confirmed, and never while another node is offline.`,
+    remedy: 'A warning. Reboot the host at some time while all others are online.',
+  },
   signs_unknown: {
+    message: (subject: string) =>
+      `${subject} did not report whether other tools are at work there. Try again. If this persists, check the log of sshd there.`,
     remedy:
       'The host did not answer every question. Try again. If it persists, see the transcript and the log of sshd there.',
   },

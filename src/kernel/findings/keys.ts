@@ -14,9 +14,15 @@ export const KEYS = {
     remedy:
       "The configured token does not hold the CA's key, or the key was deleted there. Restore the token from its backup.",
   }),
-  token_not_configured: { remedy: "The CA's key is in a token: set `UMPIRE_PKCS11_MODULE`, `_TOKEN` and `_PIN_FILE`." },
+  token_not_configured: {
+    message: (_subject: string, _params: { uri: string }) =>
+      "The CA's key is in a PKCS#11 token, but no token is configured. Set UMPIRE_PKCS11_MODULE and the related variables.",
+    remedy: "The CA's key is in a token: set `UMPIRE_PKCS11_MODULE`, `_TOKEN` and `_PIN_FILE`.",
+  },
   token_tool_missing: { remedy: '`apt install opensc`.' },
   token_key_extractable: {
+    message: () =>
+      'The token created a key that can be extracted, so the service does not use it. Check the settings of the token.',
     remedy:
       'The token creates keys that can be read out, so no CA is created in it. Look for a setting that forbids that.',
   },

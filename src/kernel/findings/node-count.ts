@@ -4,6 +4,8 @@ export const NODE_COUNT = {
   qdevice_strongly_recommended: { remedy: 'Nothing to do: two nodes benefit most from a device.' },
   qdevice_recommended: { remedy: 'Nothing to do: an even number of nodes benefits from a device.' },
   odd_node_risk_not_accepted: {
+    message: (_subject: string, { nodeCount }: { nodeCount: number }) =>
+      `A quorum device is not recommended for an odd number of nodes (${nodeCount}). Read the accompanying warnings. Then do without the device, add a node, or repeat this with --accept-odd-node-risk.`,
     remedy:
       'Read the warnings about an odd number of nodes. Then stay without a device, add a node, or repeat this with `--accept-odd-node-risk`.',
   },

@@ -3,6 +3,8 @@ import { type Declarations } from './declaration.ts';
 
 export const NODES = {
   already_onboarded: {
+    message: (subject: string) =>
+      `"${subject}" is already onboarded. Run "umpire verify" to check its vote, or "umpire reconcile" if the cluster has changed.`,
     remedy:
       'Nothing to do: the cluster has its device. `umpire verify` checks its vote, and `umpire reconcile` repairs it.',
   },
@@ -19,8 +21,13 @@ export const NODES = {
       'corosync runs but does not answer, and the other nodes have given it up. See `journalctl -u corosync`. Restart it only if the other nodes are quorate without it: `systemctl kill -s KILL corosync; systemctl restart corosync`. A plain restart waits for the hung daemon.',
     action: onNode('journalctl -u corosync'),
   },
-  not_quorate: { remedy: 'Bring the other nodes back first.' },
+  not_quorate: {
+    message: (subject: string) => `${subject} is not quorate. Bring the other nodes back first.`,
+    remedy: 'Bring the other nodes back first.',
+  },
   wait_for_all_pending: {
+    message: (subject: string) =>
+      `${subject} waits until it has seen all nodes at the same time (wait_for_all). Start the nodes that are away.`,
     remedy: 'After a full stop, corosync waits until it has seen every node once. Start the missing nodes.',
   },
   qdevice_hung: {
@@ -42,12 +49,15 @@ export const NODES = {
       'Install `perl-base` on the node. In a container, give it the capability `CAP_NET_RAW`. If corosync did not list its members, see `journalctl -u corosync`.',
   },
   views_differ: {
+    message: () => 'The nodes disagree on who is a member. Wait until the cluster has settled.',
     remedy:
       'Wait some seconds and try again. If it persists, check the network between the nodes: `corosync-cfgtool -s`.',
     action: onNode('corosync-cfgtool -s'),
   },
   configs_differ: { remedy: 'Make `corosync.conf` the same on all nodes, byte for byte, then `corosync-cfgtool -R`.' },
   versions_differ: {
+    message: (_subject: string, { versions }: { versions: readonly string[] }) =>
+      `The nodes run different versions of the configuration: ${versions.join(', ')}. Reload it with corosync-cfgtool -R, and restart corosync on the node that lags behind.`,
     remedy:
       'The nodes run different versions of the configuration. Compare `corosync-cmapctl -g totem.config_version` on each, fix it, then try again.',
   },
@@ -89,26 +99,38 @@ export const NODES = {
     action: reconcile,
   },
   same_machine: {
+    message: (_subject: string, { addresses }: { addresses: readonly string[] }) =>
+      `${addresses.join(' and ')} are the same machine, or clones with the same machine id. Register each node once, and give each clone a machine id of its own.`,
     remedy:
       'Two registered addresses lead to one machine, or to clones with the same machine id. Correct the registration, or run `rm -f /etc/machine-id /var/lib/dbus/machine-id; systemd-machine-id-setup` on the clone.',
   },
-  same_node_id: { remedy: 'Two nodes report the same node id. Correct `nodelist`, or the registration.' },
+  same_node_id: {
+    message: (_subject: string, { addresses, nodeId }: { nodeId: number; addresses: readonly string[] }) =>
+      `${addresses.join(' and ')} both report that they are node ${nodeId}. Register each node once, and in its own cluster.`,
+    remedy: 'Two nodes report the same node id. Correct `nodelist`, or the registration.',
+  },
   pve_cluster_stopped: {
     remedy:
       '`pve-cluster` is not running on that node, so `/etc/pve` is empty. Run `systemctl start pve-cluster` there. If it fails, `journalctl -u pve-cluster` says why.',
     action: onNode('systemctl start pve-cluster'),
   },
   not_pve: {
+    message: (subject: string) =>
+      `${subject} does not run Proxmox VE, but its cluster is registered as "pve". Run "umpire reconcile", which corrects that.`,
     remedy: 'Registered as `pve`, but there is no `/etc/pve/corosync.conf`. Run `umpire reconcile`.',
     action: reconcile,
     see: ['reconcile.md'],
   },
   is_pve: {
+    message: (subject: string) =>
+      `${subject} runs Proxmox VE, but its cluster is not registered as "pve". Run "umpire reconcile", which corrects that.`,
     remedy: 'It is a Proxmox VE node, but not registered as one. Run `umpire reconcile`.',
     action: reconcile,
     see: ['reconcile.md'],
   },
   pve_not_in_step: {
+    message: (subject: string) =>
+      `/etc/pve/corosync.conf on ${subject} is read-only or differs from the local file. Wait until pmxcfs has synchronised them. It never does if the local file was edited directly: if that one is right, run "cp /etc/corosync/corosync.conf /etc/pve/corosync.conf".`,
     remedy:
       '`/etc/pve/corosync.conf` is read-only or differs from the local file. See `pvecm status` and `systemctl status pve-cluster`.',
   },

@@ -3,14 +3,20 @@ import { type Declarations } from './declaration.ts';
 export const NOTIFICATIONS = {
   invalid_webhook_url: { remedy: 'The message says which part of the URL is not allowed.' },
   webhook_host_unknown: {
+    message: () => 'The host name of the URL cannot be resolved. Check its spelling.',
     remedy:
       "The name has no address, or no answer came in 5 s. Look for a typo, or try `getent ahosts` with the name on the service's host.",
   },
   webhook_target_refused: {
+    message: () =>
+      'The URL leads to an address that is not public. The MSP can allow such addresses with UMPIRE_WEBHOOK_ALLOW.',
     remedy:
       'The URL leads to a private address. If that is intended, add the range to `UMPIRE_WEBHOOK_ALLOW`, and set the URL with a token of the MSP.',
   },
-  webhook_needs_tls: { remedy: '`http://` is only allowed for addresses in `UMPIRE_WEBHOOK_ALLOW`. Use `https://`.' },
+  webhook_needs_tls: {
+    message: () => 'Use https://. http:// is allowed only for hosts in UMPIRE_WEBHOOK_ALLOW.',
+    remedy: '`http://` is only allowed for addresses in `UMPIRE_WEBHOOK_ALLOW`. Use `https://`.',
+  },
   webhook_answered: {
     remedy:
       'The receiver did not answer 2xx (the delivery log has the beginning of the answer). With 401 or 403, correct the credential.',

@@ -3,6 +3,8 @@ import { each, type Declarations } from './declaration.ts';
 
 export const OFFBOARDING = {
   absent_node_online: {
+    message: (subject: string) =>
+      `${subject} is listed as absent, but it is a member of the cluster. Remove it from the list.`,
     remedy: 'A node that is named as absent is a member of the cluster. Leave it out of `--absent`.',
   },
   absent_node_unknown: { remedy: 'Name only nodes of this cluster as absent. `umpire vote` lists them.' },
@@ -12,6 +14,8 @@ export const OFFBOARDING = {
     action: reconcile,
   },
   node_left_behind: {
+    message: (subject: string) =>
+      `${subject} is absent and keeps its device, key and certificate. The arbiter refuses that certificate from now on, but this could not be tested. If the node comes back, keep corosync stopped on it until "umpire offboard" has cleaned it up.`,
     remedy:
       'The dead node still has its device, key and certificate. Keep corosync stopped on it. When it is back, run `umpire offboard` again.',
   },
@@ -21,21 +25,31 @@ export const OFFBOARDING = {
     action: onCluster('offboard'),
   },
   no_whole_node: {
+    message: () =>
+      'corosync does not run on any of the offboarded nodes, so the current corosync.conf cannot be copied from them. Start the cluster first.',
     remedy: 'No off-boarded node runs corosync, so none has the present `corosync.conf`. Start the cluster.',
   },
   node_apart: {
+    message: (subject: string) =>
+      `corosync on ${subject} runs a different configuration from the rest of the cluster. Stop it there (systemctl stop corosync-qdevice corosync), then try again.`,
     remedy:
       'The node that came back runs the old configuration, separately from the others. Run `systemctl stop corosync-qdevice corosync` there, then try again.',
   },
   leftover_config_differs: {
+    message: (subject: string) =>
+      `corosync.conf on ${subject} was edited: it is neither the old one nor that of the other nodes. Copy theirs to it, then try again.`,
     remedy:
       'Somebody edited `corosync.conf` on the node that came back. Copy the file from another node, then try again.',
   },
   corosync_to_be_started: {
+    message: (subject: string) =>
+      `corosync is stopped on ${subject}. Start it there when this job is done: systemctl start corosync.`,
     remedy: 'When the job is done: `systemctl start corosync` on that node.',
     action: onNode('systemctl start corosync'),
   },
   certificate_still_accepted: {
+    message: (subject: string) =>
+      `qnetd still accepts the certificate of ${subject} although it should refuse it. Check whether it uses the NSS database of this service.`,
     remedy:
       'The arbiter accepted a certificate that it was told to refuse, and the job was undone. Check which NSS database qnetd reads: `-S nss_db_dir` in `/etc/default/corosync-qnetd`.',
   },
@@ -90,6 +104,8 @@ export const OFFBOARDING = {
       "For a rotation of the arbiter: a connected node's certificate has expired, or its CA is no longer trusted, so qnetd would refuse it after the restart. Rotate that cluster first. Its new certificates need no restart.",
   },
   revoked_client_connected: {
+    message: (subject: string, { address }: { address: string }) =>
+      `${address} of "${subject}" is still connected although its certificate was revoked. The restart of qnetd will end this connection.`,
     remedy:
       'A warning for a rotation of the arbiter: this node is still connected with a revoked certificate, and the restart ends its connection. If it should keep its vote, rotate its cluster first.',
   },

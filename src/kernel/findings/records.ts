@@ -47,6 +47,14 @@ export const RECORDS = {
     remedy:
       "sshd gets keys from elsewhere, such as `AuthorizedKeysCommand`. Add or remove the credential's new public key there.",
   }),
-  new_key_refused: { remedy: "Allow Ed25519 in sshd's `PubkeyAcceptedAlgorithms`, or cancel the rotation." },
-  old_key_still_needed: { remedy: 'Rotate the other credential that has the same key.' },
+  new_key_refused: {
+    message: (subject: string) =>
+      `${subject} has the new key in authorized_keys, but refuses a login with it. Check that its sshd accepts Ed25519 keys.`,
+    remedy: "Allow Ed25519 in sshd's `PubkeyAcceptedAlgorithms`, or cancel the rotation.",
+  },
+  old_key_still_needed: {
+    message: (subject: string) =>
+      `Another credential logs in to ${subject} or its cluster with the same key. Rotate that credential too.`,
+    remedy: 'Rotate the other credential that has the same key.',
+  },
 } satisfies Declarations;

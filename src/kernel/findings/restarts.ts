@@ -11,6 +11,8 @@ export const RESTARTS = {
       'Treat it like a cluster that would lose quorum. Make the missing view available, or find out who owns the unregistered cluster.',
   },
   connected_clusters_unknown: {
+    message: () =>
+      'qnetd has not been read recently, so clusters that are not registered here may depend on it. Check the findings of the arbiter.',
     remedy: 'qnetd could not be read just now, so unknown clusters may depend on it.',
   },
   ...each(['restart_keeps_quorum', 'quorum_lost_already'], {

@@ -10,13 +10,21 @@ export const REVOCATION = {
     remedy: "The cluster's page lists which certificates can be revoked, and which already are.",
   }),
   certificate_not_revocable: { remedy: "It is qnetd's own certificate, was never given out, or has expired." },
-  no_connection_to_end: { remedy: 'Nobody is connected with this certificate. Revoke it without `--now`.' },
+  no_connection_to_end: {
+    message: (subject: string) =>
+      `No node of "${subject}" uses this certificate, so there is no connection to end. Try again without "now".`,
+    remedy: 'Nobody is connected with this certificate. Revoke it without `--now`.',
+  },
   refusal_cannot_be_tried: {
+    message: (subject: string) =>
+      `The arbiter will refuse this certificate, but that cannot be tested: no reachable node uses it (${subject}).`,
     remedy:
       "No reachable node has this certificate, so the refusal was not tested. The certificate is on the arbiter's list all the same.",
     see: ['revocation.md#looking-by-hand'],
   },
   revocation_not_proven: {
+    message: (subject: string, { before, after }: { before: string; after: string }) =>
+      `The certificate of ${subject} is on the arbiter’s revocation list, but a test could not confirm that it is refused. Result before: ${before}; after: ${after}.`,
     remedy:
       'The certificate is on the list, but the test proved nothing: the node went away, or was refused before. Check by hand.',
     see: ['revocation.md#looking-by-hand'],
@@ -39,6 +47,8 @@ export const REVOCATION = {
       "`crlutil` could not read the arbiter's list of revoked certificates. The transcript has its output. Nothing was changed. Is `libnss3-tools` installed? Can `certutil -L` read the database?",
   },
   crl_not_ours: {
+    message: (subject: string, { number }: { number: number }) =>
+      `The arbiter has revocation list ${number} of "${subject}", but that CA did not sign it. Find out who installed it.`,
     remedy:
       "The arbiter has a list with a higher number than Umpire's, and Umpire's CA did not sign it. Nothing was changed. Find out who put it there, delete it with `crlutil -D`, and revoke again.",
   },

@@ -8,44 +8,70 @@ export const SSH = {
     action: confirmHostKey,
   },
   host_key_mismatch: {
+    message: () =>
+      'The host shows a different key than the confirmed one, so no login was attempted. If the host was reinstalled, confirm its new key. Otherwise somebody may be intercepting the connection.',
     remedy:
       'The host shows another key than the confirmed one. No login was tried. If the host was reinstalled, read the new fingerprint on the host itself (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`), and confirm it with `umpire keys confirm`. A reinstalled node then needs `umpire reconcile`. Otherwise find out who is intercepting the connection.',
     action: confirmHostKey,
   },
   ssh_authentication_failed: {
+    message: () =>
+      'The host refused the login. Add the public key to the user’s authorized_keys, and check that sshd allows this user to log in. On Proxmox VE, first check that pve-cluster runs: without it, /etc/pve is empty and none of root’s keys work. To start it, run "systemctl start pve-cluster" on the console.',
     remedy:
       "The public key is not in that user's `authorized_keys`, or sshd does not allow the login. On Proxmox VE, root's keys also fail while `pve-cluster` is stopped: run `systemctl start pve-cluster` on the console.",
   },
-  ssh_connect_timeout: { remedy: 'The host is off, its address or port is wrong, or a firewall drops the connection.' },
-  ssh_connection_refused: { remedy: 'sshd is not running there, or uses another port.' },
-  ssh_unreachable: { remedy: 'The name does not resolve, or there is no route.' },
+  ssh_connect_timeout: {
+    message: () => 'The host did not complete the SSH connection in time. Check the address, the port and firewalls.',
+    remedy: 'The host is off, its address or port is wrong, or a firewall drops the connection.',
+  },
+  ssh_connection_refused: {
+    message: () => 'Connection refused. Check that sshd is running and that the port is correct.',
+    remedy: 'sshd is not running there, or uses another port.',
+  },
+  ssh_unreachable: {
+    message: () => 'The address cannot be resolved or reached. Check the host name, routes and firewalls.',
+    remedy: 'The name does not resolve, or there is no route.',
+  },
   ssh_protocol_error: {
+    message: () => 'The SSH handshake failed: there is no common algorithm, or the service on this port is not SSH.',
     remedy: 'Whatever answers is not sshd, or is too old. Host keys must be Ed25519, ECDSA or RSA with SHA-2.',
   },
   ssh_connection_lost: {
+    message: () => 'The connection was lost. It is unknown whether the command finished.',
     remedy:
       'The connection broke during a command. The job tries once more, then undoes itself. If it persists, log in yourself, and see the log of sshd.',
   },
   ssh_command_refused: {
+    message: () =>
+      'The login succeeded, but the host refused to run the command. Check ForceCommand and MaxSessions in sshd_config.',
     remedy: 'The login worked, but sshd did not start the command. Check `ForceCommand` and `MaxSessions`.',
   },
   ssh_command_timeout: {
+    message: () => 'The command timed out and was stopped. It is unknown how far it got.',
     remedy: 'The command did not finish in time, and was stopped on the host too. See the transcript.',
   },
   ssh_output_too_large: {
+    message: () => 'The command printed too much and was stopped. It is unknown how far it got.',
     remedy:
       "The host printed more than 1 MiB (5 MiB for lists of qnetd's clients). Log in and see what the command prints.",
   },
   ssh_aborted: {
+    message: () => 'Umpire stopped the command. It is unknown how far it got.',
     remedy:
       'The service stopped the command itself, because it was shutting down or had lost its lease. The job continues by itself.',
   },
-  sudo_refused: { remedy: 'Give the user `NOPASSWD: ALL`. Without a terminal, sudo cannot ask for a password.' },
+  sudo_refused: {
+    message: () => 'sudo asks for a password. Give this user NOPASSWD, or log in as root.',
+    remedy: 'Give the user `NOPASSWD: ALL`. Without a terminal, sudo cannot ask for a password.',
+  },
   credential_missing: {
+    message: (subject: string) => `The SSH credential of ${subject} no longer exists. Assign another one to the host.`,
     remedy: "The host's SSH credential no longer exists. Give the host another one.",
     see: ['records.md#correct'],
   },
   ssh_turned_away: {
+    message: () =>
+      'sshd turned the connection away, because logins from this address have failed or too many are under way. Wait half a minute, then try again.',
     remedy:
       "sshd drops connections from the service's address: too many logins are under way (`MaxStartups`), or, from OpenSSH 9.8 on, several have failed (`PerSourcePenalties`). Correct the credential, wait half a minute, then try again.",
   },

@@ -61,6 +61,8 @@ export const STEPS = {
     see: ['arbiter.md#a-firewall-for-its-port'],
   },
   node_address_unknown: {
+    message: (subject: string, { address }: { address: string }) =>
+      `Node ${address} of "${subject}" is registered by name, and none of its IP addresses is known. Add the one from which it reaches the arbiter with --admit.`,
     remedy: 'A node is registered by name, but firewall rules need addresses. Add its address with `--admit`.',
   },
   firewall_list_full: {
@@ -73,7 +75,11 @@ export const STEPS = {
   qnetd_silent: { remedy: 'qnetd says how many clients it has, but not which. Try again.' },
   command_failed: { remedy: 'A script ended with an unexpected exit code. The transcript has all of its output.' },
   step_crashed: { remedy: 'A bug in the service. Its log has the details. Report it.' },
-  illegal_job_event: { remedy: 'A bug in the service. Report it.' },
+  illegal_job_event: {
+    message: (_subject: string, { state, direction, event }: { state: string; direction: string; event: string }) =>
+      `A job that is ${state} (${direction}) cannot take "${event}".`,
+    remedy: 'A bug in the service. Report it.',
+  },
   unit_not_enabled: {
     remedy:
       'The unit is still not enabled after it was unmasked and linked. Check `systemctl cat` for it on the host, reinstall its package if the file is missing, and request the job again.',

@@ -7,11 +7,17 @@ export const TOOLS = {
   qnetd_unreadable: { remedy: 'Run `corosync-qnetd-tool -s -v` and `-l -v` on the arbiter.' },
   ...each(['pvecm_unreadable', 'pvecm_down'], { remedy: 'Run `pvecm status` there.' }),
   corosync_out_of_reach: {
+    message: () =>
+      'corosync-quorumtool cannot reach corosync. Check that corosync runs, and that the SSH user has permission to query it.',
     remedy: '`corosync-quorumtool` cannot reach corosync: it is not running, or the SSH user may not ask it.',
   },
   qnetd_list_contradicts_status: {
     remedy:
       "The list of clusters does not match qnetd's own count. Try again. If it persists, a client's name is imitating lines of the list.",
   },
-  qnetd_list_unconfirmed: { remedy: 'qnetd listed no clusters, and its own count is unknown. Try again.' },
+  qnetd_list_unconfirmed: {
+    message: () =>
+      'qnetd returned an empty list of clusters, and its status could not be read to confirm this. Check that qnetd answers.',
+    remedy: 'qnetd listed no clusters, and its own count is unknown. Try again.',
+  },
 } satisfies Declarations;

@@ -1,3 +1,4 @@
+import { capitalised } from '../capitalised.ts';
 import { onNode, reconcile } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
@@ -13,6 +14,8 @@ export const VOTE_ARBITER = {
       'The service cannot reach the arbiter over SSH. The votes themselves may be fine: if nothing else is wrong, the state is `unknown` and not `at-risk`.',
   }),
   arbiter_unreadable: {
+    message: (_subject: string, { reason }: { reason: string }) =>
+      `The arbiter could not be read (${reason}), so its view is unknown. See the findings of the arbiter.`,
     remedy:
       'The arbiter was not reached, or its answer cannot be used. If qnetd did not answer within 3 s, see its journal. If the host did not answer within 5 s, check its power and network.',
   },
@@ -28,16 +31,26 @@ export const VOTE_ARBITER = {
     remedy: "Switch the firewall off, unless the site's address is fixed. The message has both commands.",
   },
   cluster_absent_at_arbiter: {
+    message: () =>
+      'No node of this cluster is connected to the arbiter. Check the network between the nodes and the arbiter, and the certificates.',
     remedy:
       "No node is connected. Check the connection from the nodes to qnetd's port on the arbiter, then the certificates.",
     see: ['certificates.md#looking-by-hand'],
   },
-  cluster_listed_twice: { remedy: 'The list cannot be trusted. Run `corosync-qnetd-tool -l -v` yourself.' },
+  cluster_listed_twice: {
+    message: (_subject: string, { listed }: { listed: number }) =>
+      `The arbiter lists this cluster ${listed} times. qnetd itself never does that, so do not trust the list; check which clients are connected.`,
+    remedy: 'The list cannot be trusted. Run `corosync-qnetd-tool -l -v` yourself.',
+  },
   cluster_name_collision: {
+    message: (_subject: string, _params: { other: string }) =>
+      "The arbiter also serves a cluster whose name differs only in case, so each can use the other's certificate. Rename one of them.",
     remedy:
       'Two names on this arbiter differ only in letter case. If both clusters are yours, rename one. Otherwise somebody has a certificate of your cluster: revoke it.',
   },
   arbiter_device_differs: {
+    message: (_subject: string, { seen, expected }: { seen: string; expected: string }) =>
+      `The arbiter uses the algorithm ${seen} for this cluster, which was onboarded with ${expected}. Its corosync.conf was edited. Run "umpire reconcile".`,
     remedy: 'Somebody changed the algorithm in `corosync.conf`. Run `umpire reconcile`.',
     action: reconcile,
   },
@@ -58,14 +71,20 @@ export const VOTE_ARBITER = {
       "On an arbiter: somebody connects from a node's address as another node or cluster, or two clients use one node id. Find out what runs on those hosts.",
   },
   client_absent: {
+    message: (subject: string) =>
+      `${capitalised(subject)} is not connected to the arbiter. Check corosync-qdevice on the node, and the network between them.`,
     remedy: 'That node is not connected to the arbiter. Check its corosync-qdevice, then the connection.',
   },
   client_duplicated: { remedy: 'Two machines use one node id. Take one away.' },
   client_undecided: {
+    message: (subject: string) =>
+      `The arbiter has not yet decided whether ${subject} gets its vote; it is waiting for a stable membership. If this lasts longer than a minute, compare the node lists and ring ids of all nodes.`,
     remedy:
       'The arbiter waits for the membership to settle. If it takes longer than a minute, compare node lists and ring ids.',
   },
   client_vote_refused: {
+    message: (subject: string) =>
+      `The arbiter refuses its vote to ${subject} (NACK), because another partition has it or this one is too small. Check the network between the nodes.`,
     remedy:
       'NACK: another part of the cluster has the vote, or this one is too small. Check the network between the nodes.',
   },

@@ -1,3 +1,4 @@
+import { capitalised } from '../capitalised.ts';
 import { onNode, reconcile } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
@@ -25,6 +26,8 @@ export const VOTE_NODES = {
     action: reconcile,
   },
   quorum_in_transition: {
+    message: (subject: string, _params: { quorate: boolean; activityBlocked: boolean; flags: readonly string[] }) =>
+      `${capitalised(subject)} reports contradictory quorum values. This is normal for a few seconds while the membership changes. If it lasts, check corosync on the node.`,
     remedy: 'The node contradicts itself, as nodes do while the membership changes. Check again in some seconds.',
   },
   node_offline: {
@@ -36,11 +39,15 @@ export const VOTE_NODES = {
     action: onNode('corosync-cfgtool -s'),
   },
   quorum_differs: {
+    message: (subject: string, { seen, expected }: { seen: number; expected: number }) =>
+      `${capitalised(subject)} requires ${seen} votes for quorum, but the registered cluster should require ${expected}. Its nodes or its device have changed. Run "umpire reconcile".`,
     remedy:
       'The node reports another quorum than its registration implies, because nodes or device have changed. Run `umpire reconcile`.',
     action: reconcile,
   },
   quorum_option_conflicts: {
+    message: (subject: string, { flags }: { flags: readonly string[] }) =>
+      `${capitalised(subject)} runs with ${flags.join(', ')}, which corosync does not allow together with a quorum device. It will not start again with this configuration. Remove the option from corosync.conf, unless the file has no quorum.device section.`,
     remedy:
       'An option is set that does not work together with a device. corosync will not start with this file again. Remove the option, unless the file has no `quorum.device` section.',
   },
@@ -52,6 +59,8 @@ export const VOTE_NODES = {
     remedy: 'A job is pointing the device at another qnetd, which takes a few seconds. Wait for it to end.',
   },
   device_not_configured: {
+    message: (subject: string) =>
+      `The quorum device is missing from corosync.conf on ${subject}, so the arbiter's vote does not count there. Another tool has removed it. Run "umpire reconcile" to restore it, or "umpire offboard" to do without it. Do not change the other quorum options until then: without the device, two nodes need two_node.`,
     remedy:
       'Another tool removed the device from `corosync.conf`, for example `pvecm qdevice remove`. `umpire reconcile` restores it; `umpire offboard` accepts that it is gone. Leave `two_node` as it is: without the device, two nodes need it.',
   },

@@ -15,10 +15,14 @@ export const VOTES = {
       'One reading suggests a split brain, or two qnetds. Nodes are read at different moments, so this can appear during any change. Umpire reads them again at once: wait for the result.',
   },
   quorum_lost: {
+    message: (_subject: string, _params: { quorum: number }) =>
+      'No partition of this cluster is quorate, so it does nothing until more nodes or the arbiter return. Bring back whichever is quickest. Never lower the expected votes while unreachable nodes may still be running.',
     remedy:
       'No part of the cluster is quorate. Bring back whichever node or arbiter is quickest. Never lower the expected votes while silent nodes may still be running.',
   },
   quorum_unproven: {
+    message: (_subject: string, _params: { heard: readonly string[] }) =>
+      'The nodes that answered are not quorate or report contradictory values, but the others may be quorate. Reach those before you change anything.',
     remedy:
       'The nodes that answered are not quorate, but the others may be. Reach the silent nodes before you do anything.',
   },
@@ -43,10 +47,13 @@ export const VOTES = {
     action: reconcile,
   },
   vote_not_watched: {
+    message: (_subject: string, { from, to }: { from: string; to: string }) =>
+      `The vote was not monitored from ${from} to ${to}, because the service was down or overloaded. Its state during that time is unknown.`,
     remedy:
       'In the history: nobody checked the vote in that time, because the service was down or overloaded. It counts as unknown.',
   },
   vote_watched_no_more: {
+    message: () => 'The cluster was off-boarded, so its vote is no longer monitored.',
     remedy:
       'In the history: the cluster was off-boarded. From then on its vote is unknown, until it is onboarded again.',
   },
@@ -58,6 +65,8 @@ export const VOTES = {
     action: reconcile,
   },
   config_versions_differ: {
+    message: (_subject: string, _params: { versions: readonly string[] }) =>
+      'The device daemons report different versions of corosync.conf. This may be harmless, because each daemon reports the version from its own start. Compare the files on the nodes before you change anything.',
     remedy:
       'Usually harmless: each device reports the version from its own start. Compare the files before you make a change.',
   },

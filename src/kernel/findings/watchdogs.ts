@@ -18,6 +18,8 @@ export const WATCHDOGS = {
     remedy: 'What the job does with the timeouts of sbd and Pacemaker. Long timeouts are safe, but delay recovery.',
   }),
   sbd_needs_both_nodes: {
+    message: (subject: string) =>
+      `Without the device, two_node applies again, and sbd would reset ${subject} because sbd does not run on the other node. Start Pacemaker there first, which starts sbd.`,
     remedy:
       'With `two_node`, sbd must run on both nodes. Start Pacemaker on the other one. If its timeout is too short for that, first run `umpire reconcile --adjust-sbd`.',
   },
@@ -34,6 +36,8 @@ export const WATCHDOGS = {
     see: ['watchdogs.md#ha-on-proxmox-ve'],
   }),
   ha_state_unknown: {
+    message: () =>
+      'The state of HA cannot be read from /etc/pve/ha/manager_status or a node’s lrm_status, so HA may be armed. Check "ha-manager status" and try again, or go ahead without disarming: --option disarmHa=false.',
     remedy:
       "HA's status files in `/etc/pve` cannot be read, so HA may be armed. Check `ha-manager status` and try again, or repeat this with `--option disarmHa=false` to leave HA as it is.",
   },

@@ -101,11 +101,10 @@ export class WorkRunner {
   }
 }
 
-const lockLost = (name: string): Finding =>
-  warning('lock_lost', name, 'The queue lost its lock on this work; another worker may take it over.');
+const lockLost = (name: string): Finding => warning('lock_lost', name);
 
 const workFailed = (name: string, id: string, failure: unknown): Finding =>
-  error('work_failed', name, 'A processor threw an error. The journal decides whether the work is tried again.', {
+  error('work_failed', name, {
     id,
     reason: messageOf(failure),
   });

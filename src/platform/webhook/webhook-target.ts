@@ -48,21 +48,15 @@ export class WebhookTargets {
   async find(url: WebhookUrl, mayBeInside: boolean): Promise<Result<WebhookTarget>> {
     const addresses = await this.#addressesOf(url.host);
     if (addresses.length === 0) {
-      return fail(
-        error('webhook_host_unknown', 'url', 'The host name of the URL cannot be resolved. Check its spelling.'),
-      );
+      return fail(error('webhook_host_unknown', 'url'));
     }
     const isInside = ({ address }: HostAddress) => mayBeInside && this.#allowed.has(address);
     if (!addresses.every((one) => isInside(one) || isPublicAddress(one.address))) {
-      const message =
-        'The URL leads to an address that is not public. The MSP can allow such addresses with UMPIRE_WEBHOOK_ALLOW.';
-      return fail(error('webhook_target_refused', 'url', message));
+      return fail(error('webhook_target_refused', 'url'));
     }
     // Unencrypted webhooks are allowed only where the MSP has said so.
     if (!url.isTls && !addresses.every(isInside)) {
-      return fail(
-        error('webhook_needs_tls', 'url', 'Use https://. http:// is allowed only for hosts in UMPIRE_WEBHOOK_ALLOW.'),
-      );
+      return fail(error('webhook_needs_tls', 'url'));
     }
     return succeed({ url, addresses });
   }

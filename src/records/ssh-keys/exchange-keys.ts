@@ -98,12 +98,7 @@ const accepts = async (visit: Visit, host: HostRef): Promise<boolean> => {
   }
 };
 
-const notAccepted = ({ address }: HostRef): Finding =>
-  error(
-    'new_key_refused',
-    address,
-    `${address} has the new key in authorized_keys, but refuses a login with it. Check that its sshd accepts Ed25519 keys.`,
-  );
+const notAccepted = ({ address }: HostRef): Finding => error('new_key_refused', address);
 
 const stillAccepted = ({ address }: HostRef): Finding =>
   error(
@@ -112,9 +107,4 @@ const stillAccepted = ({ address }: HostRef): Finding =>
     `${address} still accepts the key, although it is not in authorized_keys. Remove it wherever else sshd gets its keys.`,
   );
 
-const stillNeeded = ({ address }: HostRef): Finding =>
-  error(
-    'old_key_still_needed',
-    address,
-    `Another credential logs in to ${address} or its cluster with the same key. Rotate that credential too.`,
-  );
+const stillNeeded = ({ address }: HostRef): Finding => error('old_key_still_needed', address);

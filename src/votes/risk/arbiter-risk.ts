@@ -171,12 +171,7 @@ const unwatchedOn = ({ view }: InstanceView, own: readonly ServedCluster[]): Clu
   });
 };
 
-const listUnknown = (arbiterName: string): Finding =>
-  warning(
-    'connected_clusters_unknown',
-    arbiterName,
-    'qnetd has not been read recently, so clusters that are not registered here may depend on it. Check the findings of the arbiter.',
-  );
+const listUnknown = (arbiterName: string): Finding => warning('connected_clusters_unknown', arbiterName);
 
 export const withImpact = ({ clusters }: InstanceImpact, impact: Impact): ClusterImpact[] =>
   clusters.filter((cluster) => cluster.impact === impact);

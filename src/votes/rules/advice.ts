@@ -53,12 +53,7 @@ const recommended = ({ nodeCount, plain, voting, away }: Comparison): Finding =>
   );
 
 const riskNotAccepted = ({ nodeCount }: Comparison): Finding =>
-  error(
-    'odd_node_risk_not_accepted',
-    'acceptOddNodeRisk',
-    `A quorum device is not recommended for an odd number of nodes (${nodeCount}). Read the accompanying warnings. Then do without the device, add a node, or repeat this with --accept-odd-node-risk.`,
-    { nodeCount },
-  );
+  error('odd_node_risk_not_accepted', 'acceptOddNodeRisk', { nodeCount });
 
 const singlePointOfFailure = ({ nodeCount, plain, voting, away }: Comparison): Finding =>
   warning(

@@ -99,10 +99,7 @@ export const parityFitsTheDevice: ClusterRule = (world) => {
 export const configVersionsAgree: ClusterRule = (world) => {
   const testimonies = testimoniesIn(world);
   if (!differ(testimonies.map(({ configVersion }) => configVersion))) return null;
-  return voteInfo(
-    'config_versions_differ',
-    world.inventory.clusterName,
-    'The device daemons report different versions of corosync.conf. This may be harmless, because each daemon reports the version from its own start. Compare the files on the nodes before you change anything.',
-    { versions: bySource(testimonies, ({ configVersion }) => configVersion) },
-  );
+  return voteInfo('config_versions_differ', world.inventory.clusterName, {
+    versions: bySource(testimonies, ({ configVersion }) => configVersion),
+  });
 };

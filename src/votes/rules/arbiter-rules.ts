@@ -1,11 +1,12 @@
+import { capitalised } from '../../kernel/capitalised.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { comesFrom, isVerified, shareOneAddress, UNLESS_TRANSLATED } from './addresses.ts';
 import { valueOf, type NodeEvidence, type World } from './evidence.ts';
 import { countsDeviceVotes, effectiveVote, isConnected } from './opinion.ts';
 import {
+  about,
   allIdsAreKnown,
   called,
-  capitalised,
   clientsOf,
   inventoryIds,
   ownCluster,
@@ -20,20 +21,9 @@ export const isListedOnce: ClusterRule = ({ clusters, inventory, nodes }) => {
   if (inventory.device === null || all === null || nodes.every((node) => node.lacksItsDevice)) return null;
   const listed = all.filter((cluster) => cluster.name === inventory.clusterName).length;
   if (listed === 0) {
-    return voteError(
-      'cluster_absent_at_arbiter',
-      inventory.clusterName,
-      'No node of this cluster is connected to the arbiter. Check the network between the nodes and the arbiter, and the certificates.',
-    );
+    return voteError('cluster_absent_at_arbiter', inventory.clusterName);
   }
-  return listed === 1
-    ? null
-    : voteError(
-        'cluster_listed_twice',
-        inventory.clusterName,
-        `The arbiter lists this cluster ${listed} times. qnetd itself never does that, so do not trust the list; check which clients are connected.`,
-        { listed },
-      );
+  return listed === 1 ? null : voteError('cluster_listed_twice', inventory.clusterName, { listed });
 };
 
 /**
@@ -46,12 +36,7 @@ export const nameIsUnique: ClusterRule = ({ clusters, inventory }) => {
       name !== inventory.clusterName && foldClusterName(name as ClusterName) === foldClusterName(inventory.clusterName),
   );
   return twin && inventory.device !== null
-    ? voteError(
-        'cluster_name_collision',
-        inventory.clusterName,
-        "The arbiter also serves a cluster whose name differs only in case, so each can use the other's certificate. Rename one of them.",
-        { other: twin.name },
-      )
+    ? voteError('cluster_name_collision', inventory.clusterName, { other: twin.name })
     : null;
 };
 
@@ -60,12 +45,7 @@ export const arbiterRunsTheAlgorithm: ClusterRule = (world) => {
   const cluster = ownCluster(world);
   const { device, clusterName } = world.inventory;
   return device !== null && cluster && cluster.algorithm !== device.algorithm
-    ? voteWarning(
-        'arbiter_device_differs',
-        clusterName,
-        `The arbiter uses the algorithm ${cluster.algorithm} for this cluster, which was onboarded with ${device.algorithm}. Its corosync.conf was edited. Run "umpire reconcile".`,
-        { seen: cluster.algorithm, expected: device.algorithm },
-      )
+    ? voteWarning('arbiter_device_differs', clusterName, { seen: cluster.algorithm, expected: device.algorithm })
     : null;
 };
 
@@ -92,11 +72,7 @@ export const hasOneClient: NodeRule = (world, node) => {
   const clients = clientsOf(world, node);
   if (clients.length === 1) return null;
   return clients.length === 0
-    ? voteError(
-        'client_absent',
-        node.address,
-        `${capitalised(called(node))} is not connected to the arbiter. Check corosync-qdevice on the node, and the network between them.`,
-      )
+    ? voteError('client_absent', about(node))
     : voteError(
         'client_duplicated',
         node.address,
@@ -159,19 +135,9 @@ export const clientHasAck: NodeRule = (world, node) => {
   if (world.inventory.device === null) return null;
   const votes = clientsOf(world, node).map(effectiveVote);
   if (votes.includes('nack')) {
-    return voteError(
-      'client_vote_refused',
-      node.address,
-      `The arbiter refuses its vote to ${called(node)} (NACK), because another partition has it or this one is too small. Check the network between the nodes.`,
-    );
+    return voteError('client_vote_refused', about(node));
   }
-  return votes.includes('undecided')
-    ? voteWarning(
-        'client_undecided',
-        node.address,
-        `The arbiter has not yet decided whether ${called(node)} gets its vote; it is waiting for a stable membership. If this lasts longer than a minute, compare the node lists and ring ids of all nodes.`,
-      )
-    : null;
+  return votes.includes('undecided') ? voteWarning('client_undecided', about(node)) : null;
 };
 
 /** Node and arbiter agree on the vote. The finding quotes both, because either may be wrong. */

@@ -85,9 +85,7 @@ const settle = <T>(reading: ToolReading<T>): Seen<T> => {
  */
 const settleQuorum = ({ quorum, device, address }: ReadingView): Seen<QuorumStatus> => {
   if (quorum.kind !== 'down' || device.kind === 'down') return settle(quorum);
-  const text =
-    'corosync-quorumtool cannot reach corosync. Check that corosync runs, and that the SSH user has permission to query it.';
-  return { kind: 'unreadable', finding: warning('corosync_out_of_reach', address, text) };
+  return { kind: 'unreadable', finding: warning('corosync_out_of_reach', address) };
 };
 
 type Sight = Omit<NodeEvidence, 'id' | 'address' | 'name' | 'nodeId' | 'addresses'>;
@@ -174,13 +172,7 @@ const byIdThenAddress = (a: NodeEvidence, b: NodeEvidence): number =>
 const doubtOf = (clusters: readonly QnetdCluster[], status: ToolReading<QnetdStatus> | undefined): Finding | null => {
   if (status?.kind === 'known') return listContradictsStatus(clusters, status.value, 'arbiter');
   if (status) return status.finding;
-  return clusters.length > 0
-    ? null
-    : warning(
-        'qnetd_list_unconfirmed',
-        'arbiter',
-        'qnetd returned an empty list of clusters, and its status could not be read to confirm this. Check that qnetd answers.',
-      );
+  return clusters.length > 0 ? null : warning('qnetd_list_unconfirmed', 'arbiter');
 };
 
 /** Evaluates a fresh view of the arbiter. */

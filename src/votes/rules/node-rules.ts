@@ -1,19 +1,19 @@
 import type { QuorumFlag } from '../../corosync/tools/quorumtool.ts';
+import { capitalised } from '../../kernel/capitalised.ts';
 import { valueOf } from './evidence.ts';
 import { countsDeviceVotes, isConnected, opinionOf, ownRow, rowVote } from './opinion.ts';
-import { called, capitalised, START_DEVICE, expectedQuorum, type NodeRule } from './rule.ts';
+import { about, called, START_DEVICE, expectedQuorum, type NodeRule } from './rule.ts';
 import { voteError, voteWarning } from './vote-finding.ts';
 
 /** The three quorum values that a node prints agree. */
 export const isSettled: NodeRule = (_world, node) => {
   const status = valueOf(node.quorum);
   return status && opinionOf(status) === 'unclear'
-    ? voteWarning(
-        'quorum_in_transition',
-        node.address,
-        `${capitalised(called(node))} reports contradictory quorum values. This is normal for a few seconds while the membership changes. If it lasts, check corosync on the node.`,
-        { quorate: status.quorate, activityBlocked: status.activityBlocked, flags: status.flags },
-      )
+    ? voteWarning('quorum_in_transition', about(node), {
+        quorate: status.quorate,
+        activityBlocked: status.activityBlocked,
+        flags: status.flags,
+      })
     : null;
 };
 
@@ -53,12 +53,7 @@ export const hasTheQuorumOfItsShape: NodeRule = (world, node) => {
   const status = valueOf(node.quorum);
   const expected = expectedQuorum(world);
   return status && status.quorum !== expected
-    ? voteWarning(
-        'quorum_differs',
-        node.address,
-        `${capitalised(called(node))} requires ${status.quorum} votes for quorum, but the registered cluster should require ${expected}. Its nodes or its device have changed. Run "umpire reconcile".`,
-        { seen: status.quorum, expected },
-      )
+    ? voteWarning('quorum_differs', about(node), { seen: status.quorum, expected })
     : null;
 };
 
@@ -68,12 +63,7 @@ const INCOMPATIBLE: readonly QuorumFlag[] = ['2Node', 'LastManStanding', 'AutoTi
 export const hasNoIncompatibleOption: NodeRule = ({ inventory }, node) => {
   const found = valueOf(node.quorum)?.flags.filter((flag) => INCOMPATIBLE.includes(flag)) ?? [];
   if (inventory.device === null || found.length === 0) return null;
-  return voteWarning(
-    'quorum_option_conflicts',
-    node.address,
-    `${capitalised(called(node))} runs with ${found.join(', ')}, which corosync does not allow together with a quorum device. It will not start again with this configuration. Remove the option from corosync.conf, unless the file has no quorum.device section.`,
-    { flags: found },
-  );
+  return voteWarning('quorum_option_conflicts', about(node), { flags: found });
 };
 
 /** Without pve-cluster, the node counts the vote but can start no guest, and root cannot log in. */
@@ -88,13 +78,7 @@ export const pveClusterRuns: NodeRule = (_world, node) =>
 
 /** The running configuration of the node still contains the device. */
 export const deviceIsConfigured: NodeRule = (_world, node) =>
-  node.lacksItsDevice
-    ? voteError(
-        'device_not_configured',
-        node.address,
-        `The quorum device is missing from corosync.conf on ${called(node)}, so the arbiter's vote does not count there. Another tool has removed it. Run "umpire reconcile" to restore it, or "umpire offboard" to do without it. Do not change the other quorum options until then: without the device, two nodes need two_node.`,
-      )
-    : null;
+  node.lacksItsDevice ? voteError('device_not_configured', about(node)) : null;
 
 /** The node's own row shows a device that is registered, alive and voting, and its votes are really counted. */
 export const castsTheVote: NodeRule = ({ inventory: { device } }, node) => {

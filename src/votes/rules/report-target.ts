@@ -38,18 +38,8 @@ export const readingsUrl = ({ url }: Pick<ReportTarget, 'url'>, clusterId: strin
 
 const FIELD = 'options.reportTo';
 
-const invalid = (): Finding =>
-  error(
-    'invalid_report_target',
-    FIELD,
-    'reportTo must be the URL at which the nodes reach this service: https://HOST, optionally with :PORT and a path, but without user, query or fragment.',
-  );
-const inTheOpen = (): Finding =>
-  error(
-    'report_target_in_the_open',
-    FIELD,
-    'Over http, others could read the tokens of the agents. Use an https URL, or http with a private IP address in your own network.',
-  );
+const invalid = (): Finding => error('invalid_report_target', FIELD);
+const inTheOpen = (): Finding => error('report_target_in_the_open', FIELD);
 const inClear = (address: HostAddress): Finding =>
   warning(
     'report_target_in_clear',

@@ -1,3 +1,4 @@
+import type { CalledSubject } from '../../kernel/finding.ts';
 import type { NodeId } from '../../kernel/names.ts';
 import type { QnetdClient, QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import { quorumNeeded, type Shape } from './arithmetic.ts';
@@ -13,10 +14,10 @@ export type NodeRule = (world: World, node: NodeEvidence) => VoteFinding | null;
 export const called = ({ nodeId, address }: NodeEvidence): string =>
   nodeId === null ? `the node at ${address}` : `node ${nodeId} (${address})`;
 
+export const about = (node: NodeEvidence): CalledSubject => ({ subject: node.address, called: called(node) });
+
 export const START_DEVICE =
   'Run "systemctl start corosync-qdevice" there. If it stops again, run "umpire reconcile": a new or reinstalled node has no certificate, and an edited device may have wrong settings.';
-
-export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** The known ids of the registered nodes, ascending. */
 export const inventoryIds = (world: World): readonly NodeId[] =>

@@ -1,7 +1,8 @@
 import { describeVersionExit } from '../../corosync/tools/version-exit.ts';
+import { capitalised } from '../../kernel/capitalised.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { repairOf } from './repair.ts';
-import { ownCluster, called, capitalised, START_DEVICE, type ClusterRule, type NodeRule } from './rule.ts';
+import { ownCluster, called, START_DEVICE, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 
 /** These only mean that a view is missing, expired or unreadable. They prove nothing about the cluster. */
@@ -27,12 +28,7 @@ const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
  * findings of the instance contain it.
  */
 export const arbiterUnreadable = ({ code: reason }: Pick<Finding, 'code'>): VoteFinding =>
-  voteWarning(
-    'arbiter_unreadable',
-    ARBITER,
-    `The arbiter could not be read (${reason}), so its view is unknown. See the findings of the arbiter.`,
-    { reason },
-  );
+  voteWarning('arbiter_unreadable', ARBITER, { reason });
 
 /** Adds the command that starts qnetd. It may have been disabled too. */
 export const withStartAdvice = <Found extends Finding>(finding: Found, unit: string | undefined): Found =>

@@ -102,12 +102,7 @@ export const isProvenQuorate: ClusterRule = (world) => {
   const verdict = verdictOf(world);
   if (verdict === 'quorate') return null;
   if (verdict === 'lost') {
-    return voteError(
-      'quorum_lost',
-      clusterName,
-      'No partition of this cluster is quorate, so it does nothing until more nodes or the arbiter return. Bring back whichever is quickest. Never lower the expected votes while unreachable nodes may still be running.',
-      { quorum: expectedQuorum(world) },
-    );
+    return voteError('quorum_lost', clusterName, { quorum: expectedQuorum(world) });
   }
   const heard = world.nodes.filter((node) => valueOf(node.quorum) !== null || node.quorum.kind === 'down');
   return heard.length === 0
@@ -116,10 +111,5 @@ export const isProvenQuorate: ClusterRule = (world) => {
         clusterName,
         `No node of this cluster was read recently, so it is unknown whether the cluster is quorate. ${world.inventory.device === null ? READ_ON_REQUEST : 'The view of the arbiter is no proof. Check'} that the service can reach the nodes over SSH.`,
       )
-    : voteWarning(
-        'quorum_unproven',
-        clusterName,
-        'The nodes that answered are not quorate or report contradictory values, but the others may be quorate. Reach those before you change anything.',
-        { heard: heard.map((node) => node.address) },
-      );
+    : voteWarning('quorum_unproven', clusterName, { heard: heard.map((node) => node.address) });
 };

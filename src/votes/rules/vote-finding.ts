@@ -1,4 +1,4 @@
-import { error, info, warning, type Finding, type Params } from '../../kernel/finding.ts';
+import { error, info, warning, type Finding, type FindingMaker } from '../../kernel/finding.ts';
 import { shortened } from './shortened.ts';
 
 /**
@@ -86,11 +86,15 @@ export interface VoteFinding extends Finding {
   readonly code: VoteFindingCode;
 }
 
-type FindingMaker = (code: VoteFindingCode, subject: string, message: string, params?: Params) => VoteFinding;
+type VoteFindingMaker = FindingMaker<VoteFindingCode, VoteFinding>;
 
-const typed =
-  (make: typeof error): FindingMaker =>
-  (code, subject, message, params = {}) => ({ ...make(code, subject, message, shortened(params)), code });
+const typed = (make: FindingMaker): VoteFindingMaker => {
+  const shortening = (...given: Parameters<FindingMaker>): Finding => {
+    const made = make(...given);
+    return { ...made, params: shortened(made.params) };
+  };
+  return shortening as VoteFindingMaker;
+};
 
 /** Votes are missing or may go to the wrong side. The state cannot be `ok`. */
 export const voteError = typed(error);

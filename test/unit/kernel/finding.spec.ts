@@ -25,6 +25,20 @@ describe('a finding', () => {
     });
   });
 
+  it('gets its sentence from the catalogue', () => {
+    expect(error('node_set_differs', 'duo', { configured: 3, registered: 2 })).toMatchObject({
+      message: expect.stringContaining('corosync.conf lists 3 nodes, but 2 are registered.') as string,
+      params: { configured: 3, registered: 2 },
+    });
+  });
+
+  it('can call its subject by other words', () => {
+    expect(error('clock_unknown', { subject: '10.0.0.1', called: 'pve-1' })).toMatchObject({
+      subject: '10.0.0.1',
+      message: expect.stringMatching(/^pve-1 did not report/) as string,
+    });
+  });
+
   it('has no parameters by default', () => {
     expect(info('clock_skew', 's', 'm').params).toEqual({});
   });

@@ -69,6 +69,5 @@ const withoutAddress = ({ name, nodes }: RegisteredCluster): Finding[] =>
   nodes
     .filter(({ addresses }) => numericAddresses(addresses).length === 0)
     .map(({ addresses: [address = ''] }) => {
-      const message = `Node ${address} of "${name}" is registered by name, and none of its IP addresses is known. Add the one from which it reaches the arbiter with --admit.`;
-      return error('node_address_unknown', name, message, { address });
+      return error('node_address_unknown', name, { address });
     });

@@ -76,6 +76,5 @@ const forecastOf = ({ nodes, absent, device, setAside }: OffboardingSituation): 
 };
 
 const leftBehind = (address: string): Finding => {
-  const message = `${address} is absent and keeps its device, key and certificate. The arbiter refuses that certificate from now on, but this could not be tested. If the node comes back, keep corosync stopped on it until "umpire offboard" has cleaned it up.`;
-  return warning('node_left_behind', address, message);
+  return warning('node_left_behind', address);
 };

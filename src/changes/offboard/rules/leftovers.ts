@@ -84,19 +84,14 @@ const clearingOf = ({ node, configSha256, leftovers }: LeftoverNode, reference: 
 };
 
 const noReference = (name: string): Finding => {
-  const message =
-    'corosync does not run on any of the offboarded nodes, so the current corosync.conf cannot be copied from them. Start the cluster first.';
-  return error('no_whole_node', name, message);
+  return error('no_whole_node', name);
 };
 const apart = (address: string): Finding => {
-  const message = `corosync on ${address} runs a different configuration from the rest of the cluster. Stop it there (systemctl stop corosync-qdevice corosync), then try again.`;
-  return error('node_apart', address, message);
+  return error('node_apart', address);
 };
 const foreign = (address: string): Finding => {
-  const message = `corosync.conf on ${address} was edited: it is neither the old one nor that of the other nodes. Copy theirs to it, then try again.`;
-  return error('leftover_config_differs', address, message);
+  return error('leftover_config_differs', address);
 };
 const startIt = (address: string): Finding => {
-  const message = `corosync is stopped on ${address}. Start it there when this job is done: systemctl start corosync.`;
-  return info('corosync_to_be_started', address, message);
+  return info('corosync_to_be_started', address);
 };

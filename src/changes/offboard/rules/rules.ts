@@ -48,8 +48,7 @@ export const OFFBOARDING_RULES: readonly Gate<[situation: OffboardingSituation]>
       );
       const online = absent.filter(({ nodeId }) => nodeId !== null && members.has(nodeId));
       return online.map(({ address }) => {
-        const message = `${address} is listed as absent, but it is a member of the cluster. Remove it from the list.`;
-        return error('absent_node_online', address, message);
+        return error('absent_node_online', address);
       });
     },
   },

@@ -33,8 +33,7 @@ export const INSTANCE_RULES: readonly Gate<[situation: Pick<OnboardingSituation,
       const { connectedClients } = facts.status.value;
       const most = mostClients(facts.openFiles);
       if (connectedClients <= most) return NO_FINDINGS;
-      const message = `qnetd on "${arbiter.name}" already has ${connectedClients} clients and can accept new clusters only up to ${most}. Use another arbiter, or raise the limit on open files of its unit.`;
-      return [error('arbiter_full', arbiter.name, message, { connectedClients, most })];
+      return [error('arbiter_full', arbiter.name, { connectedClients, most })];
     },
   },
   {

@@ -84,8 +84,7 @@ export const membershipFindings = (
   });
 
 const nodeAbsent = (node: string): Finding => {
-  const message = `${node} is in corosync.conf, but is not a member of the cluster. Bring it back. If it is switched off for good, repeat this with "--dead ${node}".`;
-  return error('node_absent', node, message);
+  return error('node_absent', node);
 };
 
 const nodeNotFound = (node: string): Finding => {

@@ -24,12 +24,10 @@ export const nothingToDo = (cluster: string): Finding =>
   info('nothing_to_do', cluster, `"${cluster}" has the device that it should have, and its records are right.`);
 
 export const nodeLeft = (address: string): Finding => {
-  const message = `${address} is no longer a node, and nothing was done on it. If it belongs to another cluster, leave it as it is. Otherwise it must not start corosync with its old file: if you keep the machine, run there: systemctl disable --now corosync-qdevice corosync && rm -rf /etc/corosync/qdevice`;
-  return warning('node_left', address, message);
+  return warning('node_left', address);
 };
 
 /** ffsplit votes for half of the listed nodes, but not for a third of them. */
 export const awaitsReplacement = (survivor: string): Finding => {
-  const message = `${survivor} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run "umpire reconcile" again.`;
-  return warning('awaiting_replacement', survivor, message);
+  return warning('awaiting_replacement', survivor);
 };

@@ -24,6 +24,5 @@ const wouldLoseVote = ({ cluster, address, cause, since }: RefusedClient): Findi
 };
 
 const leftOut = ({ cluster, address }: RefusedClient): Finding => {
-  const message = `${address} of "${cluster}" is still connected although its certificate was revoked. The restart of qnetd will end this connection.`;
-  return warning('revoked_client_connected', cluster, message, { address });
+  return warning('revoked_client_connected', cluster, { address });
 };

@@ -16,8 +16,7 @@ const shared = <T>(pairs: readonly (readonly [T, string])[]): readonly (readonly
     .map((value) => [value, pairs.filter(([other]) => other === value).map(([, who]) => who)] as const)
     .filter(([, who]) => who.length > 1);
 
-export const viewsDiffer = (subject: string): Finding =>
-  error('views_differ', subject, 'The nodes disagree on who is a member. Wait until the cluster has settled.');
+export const viewsDiffer = (subject: string): Finding => error('views_differ', subject);
 
 export const CLUSTER_GATES: readonly ClusterGate[] = [
   {
@@ -42,8 +41,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
     check: ({ cluster, nodes }) => {
       const versions = [...new Set(seenNodes(nodes).map(({ facts }) => facts.runningVersion ?? '?'))];
       if (versions.length <= 1) return NO_FINDINGS;
-      const message = `The nodes run different versions of the configuration: ${versions.join(', ')}. Reload it with corosync-cfgtool -R, and restart corosync on the node that lags behind.`;
-      return [error('versions_differ', cluster.name, message, { versions })];
+      return [error('versions_differ', cluster.name, { versions })];
     },
   },
   {
@@ -52,8 +50,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
       shared(seenNodes(nodes).map(({ facts, address }) => [facts.machineId, address] as const))
         .filter(([machineId]) => machineId !== null)
         .map(([, who]) => {
-          const message = `${who.join(' and ')} are the same machine, or clones with the same machine id. Register each node once, and give each clone a machine id of its own.`;
-          return error('same_machine', who[0] ?? '', message, { addresses: who });
+          return error('same_machine', who[0] ?? '', { addresses: who });
         }),
   },
   {
@@ -63,8 +60,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
         quorum.kind === 'known' ? [[quorum.value.nodeId, address] as const] : [],
       );
       return shared(ids).map(([nodeId, who]) => {
-        const message = `${who.join(' and ')} both report that they are node ${nodeId}. Register each node once, and in its own cluster.`;
-        return error('same_node_id', who[0] ?? '', message, { nodeId, addresses: who });
+        return error('same_node_id', who[0] ?? '', { nodeId, addresses: who });
       });
     },
   },

@@ -20,17 +20,14 @@ export const CONFIG_GATES: readonly ConfigGate[] = [
     because: 'a change sends the file to this service and back, and keys must not leave the nodes',
     check: ({ conf }, { cluster }) => {
       if (!cmapOf(conf).has('totem.key')) return NO_FINDINGS;
-      const message =
-        'corosync.conf contains the cluster’s key (totem.key), which must not leave the nodes. Keep it in /etc/corosync/authkey instead.';
-      return [error('inline_key', cluster.name, message)];
+      return [error('inline_key', cluster.name)];
     },
   },
   {
     because: 'qnetd and the certificates use the name from corosync.conf',
     check: ({ view: { clusterName: actual } }, { cluster: { name } }) => {
       if (actual === name) return NO_FINDINGS;
-      const message = `The name in corosync.conf is "${actual}", not "${name}". Run "umpire reconcile", which takes the name from the cluster.`;
-      return [error('cluster_name_differs', name, message, { actual })];
+      return [error('cluster_name_differs', name, { actual })];
     },
   },
   {
@@ -39,8 +36,7 @@ export const CONFIG_GATES: readonly ConfigGate[] = [
       const configured = view.nodes.length;
       const registered = nodes.length + absent.length;
       if (configured === registered) return NO_FINDINGS;
-      const message = `corosync.conf lists ${configured} nodes, but ${registered} are registered. Run "umpire reconcile", which takes the nodes from the cluster.`;
-      return [error('node_set_differs', cluster.name, message, { configured, registered })];
+      return [error('node_set_differs', cluster.name, { configured, registered })];
     },
   },
   {

@@ -13,6 +13,5 @@ export const notGone = (arbiter: ArbiterFound, nodes: readonly NodeFound[] = [])
 
 /** A warning about an arbiter on which nothing was done. */
 export const arbiterLeftBehind = ({ name, place }: ArbiterFound): Finding => {
-  const message = `Nothing was done on "${name}". If that host ever comes back, its qnetd still accepts the old certificates. Keep it off the network until ${place.database} is deleted there.`;
-  return warning('arbiter_left_behind', name, message, { database: place.database });
+  return warning('arbiter_left_behind', name, { database: place.database });
 };

@@ -13,8 +13,7 @@ export const MAX_SKEW_MS = 30_000;
 const MIN_FREE_KIB = 50 * 1024;
 
 export const signsUnknown = (subject: string): Finding => {
-  const message = `${subject} did not report whether other tools are at work there. Try again. If this persists, check the log of sshd there.`;
-  return error('signs_unknown', subject, message);
+  return error('signs_unknown', subject);
 };
 
 export const HOST_GATES: readonly HostGate[] = [
@@ -22,15 +21,13 @@ export const HOST_GATES: readonly HostGate[] = [
     because: 'every change needs root, which owns certificates, configuration, packages and units',
     check: ({ isRoot }, subject) => {
       if (isRoot) return null;
-      const message = `The login on ${subject} cannot become root. Log in as root, or allow the user NOPASSWD sudo.`;
-      return error('missing_rights', subject, message);
+      return error('missing_rights', subject);
     },
   },
   {
     because: 'all hosts must agree on when a certificate is valid',
     check: ({ clockOffsetMs }, subject) => {
-      if (clockOffsetMs === null)
-        return error('clock_unknown', subject, `${subject} did not report its time. Run "date" there to see why.`);
+      if (clockOffsetMs === null) return error('clock_unknown', subject);
       if (Math.abs(clockOffsetMs) <= MAX_SKEW_MS) return null;
       const seconds = Math.round(clockOffsetMs / 1000);
       const message = `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} the clock of this service. Synchronise both with NTP.`;
@@ -47,10 +44,7 @@ export const HOST_GATES: readonly HostGate[] = [
   },
   {
     because: 'hosts are identified by their machine id, because an address may lead to another host tomorrow',
-    check: ({ machineId }, subject) =>
-      machineId === null
-        ? error('machine_id_missing', subject, `${subject} has no machine id. Run systemd-machine-id-setup there.`)
-        : null,
+    check: ({ machineId }, subject) => (machineId === null ? error('machine_id_missing', subject) : null),
   },
   {
     because: 'what a host did not report may be a reason not to change it',
@@ -62,8 +56,7 @@ export const HOST_GATES: readonly HostGate[] = [
       // Without root nothing is writable, which another gate reports.
       const found = isRoot ? signOf(signs, 'read-only') : null;
       if (!found) return null;
-      const message = `${found.detail} on ${subject} is read-only. Check the journal for the reason (a failing disk?), and remount it.`;
-      return error('read_only', subject, message, { path: found.detail });
+      return error('read_only', subject, { path: found.detail });
     },
   },
   {
@@ -72,8 +65,7 @@ export const HOST_GATES: readonly HostGate[] = [
       const found = signOf(signs, 'package-lock');
       if (!found) return null;
       const [name = '', pid = '', path = ''] = found.detail.split(' ');
-      const message = `${name} (process ${pid}) on ${subject} holds ${path}. Wait for its end, then try again.`;
-      return error('package_manager_locked', subject, message, { name, pid, path });
+      return error('package_manager_locked', subject, { name, pid, path });
     },
   },
   {
@@ -85,8 +77,7 @@ export const HOST_GATES: readonly HostGate[] = [
     check: ({ signs }, subject) => {
       const path = signOf(signs, 'maintenance')?.detail;
       if (path === undefined) return null;
-      const message = `${subject} is in maintenance mode, according to ${path}. End it first: ha-manager crm-command node-maintenance disable NODE.`;
-      return error('host_in_maintenance', subject, message, { path });
+      return error('host_in_maintenance', subject, { path });
     },
   },
   {
@@ -95,8 +86,7 @@ export const HOST_GATES: readonly HostGate[] = [
       const found = signOf(signs, 'tool');
       if (!found) return null;
       const [name = '', pid = ''] = found.detail.split(' ');
-      const message = `${name} (process ${pid}) is running on ${subject}. Wait for its end, then try again.`;
-      return error('other_tool_running', subject, message, { name, pid });
+      return error('other_tool_running', subject, { name, pid });
     },
   },
   {
@@ -111,8 +101,7 @@ export const HOST_WARNINGS: readonly HostGate[] = [
     because: 'a host that needs a reboot will soon go down, and the cluster must keep quorum then',
     check: ({ signs }, subject) => {
       if (!signOf(signs, 'reboot-required')) return null;
-      const message = `${subject} needs a reboot after an upgrade. Reboot it once the device’s vote is confirmed, and never while another node is offline.`;
-      return warning('reboot_required', subject, message);
+      return warning('reboot_required', subject);
     },
   },
 ];
@@ -120,8 +109,7 @@ export const HOST_WARNINGS: readonly HostGate[] = [
 /** @param path the file that indicates this; undefined if there is none */
 export const goingDown = (path: string | undefined, subject: string): Finding | null => {
   if (path === undefined) return null;
-  const message = `${subject} is shutting down or still starting, according to ${path}. Cancel the shutdown (shutdown -c), or wait.`;
-  return error('host_going_down', subject, message, { path });
+  return error('host_going_down', subject, { path });
 };
 
 /** @param detail the age in seconds and the subject of the other installation's last change; undefined if there is none */

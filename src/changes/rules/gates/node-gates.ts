@@ -71,25 +71,14 @@ export const NODE_GATES: readonly NodeGate[] = [
       'Proxmox VE uses a master copy, other clusters the local file; a change of the wrong one is reverted or ignored',
     check: ({ address, facts }, { cluster }) => {
       if ((cluster.kind === 'pve') === (facts.pve !== null)) return null;
-      return facts.pve === null
-        ? error(
-            'not_pve',
-            address,
-            `${address} does not run Proxmox VE, but its cluster is registered as "pve". Run "umpire reconcile", which corrects that.`,
-          )
-        : error(
-            'is_pve',
-            address,
-            `${address} runs Proxmox VE, but its cluster is not registered as "pve". Run "umpire reconcile", which corrects that.`,
-          );
+      return facts.pve === null ? error('not_pve', address) : error('is_pve', address);
     },
   },
   {
     because: 'without quorum or pmxcfs the master copy cannot be written, so a change of it could not be undone',
     check: ({ address, facts: { pve, config } }) => {
       if (pve === null || pve.isStopped || (pve.writable && pve.config === config)) return null;
-      const message = `/etc/pve/corosync.conf on ${address} is read-only or differs from the local file. Wait until pmxcfs has synchronised them. It never does if the local file was edited directly: if that one is right, run "cp /etc/corosync/corosync.conf /etc/pve/corosync.conf".`;
-      return error('pve_not_in_step', address, message);
+      return error('pve_not_in_step', address);
     },
   },
 ];
@@ -138,8 +127,6 @@ export const membershipFinding = (status: QuorumStatus, address: string, registe
 /** Why a node is not quorate, or null if it is. */
 export const quorateFinding = (status: QuorumStatus, address: string): Finding | null => {
   if (status.quorate && status.flags.includes('Quorate')) return null;
-  if (!waitsForAll(status))
-    return error('not_quorate', address, `${address} is not quorate. Bring the other nodes back first.`);
-  const message = `${address} waits until it has seen all nodes at the same time (wait_for_all). Start the nodes that are away.`;
-  return error('wait_for_all_pending', address, message);
+  if (!waitsForAll(status)) return error('not_quorate', address);
+  return error('wait_for_all_pending', address);
 };

@@ -97,16 +97,11 @@ const backward = ({ steps, cancelRequested }: Progress): Move => {
 
 const illegal = (progress: Progress, event: ProgressEvent) =>
   fail(
-    error(
-      'illegal_job_event',
-      'job',
-      `A job that is ${progress.state} (${progress.direction}) cannot take "${event.kind}".`,
-      {
-        state: progress.state,
-        direction: progress.direction,
-        event: event.kind,
-      },
-    ),
+    error('illegal_job_event', 'job', {
+      state: progress.state,
+      direction: progress.direction,
+      event: event.kind,
+    }),
   );
 
 /** The progress after an event. An event that is illegal in this state returns a finding. */

@@ -24,9 +24,7 @@ export const decideHa = (
     return { disarms: false, findings: [warning('ha_stays_armed', cluster, message)] };
   }
   if (!states.has('armed')) {
-    const message =
-      'The state of HA cannot be read from /etc/pve/ha/manager_status or a node’s lrm_status, so HA may be armed. Check "ha-manager status" and try again, or go ahead without disarming: --option disarmHa=false.';
-    return { disarms: false, findings: [error('ha_state_unknown', cluster, message)] };
+    return { disarms: false, findings: [error('ha_state_unknown', cluster)] };
   }
   const message =
     'HA is armed. The job disarms it while corosync.conf changes, and arms it again. Guests keep running, but are not recovered meanwhile.';

@@ -115,6 +115,5 @@ export const lowerSbd = (
 export const twoNodeFindings = (nodes: readonly SbdNode[], isComplete: boolean): Finding[] => {
   const guarded = nodes.find(({ isActive }) => isActive);
   if (!guarded || (isComplete && nodes.every(({ isActive }) => isActive))) return [];
-  const message = `Without the device, two_node applies again, and sbd would reset ${guarded.address} because sbd does not run on the other node. Start Pacemaker there first, which starts sbd.`;
-  return [error('sbd_needs_both_nodes', guarded.address, message)];
+  return [error('sbd_needs_both_nodes', guarded.address)];
 };

@@ -67,21 +67,16 @@ const openMove = ({ phase, members, unreached, olderJobs, clients, now }: PhaseS
 };
 
 const resting = (phase: RolloverPhase, until: Instant): Finding =>
-  info('rollover_rests', phase, `Phase "${phase}" is complete. The next one begins at ${iso(until)}.`, {
+  info('rollover_rests', phase, {
     until: iso(until),
   });
 
 const awaitsRenewal = ({ clusterId, arbiterId }: PhaseTarget): Finding =>
-  info(
-    'awaits_renewal',
-    clusterId ?? arbiterId,
-    'Automatic renewal replaces its certificates, within its own schedule. "umpire certificates" shows when.',
-  );
+  info('awaits_renewal', clusterId ?? arbiterId);
 
-const notReached = ({ clusterId, arbiterId }: Member): Finding =>
-  info('phase_not_reached', clusterId ?? arbiterId, 'This phase has not reached this target yet.');
+const notReached = ({ clusterId, arbiterId }: Member): Finding => info('phase_not_reached', clusterId ?? arbiterId);
 
 const older = (jobId: string): Finding =>
-  info('older_job_under_way', jobId, `Waiting for a job that began before this phase: "umpire watch ${jobId}".`, {
+  info('older_job_under_way', jobId, {
     jobId,
   });
