@@ -1,5 +1,4 @@
 import type { Action } from '../action.ts';
-import type { Params } from '../finding.ts';
 import type { Circumstances } from './actions.ts';
 import { AGENTS } from './agents.ts';
 import { API } from './api.ts';
@@ -87,7 +86,7 @@ const DECLARATIONS: ReadonlyMap<string, Declaration> = new Map(
 
 export const isFindingCode = (code: string): code is FindingCode => DECLARATIONS.has(code);
 
-export const messageFor = (code: WordedCode, subject: string, params: Params): string =>
+export const messageFor = (code: WordedCode, subject: string, params: object): string =>
   DECLARATIONS.get(code)?.message?.(subject, params as never) ?? '';
 
 /** What to do about a finding or a refusal. null only for a code that an older version stored. */
