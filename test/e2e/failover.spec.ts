@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
-import { expectAdvice, RECONCILE, runQuoted, untilAdvised } from './advice.ts';
+import { expectAdvice, runQuoted, untilAdvised } from './advice.ts';
 import {
   campaignDone,
   hostOf,
@@ -232,7 +232,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     const deletion = await client.ask<Replacement>('DELETE', `/v1/arbiters/${standby?.id}`, undefined, {
       'if-match': '*',
     });
-    expectAdvice(deletion.body.findings, { instance_in_use: RECONCILE });
+    expectAdvice(deletion.body.findings, { instance_in_use: /Reconcile each .*"umpire reconcile \S/ });
 
     const lone = lab.host('duo-1');
     await lone.powerOn();

@@ -216,7 +216,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
         const clusterId = await registered(world(), 'other');
         const there = await refused(world(), { kind: 'onboard', clusterId }, hosts);
         expect(codesOf(there)).toEqual(expect.arrayContaining(['device_already_there', 'arbiter_tls_not_required']));
-        expect(JSON.stringify(there)).toMatch(RECONCILE);
+        expect(there.map(({ message }) => message).join()).toMatch(RECONCILE);
         const inUse = await refused(world(), { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId }, hosts);
         expect(codesOf(inUse)).toEqual(['arbiter_in_use']);
         expect(inUse[0]?.message).toMatch(/Preparing it would lock them out/);
