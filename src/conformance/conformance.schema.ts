@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { byRunning } from './rules/fixes.ts';
 import { CHECK_RESULTS } from './rules/check.ts';
 import { CONFORMANCE_STATES, conformanceState, type KeptCheck } from './rules/judge.ts';
 import { iso } from '../kernel/time.ts';
@@ -48,6 +50,12 @@ type WithResult = Pick<KeptCheck, 'result'>;
 /** Anything that was never checked is unknown (invariant 21). */
 const NOT_CHECKED: WithResult = { result: 'unknown' };
 
+/** Programs send a fix that is nothing but a job as the request that it spells out. People are shown `action` instead. */
+const mendFor = ({ mend, action }: KeptCheck): string | null =>
+  action?.request && isDeepStrictEqual(byRunning(action), { mend, action })
+    ? `${action.request.method} ${action.request.path} ${JSON.stringify(action.request.body)}`
+    : mend;
+
 export const presentConformance = ({ subject, row, qnetd }: ShownConformance) => {
   const results = [row?.checks ?? [], ...(qnetd ? [qnetd.checks] : [])];
   return {
@@ -59,6 +67,6 @@ export const presentConformance = ({ subject, row, qnetd }: ShownConformance) =>
       shared: qnetd.isShared,
       checkedAt: qnetd.checkedAt && iso(qnetd.checkedAt),
     },
-    checks: results.flat().map((check) => ({ ...check, since: iso(check.since) })),
+    checks: results.flat().map((check) => ({ ...check, mend: mendFor(check), since: iso(check.since) })),
   };
 };

@@ -43,7 +43,7 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
                 <p>
                   {subject}: <Said text={title} code={`check:${code}`} />
                   <small>
-                    <Said text={fix} />
+                    <Said text={action && fix?.startsWith('POST ') ? null : fix} />
                   </small>
                   {action && <NextStep action={action} />}
                 </p>

@@ -48,7 +48,11 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
     expect(ofQnetd(theirs)).toHaveLength(14);
     const port = { code: 'port_open_to_nodes_only', result: 'failed' };
     expect(ofQnetd(ours)).toContainEqual(
-      expect.objectContaining({ ...port, mend: expect.stringMatching(/^Run "umpire firewall /) }),
+      expect.objectContaining({
+        ...port,
+        mend: expect.stringMatching(/^POST \/v1\/jobs \{"kind":"firewall"/),
+        action: expect.objectContaining({ command: expect.stringMatching(/^umpire firewall /) }),
+      }),
     );
     expect(ofQnetd(theirs)).toContainEqual(expect.objectContaining({ ...port, mend: null }));
   });
