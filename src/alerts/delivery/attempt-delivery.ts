@@ -38,20 +38,18 @@ export class AttemptDelivery {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @returns whether the target answered, with whatever status */
-  async run(delivery: Delivery, signal: AbortSignal): Promise<boolean> {
+  /** @returns null if the target was deleted */
+  async run(delivery: Delivery, signal: AbortSignal): Promise<AttemptOutcome | null> {
     const begunAt = this.clock.now();
     const notice = await this.deliveries.findNotice(this.database.read, delivery.noticeId);
     const channel = delivery.channel === 'webhook' ? this.webhook : this.mailbox;
     const outcome = notice && (await channel.run(delivery, notice, signal));
-    const hasAnswered = outcome !== null && outcome.status !== null;
-    // The target was deleted.
     if (outcome === null) await this.settle(delivery, { state: 'cancelled', dueAt: null, endedAt: this.clock.now() });
     // A shutdown interrupted the attempt, so it does not count.
-    else if (signal.aborted && !hasAnswered)
+    else if (signal.aborted && outcome.status === null)
       await this.settle(delivery, { dueAt: this.clock.now(), attempts: delivery.attempts - 1 });
     else await this.record(delivery, begunAt, outcome);
-    return hasAnswered;
+    return outcome;
   }
 
   private async settle(delivery: Delivery, change: Partial<Delivery>): Promise<void> {

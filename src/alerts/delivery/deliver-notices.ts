@@ -11,6 +11,7 @@ import { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { AttemptDelivery } from './attempt-delivery.ts';
+import type { AttemptOutcome } from './attempt-outcome.ts';
 import { ClaimDeliveries } from './claim-deliveries.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Channel, Delivery } from './delivery.entity.ts';
@@ -24,6 +25,7 @@ const AT_ONCE_PER_TARGET = 8;
 const BATCH = 50;
 /** How long a shutdown waits for attempts. Interrupted attempts are repeated after the restart. */
 const GRACE_MS = 3_000;
+const SHORT_PAUSE_MS = 10 * SECOND_MS;
 
 /**
  * Sends due deliveries: those enqueued by this process at once, retries and those of other processes within a second. The database
@@ -115,16 +117,23 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
   }
 
   private start(delivery: Delivery): void {
-    const { targetId } = delivery;
     const attempt = this.attempts
       .run(delivery, this.cutOff.signal)
-      .then((hasAnswered) => void (hasAnswered ? this.answering.add(targetId) : this.answering.delete(targetId)))
+      .then((outcome) => this.noteOutcome(delivery, outcome))
       .catch((thrown: unknown) => this.loop.logFailure(thrown))
       .finally(() => {
         this.underWay.delete(attempt);
         this.wake();
       });
     this.underWay.set(attempt, delivery);
+  }
+
+  private noteOutcome({ targetId }: Delivery, outcome: AttemptOutcome | null): void {
+    if (outcome === null || outcome.status === null) this.answering.delete(targetId);
+    else this.answering.add(targetId);
+    // The next regular round could come up to a second late, which would double a pause of one second.
+    const pauseMs = outcome?.retryAfterMs;
+    if (pauseMs && pauseMs <= SHORT_PAUSE_MS) setTimeout(() => this.wake(), pauseMs).unref();
   }
 
   /** How many more attempts a target may get at the same time. */
