@@ -1,4 +1,5 @@
 import { Argument, Option, type Command } from 'commander';
+import { LANGUAGES } from '../../kernel/language.ts';
 import { action } from '../command.ts';
 import type { ExitCode } from '../exit.ts';
 import { idOf } from '../find.ts';
@@ -82,6 +83,9 @@ export const addNotify = (program: Command): void => {
     .description(DESCRIPTION)
     .option('--name <name>', 'what to call it')
     .option('--customer <name>', 'only alerts about this customer')
+    .addOption(
+      new Option('--language <code>', 'for a new e-mail address: the language of its mails').choices(LANGUAGES),
+    )
     .addOption(new Option('--format <format>', 'if the URL does not show it').choices(FORMATS))
     .option('--credential-file <file>', 'its key or token; - to be asked')
     .option('--requester <address>', 'for Zammad: whom the tickets belong to')

@@ -1,4 +1,4 @@
-import type { Webhook } from '../../../client/umpire.ts';
+import type { NewMailRecipient, Webhook } from '../../../client/umpire.ts';
 import { collect } from '../command.ts';
 import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
 import { idOf } from '../find.ts';
@@ -11,6 +11,7 @@ import { sendTest } from './send-test.ts';
 export interface ReceiverFlags {
   readonly name?: string;
   readonly customer?: string;
+  readonly language?: NewMailRecipient['language'];
   readonly format?: Format;
   readonly credentialFile?: string;
   readonly group?: string;
@@ -43,12 +44,13 @@ const askIn = ({ terminal }: Session): Ask => {
   };
 };
 
-const storeMailRecipient = async ({ umpire }: Session, address: string, customerId?: string): Promise<Stored> => {
+const storeMailRecipient = async ({ umpire }: Session, wanted: NewMailRecipient): Promise<Stored> => {
+  const { address, customerId } = wanted;
   const all = await collect(umpire.mailRecipients.all({ limit: 500 }));
   const known = all.find(
     (one) => one.address.toLowerCase() === address.toLowerCase() && one.customerId === (customerId ?? null),
   );
-  return { receiver: known ?? (await umpire.mailRecipients.create({ address, customerId })), isNew: !known };
+  return { receiver: known ?? (await umpire.mailRecipients.create(wanted)), isNew: !known };
 };
 
 const unusedName = (wanted: string, webhooks: readonly Webhook[]): string => {
@@ -104,13 +106,16 @@ const storeReceiver = async (session: Session, given: string | undefined, flags:
   const ask = askIn(session);
   const customerId = await idOf(session, flags.customer, 'customer');
   const target = given ?? (await ask('Where should alerts go? A URL or an e-mail address (it is not shown):'));
-  if (/^https?:\/\//i.test(target) && URL.canParse(target))
+  const { customer: _, language, ...ofWebhooks } = flags;
+  if (/^https?:\/\//i.test(target) && URL.canParse(target)) {
+    if (language !== undefined) throw wrongUsage('Only an e-mail address takes --language.');
     return storeWebhook(session, new URL(target), customerId, flags, ask);
+  }
   const [, address] = /^(?:mailto:)?([^\s/:]+@[^\s/:]+)$/.exec(target) ?? [];
   if (address === undefined) throw wrongUsage('Give a URL that begins with https://, or an e-mail address.');
-  const { customer: _, ...ofWebhooks } = flags;
-  if (Object.keys(ofWebhooks).length > 0) throw wrongUsage('An e-mail address takes only the option --customer.');
-  return storeMailRecipient(session, address, customerId);
+  if (Object.keys(ofWebhooks).length > 0)
+    throw wrongUsage('An e-mail address takes only the options --customer and --language.');
+  return storeMailRecipient(session, { address, customerId, language });
 };
 
 /** Sets up a receiver and sends it a test. A new one that fails the test is removed, so that the command can simply be repeated. */

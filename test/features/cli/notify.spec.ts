@@ -77,7 +77,10 @@ describe('umpire notify', () => {
   });
 
   it('takes an e-mail address', async () => {
-    expect((await user.run('notify', 'it@bakery.example', '--customer', 'Bakery')).exitCode).toBe(0);
+    expect(await user.json('notify', 'it@bakery.example', '--customer', 'Bakery', '--language', 'de')).toMatchObject({
+      receiver: { customerId: app.customerId, language: 'de' },
+      delivery: { state: 'delivered' },
+    });
     expect(mail.seen).toMatchObject([{ to: ['it@bakery.example'] }]);
     mail.refuse = { code: 550, words: 'no such mailbox' };
     expect(await user.run('notify', 'test', 'it@bakery.example')).toMatchObject({
