@@ -5,6 +5,8 @@ import { OF_THE_ARBITER } from './e2e/arbiter-situations.ts';
 import { BAD_WORLDS } from './e2e/bad-worlds.ts';
 import { OF_A_CLUSTER } from './e2e/cluster-situations.ts';
 import { DEGRADED_WORLDS } from './e2e/degraded-worlds.ts';
+import { CLUSTER_FAULTS } from './e2e/fault-table/cluster-faults.ts';
+import { WIDE_FAULTS } from './e2e/fault-table/wide-faults.ts';
 import { FAULTY_FILES } from './e2e/faulty-files.ts';
 import { MISHAPS } from './e2e/life/mishaps.ts';
 import { CHAPTERS } from './e2e/advice/chapters.ts';
@@ -56,6 +58,7 @@ const ADVICE = [...CHAPTER_ADVICE, ...TABLE_ADVICE].flatMap((advice) => Object.e
 
 const FOLLOWED = [
   ...[...BAD_WORLDS, ...DEGRADED_WORLDS].flatMap(({ codes, follow }) => (follow === null ? [] : codes[0])),
+  ...[...Object.values(CLUSTER_FAULTS).flat(), ...WIDE_FAULTS].flatMap(({ findings = [] }) => findings),
   ...FAULTY_FILES.map(([code]) => code),
   ...ADVICE.map(([code]) => code),
   ...IN_SUITES.flatMap(([, codes]) => wordsOf(codes)),

@@ -9,6 +9,15 @@ import { PROJECT } from '../machine/build.ts';
 
 export const COMMAND = join(PROJECT, 'dist/umpire.cjs');
 
+/** For a `User` whose one argument is a line of shell, in which `umpire` is the command. */
+export const IN_A_SHELL = [
+  'sh',
+  '-c',
+  'node=$0 command=$1; umpire() { "$node" "$command" "$@"; }; eval "$2"',
+  process.execPath,
+  COMMAND,
+];
+
 export interface Ran {
   readonly exitCode: number | null;
   readonly out: string;

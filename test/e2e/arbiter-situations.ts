@@ -1,22 +1,9 @@
 import type { LabHost } from '../lab/host.ts';
 import { Imposter } from './imposter.ts';
-import {
-  CUT_OFF,
-  isNobody,
-  isWithoutVote,
-  lists,
-  SILENT,
-  SOON,
-  stdoutOf,
-  systemctl,
-  visits,
-  type Scene,
-  type Situation,
-} from './situation.ts';
+import { isNobody, lists, SOON, systemctl, visits, type Scene, type Situation } from './situation.ts';
 
 const arbiter = ({ arbiter: host }: Scene): LabHost => host;
 
-const withoutRestart = '/run/systemd/system/corosync-qnetd.service.d/stay-away.conf';
 const OPTIONS = '/etc/default/corosync-qnetd';
 /** Longer than the lifetime of a node's certificate, shorter than that of qnetd's and the CA's. */
 const EXPIRED_S = 500 * 86_400;
@@ -32,7 +19,6 @@ const comeBack = async ({ arbiter: host, lab }: Scene, line: string): Promise<vo
 export const OF_THE_ARBITER: readonly Situation[] = [
   {
     name: 'qnetd is stopped',
-    quick: true,
     cause: systemctl('stop', 'corosync-qnetd', arbiter),
     heal: (scene) => comeBack(scene, 'systemctl start corosync-qnetd'),
     states: ['at-risk'],
@@ -40,45 +26,6 @@ export const OF_THE_ARBITER: readonly Situation[] = [
     ofArbiter: ['qnetd_down'],
     alerts: ['vote_absent', 'arbiter_degraded@arbiter'],
     withinS: SOON,
-  },
-  {
-    name: 'qnetd was killed and stays down',
-    cause: async ({ arbiter: host }) => {
-      await host.writeFile(withoutRestart, '[Service]\nRestart=no\n');
-      await host.run('systemctl daemon-reload && systemctl kill --signal=KILL corosync-qnetd');
-    },
-    heal: ({ arbiter: host }) =>
-      host.run(
-        `rm -r ${withoutRestart.replace(/\/[^/]*$/, '')} && systemctl daemon-reload && systemctl start corosync-qnetd`,
-      ),
-    states: ['at-risk'],
-    findings: ['qnetd_down'],
-    ofArbiter: ['qnetd_down'],
-    advice: { qnetd_down: /Start it; the nodes need no restart/ },
-    alerts: ['vote_absent', 'arbiter_degraded@arbiter'],
-    withinS: SOON,
-  },
-  {
-    name: 'qnetd hangs',
-    cause: ({ arbiter: host }) => host.pause('corosync-qnetd'),
-    heal: ({ arbiter: host }) => host.resume('corosync-qnetd'),
-    // There is no evidence of a fault until a node misses the vote.
-    fact: isWithoutVote,
-    states: ['at-risk'],
-    findings: ['arbiter_unreadable'],
-    ofArbiter: ['qnetd_hung'],
-    alerts: ['vote_absent', 'arbiter_degraded@arbiter'],
-    withinS: CUT_OFF,
-  },
-  {
-    name: 'the arbiter has no power',
-    cause: ({ arbiter: host }) => host.powerOff(),
-    heal: ({ arbiter: host }) => host.powerOn(),
-    fact: isWithoutVote,
-    states: ['at-risk'],
-    findings: ['arbiter_unreadable'],
-    alerts: ['vote_absent', 'arbiter_unreachable@arbiter'],
-    withinS: CUT_OFF,
   },
   {
     name: 'the arbiter cannot be reached over ssh',
@@ -114,23 +61,6 @@ export const OF_THE_ARBITER: readonly Situation[] = [
     ofArbiter: ['unexpected_client', 'client_not_verified', 'arbiter_accepts_plaintext'],
     alerts: ['imposter', 'imposter@arbiter', 'arbiter_degraded@arbiter'],
     withinS: SOON,
-  },
-  {
-    name: 'a node has no power and qnetd is stopped',
-    cause: async (scene) => {
-      await scene.two.powerOff();
-      await scene.arbiter.run('systemctl stop corosync-qnetd');
-    },
-    heal: async (scene) => {
-      await scene.arbiter.run('systemctl start corosync-qnetd');
-      await scene.two.powerOn();
-    },
-    fact: async (scene) => /Quorate:\s+No/.test(await stdoutOf(scene.one, 'corosync-quorumtool -s')),
-    states: ['lost'],
-    findings: ['quorum_lost', 'qnetd_down'],
-    ofArbiter: ['qnetd_down'],
-    alerts: ['vote_lost', 'arbiter_degraded@arbiter'],
-    withinS: SILENT,
   },
 ];
 

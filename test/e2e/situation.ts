@@ -29,31 +29,20 @@ export interface Situation {
   readonly states: readonly VoteView['state'][];
   /** All of these, as `code` or `code@host`; `a|b` is either, where one follows the other as more views come in. */
   readonly findings: readonly string[];
-  /** What the vote advises. `heal` does exactly that, unless the first finding quotes a command: then that is run instead. */
+  /** What the vote advises. `heal` does exactly that. */
   readonly advice?: Advice;
-  /** Codes that must not appear, because following their advice would make things worse. */
-  readonly never?: readonly string[];
   /** The expected finding codes of the arbiter's instance, about this cluster or about itself. */
   readonly ofArbiter?: readonly string[];
   /** Rules of alerts that have to be open for the cluster, `rule@arbiter` for the instance, `a|b` for either; see `withoutDelays`. */
   readonly alerts: readonly string[];
   /** The time from the effect until the API shows it: `GET …/vote`, the fleet's summary, and the alerts. */
   readonly withinS: number;
-  /** For the alerts, if they need longer than that. */
-  readonly alertsWithinS?: number;
 }
 
 /** What qnetd sees is reported within two probes, five seconds apart. */
 export const SOON = 10;
 /** A silent host times out five seconds into a probe, which may itself start five seconds later. */
 export const SILENT = 13;
-/**
- * A node that loses qnetd or its device counts the vote for ten more seconds, and a hung node delays the probe of the others. They
- * are probed again after five seconds and after fifteen.
- */
-export const CUT_OFF = 25;
-/** What only a node sees is reported within one probe of it. */
-export const NODES = 75;
 
 export const stdoutOf = async (host: LabHost, line: string): Promise<string> =>
   (await host.run(`timeout 3 ${line}`, { allowFailure: true })).stdout;
@@ -67,10 +56,6 @@ export const lists = (pattern: RegExp) => async (scene: Scene) => pattern.test(a
 export const lacks = (pattern: RegExp) => async (scene: Scene) => !pattern.test(await listed(scene));
 
 export const isNobody = async (scene: Scene): Promise<boolean> => (await listed(scene)) === '';
-
-/** The nodes go on without the device's vote. */
-export const isWithoutVote = async ({ one }: Scene): Promise<boolean> =>
-  /Qdevice \(votes 1\)/.test(await stdoutOf(one, 'corosync-quorumtool -s'));
 
 export const systemctl = (verb: string, unit: string, host: (scene: Scene) => LabHost) => (scene: Scene) =>
   host(scene).run(`systemctl ${verb} ${unit}`);

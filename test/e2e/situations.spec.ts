@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { until } from '../lab/waiting.ts';
-import { hostCommandIn, runQuoted, untilAdvised } from './advice.ts';
+import { untilAdvised } from './advice.ts';
 import { OF_THE_ARBITER } from './arbiter-situations.ts';
 import type { Finding, VoteView } from './client.ts';
 import { OF_A_CLUSTER } from './cluster-situations.ts';
@@ -63,7 +63,6 @@ const tells = ({ findings }: VoteView, wanted: string, { one, two }: Scene): boo
 const isTold = ({ vote, ofArbiter }: Said, wanted: Situation, scene: Scene): boolean =>
   wanted.states.includes(vote.state) &&
   wanted.findings.every((one) => tells(vote, one, scene)) &&
-  !(wanted.never ?? []).some((code) => tells(vote, code, scene)) &&
   (wanted.ofArbiter ?? []).every((code) => ofArbiter.some((finding) => finding.code === code));
 
 const nameOf = ({ rule, subject }: AlertView): string => (subject.kind === 'cluster' ? rule : `${rule}@arbiter`);
@@ -147,10 +146,8 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
 
   const meet = async (situation: Situation, name: string): Promise<void> => {
     const scene = sceneOf(world(), name);
-    const { fact, advice } = situation;
-    let { heal } = situation;
+    const { fact, advice, heal } = situation;
     const withinS = situation.withinS * PATIENCE;
-    const alertsWithinS = (situation.alertsWithinS ?? situation.withinS) * PATIENCE;
     let seen: Omit<Measured, 'healedS'> | undefined;
     try {
       const begun = performance.now();
@@ -176,10 +173,9 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
           `${rule}: ${inWords(last)}`,
         ).toBe(true);
       expect(stateS, inWords(last)).toBeLessThanOrEqual(withinS);
-      expect(alertS, inWords(last)).toBeLessThanOrEqual(alertsWithinS);
-      expect(noticeS, inWords(last)).toBeLessThanOrEqual(alertsWithinS + NOTICE_S);
-      const finding = advice && (await untilAdvised(async () => (await said(name)).vote.findings, advice));
-      if (finding && hostCommandIn(finding)) heal = ({ lab }) => runQuoted(lab, finding);
+      expect(alertS, inWords(last)).toBeLessThanOrEqual(withinS);
+      expect(noticeS, inWords(last)).toBeLessThanOrEqual(withinS + NOTICE_S);
+      if (advice) await untilAdvised(async () => (await said(name)).vote.findings, advice);
     } finally {
       await heal(scene);
       const healing = performance.now();

@@ -34,6 +34,8 @@ const watch = umpire.app.get(WatchRenewals);
 const scans = umpire.app.get(WatchCertificates);
 // Not every five minutes: that would be right after each jump, when the views are too old to say who is connected.
 Object.assign(umpire.app.get(CertificatesSource), { everyMs: 0 });
+// For tests of certificates that automatic renewal has failed to replace.
+if (process.env['WITHOUT_RENEWALS']) Object.assign(watch, { pass: () => Promise.resolve() });
 
 const follow = async (order: TimeOrder): Promise<void> => {
   ({ aheadMs } = order);

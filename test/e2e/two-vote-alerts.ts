@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest';
-import { COMMAND, User } from '../cli/user.ts';
+import { IN_A_SHELL, User } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { quotedIn } from './advice.ts';
 import type { Finding } from './client.ts';
@@ -9,13 +9,6 @@ import type { World } from './world.ts';
 const OTHER_QNETD = 5999;
 const HOLD = '/etc/corosync/qdevice/umpire-hold';
 const RULES = ['split_brain', 'two_qnetds', 'device_held'];
-const SHELL = [
-  'sh',
-  '-c',
-  'node=$0 command=$1; umpire() { "$node" "$command" "$@"; }; eval "$2"',
-  process.execPath,
-  COMMAND,
-];
 export const PATIENCE = { timeout: 120_000, interval: 200 };
 
 interface Alert extends AlertView {
@@ -61,7 +54,7 @@ export const twoVoteAlerts = (world: () => World, idOf: (cluster: string) => str
   /** Runs a line in a shell, as a person who copies it would. */
   const type = async (line: string) => {
     const { client } = world();
-    using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: client.token }, SHELL);
+    using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: client.token }, IN_A_SHELL);
     return await user.run(line);
   };
 

@@ -1,13 +1,20 @@
+import { expect } from 'vitest';
+import type { CauseCode } from '../../../src/diagnosis/rules/cause.ts';
+import type { VoteFindingCode } from '../../../src/votes/rules/vote-finding.ts';
 import type { LabHost } from '../../lab/host.ts';
 import type { Lab, LabCluster } from '../../lab/lab.ts';
 import type { Client } from '../client.ts';
+import type { Service } from '../service.ts';
+import type { OnCall } from './on-call.ts';
 
 /** A cluster of two nodes with its arbiter. */
 export interface Scene {
   readonly lab: Lab;
+  readonly service: Service;
   readonly client: Client;
   readonly cluster: LabCluster;
   readonly clusterId: string;
+  readonly customerId: string;
   readonly one: LabHost;
   readonly two: LabHost;
   readonly arbiter: LabHost;
@@ -28,16 +35,20 @@ export interface Fault {
   readonly inject: Act;
   /** Undoes it by hand. It also runs after a row has failed, so that the next one starts from a healthy cluster. */
   readonly restore: Act;
-  /** No command can end it, so `restore` does. */
+  /** No command can end it, or only a part of it, so `restore` does. */
   readonly isPhysical?: boolean;
   /** The cause that the diagnosis must give. */
-  readonly cause: string;
+  readonly cause: CauseCode;
   /** The hosts that its first sentence must name. It may name no other. */
   readonly culprits: readonly Role[];
-  /** Hosts at the other end of a broken path, which it may name too. */
-  readonly peers?: readonly Role[];
-  /** The cluster also loses its quorum, which is an incident of its own. */
-  readonly losesQuorum?: boolean;
+  /** Hosts that it may name too, because they are not healthy either. */
+  readonly peers?: readonly (Role | 'site')[];
+  /** Every incident that opens from beginning to end, by the kind of its key. The cluster's vote belongs to the first. */
+  readonly incidents: readonly [string, ...string[]];
+  /** Findings of the vote that the repair must end, and whose advice is thereby followed. */
+  readonly findings?: readonly VoteFindingCode[];
+  /** What must hold while it lasts, beyond the diagnosis. */
+  readonly meanwhile?: (scene: Scene, onCall: OnCall) => Promise<void>;
   /** What must hold after the repair, beyond a healthy vote. */
   readonly verify?: Act;
 }
@@ -67,7 +78,7 @@ export const powerOn =
 export const namesOf = (hosts: readonly LabHost[]): string[] => hosts.map(({ name }) => name);
 
 /** As after cloning or reinstalling the host. Open connections stay open. */
-export const changedHostKey = (role: Role): Pick<Fault, 'inject' | 'restore' | 'cause' | 'culprits'> => ({
+export const changedHostKey = (role: Role): Pick<Fault, 'inject' | 'restore' | 'cause' | 'culprits' | 'meanwhile'> => ({
   inject: runs(
     role,
     `mkdir -p /root/keys && mv /etc/ssh/ssh_host_* /root/keys &&
@@ -76,4 +87,6 @@ export const changedHostKey = (role: Role): Pick<Fault, 'inject' | 'restore' | '
   restore: runs(role, 'mv /root/keys/* /etc/ssh && systemctl restart ssh'),
   cause: 'host_key_changed',
   culprits: [role],
+  meanwhile: async (scene, onCall) =>
+    expect(await onCall.read('umpire keys')).toMatch(new RegExp(`^${scene[role].address} .* CHANGED`, 'm')),
 });

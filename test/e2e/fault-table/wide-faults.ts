@@ -13,6 +13,8 @@ export const WIDE_FAULTS: readonly Fault[] = [
     restore: startQnetd,
     cause: 'qnetd_stopped',
     culprits: ['arbiter'],
+    incidents: ['arbiter'],
+    findings: ['qnetd_down'],
   },
   {
     name: 'the arbiter has no power',
@@ -21,6 +23,7 @@ export const WIDE_FAULTS: readonly Fault[] = [
     isPhysical: true,
     cause: 'arbiter_down',
     culprits: ['arbiter'],
+    incidents: ['arbiter'],
   },
   {
     name: 'a customer’s site is dark',
@@ -29,7 +32,8 @@ export const WIDE_FAULTS: readonly Fault[] = [
     isPhysical: true,
     cause: 'site_dark',
     culprits: [],
-    peers: ['one', 'two'],
+    incidents: ['site'],
+    peers: ['site'],
   },
   {
     name: 'Umpire is cut off from every host',
@@ -38,6 +42,7 @@ export const WIDE_FAULTS: readonly Fault[] = [
     isPhysical: true,
     cause: 'umpire_cut_off',
     culprits: [],
+    incidents: ['umpire'],
   },
   {
     name: 'the port of the customer’s qnetd is blocked',
@@ -45,8 +50,9 @@ export const WIDE_FAULTS: readonly Fault[] = [
     restore: ({ lab }) => lab.heal(['arbiter']),
     isPhysical: true,
     cause: 'port_blocked',
-    culprits: ['arbiter'],
-    peers: ['one', 'two'],
+    culprits: [],
+    incidents: ['site'],
+    peers: ['site'],
   },
   {
     name: 'the customer’s own qnetd hangs',
@@ -54,14 +60,17 @@ export const WIDE_FAULTS: readonly Fault[] = [
     restore: ({ arbiter, qnetd }) => arbiter.resume(qnetd.unit),
     cause: 'qnetd_hung',
     culprits: ['arbiter'],
+    incidents: ['arbiter'],
   },
   {
     name: 'the qnetd is stopped, and a node has no power',
     inject: inTurn(stopQnetd, powerOff('two')),
     restore: inTurn(startQnetd, powerOn('two')),
-    cause: 'qnetd_stopped',
-    culprits: ['arbiter'],
-    losesQuorum: true,
+    cause: 'node_down',
+    culprits: ['two'],
+    incidents: ['quorum', 'arbiter'],
+    peers: ['arbiter'],
+    isPhysical: true,
   },
-  { name: 'the host key of the arbiter has changed', ...changedHostKey('arbiter') },
+  { name: 'the host key of the arbiter has changed', ...changedHostKey('arbiter'), incidents: ['arbiter'] },
 ];
