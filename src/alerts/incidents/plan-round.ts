@@ -65,14 +65,22 @@ export class PlanRound {
     if (open.length + alerts.length === 0) return null;
 
     const evidence = await this.evidenceFor(alerts, open);
-    const placed = placeAll(await this.withoutEarly(alerts, evidence, now), open, evidence, now);
+    const fleetWide = new Map(
+      open.filter(isFleetWide).map(({ key, arbiterId }) => {
+        const assessment =
+          key === KEYS.umpire ? (isCutOff ? CUT_OFF : null) : evidence.assessments.get(arbiterId ?? '');
+        return [key, statusIn(key, assessment ?? null)];
+      }),
+    );
+    // Clusters begin to reconnect in the very round in which such a cause ends.
+    const cleared = open.map((one) =>
+      fleetWide.get(one.key) === 'over' ? { ...one, clearedAt: one.clearedAt ?? now } : one,
+    );
+    const placed = placeAll(await this.withoutEarly(alerts, evidence, now), cleared, evidence, now);
     const statuses = new Map(
       [...placed].map(([key, own]) => [key, statusOfAll(own.map((one) => statusOf(key, one, evidence)))]),
     );
-    for (const { key, arbiterId } of open.filter(isFleetWide)) {
-      const assessment = key === KEYS.umpire ? (isCutOff ? CUT_OFF : null) : evidence.assessments.get(arbiterId ?? '');
-      statuses.set(key, statusIn(key, assessment ?? null));
-    }
+    for (const [key, status] of fleetWide) statuses.set(key, status);
     const idOf = new Map(open.map(({ key, id }) => [key, id]));
     const moves = [...placed].flatMap(([key, own]): Move[] => {
       const [first, ...others] = own.filter(({ incidentId }) => incidentId === null || incidentId !== idOf.get(key));

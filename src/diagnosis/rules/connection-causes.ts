@@ -74,7 +74,8 @@ export const blockedConnections: CauseRule = (facts) => {
   const action = refused.every(({ isRefused }) => isRefused) ? rotate(facts) : repair(facts);
   const blocked = without(disconnected, refused);
   // What blocks every node is not on a node, so it blocks the customer's other clusters too.
-  const key = blocked.length === facts.nodes.length ? KEYS.site(facts.customer.id) : KEYS.cluster(facts.id);
+  const isGeneral = blocked.length === facts.nodes.length || has(facts, 'cluster_absent_at_arbiter');
+  const key = isGeneral ? KEYS.site(facts.customer.id) : KEYS.cluster(facts.id);
   return [
     ...ofNodes(facts, 'certificate_refused', refused, { key: KEYS.certificate(facts.id), action }),
     ...ofNodes(facts, 'port_blocked', blocked, { key, detail: String(facts.qnetd.port) }),

@@ -20,6 +20,11 @@ export const EXPIRY: Fault = {
     // qnetd checks a certificate only when its client connects.
     await arbiter.run(['systemctl', 'restart', qnetd.unit]);
   },
+  // No job starts within a minute of that restart.
+  meanwhile: ({ cluster }, onCall) =>
+    expect
+      .poll(() => onCall.read(`umpire rotate ${cluster.name}`), { timeout: 120_000, interval: 5_000 })
+      .not.toContain('qnetd_restarting'),
   restore: ({ client, clusterId }) => client.run({ kind: 'rotate', clusterId }),
   cause: 'certificate_refused',
   culprits: ['one', 'two'],

@@ -67,10 +67,12 @@ export class Trial {
     const scene = this.#scene;
     await fault.inject(scene);
     const diagnosis = await vi.waitFor(async () => {
-      const agreed = await this.#diagnosis(fault);
-      this.#expectMessages(agreed);
-      await this.#expectTerminal(agreed);
-      return agreed;
+      const { ofVote, ofIncident } = await this.#diagnoses(fault);
+      this.#expectMessages(ofIncident);
+      await this.#expectPrinted('umpire status', ofIncident);
+      await this.#expectPrinted(`umpire vote ${scene.cluster.name}`, ofVote);
+      await this.#expectPrinted(`umpire check ${scene.cluster.name}`, { ...ofVote, action: null });
+      return ofIncident;
     }, PATIENCE);
     this.#expectCulprits(fault, diagnosis);
     await fault.meanwhile?.(scene, this.#onCall);
@@ -92,8 +94,12 @@ export class Trial {
     );
   }
 
-  /** The vote and its open incident have the same one. */
-  async #diagnosis({ cause, incidents: [kind], findings: codes = [] }: Fault): Promise<Diagnosis> {
+  /** The vote and its open incident have the same one, except that the incident of a site also names the nodes of its other clusters. */
+  async #diagnoses({
+    cause,
+    incidents: [kind],
+    findings: codes = [],
+  }: Fault): Promise<Record<'ofVote' | 'ofIncident', Diagnosis>> {
     const { client, clusterId } = this.#scene;
     const incidents = await this.#incidents();
     const incident = incidents.find((one) => one.state === 'open' && kindOf(one) === kind);
@@ -104,8 +110,9 @@ export class Trial {
     expect(diagnosis.cause, diagnosis.what).toBe(cause);
     expect(codesOf(findings)).toEqual(expect.arrayContaining([...codes]));
     const { key, what, next, action } = diagnosis;
-    expect(incident.diagnosis).toMatchObject({ key, cause, what, next, action });
-    return diagnosis;
+    expect(incident.diagnosis).toMatchObject({ key, cause, next, action, ...(kind !== 'site' && { what }) });
+    expect(incident.diagnosis.culprits).toEqual(expect.arrayContaining([...diagnosis.culprits]));
+    return { ofVote: diagnosis, ofIncident: incident.diagnosis };
   }
 
   #expectMessages({ what, action }: Diagnosis): void {
@@ -117,13 +124,10 @@ export class Trial {
     }
   }
 
-  async #expectTerminal({ what, action }: Diagnosis): Promise<void> {
-    const { name } = this.#scene.cluster;
-    for (const line of ['umpire status', `umpire vote ${name}`, `umpire check ${name}`]) {
-      const printed = await this.#onCall.read(line);
-      expect(inOneLine(printed), line).toContain(what);
-      if (action && !line.includes('check')) expect(printed, line).toContain(action.command);
-    }
+  async #expectPrinted(line: string, { what, action }: Diagnosis): Promise<void> {
+    const printed = await this.#onCall.read(line);
+    expect(inOneLine(printed), line).toContain(what);
+    if (action) expect(printed, line).toContain(action.command);
   }
 
   #expectCulprits({ culprits, peers = [] }: Fault, { what }: Diagnosis): void {

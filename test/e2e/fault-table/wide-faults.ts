@@ -1,4 +1,3 @@
-import { onEach } from '../hand-edits.ts';
 import { changedHostKey, inTurn, namesOf, powerOff, powerOn, type Act, type Fault } from './fault.ts';
 
 const stopQnetd: Act = ({ arbiter, qnetd }) => arbiter.run(['systemctl', 'stop', qnetd.unit]);
@@ -26,12 +25,12 @@ export const WIDE_FAULTS: readonly Fault[] = [
     incidents: ['arbiter'],
   },
   {
-    name: 'a customer’s site is dark',
-    inject: ({ site }) => onEach(site, (node) => node.cut()),
-    restore: ({ site }) => onEach(site, (node) => node.plug()),
+    name: 'a customer’s site has lost its line',
+    inject: ({ lab, site }) => lab.partition(namesOf(site), ['controller', 'arbiter']),
+    restore: ({ lab, site }) => lab.rejoin(namesOf(site), ['controller', 'arbiter']),
     isPhysical: true,
     cause: 'site_dark',
-    culprits: [],
+    culprits: ['one', 'two'],
     incidents: ['site'],
     peers: ['site'],
   },
@@ -50,7 +49,7 @@ export const WIDE_FAULTS: readonly Fault[] = [
     restore: ({ lab }) => lab.heal(['arbiter']),
     isPhysical: true,
     cause: 'port_blocked',
-    culprits: [],
+    culprits: ['one', 'two'],
     incidents: ['site'],
     peers: ['site'],
   },

@@ -55,6 +55,11 @@ describe('the diagnosis of findings from real daemons', () => {
     expect(diagnose(disconnected(TWO), found('client_absent', TWO))).toMatchObject({ key: 'cluster:c1' });
   });
 
+  it('blames the site while its nodes time out one after another', () => {
+    const silent = found('node_unreachable', TWO, { reason: 'ssh_command_timeout' });
+    expect(diagnose(found('cluster_absent_at_arbiter', 'duo'), silent)).toMatchObject({ key: 'site:k1' });
+  });
+
   it('offers a reconcile job for a certificate that Umpire did not install, because a rotation fails on it', () => {
     expect(diagnose(disconnected(TWO, { reason: 'handshake_failed' }))).toMatchObject({
       cause: 'certificate_refused',

@@ -57,11 +57,19 @@ export const mayBeCutOff = ({ rule, openedAt }: Member, now: Instant): boolean =
 const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: Surroundings): string | undefined => {
   const { clusterId, customerId, arbiterId } = alert;
   if (clusterId === null) return undefined;
+  // These are cleared only at the end of the round in which the quorum returns, or the repair begins.
+  const own = [KEYS.quorum(clusterId), ...(cause === 'job_running' ? [KEYS.certificate(clusterId)] : [])].find(
+    (key) => {
+      const incident = open.get(key);
+      return incident && keepsItsAlerts(incident, now);
+    },
+  );
+  if (own) return own;
   const isReconnecting = cause === undefined || WHILE_RECONNECTING.includes(cause);
   // In the rush of an outage, a reading may be late.
   const isUnexplained = cause === undefined || cause === 'not_read_yet';
   // After a power cut, the nodes boot one after another.
-  const keys = [KEYS.quorum(clusterId), KEYS.site(customerId ?? '')];
+  const keys = [KEYS.site(customerId ?? '')];
   return [...keys, ...(isReconnecting ? [KEYS.arbiter(arbiterId ?? ''), KEYS.umpire] : [])].find((key) => {
     const incident = open.get(key);
     const isOwnCause = key === KEYS.arbiter(arbiterId ?? '') || key === KEYS.umpire;
