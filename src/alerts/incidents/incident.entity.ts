@@ -68,7 +68,7 @@ export class Incident {
 
   /** What the last notice said; null before the first. */
   @Column(json({ nullable: true }))
-  notified!: { readonly severity: AlertSeverity; readonly causes: string } | null;
+  notified!: { readonly severity: AlertSeverity; readonly assessment: Assessment } | null;
 
   /** When the last update was sent; null before the first. */
   @Column(instant({ name: 'update_sent_at', nullable: true }))

@@ -113,7 +113,16 @@ export class UpdateIncidents {
 
   private async resolved(session: Session, before: Incident, round: Round): Promise<Change> {
     const resolution = await this.resolutionOf(session, before, round);
-    const after: Incident = { ...before, state: 'resolved', openKey: null, resolvedAt: round.now, resolution };
+    // It ends with the words that people know, not with what a booting node seemed to suffer from last.
+    const assessment = before.notified?.assessment ?? before.assessment;
+    const after: Incident = {
+      ...before,
+      assessment,
+      state: 'resolved',
+      openKey: null,
+      resolvedAt: round.now,
+      resolution,
+    };
     return { before, after, notice: 'resolve' };
   }
 

@@ -48,6 +48,9 @@ export class Trial {
     });
     const opened = await this.#incidents();
     expect(opened.map(kindOf).toSorted(), inWords(opened)).toEqual(fault.incidents.toSorted());
+    expect(opened.find((one) => kindOf(one) === fault.incidents[0])?.diagnosis.what, 'once it is resolved').toBe(
+      diagnosis.what,
+    );
     await fault.verify?.(this.#scene);
     return diagnosis;
   }

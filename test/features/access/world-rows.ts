@@ -240,7 +240,7 @@ const putAlert = async (
     clearedAt: null,
     resolvedAt: null,
     resolution: null,
-    notified: { severity: 'critical', causes: '' },
+    notified: null,
     updateSentAt: null,
     notifiedCustomerIds: [],
     ticket: null,

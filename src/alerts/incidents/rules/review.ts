@@ -15,7 +15,7 @@ export interface Reviewed {
   readonly assessment: Assessment;
   readonly changedAt: Instant;
   readonly clearedAt: Instant | null;
-  readonly notified: { readonly severity: AlertSeverity; readonly causes: string } | null;
+  readonly notified: { readonly severity: AlertSeverity; readonly assessment: Assessment } | null;
   readonly updateSentAt: Instant | null;
   readonly mutedUntil: Instant | null;
 }
@@ -38,7 +38,7 @@ const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   const { severity, assessment, notified, changedAt, updateSentAt, mutedUntil } = incident;
   if (notified === null) return false;
   if (isWorse(severity, notified.severity)) return true;
-  const isNews = severity !== notified.severity || causesIn(assessment) !== notified.causes;
+  const isNews = severity !== notified.severity || causesIn(assessment) !== causesIn(notified.assessment);
   const isPaced = updateSentAt === null || now - updateSentAt >= UPDATE_EVERY_MS;
   return isNews && now - changedAt >= STABLE_MS && isPaced && now >= (mutedUntil ?? now);
 };
@@ -69,7 +69,7 @@ export const reviewIncident = <T extends Reviewed>(
   now: Instant,
 ): { readonly incident: T; readonly notice: Exclude<AlertAction, 'resolve'> | null } => {
   const incident = withStatus(before, status, severity, now);
-  const notified = { severity: incident.severity, causes: causesIn(incident.assessment) };
+  const notified = { severity: incident.severity, assessment: incident.assessment };
   if (incident.notified === null) return { incident: { ...incident, notified }, notice: 'open' };
   if (incident.clearedAt !== null || !isUpdateDue(incident, now)) return { incident, notice: null };
   return { incident: { ...incident, notified, updateSentAt: now }, notice: 'update' };
