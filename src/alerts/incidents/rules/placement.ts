@@ -53,28 +53,29 @@ export const keepsItsAlerts = ({ clearedAt }: Pick<OpenIncident, 'clearedAt'>, n
 export const mayBeCutOff = ({ rule, openedAt }: Member, now: Instant): boolean =>
   (rule === 'arbiter_unreachable' || rule === 'vote_unknown') && now - openedAt < RECOVERY_MS;
 
-/** The incident whose cause has just ended, and from which the cluster may still be recovering. */
+/** The incident whose cause is ending or has just ended, and from which the cluster may still be recovering. */
 const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: Surroundings): string | undefined => {
   const { clusterId, customerId, arbiterId } = alert;
   if (clusterId === null) return undefined;
-  // These are cleared only at the end of the round in which the quorum returns, or the repair begins.
-  const own = [KEYS.quorum(clusterId), ...(cause === 'job_running' ? [KEYS.certificate(clusterId)] : [])].find(
-    (key) => {
-      const incident = open.get(key);
-      return incident && keepsItsAlerts(incident, now);
-    },
-  );
-  if (own) return own;
+  const holds = (key: string, evenIfNotCleared: boolean): string | undefined => {
+    const incident = open.get(key);
+    return incident && keepsItsAlerts(incident, now) && (evenIfNotCleared || incident.clearedAt !== null)
+      ? key
+      : undefined;
+  };
   const isReconnecting = cause === undefined || WHILE_RECONNECTING.includes(cause);
   // In the rush of an outage, a reading may be late.
   const isUnexplained = cause === undefined || cause === 'not_read_yet';
-  // After a power cut, the nodes boot one after another.
-  const keys = [KEYS.site(customerId ?? '')];
-  return [...keys, ...(isReconnecting ? [KEYS.arbiter(arbiterId ?? ''), KEYS.umpire] : [])].find((key) => {
-    const incident = open.get(key);
-    const isOwnCause = key === KEYS.arbiter(arbiterId ?? '') || key === KEYS.umpire;
-    return incident && keepsItsAlerts(incident, now) && (incident.clearedAt !== null || (isOwnCause && isUnexplained));
-  });
+  // The first three are cleared only at the end of the round in which the cluster begins to recover, or even later.
+  return (
+    holds(KEYS.quorum(clusterId), true) ??
+    // After a power cut, the nodes boot one after another.
+    holds(KEYS.site(customerId ?? ''), isUnexplained || cause === 'views_differ') ??
+    (cause === 'job_running' ? holds(KEYS.certificate(clusterId), true) : undefined) ??
+    (isReconnecting
+      ? (holds(KEYS.arbiter(arbiterId ?? ''), isUnexplained) ?? holds(KEYS.umpire, isUnexplained))
+      : undefined)
+  );
 };
 
 const firstKeyOf = (alert: Member, surroundings: Surroundings): string => {
