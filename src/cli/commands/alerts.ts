@@ -32,9 +32,11 @@ const list = async (session: Session, name: string | undefined) => {
 
 /** A cluster may be named after its customer, and is then meant. */
 const findSubject = (session: Session, name: string): ReturnType<typeof find> =>
-  find(session, name, 'cluster', 'arbiter').catch((thrown: unknown) =>
-    find(session, name, 'customer').catch(() => Promise.reject(thrown)),
-  );
+  find(session, name, 'cluster', 'arbiter').catch((thrown: unknown) => {
+    if (thrown instanceof Stop && thrown.code === 'not_found')
+      return find(session, name, 'cluster', 'arbiter', 'customer');
+    throw thrown;
+  });
 
 /** Changes the open incidents of a cluster, of an arbiter itself, of a customer's site, or of Umpire, together with their alerts. */
 const change = async (session: Session, name: string, body: AlertChange, done: string): Promise<void> => {

@@ -25,6 +25,16 @@ export const WIDE_FAULTS: readonly Fault[] = [
     incidents: ['arbiter'],
   },
   {
+    name: 'a customer’s site has lost its line',
+    inject: ({ lab, site }) => lab.partition(namesOf(site), ['controller', 'arbiter']),
+    restore: ({ lab, site }) => lab.rejoin(namesOf(site), ['controller', 'arbiter']),
+    isPhysical: true,
+    cause: 'site_dark',
+    culprits: ['one', 'two'],
+    incidents: ['site'],
+    peers: ['site'],
+  },
+  {
     name: 'Umpire is cut off from every host',
     inject: ({ lab }) => lab.partition(['controller'], namesOf(lab.allHosts)),
     restore: ({ lab }) => lab.rejoin(['controller'], namesOf(lab.allHosts)),

@@ -37,7 +37,9 @@ const causesIn = ({ causes }: Assessment): string =>
 const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   const { severity, assessment, notified, changedAt, updateSentAt, mutedUntil } = incident;
   if (notified === null) return false;
-  if (isWorse(severity, notified.severity)) return true;
+  // A dark site that comes back seems worse for a moment: its nodes answer before their devices have reconnected.
+  const wasDark = notified.assessment.causes[0]?.code === 'site_dark';
+  if (isWorse(severity, notified.severity) && !wasDark) return true;
   const isNews = severity !== notified.severity || causesIn(assessment) !== causesIn(notified.assessment);
   const isPaced = updateSentAt === null || now - updateSentAt >= UPDATE_EVERY_MS;
   return isNews && now - changedAt >= STABLE_MS && isPaced && now >= (mutedUntil ?? now);

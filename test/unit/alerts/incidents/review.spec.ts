@@ -73,6 +73,14 @@ describe('the review of an incident', () => {
     for (const status of [NEW.assessment, 'unknown'] as const)
       expect(reviewIncident(incident, status, 'critical', START).notice).toBe('update');
   });
+
+  it('says nothing about what a dark site seems to lack while it comes back, unless that lasts', () => {
+    const { incident } = reviewIncident(NEW, assessed('site_dark'), 'error', START);
+    const returning = reviewIncident(incident, assessed('port_blocked'), 'critical', START);
+    expect(returning.notice).toBeNull();
+    const later = reviewIncident(returning.incident, assessed('port_blocked'), 'critical', plus(START, MINUTE_MS));
+    expect(later.notice).toBe('update');
+  });
 });
 
 describe('the words of a diagnosis', () => {
