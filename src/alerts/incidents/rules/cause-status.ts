@@ -10,12 +10,18 @@ export const statusIn = (key: string, assessment: Assessment | null): CauseStatu
   return narrowTo(key, assessment) ?? (BLIND.includes(assessment.meaning) ? 'unknown' : 'over');
 };
 
-/** A site may have several clusters, whose nodes are all at fault. */
+/** A site may have several clusters. Each kind of fault appears once, with the nodes of all clusters that have it. */
 const combined = (first: Assessment, all: readonly Assessment[]): Assessment => {
-  const [cause] = first.causes;
-  if (!cause || !first.key.startsWith(KEYS.site(''))) return first;
-  const alike = all.flatMap(({ causes }) => causes.filter(({ code }) => code === cause.code));
-  return { ...first, causes: [{ ...cause, culprits: [...new Set(alike.flatMap(({ culprits }) => culprits))] }] };
+  if (!first.key.startsWith(KEYS.site(''))) return first;
+  const byCode = Map.groupBy(
+    all.flatMap(({ causes }) => causes),
+    ({ code }) => code,
+  );
+  const causes = [...byCode.values()].flatMap((alike) => {
+    const culprits = [...new Set(alike.flatMap((cause) => cause.culprits))];
+    return alike.slice(0, 1).map((cause) => ({ ...cause, culprits }));
+  });
+  return { ...first, causes };
 };
 
 /** A cause lasts while any alert shows it. */

@@ -39,10 +39,11 @@ const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   if (notified === null) return false;
   // A dark site that comes back seems worse for a moment: its nodes answer before their devices have reconnected.
   const wasDark = notified.assessment.causes[0]?.code === 'site_dark';
-  if (isWorse(severity, notified.severity) && !wasDark) return true;
+  const isStable = now - changedAt >= STABLE_MS;
+  if (isWorse(severity, notified.severity)) return isStable || !wasDark;
   const isNews = severity !== notified.severity || causesIn(assessment) !== causesIn(notified.assessment);
   const isPaced = updateSentAt === null || now - updateSentAt >= UPDATE_EVERY_MS;
-  return isNews && now - changedAt >= STABLE_MS && isPaced && now >= (mutedUntil ?? now);
+  return isNews && isStable && isPaced && now >= (mutedUntil ?? now);
 };
 
 const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severity: AlertSeverity, now: Instant): T => {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { statusOfAll } from '../../../../src/alerts/incidents/rules/cause-status.ts';
 import { reviewIncident, type CauseStatus, type Reviewed } from '../../../../src/alerts/incidents/rules/review.ts';
 import { ALERT_SEVERITIES } from '../../../../src/alerts/rules/rule.ts';
 import { CAUSE_CODES, type Assessment, type CauseCode } from '../../../../src/diagnosis/rules/cause.ts';
@@ -75,11 +76,28 @@ describe('the review of an incident', () => {
   });
 
   it('says nothing about what a dark site seems to lack while it comes back, unless that lasts', () => {
-    const { incident } = reviewIncident(NEW, assessed('site_dark'), 'error', START);
+    const { incident } = reviewIncident(
+      { ...NEW, mutedUntil: plus(START, 60 * MINUTE_MS) },
+      assessed('site_dark'),
+      'error',
+      START,
+    );
     const returning = reviewIncident(incident, assessed('port_blocked'), 'critical', START);
     expect(returning.notice).toBeNull();
     const later = reviewIncident(returning.incident, assessed('port_blocked'), 'critical', plus(START, MINUTE_MS));
     expect(later.notice).toBe('update');
+  });
+});
+
+it('the incident of a site names the faults of all its clusters', () => {
+  const ofSite = (code: CauseCode, node: string): Assessment => ({ ...assessed(code, [node]), key: 'site:1' });
+  expect(
+    statusOfAll([ofSite('port_blocked', 'a'), 'over', ofSite('site_dark', 'b'), ofSite('port_blocked', 'c')]),
+  ).toMatchObject({
+    causes: [
+      { code: 'port_blocked', culprits: ['a', 'c'] },
+      { code: 'site_dark', culprits: ['b'] },
+    ],
   });
 });
 

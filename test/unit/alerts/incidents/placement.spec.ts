@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import type { Member } from '../../../../src/alerts/incidents/rules/alert-cause.ts';
+import { placeAlert, RECOVERY_MS } from '../../../../src/alerts/incidents/rules/placement.ts';
+import type { CauseCode } from '../../../../src/diagnosis/rules/cause.ts';
+import { HOUR_MS, instant, plus, type Instant } from '../../../../src/kernel/time.ts';
+
+const NOW = instant(HOUR_MS);
+const LASTS = null;
+const JUST_ENDED = plus(NOW, -1_000);
+const ENDED_LONG_AGO = plus(NOW, -RECOVERY_MS);
+
+interface Case {
+  readonly rule: Member['rule'];
+  readonly cause: readonly [CauseCode, key: string];
+  /** The open incidents, each with the time since which its cause is gone. */
+  readonly open?: Readonly<Record<string, Instant | null>>;
+  readonly current?: string;
+}
+
+const placed = ({ rule, cause: [code, key], open = {}, current }: Case): string => {
+  const ids = { subjectId: 'C', customerId: 'K', clusterId: 'C', arbiterId: 'A', incidentId: current ?? null };
+  const times = { since: NOW, openedAt: NOW, clearedAt: null };
+  const alert: Member = { id: '1', dedupKey: `${rule}:C`, rule, severity: 'error', findings: [], ...ids, ...times };
+  const causes = [{ code, key, culprits: [], subject: 'duo', isAboutArbiter: false, action: null }];
+  return placeAlert(alert, {
+    assessment: { key, causes, meaning: 'vote_missing' },
+    current: current ? { id: current, key: current, clusterId: null, clearedAt: open[current] ?? null } : null,
+    open: new Map(Object.entries(open).map(([one, clearedAt]) => [one, { clearedAt }])),
+    now: NOW,
+  });
+};
+
+const BLOCKED = ['port_blocked', 'site:K'] as const;
+const NODE_DOWN = ['node_down', 'cluster:C'] as const;
+
+describe('an alert', () => {
+  it.each<[string, Case, string]>([
+    [
+      'of a cluster that reconnects joins the arbiter’s',
+      { rule: 'vote_absent', cause: BLOCKED, open: { 'arbiter:A': JUST_ENDED } },
+      'arbiter:A',
+    ],
+    [
+      'of a blocked port does not join that of another qnetd',
+      { rule: 'vote_absent', cause: BLOCKED, open: { 'arbiter:A': LASTS } },
+      'site:K',
+    ],
+    [
+      'of a dead node does not hide in the arbiter’s',
+      { rule: 'next_failure_fatal', cause: NODE_DOWN, open: { 'arbiter:A': JUST_ENDED } },
+      'cluster:C',
+    ],
+    [
+      'of a node that boots later joins the site’s',
+      { rule: 'next_failure_fatal', cause: NODE_DOWN, open: { 'site:K': JUST_ENDED } },
+      'site:K',
+    ],
+    [
+      'of a dead node does not hide in that of another site',
+      { rule: 'next_failure_fatal', cause: NODE_DOWN, open: { 'site:K': LASTS } },
+      'cluster:C',
+    ],
+    [
+      'that outlasts a recovery gets its own',
+      { rule: 'vote_absent', cause: BLOCKED, open: { 'arbiter:A': ENDED_LONG_AGO }, current: 'arbiter:A' },
+      'site:K',
+    ],
+    [
+      'of a lost quorum never joins another',
+      { rule: 'vote_lost', cause: ['arbiter_down', 'arbiter:A'], open: { 'arbiter:A': LASTS } },
+      'quorum:C',
+    ],
+    ['of a job that a dead node froze joins the node’s', { rule: 'job_frozen', cause: NODE_DOWN }, 'cluster:C'],
+    [
+      'of a failed check stays apart',
+      { rule: 'not_conformant', cause: NODE_DOWN, open: { 'cluster:C': LASTS } },
+      'not_conformant:C',
+    ],
+  ])('%s', (_, given, key) => {
+    expect(placed(given)).toBe(key);
+  });
+});
