@@ -5,6 +5,7 @@ import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { FreshnessStore } from '../../../src/votes/freshness.store.ts';
 import { VoteTransition } from '../../../src/votes/vote.entity.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
+import { WatchFreshness } from '../../../src/votes/watch-freshness.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
@@ -20,6 +21,8 @@ onEachDatabase('a judgement that comes late', (start) => {
 
   beforeEach(async () => {
     app = await startWellApp(start);
+    // A regular sweep between a jump of the clock and the next readings would judge in time.
+    await app.umpire.app.get(WatchFreshness, { strict: false }).beforeApplicationShutdown();
   });
   afterEach(() => app.close());
 
