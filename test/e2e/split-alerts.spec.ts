@@ -37,8 +37,14 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
       const { severity, summary, finding } = await opened('duo', 'split_brain');
       expect([severity, summary]).toEqual(['critical', 'Cluster duo has a split brain. Stop duo-1 now.']);
       expect(finding.code).toBe('two_quorate_partitions');
-      expect((await type('umpire vote duo')).out).toMatch(/^✖ lost[^]*Split brain: stop duo-1 now/);
-      expect((await type('umpire status')).out).toMatch(/✖ lost +duo .*Split brain: stop duo-1 now/);
+      expect((await type('umpire vote duo')).out).toMatch(
+        /^✖ lost[^]*split brain: stop duo-1 now[^]*on duo-1:\n {2}systemctl poweroff/,
+      );
+      await vi.waitFor(
+        async () =>
+          expect((await type('umpire status')).out).toMatch(/critical .*\/duo .*\n.*split brain: stop duo-1 now/),
+        PATIENCE,
+      );
       await lab.host('duo-1').run(hostCommandIn(finding) ?? '', { allowFailure: true });
       await vi.waitFor(async () => expect(await lab.host('duo-1').pid()).toBeNull(), PATIENCE);
       await lab.rejoin(['duo-1'], ['duo-2']);

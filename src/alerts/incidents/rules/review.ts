@@ -37,6 +37,8 @@ const causesIn = ({ causes }: Assessment): string =>
 const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   const { severity, assessment, notified, changedAt, updateSentAt, mutedUntil } = incident;
   if (notified === null) return false;
+  // It is as critical as the two qnetds or the lost quorum before it, but destroys data by the second.
+  if (assessment.meaning === 'runs_twice' && notified.assessment.meaning !== 'runs_twice') return true;
   // A dark site that comes back seems worse for a moment: its nodes answer before their devices have reconnected.
   const wasDark = notified.assessment.causes[0]?.code === 'site_dark';
   const isStable = now - changedAt >= STABLE_MS;

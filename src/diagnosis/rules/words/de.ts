@@ -5,7 +5,7 @@ export const DE: Words = {
   cluster: (name) => `Cluster ${name}`,
   causes: {
     split_brain: ({ hosts, subject, detail }) => ({
-      what: `${subject} hat ein Split Brain.`,
+      what: `${subject} hat ein Split Brain: Stoppen Sie ${hosts} sofort.`,
       next: `Stoppen Sie ${hosts} sofort oder trennen Sie den Strom, und lassen Sie ${detail} laufen. Reparieren Sie das Netz zwischen den Knoten, bevor Sie ${hosts} wieder starten.`,
     }),
     two_qnetds: ({ subject }) => ({

@@ -5,7 +5,7 @@ export const EN: Words = {
   cluster: (name) => `cluster ${name}`,
   causes: {
     split_brain: ({ hosts, subject, detail }) => ({
-      what: `${subject} has a split brain.`,
+      what: `${subject} has a split brain: stop ${hosts} now.`,
       next: `Stop ${hosts} now, or cut the power, and keep ${detail} running. Repair the network between the nodes before you start ${hosts} again.`,
     }),
     two_qnetds: ({ subject }) => ({

@@ -5,7 +5,7 @@ export const FR: Words = {
   cluster: (name) => `le cluster ${name}`,
   causes: {
     split_brain: ({ hosts, subject, detail }) => ({
-      what: `${subject} est en split-brain.`,
+      what: `${subject} est en split-brain : arrêtez ${hosts} immédiatement.`,
       next: `Arrêtez ${hosts} immédiatement ou coupez l’alimentation, et laissez ${detail} en marche. Réparez le réseau entre les nœuds avant de redémarrer ${hosts}.`,
     }),
     two_qnetds: ({ subject }) => ({

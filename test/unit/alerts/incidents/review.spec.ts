@@ -75,6 +75,13 @@ describe('the review of an incident', () => {
       expect(reviewIncident(incident, status, 'critical', START).notice).toBe('update');
   });
 
+  it('tells a split brain at once, even in a muted incident that is critical already', () => {
+    const muted = { ...NEW, mutedUntil: plus(START, MINUTE_MS) };
+    const { incident } = reviewIncident(muted, assessed('two_qnetds'), 'critical', START);
+    const split: Assessment = { ...assessed('split_brain'), meaning: 'runs_twice' };
+    expect(reviewIncident(incident, split, 'critical', START).notice).toBe('update');
+  });
+
   it('says nothing about what a dark site seems to lack while it comes back, unless that lasts', () => {
     const { incident } = reviewIncident(
       { ...NEW, mutedUntil: plus(START, 60 * MINUTE_MS) },
