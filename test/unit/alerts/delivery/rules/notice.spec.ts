@@ -8,23 +8,34 @@ const opened = (customerId: string | null) => ({ event: 'alert.opened', customer
 
 describe('recipients of a notice', () => {
   it('include listeners to all customers, also for notices about the MSP', () => {
-    const all = { customerId: null, events: null };
+    const all = { customerId: null, events: null, format: 'umpire' };
     expect(isFor(opened('a'), all)).toBe(true);
     expect(isFor(opened(null), all)).toBe(true);
   });
 
   it('include listeners to one customer only for notices about that customer', () => {
-    const ofA = { customerId: 'a', events: null };
+    const ofA = { customerId: 'a', events: null, format: 'umpire' };
     expect(isFor(opened('a'), ofA)).toBe(true);
     expect(isFor(opened('b'), ofA)).toBe(false);
     expect(isFor(opened(null), ofA)).toBe(false);
   });
 
   it('include only those who subscribe to the event', () => {
-    const chosen = { customerId: null, events: ['alert.resolved'] } as const;
+    const chosen = { customerId: null, events: ['alert.resolved'], format: 'umpire' } as const;
     expect(isFor(opened('a'), chosen)).toBe(false);
     expect(isFor({ event: 'alert.resolved', customerId: 'a' }, chosen)).toBe(true);
     expect(isFor({ event: 'test', customerId: 'a' }, chosen)).toBe(false);
+  });
+
+  it.each([
+    ['a mailbox', undefined, null, ['incident.opened']],
+    ['a pager that has chosen alerts', 'pagerduty', ['alert.opened'], ['incident.opened']],
+    ['a program', 'umpire', null, ['alert.opened']],
+    ['a program that has chosen incidents', 'umpire', ['incident.opened'], ['incident.opened']],
+  ] as const)('include %s for either alerts or incidents', (_, format, events, expected) => {
+    const listener = { customerId: null, events, ...(format && { format }) };
+    const opening = ['alert.opened', 'incident.opened'] as const;
+    expect(opening.filter((event) => isFor({ event, customerId: 'a' }, listener))).toEqual(expected);
   });
 
   it('include subscribers of finished reports when a report fails', () => {
