@@ -84,6 +84,6 @@ export const isAnonymous = (request: Request): boolean =>
 /** @throws a problem: 401 without a token */
 export const shownIn = (request: Request): string => {
   const token = BEARER.exec(request.header('authorization') ?? '')?.groups?.token;
-  if (token === undefined) throw unauthenticated('unauthorized', 'Send a token: Authorization: Bearer ump_…');
+  if (token === undefined) throw unauthenticated('unauthorized', { reason: 'no-token' });
   return token;
 };

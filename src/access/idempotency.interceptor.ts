@@ -62,9 +62,7 @@ export class IdempotencyInterceptor implements NestInterceptor {
 const keyedRequest = (request: Authenticated): KeyedRequest | null => {
   const key = request.header('idempotency-key');
   if (request.method !== 'POST' || key === undefined || !request.umpireCaller) return null;
-  if (!KEY.test(key)) {
-    throw invalid('invalid_idempotency_key', 'An Idempotency-Key must consist of 1 to 255 printable ASCII characters.');
-  }
+  if (!KEY.test(key)) throw invalid('invalid_idempotency_key');
   const requestHash = sha256(JSON.stringify([request.method, request.originalUrl, request.body]));
   return { tokenId: request.umpireCaller.tokenId, key, requestHash };
 };

@@ -39,15 +39,9 @@ export class IdempotentAnswers {
       case 'answered':
         return this.open(request, outcome.sealedAnswer);
       case 'running':
-        throw conflict(
-          'request_in_progress',
-          'The first request with this Idempotency-Key is still running. Try again later.',
-        );
+        throw conflict('request_in_progress');
       case 'other-request':
-        throw unprocessable(
-          'idempotency_key_reused',
-          'This Idempotency-Key was already used for a different request. Use a new key.',
-        );
+        throw unprocessable('idempotency_key_reused');
     }
   }
 

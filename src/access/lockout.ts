@@ -34,7 +34,7 @@ export class Lockout {
     const now = this.clock.now();
     if (!guesses || !isLocked(guesses, now) || this.known.has(placeOf(network, shown))) return;
     const seconds = ((guesses.lockedUntil ?? now) - now) / SECOND_MS;
-    throw tooOften('locked_out', 'Too many invalid tokens were sent from this address. Try again later.', seconds);
+    throw tooOften('locked_out', seconds);
   }
 
   noteWrong(network: string, shown: string): void {

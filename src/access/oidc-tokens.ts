@@ -16,8 +16,6 @@ import { RefusedSubjectsStore } from './refused-subjects.store.ts';
 import { plainGroup } from '../platform/oidc/dialects.ts';
 
 const RETRY_SECONDS = 10;
-const TOO_MANY_GROUPS =
-  'You are in so many groups that Entra ID left them out of your token. Ask your administrator to let Umpire look them up, or to send only the groups that are assigned to it.';
 
 export type ProvenPerson = Person & { readonly groups: unknown; readonly expiresAt: Instant };
 
@@ -59,7 +57,7 @@ export class OidcTokens {
   /** @param nonce for the ID token of a sign-in */
   async verify(shown: string, nonce?: string): Promise<ProvenPerson> {
     const { verifier, config } = this;
-    if (verifier === null || config.oidc === null) throw unauthenticated('token_invalid', 'This token is unknown.');
+    if (verifier === null || config.oidc === null) throw unauthenticated('token_invalid', { reason: 'unknown' });
     const verified = await verifier.verify(shown, nonce);
     if (verified.kind !== 'good') throw this.refusalOf(verified);
     const { subject, groups, expiresAt } = verified;
@@ -77,8 +75,7 @@ export class OidcTokens {
   async admit({ issuer, subject, groups, expiresAt }: ProvenPerson): Promise<Identity> {
     const mapping = this.config.oidc?.issuer === issuer ? this.config.oidc.mapping : [];
     const id = idOfPerson({ issuer, subject });
-    if (await this.isRefused(id))
-      throw forbidden('subject_refused', 'An administrator has blocked your access to this service.');
+    if (await this.isRefused(id)) throw forbidden('subject_refused');
     const granted = grantedBy(groups, mapping, (group) => plainGroup(group, issuer));
     if (!granted.ok) {
       const [finding] = granted.findings;
@@ -105,15 +102,11 @@ export class OidcTokens {
   }
 
   private refusalOf({ kind, why }: Exclude<VerifiedToken, { kind: 'good' }>) {
-    if (kind === 'overage') return forbidden('oidc_too_many_groups', TOO_MANY_GROUPS);
-    if (kind === 'expired') return unauthenticated('token_expired', 'This token has expired. Request a new one.');
-    if (kind === 'bad') return unauthenticated('token_invalid', `This token is not valid here: ${why}.`);
+    if (kind === 'overage') return forbidden('oidc_too_many_groups');
+    if (kind === 'expired') return unauthenticated('token_expired');
+    if (kind === 'bad') return unauthenticated('token_invalid', { flaw: why });
     this.log.warn(`tokens of the identity provider cannot be checked: ${why}`);
-    return unavailable(
-      'oidc_unavailable',
-      'The identity provider does not answer, so its tokens cannot be checked. Try again later.',
-      RETRY_SECONDS,
-    );
+    return unavailable('oidc_unavailable', RETRY_SECONDS);
   }
 }
 

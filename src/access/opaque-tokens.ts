@@ -30,11 +30,10 @@ export class OpaqueTokens {
     const now = this.clock.now();
     // The time of an index lookup depends on the hash, so the final comparison takes constant time.
     if (!token || !isShown(token, hash, now)) {
-      if (await this.agents.run(shown))
-        throw forbidden('agent_token', 'The token of an agent can only submit reports.');
-      throw unauthenticated('token_invalid', 'This token is unknown or was revoked.');
+      if (await this.agents.run(shown)) throw forbidden('agent_token');
+      throw unauthenticated('token_invalid', { reason: 'unknown-or-revoked' });
     }
-    if (hasExpired(token, now)) throw unauthenticated('token_expired', 'This token has expired. Request a new one.');
+    if (hasExpired(token, now)) throw unauthenticated('token_expired');
     return this.identityOf(token, hash);
   }
 

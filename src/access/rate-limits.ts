@@ -41,7 +41,6 @@ export class RateLimits {
     setMostRecent(this.buckets, id, taken.bucket, REMEMBERED);
     setRateLimitHeaders(response, perMinute, taken);
     if (taken.isAllowed) return;
-    const detail = `This token is limited to ${perMinute} requests per minute.`;
-    throw tooOften('rate_limited', detail, taken.retryAfterMs / SECOND_MS);
+    throw tooOften('rate_limited', taken.retryAfterMs / SECOND_MS, { perMinute });
   }
 }

@@ -47,7 +47,7 @@ export class RefuseSubjects {
 
   private attempt({ actor }: Caller, { subject, reason }: NewRefusal): Promise<RefusedSubject> {
     const issuer = this.config.oidc?.issuer;
-    if (issuer === undefined) throw conflict('oidc_not_configured', 'No identity provider is configured.');
+    if (issuer === undefined) throw conflict('oidc_not_configured');
     const tokenId = idOfPerson({ issuer, subject });
     return this.database.write(async (tx) => {
       const before = await this.refusedSubjects.ofToken(tx, tokenId);

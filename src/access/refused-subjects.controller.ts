@@ -94,8 +94,7 @@ export class RefusedSubjectsController {
 /** @throws a problem: 403 for a customer's token */
 const demandMsp = ({ scope }: Caller): void => {
   if (scope.kind === 'customer')
-    throw forbidden(
-      'forbidden',
-      'Only the provider can manage blocked users. Use a token that is not restricted to one customer.',
-    );
+    throw forbidden('forbidden', {
+      detail: 'Only the provider can manage blocked users. Use a token that is not restricted to one customer.',
+    });
 };

@@ -35,10 +35,8 @@ export class TokenGuard implements CanActivate {
     this.limits.takeRequest(identity.id, response);
     const needed = this.metadata<NeededScope>(REQUIRED_SCOPE, context);
     if (needed === undefined)
-      throw forbidden('forbidden', 'This route declares no required scope, so nobody can use it.');
-    if (needed !== 'any' && !mayDo(identity.scopes, needed)) {
-      throw forbidden('missing_scope', `This request needs a token with the scope "${needed}".`);
-    }
+      throw forbidden('forbidden', { detail: 'This route declares no required scope, so nobody can use it.' });
+    if (needed !== 'any' && !mayDo(identity.scopes, needed)) throw forbidden('missing_scope', { scope: needed });
     request.umpireCaller = callerOf(request, identity);
     return true;
   }
@@ -48,7 +46,7 @@ export class TokenGuard implements CanActivate {
     if (!agent) {
       const { id } = await this.authenticate.run(request);
       this.limits.takeRequest(id, response);
-      throw forbidden('agents_only', 'Only agents can submit reports, with the token of their node.');
+      throw forbidden('agents_only');
     }
     this.limits.takeReport(agent.tokenId, response);
     request.umpireAgent = agent;

@@ -38,8 +38,7 @@ export class Tokens {
   async issue(caller: Caller, asked: NewToken): Promise<IssuedToken> {
     const { name, scopes } = asked;
     const missing = cannotGrant(caller.scopes, scopes);
-    if (missing.length > 0)
-      throw forbidden('scope_not_yours', `Your token cannot grant scopes that it lacks: ${missing.join(', ')}.`);
+    if (missing.length > 0) throw forbidden('scope_not_yours', { reason: 'grant', missing });
     const now = this.clock.now();
     const expiresAt = expiryOf(asked, now);
     const customerId = ownerFor(caller, asked.customerId);
@@ -78,7 +77,7 @@ export class Tokens {
     const token = await this.database.write(async (tx) => {
       const before = await this.find(tx, caller, id);
       if (cannotGrant(caller.scopes, before.scopes).length > 0)
-        throw forbidden('scope_not_yours', 'Your token cannot rotate a token that has more scopes.');
+        throw forbidden('scope_not_yours', { reason: 'rotate' });
       this.demandNotOfEnvironment(before);
       const oldSecretUntil = plus(this.clock.now(), overlapMinutes * MINUTE_MS);
       const after: Token = {
@@ -90,7 +89,7 @@ export class Tokens {
         lineage: id === caller.tokenId ? before.lineage : shownTo(caller.bearer, before.lineage),
       };
       if (!(await this.tokens.putSecret(tx, after, before.version)))
-        throw conflict('changed_meanwhile', 'The token has just changed. Read it again.');
+        throw conflict('changed_meanwhile', { reason: 'token-changed' });
       const data = { tokenId: id, name: before.name, oldUntil: iso(oldSecretUntil) };
       await this.audit.record(tx, caller.actor, before.customerId, { kind: 'token.rotated', data });
       return after;
@@ -118,8 +117,7 @@ export class Tokens {
 
   /** The next start would undo any change to the token from the environment. */
   private demandNotOfEnvironment({ origin }: Token): void {
-    if (origin === 'boot' && this.config.adminToken !== null)
-      throw conflict('token_of_environment', 'This token is UMPIRE_ADMIN_TOKEN. Change that variable and restart.');
+    if (origin === 'boot' && this.config.adminToken !== null) throw conflict('token_of_environment');
   }
 }
 
@@ -127,6 +125,6 @@ const expiryOf = ({ expiresAt }: NewToken, now: Instant): Instant | null => {
   if (expiresAt === undefined) return null;
   const expiry = parseInstant(expiresAt);
   if (expiry !== null && expiry > now) return expiry;
-  const message = 'expiresAt: must be in the future';
-  throw invalid('invalid_request', message, [error('invalid_field', 'expiresAt', message)]);
+  const finding = error('invalid_field', 'expiresAt', { detail: 'must be in the future' });
+  throw invalid('invalid_request', { detail: finding.message }).withFindings([finding]);
 };

@@ -105,10 +105,6 @@ export class AlertRules {
 /** The customer and the MSP share each alert, so a customer must not be able to disable, delay or downgrade it. */
 const demandSettable = ({ scope }: Caller, rule: AlertRuleName, customerId: string | null): void => {
   if (scope.kind === 'customer')
-    throw forbidden('forbidden', 'A customer’s token can read alert rules, but not change them.');
-  if (customerId !== null && !canBeSetForCustomer(alertRule(rule)))
-    throw unprocessable(
-      'rule_of_arbiters',
-      'This rule is about arbiters, which belong to no customer. Set it for all customers.',
-    );
+    throw forbidden('forbidden', { detail: 'A customer’s token can read alert rules, but not change them.' });
+  if (customerId !== null && !canBeSetForCustomer(alertRule(rule))) throw unprocessable('rule_of_arbiters');
 };

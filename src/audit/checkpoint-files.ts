@@ -51,8 +51,7 @@ export class CheckpointFiles {
     if (directory === null) return null;
     const file = await lastFile(directory, NAME).catch((thrown: unknown) => {
       const why = thrown instanceof Error ? thrown.message : 'unknown';
-      const detail = `UMPIRE_AUDIT_CHECKPOINT_DIR cannot be read, so the service signs no checkpoints: ${why}.`;
-      throw unavailable('audit_checkpoints_unreadable', detail, RETRY_SECONDS);
+      throw unavailable('audit_checkpoints_unreadable', RETRY_SECONDS, { why });
     });
     if (file === null) return null;
     const size = Number(/\d+/.exec(file.name)?.[0]);

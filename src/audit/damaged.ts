@@ -1,7 +1,7 @@
 import { conflict, Refusal } from '../kernel/refusal.ts';
 
 /** @param detail a complete sentence */
-export const foundDamaged = (detail: string): Refusal => conflict('audit_log_damaged', detail);
+export const foundDamaged = (detail: string): Refusal => conflict('audit_log_damaged', { detail });
 
 /** Rows of the log were changed or deleted. @param how completes the sentence */
 export const damaged = (how: string): Refusal =>

@@ -14,11 +14,7 @@ export class ExportsAtOnce {
   async run(scope: Scope, work: () => Promise<void>): Promise<void> {
     const whose = customerOf(scope);
     if (this.running.filter((other) => other === whose).length >= AT_MOST)
-      throw tooOften(
-        'too_many_exports',
-        `${AT_MOST} exports are already running. Wait until one has finished.`,
-        RETRY_SECONDS,
-      );
+      throw tooOften('too_many_exports', RETRY_SECONDS, { max: AT_MOST });
     this.running.push(whose);
     try {
       await work();

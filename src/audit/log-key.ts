@@ -43,8 +43,7 @@ export class LogKey implements OnModuleInit {
   async sign(bytes: Uint8Array): Promise<{ readonly signature: Uint8Array; readonly verifier: VerifierKey }> {
     const row = await this.row();
     const opened = unseal(row.sealedPrivateKey, PLACE, this.keyring);
-    if (!opened.ok)
-      throw conflict('audit_key_closed', 'The signing key of the audit log cannot be decrypted.', opened.findings);
+    if (!opened.ok) throw conflict('audit_key_closed').withFindings(opened.findings);
     return { signature: signEd25519(opened.value, bytes), verifier: verifierOf(row) };
   }
 

@@ -58,8 +58,7 @@ export class Prove {
   private async sizeOf(asked: number | undefined, least: number): Promise<number> {
     const most = await this.tree.size(this.database.read);
     const size = asked ?? most;
-    if (size < least || size > most)
-      throw invalid('invalid_size', `The log has ${most} events. Use a size from ${least} to ${most}.`);
+    if (size < least || size > most) throw invalid('invalid_size', { most, least });
     return size;
   }
 

@@ -35,8 +35,7 @@ export class NoticeRestore implements OnModuleInit {
 
   onModuleInit(): void {
     this.freezes.releaseOnlyIf(async (tx) => {
-      if ((await this.restores.latest(tx))?.comparedAt === null)
-        throw conflict('restore_pending', 'The hosts are still being compared with the restored database.');
+      if ((await this.restores.latest(tx))?.comparedAt === null) throw conflict('restore_pending');
     });
   }
 

@@ -43,10 +43,8 @@ export class JobContext {
   async target(caller: Caller, kind: JobKind, asked: NewJob): Promise<JobTarget> {
     const { scope } = caller;
     const about = asked.clusterId === undefined ? 'arbiter' : 'cluster';
-    if (kind.about !== 'either' && kind.about !== about) {
-      const message = `A ${kind.name} job is about ${kind.about === 'cluster' ? 'a cluster. Send clusterId' : 'an arbiter. Send arbiterId'}.`;
-      throw invalid('wrong_target', message, [error('wrong_target', `${kind.about}Id`, message)]);
-    }
+    if (kind.about !== 'either' && kind.about !== about)
+      throw invalid(error('wrong_target', `${kind.about}Id`, { kind: kind.name, about: kind.about }));
     const session = this.database.read;
     const cluster = asked.clusterId === undefined ? null : await this.clusters.find(session, scope, asked.clusterId);
     if (asked.clusterId !== undefined && !cluster) throw notFound('cluster');
@@ -82,7 +80,7 @@ export class JobContext {
   private async requireFree(tx: Transaction, jobId: string | typeof ANOTHER | null, subject: string): Promise<void> {
     if (jobId === null) return;
     const finding = await this.inTheWay(tx, jobId, subject);
-    throw conflict(finding.code, finding.message, [finding]);
+    throw conflict(finding);
   }
 
   /** Why a record that is not onboarded must not change its hosts: they have their vote through another record (invariant 33). */

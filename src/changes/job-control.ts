@@ -135,8 +135,8 @@ const progressAfter = ({ job, steps }: JobWithSteps, action: JobAction): Progres
   const status = { ...job, steps };
   const next = advance(status, { kind: EVENT_OF[action] });
   if (next.ok && actionsOf(status).includes(action)) return next.value;
-  const why = whyRefused(status, action);
-  throw action === 'cancel' ? conflict('job_not_cancellable', why) : conflict('job_not_frozen', why);
+  const code = action === 'cancel' ? 'job_not_cancellable' : 'job_not_frozen';
+  throw conflict(code, { detail: whyRefused(status, action) });
 };
 
 const resumedRows = ({ job, steps }: JobWithSteps, next: Progress): JobWithSteps => ({

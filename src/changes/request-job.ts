@@ -169,8 +169,7 @@ export class RequestJob {
   }
 }
 
-const planChanged = () =>
-  conflict('plan_changed', 'The plan has changed since it was approved. Review it and request approval again.');
+const planChanged = () => conflict('plan_changed');
 
 /** A dry run returns a refused plan like any other; otherwise a refused plan is an error. */
 const refusedFor = (asked: NewJob, plan: Plan): Requested => {
@@ -199,12 +198,9 @@ const optionsOf = (kind: JobKind, asked: NewJob): unknown => {
   if (parsed.success) return parsed.data;
   const findings = parsed.error.issues.map((issue) => {
     const field = ['options', ...issue.path].join('.');
-    const unknown = issue.code === 'unrecognized_keys';
-    return error(
-      unknown ? 'unknown_field' : 'invalid_field',
-      field,
-      unknown ? `A job of kind ${kind.name} has no option ${issue.keys.join(', ')}.` : `${field}: ${issue.message}`,
-    );
+    return issue.code === 'unrecognized_keys'
+      ? error('unknown_field', field, { kind: kind.name, options: issue.keys })
+      : error('invalid_field', field, { detail: issue.message });
   });
   throw invalid(findings[0]?.code ?? 'invalid_request', findings[0]?.message ?? 'The options are invalid.', findings);
 };

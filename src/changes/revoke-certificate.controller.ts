@@ -56,8 +56,4 @@ export class RevokeCertificateController {
   }
 }
 
-const notOfACluster = (serial: string) => {
-  const message =
-    'qnetd’s own certificate cannot be revoked, because the nodes do not read revocation lists. Rotate the arbiter’s certificate instead.';
-  return error('certificate_not_revocable', serial, message);
-};
+const notOfACluster = (serial: string) => error('certificate_not_revocable', serial, { reason: 'not-of-a-cluster' });

@@ -178,5 +178,5 @@ const nothingToCheck = ({ kind }: ConformanceSubject, name: string) => {
     kind === 'cluster'
       ? error('not_onboarded', name, `"${name}" is not onboarded. Onboard it first.`)
       : error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared. Run "umpire prepare" first.`);
-  return conflict(finding.code, finding.message, [finding]);
+  return conflict(finding);
 };

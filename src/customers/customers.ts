@@ -26,7 +26,8 @@ export class Customers {
 
   /** @throws a problem: 403 for a customer's own token, 409 `external_ref_taken` */
   async register(caller: Caller, asked: NewCustomer): Promise<CustomerWithRefs> {
-    if (caller.scope.kind === 'customer') throw forbidden('forbidden', 'A customer’s token cannot create customers.');
+    if (caller.scope.kind === 'customer')
+      throw forbidden('forbidden', { detail: 'A customer’s token cannot create customers.' });
     const now = this.clock.now();
     const { name, requiresApproval, externalRefs, notes = null } = asked;
     const customer = { id: randomUUIDv7(), name, requiresApproval, notes, version: 1, createdAt: now, updatedAt: now };
@@ -84,10 +85,7 @@ export class Customers {
     });
     await deleting.catch((thrown: unknown) => {
       if (!isForeignKeyViolation(thrown)) throw thrown;
-      throw conflict(
-        'customer_in_use',
-        'This customer still has clusters, a qnetd instance, SSH credentials, tokens, webhooks, mail recipients or report schedules. Delete them first.',
-      );
+      throw conflict('customer_in_use', { reason: 'not-deletable' });
     });
   }
 
@@ -100,23 +98,23 @@ export class Customers {
     return ({ id, name }) => {
       const customerId = byName.get(name.toLowerCase())?.find((other) => other.id !== id)?.id;
       if (customerId === undefined) return [];
-      const message =
-        'Another customer has the same name. If they are the same customer, delete one entry. Otherwise rename one.';
-      return [warning('customer_name_repeated', name, message, { customerId })];
+      return [warning('customer_name_repeated', name, { customerId })];
     };
   }
 
   /** The provider finds a customer by its name or a reference, so a customer must not get those of another. */
   private async requireAllowedForCustomer(tx: Transaction, before: Customer, change: CustomerChange): Promise<void> {
     if (change.externalRefs !== undefined)
-      throw forbidden('forbidden', 'A customer’s token cannot change references to other systems.');
+      throw forbidden('forbidden', { detail: 'A customer’s token cannot change references to other systems.' });
     if (change.notes !== undefined)
-      throw forbidden('forbidden', 'A customer’s token cannot change the notes about the customer.');
+      throw forbidden('forbidden', { detail: 'A customer’s token cannot change the notes about the customer.' });
     if (change.requiresApproval === false)
-      throw forbidden('forbidden', 'A customer’s token can switch approvals on, but not off.');
+      throw forbidden('forbidden', { detail: 'A customer’s token can switch approvals on, but not off.' });
     const { name = before.name } = change;
     if (name !== before.name && isMistakable(name, await this.customers.namesOfOthers(tx, before.id)))
-      throw forbidden('forbidden', 'A customer’s token cannot choose this name. Choose another, or ask the provider.');
+      throw forbidden('forbidden', {
+        detail: 'A customer’s token cannot choose this name. Choose another, or ask the provider.',
+      });
   }
 
   private async demandFreeRefs(
@@ -126,13 +124,12 @@ export class Customers {
   ): Promise<void> {
     const taken = await this.customers.refTaken(tx, refs, exceptCustomerId);
     if (!taken) return;
-    const message = `Another customer already has the id "${taken.id}" in ${taken.system}.`;
-    throw conflict('external_ref_taken', message, [error('external_ref_taken', 'externalRefs', message, { ...taken })]);
+    throw conflict(error('external_ref_taken', 'externalRefs', { ...taken }));
   }
 }
 
 /** On PostgreSQL, where writers run in parallel, another request can take a reference between the check and the insert. */
 const explainTakenRef = (thrown: unknown): never => {
   if (!isUniqueViolation(thrown)) throw thrown;
-  throw conflict('external_ref_taken', 'Another customer has just been given one of these references.');
+  throw conflict('external_ref_taken');
 };

@@ -7,6 +7,5 @@ import type { Customer } from './customer.entity.ts';
  */
 export const demandApprovalsWaived = ({ id, name, requiresApproval }: Customer): void => {
   if (!requiresApproval) return;
-  const detail = `"${name}" requires approvals. "umpire api POST customers/${id}/waive-approvals" asks a second person to waive them. Then try again.`;
-  throw conflict('approvals_required', detail);
+  throw conflict('approvals_required', { name, id });
 };

@@ -175,8 +175,7 @@ export class ReplaceHost {
   private async hostOf({ address, sshPort, credentialId, hostKeyId }: Arbiter): Promise<Required<HostChange>> {
     const key = await this.keys.findHostKey(this.database.read, EVERYTHING, hostKeyId);
     const hostKeyFingerprint = key?.status === 'confirmed' ? key.fingerprint : null;
-    if (hostKeyFingerprint === null)
-      throw conflict('host_key_unconfirmed', `The SSH host key of ${address} is not confirmed.`);
+    if (hostKeyFingerprint === null) throw conflict('host_key_unconfirmed', { address });
     return { address, sshPort, credentialId, hostKeyFingerprint };
   }
 

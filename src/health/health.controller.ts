@@ -6,6 +6,7 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
 import { Answers, AnswersWithFile, Operation } from '../platform/http/answers.ts';
 import type { Authenticated } from '../platform/http/caller.ts';
+import { refusalFor } from '../kernel/findings/catalogue.ts';
 import { Refusal } from '../kernel/refusal.ts';
 import { cameFrom } from '../platform/http/remote-address.ts';
 import { OpenToAll, problemAnswer, OptionalToken } from '../platform/http/requires.ts';
@@ -55,7 +56,7 @@ export class HealthController {
   @problemAnswer(503, 'Something that the service needs is unavailable. The findings say what.')
   async readyz() {
     const failures = await this.readiness.failures();
-    if (failures.length > 0) throw new Refusal('unavailable', 'not_ready', 'The service is not ready.', failures);
+    if (failures.length > 0) throw new Refusal('unavailable', 'not_ready', refusalFor('not_ready'), failures);
     return { status: 'ready', checked: this.readiness.names };
   }
 

@@ -51,7 +51,7 @@ export class Readiness {
     if (!disk || disk.blocks === 0) return null;
     const freeBlocks = process.getuid?.() === 0 ? disk.bfree : disk.bavail;
     if (freeBlocks * disk.bsize >= MIN_FREE_BYTES) return null;
-    return error('unusable', 'database', 'The disk of the database is full, so nothing can be stored. Make room.');
+    return error('unusable', 'database', { isDiskFull: true });
   }
 }
 
@@ -65,6 +65,6 @@ const failureOf = async (probe: Probe): Promise<Finding | null> => {
     await withinMs(TIMEOUT_MS, probe.check());
     return null;
   } catch {
-    return error('unusable', probe.name, `The ${probe.name} is unavailable.`);
+    return error('unusable', probe.name);
   }
 };

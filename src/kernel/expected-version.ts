@@ -1,3 +1,4 @@
+import { refusalFor } from './findings/catalogue.ts';
 import { Refusal } from './refusal.ts';
 
 /** The version of a resource as callers see it (over HTTP its ETag). It grows with each change. */
@@ -9,11 +10,7 @@ export const versionTag = (version: number): string => `"${version}"`;
  */
 export const demandMatch = (expected: string | undefined, version: number): void => {
   if (expected === undefined) {
-    throw new Refusal(
-      'version-missing',
-      'precondition_required',
-      'Send If-Match with the ETag of the version that you read. This prevents you from overwriting changes made by others.',
-    );
+    throw new Refusal('version-missing', 'precondition_required', refusalFor('precondition_required'));
   }
   const tags = expected.split(',').map((tag) => tag.trim().replace(/^W\//, ''));
   // People copy the `version` field, and shells remove quotes.
@@ -29,8 +26,4 @@ export const demandWritten = (isWritten: boolean): void => {
 };
 
 const changedSince = (): Refusal =>
-  new Refusal(
-    'version-changed',
-    'precondition_failed',
-    'The resource has changed since you read it. Read it again before you change it.',
-  );
+  new Refusal('version-changed', 'precondition_failed', refusalFor('precondition_failed'));

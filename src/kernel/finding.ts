@@ -1,4 +1,4 @@
-import { messageFor, type FindingCode, type ParamsOf, type WordedCode } from './findings/catalogue.ts';
+import { messageFor, type FindingCode, type FreeText, type ParamsOf, type WordedCode } from './findings/catalogue.ts';
 
 /**
  * Problems are data: a stable code, a severity, a subject and the figures behind it. Only `message` is text for users. Findings know nothing
@@ -28,7 +28,8 @@ export interface CalledSubject {
 export interface FindingMaker<Code extends FindingCode = FindingCode, Made extends Finding = Finding> {
   /** With the sentence from the catalogue. */
   <Worded extends Code & WordedCode>(code: Worded, subject: string | CalledSubject, ...params: ParamsOf<Worded>): Made;
-  (code: Code, subject: string, message: string, params?: Params): Made;
+  /** For a code that has no sentence there, or to pass on the code and the message of another finding. */
+  <Given extends Code>(code: Given, subject: string, message: FreeText<Given, WordedCode>, params?: Params): Made;
 }
 
 const finding = (severity: Severity): FindingMaker => {
@@ -41,7 +42,8 @@ const finding = (severity: Severity): FindingMaker => {
     const { subject, called } = typeof about === 'string' ? { subject: about, called: about } : about;
     if (typeof third === 'string') return { code, severity, subject, message: third, params };
     const given = third as Params;
-    return { code, severity, subject, message: messageFor(code as WordedCode, called, given), params: given };
+    const { detail: _onlyForTheSentence, ...shown } = given;
+    return { code, severity, subject, message: messageFor(code as WordedCode, called, given), params: shown };
   };
   return make as FindingMaker;
 };

@@ -16,17 +16,16 @@ export interface Granted {
 
 const MOST_NAMED = 20;
 
-const listed = (named: readonly string[], total: number): string =>
-  [named.join(', '), total > named.length && `${total - named.length} not named here`].filter(Boolean).join(', and ') ||
-  'none';
-
 /** Anybody with an account at the provider can read this, so it names neither customers' groups nor people's addresses. */
 const noGroup = (groups: readonly string[], mapping: readonly GroupMapping[]): Finding => {
   const arrived = groups.slice(0, MOST_NAMED).map((group) => group.slice(0, 100));
   const harmless = mapping.filter(({ group, customerId }) => customerId === null && !group.includes('@'));
   const mapped = harmless.slice(0, MOST_NAMED).map(({ group }) => group);
-  const message = `None of your groups has permissions here. Groups in your token: ${listed(arrived, groups.length)}. Mapped groups: ${listed(mapped, mapping.length)}. Ask your administrator to map one of yours.`;
-  return error('oidc_no_group', 'groups', message, { arrived, mapped });
+  return error('oidc_no_group', 'groups', {
+    arrived,
+    mapped,
+    detail: { arrived: groups.length, mapped: mapping.length },
+  });
 };
 
 /**
@@ -45,15 +44,7 @@ export const grantedBy = (
   const mapped = mapping.filter(({ group }) => own.has(plain(group)));
   const [first] = mapped;
   if (!first) return fail(noGroup(groups, mapping));
-  if (mapped.some(({ customerId }) => customerId !== first.customerId)) {
-    return fail(
-      error(
-        'oidc_ambiguous',
-        'groups',
-        'Your groups are mapped to different customers, or to one customer and to all. Ask your administrator to leave you only the groups for one of them.',
-      ),
-    );
-  }
+  if (mapped.some(({ customerId }) => customerId !== first.customerId)) return fail(error('oidc_ambiguous', 'groups'));
   const scopes = TOKEN_SCOPES.filter((scope) => mapped.some((each) => each.scopes.includes(scope)));
   return succeed({ scopes, customerId: first.customerId });
 };

@@ -10,15 +10,7 @@ const MAILBOX =
 
 /** @returns the address unchanged, or `invalid_mail_address` */
 export const mailAddress = (text: string): Result<string> =>
-  MAILBOX.test(text)
-    ? succeed(text)
-    : fail(
-        error(
-          'invalid_mail_address',
-          'address',
-          'Enter an e-mail address such as name@domain.example, without a display name.',
-        ),
-      );
+  MAILBOX.test(text) ? succeed(text) : fail(error('invalid_mail_address', 'address'));
 
 /** RFC 5322, 2.1.1 allows 998 characters in a line, but that is too long to read. */
 const SUBJECT_CHARACTERS = 200;

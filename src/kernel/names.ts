@@ -31,11 +31,7 @@ const matching =
  */
 export const clusterName = matching<ClusterName>(
   /^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/,
-  error(
-    'invalid_cluster_name',
-    'name',
-    'A cluster name is 1 to 63 letters, digits, "-" or "_" and begins with a letter or digit. Enter the value of totem.cluster_name in corosync.conf.',
-  ),
+  error('invalid_cluster_name', 'name'),
 );
 
 /** The form in which names are compared and must be unique. */
@@ -70,35 +66,16 @@ export const usualAddress = (written: string): string => {
 /** A host's address: a DNS name, an IPv4 address or an IPv6 address without brackets or zone. Lower-cased. */
 export const hostAddress = (text: string): Result<HostAddress> => {
   const valid = IPV4.test(text) || isIpv6(text) || (!ENDS_IN_NUMBER.test(text) && DNS_NAME.test(text));
-  return valid
-    ? succeed(text.toLowerCase() as HostAddress)
-    : fail(
-        error(
-          'invalid_address',
-          'address',
-          'An address is a DNS name, an IPv4 address or an IPv6 address without brackets.',
-        ),
-      );
+  return valid ? succeed(text.toLowerCase() as HostAddress) : fail(error('invalid_address', 'address'));
 };
 
 /** A login name of POSIX's portable characters, or `user@domain` as a directory service has it. */
-export const userName = matching<UserName>(
-  /^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,63}$/,
-  error(
-    'invalid_user',
-    'user',
-    'A user name is 1 to 64 letters, digits, ".", "-", "_" or "@", and begins with a letter, a digit or "_".',
-  ),
-);
+export const userName = matching<UserName>(/^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,63}$/, error('invalid_user', 'user'));
 
 /** A host key's fingerprint as `ssh-keygen -lf` prints it. */
 export const hostKeyFingerprint = matching<HostKeyFingerprint>(
   /^SHA256:[A-Za-z0-9+/]{43}$/,
-  error(
-    'invalid_fingerprint',
-    'hostKeyFingerprint',
-    'A host key fingerprint is "SHA256:" and 43 characters of base64 without padding, as `ssh-keygen -lf` prints it.',
-  ),
+  error('invalid_fingerprint', 'hostKeyFingerprint'),
 );
 
 /** @returns null if the number is not a valid node id */

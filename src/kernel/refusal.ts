@@ -1,5 +1,5 @@
 import type { Finding } from './finding.ts';
-import type { FindingCode } from './findings/catalogue.ts';
+import { refusalFor, type FindingCode, type FreeText, type RefusalCode, type ValuesOf } from './findings/catalogue.ts';
 
 /** Why a request was refused. */
 export type RefusalReason =
@@ -30,15 +30,32 @@ export class Refusal extends Error {
   ) {
     super(`${code}: ${detail}`);
   }
+
+  withFindings(findings: readonly Finding[]): Refusal {
+    return new Refusal(this.reason, this.code, this.detail, findings, this.retryAfter);
+  }
 }
 
-const because =
-  (reason: RefusalReason) =>
-  (code: FindingCode, detail: string, findings: readonly Finding[] = []): Refusal =>
-    new Refusal(reason, code, detail, findings);
+interface RefusalMaker {
+  /** With the sentence from the catalogue. */
+  <Code extends RefusalCode>(code: Code, ...values: ValuesOf<Code>): Refusal;
+  /** With the code and the sentence of its only finding. */
+  (finding: Finding): Refusal;
+  /** For a code that has no such sentence in the catalogue, or to pass on the code and the message of a finding. */
+  <Code extends FindingCode>(code: Code, detail: FreeText<Code, RefusalCode>, findings?: readonly Finding[]): Refusal;
+}
+
+const because = (reason: RefusalReason): RefusalMaker => {
+  const make = (cause: FindingCode | Finding, given?: unknown, findings: readonly Finding[] = []): Refusal => {
+    if (typeof cause !== 'string') return new Refusal(reason, cause.code, cause.message, [cause]);
+    const detail = typeof given === 'string' ? given : refusalFor(cause as RefusalCode, given);
+    return new Refusal(reason, cause, detail, findings);
+  };
+  return make as RefusalMaker;
+};
 
 /** Also used for resources outside the caller's scope, so that the caller cannot tell whether they exist. */
-export const notFound = (what: string): Refusal => new Refusal('not-found', 'not_found', `There is no such ${what}.`);
+export const notFound = (what: string): Refusal => because('not-found')('not_found', { what });
 
 /** The request clashes with the current state. */
 export const conflict = because('conflict');
@@ -46,7 +63,7 @@ export const conflict = because('conflict');
 /** @param findings why this is not possible now */
 export const refused = (findings: readonly Finding[]): Refusal => {
   const first = findings.find((finding) => finding.severity === 'error');
-  return conflict('refused', first ? first.message : 'This is not possible at the moment.', findings);
+  return conflict('refused', { cause: first?.message }).withFindings(findings);
 };
 
 /** The request itself is wrong. */
@@ -62,9 +79,12 @@ export const unauthenticated = because('unauthenticated');
 export const forbidden = because('forbidden');
 
 /** The caller sends too many requests. @param seconds after which it may try again */
-export const tooOften = (code: FindingCode, detail: string, seconds: number): Refusal =>
-  new Refusal('too-often', code, detail, [], Math.max(1, Math.ceil(seconds)));
+export const tooOften = <Code extends RefusalCode>(code: Code, seconds: number, ...values: ValuesOf<Code>): Refusal =>
+  new Refusal('too-often', code, refusalFor(code, values[0]), [], Math.max(1, Math.ceil(seconds)));
 
 /** A required component is unavailable. @param seconds after which the caller may try again */
-export const unavailable = (code: FindingCode, detail: string, seconds: number): Refusal =>
-  new Refusal('unavailable', code, detail, [], seconds);
+export const unavailable = <Code extends RefusalCode>(
+  code: Code,
+  seconds: number,
+  ...values: ValuesOf<Code>
+): Refusal => new Refusal('unavailable', code, refusalFor(code, values[0]), [], seconds);

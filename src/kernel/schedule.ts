@@ -36,8 +36,9 @@ const ZONE = /^[A-Za-z][A-Za-z0-9_+-]*(?:\/[A-Za-z0-9_+-]+)*$/;
 export const judgeSchedule = ({ durationMinutes, ...moments }: ScheduleSettings): readonly Finding[] => {
   const findings = [...judgeMoments(moments)];
   if (!Number.isInteger(durationMinutes) || durationMinutes < SHORTEST_MINUTES || durationMinutes > LONGEST_MINUTES) {
-    const message = `The duration must be a whole number of minutes from ${SHORTEST_MINUTES} to ${LONGEST_MINUTES}.`;
-    findings.push(error('invalid_duration', 'durationMinutes', message, { durationMinutes }));
+    findings.push(
+      error('invalid_duration', 'durationMinutes', { durationMinutes, min: SHORTEST_MINUTES, max: LONGEST_MINUTES }),
+    );
   }
   return findings;
 };
@@ -50,31 +51,16 @@ export const judgeMoments = ({ cron, timeZone }: Moments): readonly Finding[] =>
 /** Whether a valid expression names one minute of one hour. */
 export const isAtMostDaily = (cron: string): boolean => /^\d+ \d+ /.test(cron);
 
-export const badCron = (cron: string): Finding =>
-  error(
-    'invalid_cron',
-    'cron',
-    'Enter five fields, separated by single spaces: minute, hour, day of the month, month, day of the week. For example, "0 2 * * 6" means Saturdays at 2:00.',
-    { cron },
-  );
+export const badCron = (cron: string): Finding => error('invalid_cron', 'cron', { cron });
 
-export const badZone = (timeZone: string): Finding =>
-  error('unknown_time_zone', 'timeZone', 'Enter a time zone from the IANA database, such as Europe/Paris or UTC.', {
-    timeZone,
-  });
+export const badZone = (timeZone: string): Finding => error('unknown_time_zone', 'timeZone', { timeZone });
 
 /** @returns the recurrence, or `schedule_never_opens` if it has no moment within the next year */
 export const opensWithinAYear = (recurrence: Recurrence, now: Instant): Result<Recurrence> => {
   const first = recurrence.next(now);
   return first !== null && first - now <= AT_LEAST_EACH_MS
     ? succeed(recurrence)
-    : fail(
-        error(
-          'schedule_never_opens',
-          'cron',
-          'This schedule never opens within the next year. Check the day and the month.',
-        ),
-      );
+    : fail(error('schedule_never_opens', 'cron'));
 };
 
 export interface OpenHours {

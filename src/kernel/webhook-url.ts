@@ -16,7 +16,7 @@ const FIRST_FREE_PORT = 1_024;
 const WEB_PORTS = [80, 443];
 
 const refuse = (message: string): { readonly ok: false; readonly findings: readonly Finding[] } =>
-  fail(error('invalid_webhook_url', 'url', message));
+  fail(error('invalid_webhook_url', 'url', { detail: message }));
 
 /**
  * Checks the URL of a webhook. Whether the service may connect to its host depends on its addresses (see `platform/webhook`).

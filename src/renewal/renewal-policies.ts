@@ -118,11 +118,7 @@ export class RenewalPolicies extends IssuingPolicy {
     { kind, customerId }: PolicyKey,
     change: (tx: Transaction, before: RenewalPolicyRow | null) => Promise<void>,
   ): Promise<void> {
-    if (customerId !== null && kind !== 'client')
-      throw unprocessable(
-        'policy_of_arbiters',
-        'Server certificates belong to the arbiters, not to a customer. Set their policy for all customers.',
-      );
+    if (customerId !== null && kind !== 'client') throw unprocessable('policy_of_arbiters');
     return this.database.write(async (tx) => change(tx, await this.policies.find(tx, kind, customerId)));
   }
 

@@ -48,7 +48,9 @@ export class ReportSchedules {
     demand(opensWithinAYear(recurrence, createdAt));
     const customerId = ownerFor(caller, asked);
     if (options.forEachCustomer && customerId !== null)
-      throw invalid('invalid_request', 'forEachCustomer needs a token for all customers, and no customerId.');
+      throw invalid('invalid_request', {
+        detail: 'forEachCustomer needs a token for all customers, and no customerId.',
+      });
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.schedules.find(tx, scope, id));
       if (before) return before;
@@ -73,15 +75,9 @@ export class ReportSchedules {
 
   private async requireWithinLimits(session: Session, { scope }: Caller, cron: string): Promise<void> {
     if (scope.kind === 'all') return;
-    if (!isAtMostDaily(cron)) {
-      const message =
-        'A customer’s schedule can run at most once a day. Give one minute and one hour, as in "0 6 * * *".';
-      throw invalid('report_schedule_too_frequent', message);
-    }
-    if ((await this.schedules.countOf(session, scope.customerId)) >= MAX_PER_CUSTOMER) {
-      const message = `A customer can have at most ${MAX_PER_CUSTOMER} report schedules. Delete one first.`;
-      throw conflict('too_many_report_schedules', message);
-    }
+    if (!isAtMostDaily(cron)) throw invalid('report_schedule_too_frequent');
+    if ((await this.schedules.countOf(session, scope.customerId)) >= MAX_PER_CUSTOMER)
+      throw conflict('too_many_report_schedules', { max: MAX_PER_CUSTOMER });
   }
 
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {

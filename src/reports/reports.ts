@@ -57,9 +57,9 @@ export class Reports implements OnModuleInit {
   async getFinished(scope: Scope, id: string): Promise<FinishedReport> {
     const report = await this.get(scope, id);
     const { state, run, byteCount, sha256, signature, finding } = report;
-    if (state === 'failed') throw conflict('report_failed', 'The report has failed.', finding ? [finding] : []);
+    if (state === 'failed') throw conflict('report_failed').withFindings(finding ? [finding] : []);
     if (run === null || byteCount === null || sha256 === null || signature === null)
-      throw conflict('report_not_ready', `The report is ${state}. Try again when it is done.`);
+      throw conflict('report_not_ready', { state });
     return { ...report, run, byteCount, sha256, signature };
   }
 
@@ -81,7 +81,7 @@ export class Reports implements OnModuleInit {
       if (before) return before;
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
       if ((await this.reports.countUnfinished(tx, customerId)) >= MAX_UNFINISHED)
-        throw conflict('too_many_reports', `${MAX_UNFINISHED} reports are not finished yet. Wait for some of them.`);
+        throw conflict('too_many_reports', { max: MAX_UNFINISHED });
       const request = { ...options, customerId, ...period.value, scheduleId: null };
       return this.enqueue(tx, caller.actor, request, caller.newResourceId ?? randomUUIDv7());
     });

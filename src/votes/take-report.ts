@@ -86,6 +86,6 @@ export class TakeReport {
     const token = await this.tokens.find(this.database.read, onlyCustomer(agent.customerId), agent.tokenId);
     if (token) return this.count('replayed');
     this.agents.forget(agent);
-    throw unauthenticated('token_invalid', 'The token of this agent was revoked.');
+    throw unauthenticated('token_invalid', { reason: 'agent-revoked' });
   }
 }

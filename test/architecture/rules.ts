@@ -266,10 +266,11 @@ export const HOUSE_RULES: readonly HouseRule[] = [
         ? []
         : places(
             file,
-            /new Problem\(|\bHttpStatus\b|\bHttpCode\b|\w+Exception\(|\.(status|sendStatus|writeHead)\(\s*\d/,
+            /new Problem\(|\bhttpProblem\(|\bHttpStatus\b|\bHttpCode\b|\w+Exception\(|\.(status|sendStatus|writeHead)\(\s*\d/,
           ),
     wouldBreak: [
       { path: 'src/access/a.ts', text: `throw new Problem(403, 'forbidden', 'No.');` },
+      { path: 'src/access/a.ts', text: `throw httpProblem(403, 'cross_site');` },
       { path: 'src/access/a.ts', text: `throw new NotFoundException();` },
       { path: 'src/access/a.filter.ts', text: `response.status(404).end();` },
     ],

@@ -40,6 +40,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
     intro: 'If the service does not understand one line of an output, it uses none of it. `params` says which line.',
   },
   CERTIFICATES: { title: 'Certificates' },
+  ISSUING: { title: 'Issuing a certificate' },
   KEYS: { title: 'Keys' },
   REVOCATION: { title: 'Revocation', intro: 'See [revocation.md](../revocation.md).' },
   AGENTS: { title: 'Agents', intro: 'See [agent.md](../agent.md).' },
@@ -68,21 +69,16 @@ export const anchorOf = (heading: string): string =>
     .replace(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-');
 
-const rowOf = ({ status, remedy, see = [] }: Declaration, codes: readonly string[]): string => {
-  const names = codes.map((code) => `\`${code}\``).join(', ');
+/** All of a row that follows its codes. Codes for which this is the same share the row. */
+const restOfRow = ({ status, remedy, see = [] }: Declaration): string => {
   const links = see.map((page) => `[${page}](../${page})`).join(' and ');
   const advice = links ? `${remedy} See ${links}.` : remedy;
-  return `| ${names}${status ? ` (${status})` : ''} | ${advice.replaceAll('|', '\\|')} |`;
+  return `${status ? ` (${status})` : ''} | ${advice.replaceAll('|', '\\|')} |`;
 };
 
 const tableOf = (declarations: Declarations): string => {
-  const shared = Map.groupBy(Object.entries(declarations), ([, declaration]) => declaration);
-  const rows = [...shared].map(([declaration, entries]) =>
-    rowOf(
-      declaration,
-      entries.map(([code]) => code),
-    ),
-  );
+  const shared = Map.groupBy(Object.entries(declarations), ([, declaration]) => restOfRow(declaration));
+  const rows = [...shared].map(([rest, entries]) => `| ${entries.map(([code]) => `\`${code}\``).join(', ')}${rest}`);
   return ['| code | what to do |', '|---|---|', ...rows].join('\n');
 };
 

@@ -37,11 +37,7 @@ export class DecideApproval {
    */
   async approve(caller: Caller, id: string): Promise<Approval> {
     const asked = await this.demand(caller, id);
-    if (!areTwoPeople(asked.askedBy.bearer, caller.bearer))
-      throw forbidden(
-        'same_person',
-        'You cannot approve your own request, nor can a token that the same person created or rotated.',
-      );
+    if (!areTwoPeople(asked.askedBy.bearer, caller.bearer)) throw forbidden('same_person');
     const wasApproved = asked.state === 'approved' && asked.resultId === null;
     if (wasApproved && (await this.isBegun(asked))) return this.noteBegun(asked);
     this.demandOpen(wasApproved ? { ...asked, state: 'awaiting' } : asked);
@@ -88,8 +84,8 @@ export class DecideApproval {
 
   private demandOpen({ state, expiresAt }: Approval): void {
     const now = stateAt(state, expiresAt, this.clock.now());
-    if (now === 'expired') throw conflict('approval_expired', 'This approval has expired. Request the change again.');
-    if (now !== 'awaiting') throw conflict('approval_decided', `This approval has already been decided: it is ${now}.`);
+    if (now === 'expired') throw conflict('approval_expired');
+    if (now !== 'awaiting') throw conflict('approval_decided', { state: now });
   }
 
   /** A request is void once its requester's token has ended or the requester is blocked. */
@@ -98,8 +94,7 @@ export class DecideApproval {
       subject === undefined
         ? await this.isValid(tokenId)
         : !(await this.refusedSubjects.has(this.database.read, tokenId));
-    if (!hasAccess)
-      throw conflict('asker_gone', 'The person who requested this no longer has access. Request the change again.');
+    if (!hasAccess) throw conflict('asker_gone');
   }
 
   private async isValid(tokenId: string): Promise<boolean> {
@@ -116,8 +111,7 @@ export class DecideApproval {
   private save(caller: Caller | null, before: Approval, state: ApprovalState, outcome: Outcome): Promise<Approval> {
     const after: Approval = { ...before, ...outcome, state, version: before.version + 1 };
     return this.database.write(async (tx) => {
-      if (!(await this.approvals.update(tx, after, before.version)))
-        throw conflict('approval_decided', 'Somebody else has just decided this approval. Read it again.');
+      if (!(await this.approvals.update(tx, after, before.version))) throw conflict('approval_decided');
       if (caller) {
         const { id: approvalId, kind: approvalKind, subject, digest, reason, finding, customerId } = after;
         await this.audit.record(tx, caller.actor, customerId, {

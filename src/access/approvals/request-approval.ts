@@ -78,6 +78,6 @@ export class RequestApproval {
 /** @throws a problem: 403 for the service itself, which is not a person */
 export const partyOf = ({ actor, bearer, scopes, scope }: Caller): Party => {
   if (actor.kind !== 'token')
-    throw forbidden('forbidden', 'Only callers with a token can request or decide approvals.');
+    throw forbidden('forbidden', { detail: 'Only callers with a token can request or decide approvals.' });
   return { actor, bearer, scopes, customerId: customerOf(scope) };
 };

@@ -43,9 +43,8 @@ export class WaiveApprovals implements ApprovableChange, OnModuleInit {
     const customer = await this.customers.find(this.database.read, caller.scope, customerId);
     if (!customer) throw notFound('customer');
     if (caller.scope.kind === 'customer')
-      throw forbidden('forbidden', 'A customer’s token can switch approvals on, but not off.');
-    if (!customer.requiresApproval)
-      throw conflict('approvals_not_required', 'This customer does not require approvals.');
+      throw forbidden('forbidden', { detail: 'A customer’s token can switch approvals on, but not off.' });
+    if (!customer.requiresApproval) throw conflict('approvals_not_required');
     const plan = { customerId, requiresApproval: false };
     return this.approvals.ask(caller, {
       id: this.approvals.idFor(caller),

@@ -34,21 +34,10 @@ const findingsOf = ({ id, role, sealed }: SealingKeyState): readonly Finding[] =
   const params = { keyId: id, sealed };
   switch (role) {
     case 'opens':
-      return [
-        warning('kek_still_needed', 'kek', `Keep key ${id} in the key file: ${sealed} secrets still need it.`, params),
-      ];
+      return [warning('kek_still_needed', 'kek', params)];
     case 'forgotten':
-      return [
-        error('kek_forgotten', 'kek', `Put key ${id} back into the key file: ${sealed} secrets still need it.`, params),
-      ];
+      return [error('kek_forgotten', 'kek', params)];
     case 'missing':
-      return [
-        error(
-          'kek_missing',
-          'kek',
-          `Key ${id} is missing, so ${sealed} secrets cannot be decrypted. Restore it to the key file.`,
-          params,
-        ),
-      ];
+      return [error('kek_missing', 'kek', params)];
   }
 };

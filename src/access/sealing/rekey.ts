@@ -41,14 +41,10 @@ export class Rekey {
   /** @throws a problem, with nothing changed: 403 for a customer's token, `kek_file_unusable`, `kek_not_everywhere` */
   async run(caller: Caller): Promise<Rekeyed> {
     if (caller.scope.kind === 'customer')
-      throw forbidden('forbidden', 'A customer’s token cannot change the sealing of all secrets.');
+      throw forbidden('forbidden', { detail: 'A customer’s token cannot change the sealing of all secrets.' });
     const refreshed = this.keyring.refresh();
     if (!refreshed.ok)
-      throw conflict(
-        'kek_file_unusable',
-        refreshed.findings[0]?.message ?? 'The key file cannot be used.',
-        refreshed.findings,
-      );
+      throw conflict('kek_file_unusable', { cause: refreshed.findings[0]?.message }).withFindings(refreshed.findings);
     await this.demandEverywhere(this.keyring.current.id);
     const before = await this.sealing.run();
     await this.record(caller, { kind: 'sealing.rekey-begun', data: { keyId: before.keyId, left: leftOf(before) } });
@@ -71,10 +67,7 @@ export class Rekey {
     const lacking = await this.shared.lacking(keyId);
     if (lacking.length === 0) return;
     const hosts = lacking.join(', ');
-    throw conflict(
-      'kek_not_everywhere',
-      `The service on ${hosts} does not have key ${keyId}, and could no longer read any secret. Add the key to its key file, and try again in a minute.`,
-    );
+    throw conflict('kek_not_everywhere', { hosts, keyId });
   }
 
   private async rekey(column: SealedColumn): Promise<Progress> {

@@ -25,7 +25,7 @@ export class SealingController {
   @Answers(200, 'The key-encryption keys, and how many secrets need each.', sealingSchema)
   one(@TheCaller() { scope }: Caller) {
     if (scope.kind === 'customer')
-      throw forbidden('forbidden', 'A customer’s token cannot see how secrets are sealed.');
+      throw forbidden('forbidden', { detail: 'A customer’s token cannot see how secrets are sealed.' });
     return this.readSealing.run();
   }
 

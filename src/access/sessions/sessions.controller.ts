@@ -79,10 +79,9 @@ export class SessionsController {
     const attempt = attemptSchema.safeParse(parseJson(kept)).data;
     response.clearCookie(ATTEMPT_COOKIE, this.attemptOptions(request));
     try {
-      if (!attempt || attempt.state !== state)
-        throw unauthenticated('sign_in_expired', 'This browser did not begin this sign-in, or it took too long.');
+      if (!attempt || attempt.state !== state) throw unauthenticated('sign_in_expired');
       const tokens = typeof code === 'string' ? await flow.redeem(attempt, this.callbackUrl(request), code) : null;
-      if (tokens === null) throw unauthenticated('sign_in_refused', 'The identity provider refused the sign-in.');
+      if (tokens === null) throw unauthenticated('sign_in_refused');
       this.hand(request, response, await this.sessions.openAs(await this.oidc.signedIn(tokens, attempt.nonce)));
       response.redirect(attempt.to);
     } catch (thrown) {

@@ -47,7 +47,7 @@ export class Sessions {
     const find = () => this.sessions.find(this.database.read, hashToken(cookie), this.clock.now());
     const session = await find();
     const identity = session && (await this.behind(session));
-    if (!identity) throw unauthenticated('session_ended', 'Your session has ended. Sign in again.');
+    if (!identity) throw unauthenticated('session_ended');
     return { ...identity, isStillValid: async () => (await find()) !== null && identity.isStillValid() };
   }
 

@@ -61,12 +61,9 @@ export class CallWebhook {
   }
 
   private outcomeOf(webhook: Webhook, answer: WebhookAnswer, { url, credential }: Destination): CallOutcome {
-    if (answer.kind === 'timeout')
-      return unanswered(error('webhook_timeout', webhook.name, 'The receiver did not answer within 15 s.'));
-    if (answer.kind === 'unreached') {
-      const message = `The connection failed: ${answer.code}.`;
-      return unanswered(error('webhook_unreached', webhook.name, message, { cause: answer.code }));
-    }
+    if (answer.kind === 'timeout') return unanswered(error('webhook_timeout', webhook.name));
+    if (answer.kind === 'unreached')
+      return unanswered(error('webhook_unreached', webhook.name, { cause: answer.code }));
     const { status, body, retryAfter } = answer;
     const cleaned = withoutCredential(body, credential);
     // Before the URL is masked, because the link to a ticket may share a part of it.
@@ -78,4 +75,4 @@ export class CallWebhook {
 }
 
 const failed = ({ findings: [finding] }: { readonly findings: readonly Finding[] }): AttemptOutcome =>
-  unanswered(finding ?? error('webhook_unreached', 'webhook', 'The delivery failed for an unknown reason.'));
+  unanswered(finding ?? error('webhook_unreached', 'webhook'));

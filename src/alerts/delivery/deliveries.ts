@@ -74,8 +74,7 @@ export class Deliveries {
     await this.database.write(async (tx) => {
       const delivery = await this.deliveries.find(tx, target.id, id);
       if (!delivery) throw notFound('delivery');
-      if (delivery.state === 'pending')
-        throw conflict('delivery_pending', 'This delivery is still pending. nextAttemptAt says when it is retried.');
+      if (delivery.state === 'pending') throw conflict('delivery_pending');
       await this.countRequest(tx, caller, target);
       const now = this.clock.now();
       await this.deliveries.restart(tx, delivery, now, plus(now, TRIED_FOR_MS));

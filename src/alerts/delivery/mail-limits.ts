@@ -21,13 +21,13 @@ export class MailLimits {
   async countRequest(tx: Transaction, { scope }: Caller, kind: Exclude<UsageKind, 'mails'>): Promise<void> {
     const until = scope.kind === 'customer' ? await this.take(tx, scope.customerId, kind) : null;
     if (until === null) return;
-    throw tooOften('mail_limit_reached', limitText(kind, until), (until - this.clock.now()) / SECOND_MS);
+    throw tooOften('mail_limit_reached', (until - this.clock.now()) / SECOND_MS, limitOf(kind, until));
   }
 
   /** @returns why the mail must not be sent; null if it was counted */
   async countMail(customerId: string, address: string): Promise<Finding | null> {
     const until = await this.database.write((tx) => this.take(tx, customerId, 'mails'));
-    return until === null ? null : error('mail_limit_reached', address, limitText('mails', until));
+    return until === null ? null : error('mail_limit_reached', address, limitOf('mails', until));
   }
 
   /** @returns when the limit is reset, if it is used up; otherwise null */
@@ -41,7 +41,7 @@ export class MailLimits {
   }
 }
 
-const limitText = (kind: UsageKind, until: Instant): string => {
+const limitOf = (kind: UsageKind, until: Instant) => {
   const { limit, what } = DAILY_LIMITS[kind];
-  return `A customer is limited to ${limit} ${what} a day. More are possible from ${iso(until)}.`;
+  return { limit, what, until: iso(until) };
 };

@@ -42,8 +42,7 @@ export class MailRecipients {
     { address, events, language, customerId: asked }: NewMailRecipient,
   ): Promise<MailRecipient> {
     const customerId = ownerFor(caller, asked);
-    if (!this.mailer.isConfigured)
-      throw conflict('mail_not_configured', 'No mail server is configured. Set UMPIRE_SMTP_URL and UMPIRE_MAIL_FROM.');
+    if (!this.mailer.isConfigured) throw conflict('mail_not_configured');
     const recipient: MailRecipient = {
       id: randomUUIDv7(),
       address,
@@ -82,7 +81,6 @@ export class MailRecipients {
     // First, because its lock keeps two requests from both taking the last place.
     await this.limits.countRequest(tx, caller, 'recipients');
     if ((await this.recipients.countOf(tx, caller.scope.customerId)) < MAX_RECIPIENTS) return;
-    const message = `A customer can have at most ${MAX_RECIPIENTS} mail recipients. Delete one, or use a mailing list.`;
-    throw conflict('too_many_recipients', message);
+    throw conflict('too_many_recipients', { max: MAX_RECIPIENTS });
   }
 }

@@ -42,16 +42,13 @@ export class SendToMailbox {
     if (overLimit) return { ...unanswered(overLimit), retry: 'never' };
     const attachments = await this.attachments.of(notice.event, notice.data);
     const answer = await this.mailer.send({ to, ...wordsOf(notice, recipient.language), id, attachments }, signal);
-    if (answer === null) return unanswered(error('mail_not_configured', to, 'UMPIRE_SMTP_URL is not set.'));
-    if (answer.kind === 'unreached') {
-      const message = `The connection to the mail server failed: ${answer.code}.`;
-      return unanswered(error('mail_unreached', to, message, { cause: answer.code }));
-    }
+    if (answer === null) return unanswered(error('mail_not_configured', to));
+    if (answer.kind === 'unreached') return unanswered(error('mail_unreached', to, { cause: answer.code }));
     if (answer.kind === 'taken') {
       return { status: 250, answer: answer.reply, finding: null, retryAfterMs: null, retry: 'later' };
     }
     const { status, reply, forGood } = answer;
-    const finding = error('mail_refused', to, `The mail server answered ${status}.`, { status });
+    const finding = error('mail_refused', to, { status });
     const retry = isBusyReply(status) ? 'after-pause' : forGood ? 'never' : 'later';
     return { status, answer: reply, finding, retryAfterMs: null, retry };
   }

@@ -115,8 +115,7 @@ export class Webhooks {
       const { name = before.name, events = before.events, state = before.state } = change;
       const { format = before.format, options = format === before.format ? before.options : {} } = change;
       const receiver = { url: newUrl ?? before.url, format, options };
-      if (receiver.url === '')
-        throw invalid('invalid_webhook_url', 'The stored URL cannot be decrypted. Send it again.');
+      if (receiver.url === '') throw invalid('invalid_webhook_url');
       const credential = change.credential === undefined ? this.keptCredential(before, receiver) : change.credential;
       demandWorkable(receiver, credential);
       if (!isSameReceiver(before, receiver)) await this.forgetReceiver.run(tx, id);
@@ -159,9 +158,10 @@ export class Webhooks {
     const webhook = await this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
       const columns = this.secrets.replaced(before, secret, overlapHours);
-      if (!columns.ok) throw conflict('webhook_secret_unreadable', UNREADABLE, columns.findings);
+      if (!columns.ok) throw conflict('webhook_secret_unreadable').withFindings(columns.findings);
       const after = { ...before, ...columns.value, version: before.version + 1, updatedAt: this.clock.now() };
-      if (!(await this.webhooks.update(tx, rowOf(after), before.version))) throw conflict('changed_meanwhile', CHANGED);
+      if (!(await this.webhooks.update(tx, rowOf(after), before.version)))
+        throw conflict('changed_meanwhile', { reason: 'webhook-changed' });
       await this.record(tx, caller, 'webhook.secret-rotated', after);
       return after;
     });
@@ -178,7 +178,7 @@ export class Webhooks {
     const kept = this.secrets.credentialOf(before);
     const isSame = isSameReceiver(before, after) && isDeepStrictEqual(before.options.template, after.options.template);
     if (kept.ok && (kept.value === null || isSame)) return kept.value?.reveal() ?? null;
-    throw invalid('invalid_webhook_format', 'Send the credential again, or null to remove it.');
+    throw invalid('invalid_webhook_format', { detail: 'Send the credential again, or null to remove it.' });
   }
 
   /** Reports at once what would fail at the first delivery. Each delivery checks again, because DNS answers change. */
@@ -193,10 +193,7 @@ export class Webhooks {
   private async demandRoom(tx: Transaction, { scope }: Caller, customerId: string): Promise<void> {
     if (!(await this.customers.find(tx, scope, customerId))) throw notFound('customer');
     if ((await this.webhooks.countOf(tx, customerId)) >= MAX_PER_CUSTOMER)
-      throw conflict(
-        'too_many_webhooks',
-        `A customer can have at most ${MAX_PER_CUSTOMER} webhooks, including those that the provider has added for it. Delete one first.`,
-      );
+      throw conflict('too_many_webhooks', { max: MAX_PER_CUSTOMER });
   }
 
   private record(
@@ -218,7 +215,7 @@ const isSameReceiver = (a: Receiver, b: Receiver): boolean =>
 
 const demandWorkable = ({ format, ...receiver }: Receiver, credential: string | null): void => {
   const flaw = flawIn(format, { ...receiver, credential });
-  if (flaw !== null) throw invalid('invalid_webhook_format', flaw);
+  if (flaw !== null) throw invalid('invalid_webhook_format', { detail: flaw });
 };
 
 /** The host alone: the path of a webhook's URL is often a secret. */
@@ -227,10 +224,6 @@ export const auditedWebhook = ({ id: webhookId, name, url }: WebhookWithUrl) => 
   name,
   host: URL.parse(url)?.hostname ?? '',
 });
-
-const UNREADABLE =
-  'The current secret cannot be decrypted, so it cannot keep signing beside a new one. Repeat the request with overlapHours 0.';
-const CHANGED = 'The webhook was changed at the same moment. Repeat the request.';
 
 const unusable = (findings: readonly Finding[]): Refusal => {
   const [first] = findings;

@@ -64,7 +64,9 @@ export class Incidents implements OnModuleInit {
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
       if (!covers(caller.scope, before.customerId))
-        throw forbidden('forbidden', 'This incident is the provider’s, so only the provider can change it.');
+        throw forbidden('forbidden', {
+          detail: 'This incident is the provider’s, so only the provider can change it.',
+        });
       demandMatch(ifMatch, before.version);
       const notes = notesOf(change, caller.actor, this.clock.now());
       const after = { ...before, ...notes, version: before.version + 1 };

@@ -47,43 +47,17 @@ export const soonFrom = ({ notBefore, notAfter }: Validity, windowMs: number = (
   plus(notAfter, -Math.min(SOON_MS, windowMs / 4));
 
 const expired = ({ host, serial, notAfter }: InstalledCertificate, hasVote: boolean | null): Finding =>
-  error(
-    'certificate_expired',
-    host,
-    `The certificate of ${host} expired at ${iso(notAfter)}. ${
-      hasVote === true ? 'The vote will be lost at the next reconnect.' : 'qnetd will refuse it at the next handshake.'
-    } Rotate it while the host is still connected. Restart nothing before that.`,
-    { serial, notAfter: iso(notAfter) },
-  );
+  error('certificate_expired', host, { serial, notAfter: iso(notAfter), detail: { hasVote: hasVote === true } });
 
-const endsSoon = ({ host, serial, notAfter }: InstalledCertificate, renewal: KnownRenewal | null): Finding => {
-  const stuck = renewal?.finding
-    ? `The last rotation failed: ${renewal.finding.message}`
-    : '"umpire certificates" says why.';
-  const message = `The certificate of ${host} expires at ${iso(notAfter)} and has not been renewed. ${stuck}`;
-  return warning('certificate_ends_soon', host, message, { serial, notAfter: iso(notAfter) });
-};
+const endsSoon = ({ host, serial, notAfter }: InstalledCertificate, renewal: KnownRenewal | null): Finding =>
+  warning('certificate_ends_soon', host, { serial, notAfter: iso(notAfter), detail: renewal?.finding?.message });
 
 /** Each cause has its own remedy. */
 const refusal = ({ address, cause, since }: RefusedNode): Finding => {
-  const refused = 'qnetd will refuse it at the next handshake.';
-  if (cause === 'revoked')
-    return error(
-      'revoked_but_connected',
-      address,
-      `${address} is connected, but its certificate was revoked: ${refused} If the node should keep its vote, rotate the certificates of its cluster. Otherwise shut it down or block its access to the arbiter.`,
-    );
+  if (cause === 'revoked') return error('revoked_but_connected', address);
   return since === null
-    ? error(
-        'ca_trust_taken',
-        address,
-        `${address} is connected, but its CA is no longer trusted in the arbiter's database: ${refused} Restore the trust with a trust-ca job for the arbiter. Restart neither qnetd nor qdevice before that.`,
-      )
-    : error(
-        'latent_expiry',
-        address,
-        `${address} is connected, but the arbiter has not trusted its CA since ${iso(since)}: ${refused} Umpire has requested a new certificate. Restart neither qnetd nor qdevice before it is installed.`,
-      );
+    ? error('ca_trust_taken', address)
+    : error('latent_expiry', address, { detail: { since: iso(since) } });
 };
 
 export const certificateSymptoms = (

@@ -38,9 +38,10 @@ export class HearTickets {
     const webhook = await this.webhooks.find(this.database.read, EVERYTHING, webhookId);
     const secrets = webhook?.state === 'active' ? this.secrets.signing(webhook) : null;
     if (!webhook || !secrets?.ok || !secrets.value.some((secret) => knowsSecret(proof, secret)))
-      throw unauthenticated('webhook_secret_wrong', 'Send the secret of an active webhook as a bearer token.');
+      throw unauthenticated('webhook_secret_wrong');
     const news = ticketNewsIn(body);
-    if (!news) throw invalid('invalid_request', 'ticket.id must be a number, or a text of at most 100 characters.');
+    if (!news)
+      throw invalid('invalid_request', { detail: 'ticket.id must be a number, or a text of at most 100 characters.' });
     await this.database.write(async (tx) => {
       const now = this.clock.now();
       const keys = body.dedupKey ? [body.dedupKey] : await this.tickets.problemsOn(tx, webhookId, news.foreignId);

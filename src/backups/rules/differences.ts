@@ -4,18 +4,13 @@ import { quoted } from '../../kernel/shell-word.ts';
 const COMPARE_AGAIN = '"umpire api POST restore"';
 
 /** Something that the records now have as the hosts have it. */
-export const adopted = (subject: string, what: string): Finding => info('restore_adopted', subject, what);
+export const adopted = (subject: string, what: string): Finding => info('restore_adopted', subject, { detail: what });
 
 /** Something that the service cannot adopt by itself. */
-export const differs = (subject: string, what: string): Finding => error('restore_differs', subject, what);
+export const differs = (subject: string, what: string): Finding => error('restore_differs', subject, { detail: what });
 
 export const notCompared = (subject: string, cause: Finding | undefined): Finding =>
-  error(
-    'restore_not_compared',
-    subject,
-    `${subject} could not be compared, so its records may be out of date. ${cause?.message ?? 'See the log of the service.'}`,
-    { cause: cause?.code ?? '' },
-  );
+  error('restore_not_compared', subject, { cause: cause?.code ?? '', detail: cause?.message });
 
 /** The arbiter was rebuilt on a host whose key nobody has confirmed to this database. @param key null if the host does not answer */
 export const unknownHost = (arbiter: { id: string; name: string }, address: string, key: string | null): Finding => {
@@ -39,12 +34,7 @@ export const leftBehind = (cluster: { id: string; name: string }, address: strin
   );
 
 export const jobFromBackup = (kind: string, jobId: string): Finding =>
-  warning(
-    'job_from_backup',
-    jobId,
-    `This ${kind} job had not ended when the backup was made, and was cancelled without touching a host. Check its target with "umpire reconcile" or its conformance.`,
-    { jobId },
-  );
+  warning('job_from_backup', jobId, { jobId, kind });
 
 export const campaignFromBackup = (campaignId: string): Finding =>
   warning('campaign_from_backup', campaignId, { campaignId });
@@ -59,5 +49,5 @@ export const listed = (findings: readonly Finding[]): readonly Finding[] =>
     ? findings
     : [
         ...findings.slice(0, MAX_LISTED - 1),
-        warning('restore_list_cut', 'service', `${findings.length - MAX_LISTED + 1} more are not listed.`),
+        warning('restore_list_cut', 'service', { more: findings.length - MAX_LISTED + 1 }),
       ];

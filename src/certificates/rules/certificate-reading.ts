@@ -45,7 +45,7 @@ export const readCertificate = (der: Uint8Array, subject: string): Result<Certif
     return succeed(certificate(der));
   } catch (thrown) {
     if (!(thrown instanceof DerError)) throw thrown;
-    return fail(error('certificate_unreadable', subject, `This is not a valid DER certificate: ${thrown.message}.`));
+    return fail(error('certificate_unreadable', subject, { detail: thrown.message }));
   }
 };
 

@@ -19,8 +19,7 @@ export const readInstalledList = (text: string, subject: string): Result<Install
   if (printed === '') return succeed({ number: 0, serials: [], database: null });
   const proof = printed.indexOf(PROOF);
   const list = proof === -1 ? printed : printed.slice(0, proof);
-  if (!LIST.test(list))
-    return fail(error('crl_not_read', subject, `The revocation list on ${subject} cannot be read.`));
+  if (!LIST.test(list)) return fail(error('crl_not_read', subject));
   const [number, ...serials] = list.split('\n');
   return succeed({
     number: Number(number),

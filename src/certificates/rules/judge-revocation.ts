@@ -16,17 +16,10 @@ export const judgeRevocation = (
   { purpose, state, serial, notAfter }: RevocableCertificate,
   now: Instant,
 ): Finding | null => {
-  if (purpose !== 'client')
-    return error(
-      'certificate_not_revocable',
-      serial,
-      'A qnetd certificate cannot be revoked, because nodes do not read revocation lists. Rotate the arbiter’s certificate instead.',
-    );
-  if (state === 'revoked')
-    return info('already_revoked', serial, 'This certificate is already revoked. There is nothing to do.');
-  if (NOT_IN_USE.includes(state))
-    return error('certificate_not_revocable', serial, `This certificate is ${state}, so nobody can use it.`);
+  if (purpose !== 'client') return error('certificate_not_revocable', serial, { reason: 'server-certificate' });
+  if (state === 'revoked') return info('already_revoked', serial);
+  if (NOT_IN_USE.includes(state)) return error('certificate_not_revocable', serial, { reason: 'unusable', state });
   return notAfter !== null && notAfter <= now
-    ? error('certificate_not_revocable', serial, `This certificate expired at ${iso(notAfter)}.`)
+    ? error('certificate_not_revocable', serial, { reason: 'expired', notAfter: iso(notAfter) })
     : null;
 };

@@ -33,9 +33,8 @@ export interface LintCase {
 }
 
 interface Lint {
-  readonly code: FindingCode;
+  readonly code: Extract<FindingCode, `lint_${string}`>;
   readonly holds: (certificate: LintCase) => boolean;
-  readonly broken: string;
 }
 
 const isOneCommonName = (name: NameReading, text: string): boolean =>
@@ -48,47 +47,40 @@ const sameValidity = (a: Validity, b: Validity): boolean => a.notBefore === b.no
 
 /** What must be true of every certificate before it is handed out. `profile.ts` gives the reasons. */
 const lints: readonly Lint[] = [
-  { code: 'lint_version', holds: ({ reading }) => reading.version === 3, broken: 'Its version is not 3.' },
+  { code: 'lint_version', holds: ({ reading }) => reading.version === 3 },
   {
     code: 'lint_serial',
     holds: ({ reading, order }) => reading.serial === order.serial,
-    broken: 'Its serial number is not the recorded one.',
   },
   {
     code: 'lint_signature_algorithm',
     holds: ({ reading, issuer }) =>
       reading.signatureAlgorithm === issuer.signatureAlgorithm &&
       reading.outerSignatureAlgorithm === issuer.signatureAlgorithm,
-    broken: 'It is not signed with the algorithm of its CA.',
   },
   {
     code: 'lint_issuer',
     holds: ({ reading, issuer }) => sameBytes(reading.issuer.der, issuer.nameDer),
-    broken: 'Its issuer is not the subject of its CA, byte for byte.',
   },
   {
     code: 'lint_subject',
     holds: ({ reading, witness, order }) =>
       isOneCommonName(reading.subject, order.commonName) && witness.subject === `CN=${order.commonName}`,
-    broken: 'Its subject is not the ordered common name.',
   },
   {
     code: 'lint_validity',
     holds: ({ reading, witness, order }) =>
       sameValidity(reading.validity, order.validity) && sameValidity(witness.validity, order.validity),
-    broken: 'Its validity is not the recorded one.',
   },
   {
     code: 'lint_public_key',
     holds: ({ reading, order }) => sameBytes(reading.spki, order.key.spki),
-    broken: 'Its public key is not the requested one.',
   },
   {
     code: 'lint_key_usage',
     holds: ({ reading: { extensions }, order, profile }) =>
       extensions.keyUsage?.critical === true &&
       sameList(extensions.keyUsage.usages, keyUsages(profile.kind, order.key.family)),
-    broken: 'Its key usage is not critical, or differs from its profile.',
   },
   {
     code: 'lint_extended_key_usage',
@@ -96,7 +88,6 @@ const lints: readonly Lint[] = [
       profile.extendedKeyUsage === null
         ? extensions.extendedKeyUsage === null
         : sameList(extensions.extendedKeyUsage?.purposes ?? [], [profile.extendedKeyUsage]),
-    broken: 'Its extended key usage differs from its profile.',
   },
   {
     code: 'lint_basic_constraints',
@@ -105,12 +96,10 @@ const lints: readonly Lint[] = [
       if (profile.kind !== 'ca') return constraints === null;
       return constraints?.critical === true && constraints.isCa && constraints.pathLength === 0;
     },
-    broken: 'Its basic constraints differ from its profile.',
   },
   {
     code: 'lint_subject_key_id',
     holds: ({ reading, order }) => reading.extensions.subjectKeyId?.keyId === order.key.keyId,
-    broken: 'Its subject key identifier does not match its key.',
   },
   {
     code: 'lint_authority_key_id',
@@ -118,13 +107,11 @@ const lints: readonly Lint[] = [
       profile.kind === 'ca'
         ? extensions.authorityKeyId === null
         : extensions.authorityKeyId?.keyId === issuer.subjectKeyId,
-    broken: 'Its authority key identifier does not match its CA.',
   },
   {
     // A SAN would override the CN in NSS (CERT_VerifyCertName), and an unknown critical extension is refused.
     code: 'lint_other_extensions',
     holds: ({ reading }) => reading.extensions.others.length === 0,
-    broken: 'It has an extension that no profile allows.',
   },
 ];
 
@@ -135,7 +122,5 @@ const lints: readonly Lint[] = [
 export const lintCertificate = (certificate: LintCase): readonly Finding[] => {
   const { commonName, serial } = certificate.order;
   const failed = lints.filter(({ holds }) => !holds(certificate));
-  return failed.map(({ code, broken }) =>
-    error(code, commonName, `The certificate does not match its order and was discarded. ${broken}`, { serial }),
-  );
+  return failed.map(({ code }) => error(code, commonName, { serial }));
 };

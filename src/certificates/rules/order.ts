@@ -1,5 +1,4 @@
 import { error, type Finding } from '../../kernel/finding.ts';
-import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { iso } from '../../kernel/time.ts';
 import type { KeyFamily, Profile } from './profile.ts';
 import type { SerialNumber } from './serial.ts';
@@ -30,23 +29,14 @@ export interface CertificateOrder {
  */
 export const judgeOrder = (order: CertificateOrder, profile: Profile, issuer: Validity | null): readonly Finding[] => {
   const { notBefore, notAfter } = order.validity;
+  const { commonName, serial } = order;
+  const params = { notBefore: iso(notBefore), notAfter: iso(notAfter), serial };
   const refusals: Finding[] = [];
-  const refuse = (code: FindingCode, message: string): void => {
-    const params = { notBefore: iso(notBefore), notAfter: iso(notAfter), serial: order.serial };
-    refusals.push(error(code, order.commonName, message, params));
-  };
-  if (notAfter <= notBefore) refuse('order_validity_empty', 'The certificate would expire before it becomes valid.');
-  if (notAfter - notBefore > profile.lifetimeMs) {
-    refuse('order_validity_too_long', 'The certificate would be valid for longer than its profile allows.');
-  }
-  if (issuer !== null && (notBefore < issuer.notBefore || notAfter > issuer.notAfter)) {
-    refuse('order_outlives_issuer', 'The certificate would be valid at a time when its CA is not.');
-  }
-  if ((order.commonName === SERVER_COMMON_NAME) !== (profile.kind === 'server')) {
-    refuse(
-      'order_name_refused',
-      `A server certificate must be named "${SERVER_COMMON_NAME}", and no other certificate can be.`,
-    );
-  }
+  if (notAfter <= notBefore) refusals.push(error('order_validity_empty', commonName, params));
+  if (notAfter - notBefore > profile.lifetimeMs) refusals.push(error('order_validity_too_long', commonName, params));
+  if (issuer !== null && (notBefore < issuer.notBefore || notAfter > issuer.notAfter))
+    refusals.push(error('order_outlives_issuer', commonName, params));
+  if ((commonName === SERVER_COMMON_NAME) !== (profile.kind === 'server'))
+    refusals.push(error('order_name_refused', commonName, { ...params, serverName: SERVER_COMMON_NAME }));
   return refusals;
 };

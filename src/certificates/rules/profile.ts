@@ -58,16 +58,12 @@ const BACKDATED_PART = 1 / 12;
 export const certificateProfile = ({ kind, validityMinutes }: ProfileConfig): Result<Profile> => {
   const { validityMinutes: bounds, extendedKeyUsage } = rules[kind];
   const { min, max } = bounds;
-  if (!Number.isInteger(validityMinutes) || validityMinutes < min || validityMinutes > max) {
-    const message = `The validity of a ${kind} certificate must be ${inWords(min)} to ${inWords(max)}, in whole minutes.`;
-    return fail(error('invalid_validity', kind, message, { validityMinutes, min, max }));
-  }
+  if (!Number.isInteger(validityMinutes) || validityMinutes < min || validityMinutes > max)
+    return fail(error('invalid_validity', kind, { validityMinutes, min, max }));
   const lifetimeMs = validityMinutes * MINUTE_MS;
   const backdateMs = Math.min(BACKDATE_MS, lifetimeMs * BACKDATED_PART);
   return succeed({ kind, lifetimeMs, backdateMs, extendedKeyUsage } as Profile);
 };
-
-const inWords = (minutes: number): string => (minutes < DAY ? `${minutes / HOUR} hour` : `${minutes / DAY} days`);
 
 /** The default validity in minutes: CA 10 years, server 825 days, client a year. */
 export const usualValidityMinutes = (kind: CertificateKind): number => rules[kind].validityMinutes.usual;

@@ -1,5 +1,5 @@
 import { error, type Finding } from '../../kernel/finding.ts';
-import type { FindingCode } from '../../kernel/findings/catalogue.ts';
+import type { REFUSED_KEYS } from '../../kernel/findings/issuing.ts';
 
 /** A parsed public key. Curves have OpenSSL's names. */
 export type PublicKeyReading =
@@ -19,9 +19,8 @@ export interface PresentedRequest {
 export const MAX_REQUEST_BYTES = 16 * 1_024;
 
 interface KeyRule {
-  readonly code: FindingCode;
+  readonly code: keyof typeof REFUSED_KEYS;
   readonly allows: (key: PublicKeyReading) => boolean;
-  readonly refusal: string;
 }
 
 const CURVES: readonly string[] = ['prime256v1', 'secp384r1'];
@@ -33,40 +32,33 @@ const keyRules: readonly KeyRule[] = [
   {
     code: 'key_kind_refused',
     allows: (key) => key.kind !== 'other',
-    refusal: 'The key is neither RSA nor ECDSA. Create it with `certutil -R`, or with `certutil -R -k ec -q nistp256`.',
   },
   {
     code: 'curve_refused',
     allows: (key) => key.kind !== 'ec' || CURVES.includes(key.curve),
-    refusal: 'The elliptic curve is neither P-256 nor P-384.',
   },
   {
     // RFC 5480, 2.2: the form that every implementation must support, and that NSS writes.
     code: 'point_compressed',
     allows: (key) => key.kind !== 'ec' || key.pointIsUncompressed,
-    refusal: 'The elliptic-curve point is compressed. It must be uncompressed.',
   },
   {
     code: 'rsa_key_too_short',
     allows: (key) => key.kind !== 'rsa' || key.modulusBits >= 2_048,
-    refusal: 'The RSA key has fewer than 2048 bits.',
   },
   {
     code: 'rsa_key_too_long',
     allows: (key) => key.kind !== 'rsa' || key.modulusBits <= 4_096,
-    refusal: 'The RSA key has more than 4096 bits.',
   },
   {
     code: 'rsa_modulus_even',
     allows: (key) => key.kind !== 'rsa' || key.modulusIsOdd,
-    refusal: 'The RSA modulus is even, so it cannot be the product of two large primes.',
   },
   {
     // NIST SP 800-89, 5.3.3: odd and at least 2^16 + 1. More than 32 bits would only make verification slower.
     code: 'rsa_exponent_refused',
     allows: (key) =>
       key.kind !== 'rsa' || (key.exponent % 2n === 1n && key.exponent >= MIN_EXPONENT && key.exponent <= MAX_EXPONENT),
-    refusal: 'The RSA public exponent is not an odd number from 65537 to 4294967295.',
   },
 ];
 
@@ -77,16 +69,15 @@ const keyRules: readonly KeyRule[] = [
  */
 export const judgeRequest = (request: PresentedRequest, subject: string): Finding | null => {
   if (request.sizeBytes > MAX_REQUEST_BYTES)
-    return error('request_too_large', subject, `The certificate request is larger than ${MAX_REQUEST_BYTES} bytes.`);
+    return error('request_too_large', subject, { maxBytes: MAX_REQUEST_BYTES });
   const refusal = judgePublicKey(request.key, subject);
   if (refusal !== null) return refusal;
   if (request.provesPossession()) return null;
-  const message = 'The request is not signed with the private key that belongs to its public key.';
-  return error('possession_not_proven', subject, message);
+  return error('possession_not_proven', subject);
 };
 
 /** Applies the same rules to a public key without a request, for example one that this service generated or recorded earlier. */
 export const judgePublicKey = (key: PublicKeyReading, subject: string): Finding | null => {
   const broken = keyRules.find((rule) => !rule.allows(key));
-  return broken === undefined ? null : error(broken.code, subject, broken.refusal);
+  return broken === undefined ? null : error(broken.code, subject);
 };

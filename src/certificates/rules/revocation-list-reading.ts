@@ -39,9 +39,7 @@ export const readRevocationList = (der: Uint8Array, subject: string): Result<Rev
     return succeed(list(der));
   } catch (thrown) {
     if (!(thrown instanceof DerError)) throw thrown;
-    return fail(
-      error('revocation_list_unreadable', subject, `This is not a valid revocation list: ${thrown.message}.`),
-    );
+    return fail(error('revocation_list_unreadable', subject, { detail: thrown.message }));
   }
 };
 

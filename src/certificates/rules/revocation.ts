@@ -60,7 +60,7 @@ export const nextThisUpdate = (now: Instant, before: Instant | null): Instant =>
 export const judgeList = (order: RevocationListOrder, issuer: Validity): readonly Finding[] => {
   const findings: Finding[] = [];
   const refuse = (why: string) =>
-    findings.push(error('revocation_list_refused', 'revocationList', why, { number: order.number }));
+    findings.push(error('revocation_list_refused', 'revocationList', { number: order.number, detail: why }));
   if (!Number.isSafeInteger(order.number) || order.number < 1) refuse('The number of the list must be at least 1.');
   if (order.thisUpdate >= order.nextUpdate) refuse('The list would expire before it becomes valid.');
   if (order.nextUpdate > issuer.notAfter) refuse('The list would be valid for longer than its CA.');

@@ -23,8 +23,7 @@ export interface CaStanding {
 export const trustObstacles = (ca: Authority | null, instanceId: string, subject: string): Finding[] => {
   if (ca?.instanceId !== instanceId) return [notOfInstance(subject)];
   if (ca.distrustedAt === null) return [];
-  const message = `${ca.subject} was distrusted, which cannot be undone. Create the next generation with a campaign of kind "ca-rollover".`;
-  return [error('ca_distrusted', subject, message)];
+  return [error('ca_distrusted', subject, { ca: ca.subject })];
 };
 
 interface CaUsage {
@@ -42,13 +41,9 @@ export const distrustObstacles = (
   subject: string,
 ): Finding[] => {
   if (ca?.instanceId !== instanceId) return [notOfInstance(subject)];
-  if (ca.id === issuerId) {
-    const message = `${ca.subject} is the CA that issues certificates now. Replace it first, with a campaign of kind "ca-rollover".`;
-    return [error('ca_issues', subject, message)];
-  }
+  if (ca.id === issuerId) return [error('ca_issues', subject, { ca: ca.subject })];
   if (users.length === 0) return [];
-  const message = `${users.join(', ')} still use certificates from ${ca.subject}, and would be refused at the next connection. Rotate these certificates first.`;
-  return [error('ca_in_use', subject, message, { users: users.length })];
+  return [error('ca_in_use', subject, { ca: ca.subject, users: users.length, detail: { names: users } })];
 };
 
 const notOfInstance = (subject: string): Finding => error('ca_not_of_instance', subject);

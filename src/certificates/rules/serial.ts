@@ -16,11 +16,8 @@ export const MAX_SERIAL_BYTES = 19;
 export const serialNumber = (bytes: Uint8Array): Result<SerialNumber> => {
   const first = bytes[0] ?? 0;
   const longEnough = bytes.length >= MIN_SERIAL_BYTES && bytes.length <= MAX_SERIAL_BYTES;
-  if (!longEnough || first === 0 || first > 0x7f) {
-    const message =
-      'A serial number must have 16 to 19 bytes, and begin with a byte from 0x01 to 0x7f (RFC 5280, 4.1.2.2).';
-    return fail(error('invalid_serial', 'serial', message, { bytes: bytes.length }));
-  }
+  if (!longEnough || first === 0 || first > 0x7f)
+    return fail(error('invalid_serial', 'serial', { bytes: bytes.length }));
   return succeed(hex(bytes) as SerialNumber);
 };
 

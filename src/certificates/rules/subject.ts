@@ -23,9 +23,7 @@ const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-(?<node>[0-9a-f]{12})$/;
  */
 export const caCommonName = (instanceId: string, generation: number): Result<CommonName> => {
   const shortId = UUID.exec(instanceId)?.groups?.['node'];
-  if (shortId === undefined || !Number.isSafeInteger(generation) || generation < 1 || generation > 9_999) {
-    const message = 'The name of a CA needs the UUID of an instance and a generation from 1 to 9999.';
-    return fail(error('invalid_ca_name', 'certificateAuthority', message, { generation }));
-  }
+  if (shortId === undefined || !Number.isSafeInteger(generation) || generation < 1 || generation > 9_999)
+    return fail(error('invalid_ca_name', 'certificateAuthority', { generation }));
   return succeed(`Umpire QNet CA ${shortId} G${generation}` as CommonName);
 };

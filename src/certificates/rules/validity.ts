@@ -8,9 +8,6 @@ export interface Validity {
   readonly notAfter: Instant;
 }
 
-const NOT_VALID =
-  'The CA is not valid now. If the clock is right, move its clusters to another qnetd with "umpire move", then replace it with "umpire campaign ca-rollover".';
-
 export const wholeSecond = (at: Instant): Instant => instant(Math.floor(at / SECOND_MS) * SECOND_MS);
 
 /**
@@ -25,7 +22,7 @@ export const validityAt = (profile: Profile, now: Instant, issuer: Validity | nu
   if (issuer === null) return succeed({ notBefore, notAfter });
   if (now < issuer.notBefore || now >= issuer.notAfter) {
     return fail(
-      error('issuer_not_valid', 'certificateAuthority', NOT_VALID, {
+      error('issuer_not_valid', 'certificateAuthority', {
         notBefore: iso(issuer.notBefore),
         notAfter: iso(issuer.notAfter),
       }),

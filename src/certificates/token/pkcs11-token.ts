@@ -61,7 +61,7 @@ const tokenSigner = (tool: Pkcs11Tool, keyId: string, publicKeySpki: Uint8Array)
     const signed = await tool.run(command, hash('sha256', tbs, 'buffer'));
     if (!signed.ok) throw new SignerRefusal(signed.findings);
     if (verify('sha256', tbs, publicKey, signed.value)) return signed.value;
-    const wrong = error('token_key_missing', tool.token, 'The token contains a different key with this id.');
+    const wrong = error('token_key_missing', tool.token, { reason: 'other-key' });
     throw new SignerRefusal([wrong]);
   };
   return { publicKeySpki, algorithm: 'ecdsa-sha256', sign };

@@ -1,5 +1,4 @@
 import { error, type Finding } from '../../kernel/finding.ts';
-import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 
 /** How `pkcs11-tool` failed. */
 export interface ToolFailure {
@@ -19,51 +18,26 @@ const ACCEPTS_NO_PIN = ['CKR_PIN_LOCKED', 'CKR_PIN_EXPIRED', 'CKR_USER_PIN_NOT_I
 /** Explains a failure of `pkcs11-tool`, and what to do. */
 export const tokenFinding = ({ spawnError, isTooSlow, stderr }: ToolFailure, token: string): Finding => {
   const returnValue = RETURN_VALUE.exec(stderr)?.[0] ?? null;
-  const finding = (code: FindingCode, message: string): Finding =>
-    error(code, token, message, returnValue === null ? {} : { returnValue });
-  if (spawnError === 'ENOENT') {
-    return finding('token_tool_missing', 'The program pkcs11-tool is missing. Install the package opensc.');
-  }
-  if (isTooSlow) return finding('token_unreachable', 'The token did not answer in time.');
+  const params = returnValue === null ? {} : { returnValue };
+  if (spawnError === 'ENOENT') return error('token_tool_missing', token, params);
+  if (isTooSlow) return error('token_unreachable', token, { ...params, reason: 'too-slow' });
   if (returnValue !== null && PIN_REFUSED.test(returnValue)) return pinRefused(token, returnValue);
-  if (/no slot with|failed to load pkcs11 module|no slots/i.test(stderr)) {
-    return finding('token_unreachable', 'The token was not found. Check the device and its PKCS#11 library.');
-  }
-  if (/(private key|object) not found/i.test(stderr)) {
-    return finding(
-      'token_key_missing',
-      'The token does not contain the key. It may be a different token, or the key was deleted.',
-    );
-  }
-  return finding(
-    'token_failed',
-    'The token failed to execute a command. See `returnValue` and the manual of the token.',
-  );
+  if (/no slot with|failed to load pkcs11 module|no slots/i.test(stderr))
+    return error('token_unreachable', token, { ...params, reason: 'not-found' });
+  if (/(private key|object) not found/i.test(stderr))
+    return error('token_key_missing', token, { ...params, reason: 'no-key' });
+  return error('token_failed', token, params);
 };
 
 export const pinRefused = (token: string, returnValue: string): Finding =>
-  error(
-    'token_pin_refused',
-    token,
-    ACCEPTS_NO_PIN.includes(returnValue)
-      ? 'The token does not accept any PIN now. Unlock it, or set a new PIN.'
-      : 'The token refused the PIN. The service will not try again until the PIN file changes, because a token locks itself after a few wrong attempts.',
-    { returnValue },
-  );
+  error('token_pin_refused', token, { returnValue, acceptsNoPin: ACCEPTS_NO_PIN.includes(returnValue) });
 
 /** Whether this PIN is wrong, so that the service must not send it again. */
 export const isWrongPin = ({ code, params }: Finding): boolean =>
   code === 'token_pin_refused' && !ACCEPTS_NO_PIN.includes(String(params['returnValue']));
 
-export const pinUnreadable = (token: string): Finding =>
-  error('token_pin_unreadable', token, 'The PIN file (UMPIRE_PKCS11_PIN_FILE) is empty or cannot be read.');
+export const pinUnreadable = (token: string): Finding => error('token_pin_unreadable', token);
 
 export const keyMayLeave = (token: string): Finding => error('token_key_extractable', token);
 
-export const otherToken = (token: string, uri: string): Finding =>
-  error(
-    'token_other',
-    token,
-    'The key is not in the configured token. Connect and configure the token that contains it.',
-    { uri },
-  );
+export const otherToken = (token: string, uri: string): Finding => error('token_other', token, { uri });

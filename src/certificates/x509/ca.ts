@@ -26,8 +26,7 @@ export const orderCa = (
   signer: Signer,
   at: { readonly now: Instant; readonly serial: SerialNumber },
 ): Result<CertificateOrder> => {
-  if (profile.kind !== 'ca')
-    return fail(error('order_kind_refused', 'certificateAuthority', 'This is not the profile of a CA.'));
+  if (profile.kind !== 'ca') return fail(error('order_kind_refused', 'certificateAuthority', { reason: 'not-a-ca' }));
   const commonName = caCommonName(instanceId, generation);
   const validity = validityAt(profile, at.now, null);
   const key = acceptPublicKey(signer.publicKeySpki, 'certificateAuthority');

@@ -49,9 +49,7 @@ export class Issuer {
    * @returns the certificate; or the findings of `judgeOrder`, of `lintCertificate` or of the signer, `order_kind_refused` or `signer_failed`
    */
   async issue(order: CertificateOrder, profile: Profile): Promise<Result<IssuedCertificate>> {
-    if (profile.kind === 'ca') {
-      return fail(error('order_kind_refused', order.commonName, 'A CA cannot sign another CA.'));
-    }
+    if (profile.kind === 'ca') return fail(error('order_kind_refused', order.commonName, { reason: 'ca-by-ca' }));
     const refusals = judgeOrder(order, profile, this.validity);
     if (hasError(refusals)) return fail(...refusals);
     const issued = await signAndReread(order, profile, this.#template(profile, order.key.family), {
@@ -190,7 +188,6 @@ const reread = (
 };
 
 const signerFailed = ({ commonName, serial }: CertificateOrder, why: string): Finding =>
-  error('signer_failed', commonName, `The certificate could not be issued. ${why}`, { serial });
+  error('signer_failed', commonName, { serial, detail: why });
 
-const unusable = (why: string): Finding =>
-  error('issuer_unusable', 'certificateAuthority', `The CA cannot sign. ${why}`);
+const unusable = (why: string): Finding => error('issuer_unusable', 'certificateAuthority', { detail: why });

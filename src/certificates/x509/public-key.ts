@@ -46,7 +46,7 @@ export const parsePublicKey = (spki: Uint8Array): ParsedPublicKey | null => {
  */
 export const acceptPublicKey = (spki: Uint8Array, subject: string): Result<SubjectKey> => {
   const parsed = parsePublicKey(spki);
-  if (parsed === null) return fail(error('key_unreadable', subject, 'This public key cannot be read.'));
+  if (parsed === null) return fail(error('key_unreadable', subject, { reason: 'key' }));
   const refusal = judgePublicKey(parsed.reading, subject);
   return refusal === null ? succeed(subjectKey(parsed)) : fail(refusal);
 };

@@ -41,11 +41,9 @@ export const readRequest = (request: Uint8Array | string, subject: string): Resu
   if (!der.ok) return der;
   if (der.value.length > MAX_REQUEST_BYTES) return tooLarge(subject);
   const parts = requestParts(der.value);
-  if (parts === null) {
-    return fail(error('request_unreadable', subject, 'This is not a PKCS#10 certificate request in DER or PEM.'));
-  }
+  if (parts === null) return fail(error('request_unreadable', subject));
   const key = parsePublicKey(parts.spki);
-  if (key === null) return fail(error('key_unreadable', subject, "The request's public key cannot be read."));
+  if (key === null) return fail(error('key_unreadable', subject, { reason: 'key-of-request' }));
   const presented = {
     sizeBytes: der.value.length,
     key: key.reading,
@@ -55,12 +53,7 @@ export const readRequest = (request: Uint8Array | string, subject: string): Resu
   return refusal === null ? succeed(subjectKey(key)) : fail(refusal);
 };
 
-const tooLarge = (subject: string) =>
-  fail(
-    error('request_too_large', subject, `The certificate request is larger than ${MAX_REQUEST_BYTES} bytes.`, {
-      maxBytes: MAX_REQUEST_BYTES,
-    }),
-  );
+const tooLarge = (subject: string) => fail(error('request_too_large', subject, { maxBytes: MAX_REQUEST_BYTES }));
 
 const requestParts = (der: Uint8Array): RequestParts | null => {
   const [signed, algorithmIdentifier, signatureBits, ...more] = partsOf(decode(der)) ?? [];

@@ -110,6 +110,4 @@ export const isSigned = (
 };
 
 const failed = ({ number }: RevocationListOrder, why: string): Finding =>
-  error('revocation_list_failed', 'revocationList', `The revocation list could not be issued. ${why}`, {
-    number,
-  });
+  error('revocation_list_failed', 'revocationList', { number, detail: why });

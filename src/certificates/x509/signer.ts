@@ -57,9 +57,7 @@ const algorithmOf = (key: KeyObject): SignatureAlgorithm => {
  */
 export const localSigner = (privateKeyPem: Secret): Result<Signer> => {
   const key = readPrivateKey(privateKeyPem);
-  if (key === null) {
-    return fail(error('signing_key_unreadable', 'signingKey', 'The signing key is not a private key in PEM.'));
-  }
+  if (key === null) return fail(error('signing_key_unreadable', 'signingKey'));
   const accepted = acceptPublicKey(createPublicKey(key).export({ type: 'spki', format: 'der' }), 'signingKey');
   return accepted.ok ? succeed(signerWith(key, accepted.value.spki)) : accepted;
 };

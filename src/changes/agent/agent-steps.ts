@@ -88,9 +88,7 @@ export class StartAgent implements Step<Nothing> {
   }
 }
 
-const elsewhere = (subject: string) => {
-  return error('agent_heard_elsewhere', subject);
-};
+const elsewhere = (subject: string) => error('agent_heard_elsewhere', subject);
 
 export const removeAgent = (subject: string, hostId: string) => ({
   ...planned<Nothing>('remove-agent', subject, hostId, {}),
@@ -114,7 +112,5 @@ export class RemoveAgent implements Step<Nothing, PassedOn> {
   }
 }
 
-const left = (subject: string, cause: Finding): Finding => {
-  const message = `The agent could not be removed from ${subject}; its token is already revoked. ${cause.message} Fix this, then run another remove-agent job.`;
-  return warning('agent_left_behind', subject, message, { cause: cause.code });
-};
+const left = (subject: string, cause: Finding): Finding =>
+  warning('agent_left_behind', subject, { cause: cause.code, detail: cause.message });

@@ -61,8 +61,7 @@ export class InstallAgentKind implements JobKind<Options> {
     const notOnboarded = `"${name}" is not onboarded, so there is no vote to report. Onboard it first.`;
     if (state !== 'onboarded') return [error('not_onboarded', name, notOnboarded)];
     const { length: agents } = await this.tokens.ofCluster(this.database.read, EVERYTHING, id);
-    const installed = `${agents} nodes of "${name}" already have an agent. Run a remove-agent job first.`;
-    return agents === 0 ? [] : [error('agent_installed', name, installed)];
+    return agents === 0 ? [] : [error('agent_installed', name, { agents })];
   }
 }
 

@@ -61,7 +61,5 @@ export class DeleteAuthority implements Step<Deletion, PassedOn> {
   }
 }
 
-const kept = (subject: string, cause: Finding): Finding => {
-  const message = `The old CA could not be deleted from the NSS database of ${subject}. It is no longer trusted there. ${cause.message}`;
-  return warning('old_ca_kept', subject, message, { cause: cause.code });
-};
+const kept = (subject: string, cause: Finding): Finding =>
+  warning('old_ca_kept', subject, { cause: cause.code, detail: cause.message });

@@ -1,4 +1,4 @@
-import { error, type Finding } from '../../kernel/finding.ts';
+import { error } from '../../kernel/finding.ts';
 import { conflict, type Refusal } from '../../kernel/refusal.ts';
 import type { Freeze } from './freeze.entity.ts';
 
@@ -12,11 +12,5 @@ export class ServiceFrozen extends Error {
   }
 }
 
-export const refusedByFreeze = ({ reason }: Pick<Freeze, 'reason'>): Refusal => {
-  const finding: Finding = error(
-    'service_frozen',
-    'service',
-    `All work on hosts is frozen (${reason ?? ''}). Try again once the freeze is released ("umpire unfreeze"). Dry runs and vote monitoring continue.`,
-  );
-  return conflict(finding.code, finding.message, [finding]);
-};
+export const refusedByFreeze = ({ reason }: Pick<Freeze, 'reason'>): Refusal =>
+  conflict(error('service_frozen', 'service', { detail: reason ?? '' }));

@@ -133,7 +133,7 @@ export class FindNodes {
       if (standing === 'stranger') return strangerAt(address, node, witness.address);
       // A key that is on record for this cluster needs nobody to vouch for it.
       if (standing === 'unknown' && ![...keys.values()].includes(seen.fingerprint))
-        return notVouched(node, witness.address, 'repeat the request with it in "addresses"');
+        return notVouched(node, witness.address, 'reconcile');
       return this.visitWith(request, host, seen, keys);
     };
     return Promise.all(node.candidates.map(visitAt));
@@ -242,9 +242,9 @@ const clusterNotFound = (name: string): Finding => {
 };
 
 const noAnswer = (address: string, port: number): Finding =>
-  error('ssh_unreachable', address, `No SSH server answers at ${address}, port ${port}.`);
+  error('ssh_unreachable', address, { port, reason: 'no-answer' });
 
 const keyUnconfirmed = (address: string, fingerprint: string): Finding => {
   const message = `${address} presents an SSH host key that nobody has confirmed. Compare it on the host itself (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub), then repeat this with ${fingerprint} in the file of --host-keys.`;
-  return error('host_key_unconfirmed', address, message, { fingerprint });
+  return error('host_key_unconfirmed', address, { fingerprint, detail: message });
 };

@@ -61,12 +61,7 @@ const isConnected = async ({ hostOf, qnetd, subject, input }: StepWork<Input>): 
   return clients.some((client) => (nodeId === null ? client.address === subject : client.nodeId === nodeId));
 };
 
-const stillConnected = (subject: string) => {
-  const message = `qdevice on ${subject} was restarted, but qnetd still lists its connection after ${PATIENCE_MS / 1000} s.`;
-  return error('connection_still_listed', subject, message);
-};
+const stillConnected = (subject: string) => error('connection_still_listed', subject, { seconds: PATIENCE_MS / 1000 });
 
-const leftOpen = (cause: Finding) => {
-  const message = `The certificate is revoked and qnetd will refuse new connections with it, but the open connection could not be ended: ${cause.message} Switch the node off, or block its access to the arbiter.`;
-  return warning('connection_not_ended', cause.subject, message, { cause: cause.code });
-};
+const leftOpen = (cause: Finding) =>
+  warning('connection_not_ended', cause.subject, { cause: cause.code, detail: cause.message });

@@ -46,14 +46,10 @@ const refusedInTime = async (work: StepWork<Input, unknown>): Promise<Trial> => 
   }
 };
 
-const stillAccepted = (subject: string) => {
-  const message = `qnetd still accepts the revoked certificate of ${subject}, ${PATIENCE_MS / 1000} s after the revocation list was published. Check whether it uses the NSS database of this service.`;
-  return error('revocation_not_effective', subject, message);
-};
+const stillAccepted = (subject: string) => error('revocation_not_effective', subject, { seconds: PATIENCE_MS / 1000 });
 
-const notProven = (subject: string, control: Trial | null, trial: Trial) => {
-  return warning('revocation_not_proven', subject, {
+const notProven = (subject: string, control: Trial | null, trial: Trial) =>
+  warning('revocation_not_proven', subject, {
     before: control?.verdict ?? 'not tried',
     after: trial.verdict,
   });
-};

@@ -131,15 +131,8 @@ const stepsFor = (
   );
 };
 
-const notThere = (cluster: string): Finding => {
-  const message = `"${cluster}" has no such certificate.`;
-  return error('certificate_not_of_cluster', cluster, message);
-};
+const notThere = (cluster: string): Finding => error('certificate_not_of_cluster', cluster);
 
-const noConnection = (cluster: string): Finding => {
-  return error('no_connection_to_end', cluster);
-};
+const noConnection = (cluster: string): Finding => error('no_connection_to_end', cluster);
 
-const cannotBeTried = (subject: string): Finding => {
-  return warning('refusal_cannot_be_tried', subject);
-};
+const cannotBeTried = (subject: string): Finding => warning('refusal_cannot_be_tried', subject);

@@ -180,11 +180,10 @@ export const listContradictsStatus = (
   const clients = clusters.reduce((sum, cluster) => sum + cluster.clients.length, 0);
   const { connectedClusters, connectedClients } = status;
   if (listed === connectedClusters && clients <= connectedClients) return null;
-  return warning(
-    'qnetd_list_contradicts_status',
-    subject,
-    `corosync-qnetd counts ${connectedClusters} clusters and ${connectedClients} clients, but lists ${listed} clusters with ${clients} clients. ` +
-      'If this lasts, a client uses a name that imitates other clusters, or the list is incomplete. Check the names of the connected clients.',
-    { listedClusters: listed, listedClients: clients, connectedClusters, connectedClients },
-  );
+  return warning('qnetd_list_contradicts_status', subject, {
+    listedClusters: listed,
+    listedClients: clients,
+    connectedClusters,
+    connectedClients,
+  });
 };

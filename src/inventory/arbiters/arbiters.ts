@@ -37,10 +37,9 @@ export class Arbiters {
   /** Only adds the entry. A `prepare-arbiter` job sets up the host. */
   async register(caller: Caller, asked: NewArbiter): Promise<{ arbiter: Arbiter; instances: QnetdInstance[] }> {
     if (caller.scope.kind === 'customer')
-      throw forbidden(
-        'forbidden',
-        'Arbiters belong to the provider. Use a token that is not restricted to one customer.',
-      );
+      throw forbidden('forbidden', {
+        detail: 'Arbiters belong to the provider. Use a token that is not restricted to one customer.',
+      });
     await this.demandCredential(caller, asked.credentialId);
     const hostKey = await this.hostKeys.prepare(caller.scope, null, { ...asked, address: asked.address.toLowerCase() });
     const { name, address, sshPort, credentialId, standbyFor = null } = asked;
@@ -127,7 +126,7 @@ export class Arbiters {
     if (!arbiter) throw notFound('arbiter');
     if (arbiter.standbyFor !== null) throw isStandby(arbiter.name);
     const present = await this.arbiters.standbyOf(tx, id);
-    if (present) throw conflict('standby_exists', `"${present.name}" is already its standby. Delete that one first.`);
+    if (present) throw conflict('standby_exists', { name: present.name });
     const other = await this.onSameHost(tx, hostKey);
     if (other) throw hostTaken(other);
   }
@@ -154,18 +153,12 @@ export class Arbiters {
   }
 }
 
-export const hostTaken = ({ name }: Arbiter) =>
-  conflict('host_taken', `This address or host key belongs to the arbiter "${name}". Use a host of its own.`);
+export const hostTaken = ({ name }: Arbiter) => conflict('host_taken', { name });
 
-const wrongCredential = () => {
-  const message = 'The provider has no such SSH credential. An arbiter cannot use a customer’s credential.';
-  return invalid('credential_not_found', message, [error('credential_not_found', 'credentialId', message)]);
-};
+const wrongCredential = () => invalid(error('credential_not_found', 'credentialId'));
 
-const oldAddressInUse = ({ name, address }: Arbiter, clusterIds: readonly string[]): Finding => {
-  const message = `Onboarded clusters still connect to ${address}. Run "umpire reconcile" for each, or a move campaign for all, which rewrites "host:" in corosync.conf. Keep the old address reachable until then.`;
-  return warning('clusters_use_old_address', name, message, { clusterIds });
-};
+const oldAddressInUse = ({ name, address }: Arbiter, clusterIds: readonly string[]): Finding =>
+  warning('clusters_use_old_address', name, { clusterIds, address });
 
 const explainTakenName =
   (name: string) =>

@@ -66,8 +66,7 @@ export class EnsureInstance {
   }
 }
 
-export const isStandby = (name: string) =>
-  conflict('arbiter_is_standby', `"${name}" is a standby. Use the arbiter that it stands in for.`);
+export const isStandby = (name: string) => conflict('arbiter_is_standby', { name });
 
 const noPortLeft = (arbiter: string, [first, last]: readonly [number, number]) =>
   conflict(

@@ -54,8 +54,7 @@ export class ClusterReferences {
     }
     const [only, another] = own.length > 0 ? own : shared;
     if (only && !another) return only.id;
-    const message = `${field}: ${only ? 'several SSH credentials fit. Name one' : 'there is no SSH credential for this customer. Create one'}.`;
-    throw invalid('credential_not_named', message, [error('credential_not_named', field, message)]);
+    throw invalid(error('credential_not_named', field, { reason: only ? 'several' : 'none' }));
   }
 
   /**
@@ -72,7 +71,4 @@ export class ClusterReferences {
   }
 }
 
-const missing = (field: string, what: string): Refusal => {
-  const message = `${field}: there is no such ${what}.`;
-  return invalid('reference_not_found', message, [error('reference_not_found', field, message)]);
-};
+const missing = (field: string, what: string): Refusal => invalid(error('reference_not_found', field, { what }));

@@ -89,10 +89,7 @@ export class Clusters {
       const before = await this.clusters.demand(tx, caller.scope, id);
       demandMatch(ifMatch, before.version);
       if (name === undefined || name === before.name) return before;
-      demandIdle(
-        before,
-        'Its name is part of its certificates. Rename it on its nodes and run "umpire reconcile", or off-board it first.',
-      );
+      demandIdle(before, 'rename');
       const foldedName = foldClusterName(name as ClusterName);
       const after = { ...before, name, foldedName, version: before.version + 1, updatedAt: this.clock.now() };
       demandWritten(await this.clusters.update(tx, after, before.version));
@@ -108,10 +105,7 @@ export class Clusters {
     await this.database.write(async (tx) => {
       const cluster = await this.clusters.demand(tx, caller.scope, id);
       demandMatch(ifMatch, cluster.version);
-      demandIdle(
-        cluster,
-        `Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, run "umpire api POST clusters/${id}/forget".`,
-      );
+      demandIdle(cluster, 'delete');
       await this.remove(tx, caller.actor, cluster);
     });
   }
@@ -146,9 +140,9 @@ export class Clusters {
   }
 }
 
-const demandIdle = (cluster: Cluster, whyNotOnboarded: string): void => {
+const demandIdle = (cluster: Cluster, reason: 'rename' | 'delete'): void => {
   demandNoJob(cluster);
-  if (cluster.state === 'onboarded') throw conflict('cluster_onboarded', whyNotOnboarded);
+  if (cluster.state === 'onboarded') throw conflict('cluster_onboarded', { reason, id: cluster.id });
 };
 
 /** The other cluster may belong to another customer, so the message says nothing else about it. */

@@ -33,8 +33,6 @@ interface Peer {
 
 type Open = (key: HostKey) => HostSession;
 
-const HOW_TO_NAME = 'give `umpire onboard` the addresses of all nodes';
-
 /**
  * Finds a cluster from the address of one node, and stores nothing. It logs in only to hosts that the request names or that the first
  * node vouches for, and only if their keys are confirmed.
@@ -176,39 +174,28 @@ const locate = (peer: Peer, setbacks: Setbacks, first: HostKey): { hostKey: Host
     return { hostKey: likeliest, findings: [notReached(node, likeliest)] };
   return {
     hostKey: { ...likeliest, fingerprint: null, status: 'unconfirmed' },
-    findings: [...strangers, notVouched(node, member, HOW_TO_NAME)],
+    findings: [...strangers, notVouched(node, member, 'onboard')],
   };
 };
 
 const labelOf = ({ address, port }: HostKey): string => (port === 22 ? address : `[${address}]:${port}`);
 
 const notLoggedIn = ({ address, port, fingerprint }: HostKey): Finding => {
-  if (fingerprint === null)
-    return error(
-      'ssh_unreachable',
-      address,
-      `No SSH server answers at ${address}, port ${port}. Check the address, the port and firewalls.`,
-    );
+  if (fingerprint === null) return error('ssh_unreachable', address, { port, reason: 'first-contact' });
   const message = `The SSH host key of ${address} is not confirmed. Compare ${fingerprint} on the host, then repeat this with it in the file of --host-keys.`;
-  return error('host_key_unconfirmed', address, message, { fingerprint });
+  return error('host_key_unconfirmed', address, { fingerprint, detail: message });
 };
 
-const notAMember = (host: HostKey, member: HostKey, { name }: ListedCluster): Finding => {
-  const message = `${labelOf(host)} is not a node of the cluster "${name}" that runs on ${labelOf(member)}. It may belong to another customer. Correct the address.`;
-  return error('not_a_member', host.address, message);
-};
+const notAMember = (host: HostKey, member: HostKey, { name }: ListedCluster): Finding =>
+  error('not_a_member', { subject: host.address, called: labelOf(host) }, { cluster: name, member: labelOf(member) });
 
-const noAddress = ({ nodeId }: ListedNode, member: string): Finding => {
-  const message = `${member} knows no usable address of node ${nodeId}. Name its SSH address yourself: ${HOW_TO_NAME}.`;
-  return error('cluster_not_discovered', member, message);
-};
+const noAddress = ({ nodeId }: ListedNode, member: string): Finding =>
+  error('cluster_not_discovered', member, { reason: 'no-address', nodeId });
 
-const notReached = ({ nodeId }: ListedNode, { address }: HostKey): Finding => {
-  const message = `Node ${nodeId} answers at none of the addresses that its cluster knows. If ${address} is not its SSH address, give the right one.`;
-  return warning('node_not_reached', address, message);
-};
+const notReached = ({ nodeId }: ListedNode, { address }: HostKey): Finding =>
+  warning('node_not_reached', address, { nodeId });
 
 const toConfirm = ({ nodeId }: ListedNode, { address, fingerprint }: HostKey): Finding => {
   const message = `Compare ${fingerprint ?? ''} on node ${nodeId} (${address}). Then give it to --host-keys or, once the cluster is registered, to "umpire keys confirm".`;
-  return warning('host_key_unconfirmed', address, message, { fingerprint: fingerprint ?? '' });
+  return warning('host_key_unconfirmed', address, { fingerprint: fingerprint ?? '', detail: message });
 };

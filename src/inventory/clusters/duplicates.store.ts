@@ -66,8 +66,7 @@ export class DuplicatesStore {
     return ({ address, fingerprint, cluster_id }: Sighting): Finding[] => {
       const clusterId = clustersOf.get(fingerprint ?? '')?.find((other) => other.cluster_id !== cluster_id)?.cluster_id;
       if (clusterId === undefined) return [];
-      const message = `${address} has the same SSH host key as a node of cluster ${clusterId}. If it is the same machine, keep only one entry. If it is a clone, give it a host key of its own.`;
-      return [warning('node_in_two_clusters', address, message, { clusterId })];
+      return [warning('node_in_two_clusters', address, { reason: 'same-host-key', clusterId })];
     };
   }
 }

@@ -47,8 +47,7 @@ export class Nodes {
   async add(caller: Caller, id: string, asked: NewNode): Promise<ClusterWithNodes> {
     const cluster = await this.clusters.demand(this.database.read, caller.scope, id);
     const { customerId, nodes } = cluster;
-    if (nodes.length >= MAX_NODES)
-      throw conflict('node_count_out_of_range', `A cluster has at most ${MAX_NODES} nodes.`);
+    if (nodes.length >= MAX_NODES) throw conflict('node_count_out_of_range', { reason: 'too-many', max: MAX_NODES });
     demandFreeAddress(nodes, asked);
     const [common, another] = new Set(nodes.map((node) => node.credentialId));
     const named = asked.credentialId ?? (another ? undefined : common);
@@ -86,11 +85,7 @@ export class Nodes {
   }
 
   async remove(tx: Transaction, actor: Actor, cluster: ClusterWithNodes, node: Node): Promise<void> {
-    if (cluster.nodes.length === 1)
-      throw conflict(
-        'node_count_out_of_range',
-        'This is the last node of its cluster. Delete or forget the cluster instead.',
-      );
+    if (cluster.nodes.length === 1) throw conflict('node_count_out_of_range', { reason: 'last-node' });
     await this.record(tx, actor, 'deleted', cluster, node);
     await this.agents.ofNode(tx, actor, node.id);
     await this.clusters.deleteNode(tx, node.id);
@@ -129,16 +124,12 @@ export class Nodes {
 
 export const demandNoJob = ({ jobId }: Cluster): void => {
   if (jobId === null) return;
-  const message = `A job is changing this cluster. Wait for it to end: "umpire watch ${jobId}". If it is frozen, that command says how to end it. If the cluster no longer exists, forget it.`;
-  throw conflict('cluster_busy', message);
+  throw conflict('cluster_busy', { jobId });
 };
 
 const demandFreeAddress = (others: readonly Node[], { address, sshPort }: NewNode): void => {
   if (others.some((other) => other.address === address && other.sshPort === sshPort))
-    throw conflict(
-      'address_taken',
-      `Another node of this cluster already has the address ${address} and port ${sshPort}.`,
-    );
+    throw conflict('address_taken', { address, sshPort });
 };
 
 export const nodeRow = (

@@ -76,8 +76,7 @@ export class HostKeys {
   async requireTrust(scope: Scope, hostKey: HostKey, credentialId: string | null): Promise<HostKey> {
     const trusted = await this.trust(scope, hostKey, credentialId);
     if (trusted.ok) return trusted.value;
-    const finding = credentialNotOwn(hostKey.address);
-    throw forbidden(finding.code, finding.message, [finding]);
+    throw forbidden(credentialNotOwn(hostKey.address));
   }
 
   /** Whether only the provider's confirmation counts for the hosts of this credential. */
@@ -149,8 +148,7 @@ export class HostKeys {
     if (!known) throw notFound('host key');
     const renewed = expected === undefined ? null : await this.newKey(known, expected);
     const seen = renewed === null ? known : { ...known, fingerprint: renewed, seenAt: this.clock.now() };
-    if (seen.fingerprint === null)
-      throw conflict('host_key_not_seen', `${seen.address} has not been reachable yet, so there is no key to confirm.`);
+    if (seen.fingerprint === null) throw conflict('host_key_not_seen', { address: seen.address });
     if (expected !== undefined && expected !== seen.fingerprint) throw differs(seen, expected);
     const isUpgraded = known.byCustomer && scope.kind === 'all';
     if (seen.status === 'confirmed' && renewed === null && !isUpgraded) return seen;
@@ -159,7 +157,7 @@ export class HostKeys {
     return this.database.write(async (tx) => {
       const isSameLogin = credentialId === (await this.hosts.credentialIdOfNode(tx, id));
       if (!isSameLogin || !(await this.hosts.updateHostKey(tx, confirmed, known.version)))
-        throw conflict('changed_meanwhile', 'The host key has just changed. Read it again.');
+        throw conflict('changed_meanwhile', { reason: 'host-key-changed' });
       await this.record(tx, actor, confirmed);
       return confirmed;
     });
@@ -181,11 +179,7 @@ export class HostKeys {
   }
 }
 
-const differs = ({ address, fingerprint }: HostKey, expected: string) => {
-  const message = `${address} presents the key ${fingerprint ?? 'none'}, not ${expected}. Compare them on the host itself: somebody may be intercepting the connection.`;
-  return conflict('host_key_differs', message, [error('host_key_differs', address, message)]);
-};
+const differs = ({ address, fingerprint }: HostKey, expected: string) =>
+  conflict(error('host_key_differs', address, { presented: fingerprint ?? 'none', expected }));
 
-const credentialNotOwn = (address: string) => {
-  return error('credential_not_own', address);
-};
+const credentialNotOwn = (address: string) => error('credential_not_own', address);

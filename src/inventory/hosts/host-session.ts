@@ -1,6 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import { readSections, type Sections } from '../../corosync/facts/sections.ts';
 import { isFindingCode } from '../../kernel/findings/catalogue.ts';
+import { fromScript } from '../../kernel/findings/sentences.ts';
 import { randomNonceText } from '../../platform/crypto/random.ts';
 import type { HostConnections } from '../../platform/ssh/host-connections.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
@@ -112,8 +113,8 @@ export class HostSession {
 }
 
 const refusalOf = ({ exitCode, stderr }: FinishedCommand, subject: string): Finding | null => {
-  const [, code = '', sentence = ''] = (exitCode === REFUSED && REFUSAL.exec(stderr)) || [];
-  return isFindingCode(code) ? error(code, subject, `${subject}: ${sentence}.`) : null;
+  const [, code = '', detail = ''] = (exitCode === REFUSED && REFUSAL.exec(stderr)) || [];
+  return isFindingCode(code) ? error(code, subject, fromScript(subject, { detail })) : null;
 };
 
 /** The finding of work on a host that failed. Anything else is thrown again. */

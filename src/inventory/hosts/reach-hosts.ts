@@ -104,10 +104,7 @@ export class ReachHosts {
       ? unseal(credential.sealedOtherKey ?? '', otherKeyPlace(credential.id), this.keyring)
       : unseal(credential.sealedPrivateKey, sealedKeyPlace(credential.id), this.keyring);
     if (opened.ok) return opened.value;
-    throw new HostRefusal(
-      opened.findings[0] ??
-        error('seal_broken', credential.name, 'The private key of the SSH credential cannot be decrypted.'),
-    );
+    throw new HostRefusal(opened.findings[0] ?? error('seal_broken', credential.name));
   }
 }
 
@@ -118,11 +115,11 @@ const requireConfirmed = (host: HostRef, hostKey: HostKey | null): string => {
 };
 
 const unconfirmed = (host: HostRef, fingerprint: string | null): Finding =>
-  error(
-    'host_key_unconfirmed',
-    host.address,
-    fingerprint === null
-      ? `The service has not been able to read the SSH host key of ${host.address}. Make the host reachable, then confirm its key with "umpire keys confirm".`
-      : `The SSH host key of ${host.address} is not confirmed. Compare ${fingerprint} on the host, then confirm it with "umpire keys confirm".`,
-    { hostKeyId: host.hostKeyId, ...(fingerprint === null ? {} : { fingerprint }) },
-  );
+  error('host_key_unconfirmed', host.address, {
+    hostKeyId: host.hostKeyId,
+    ...(fingerprint === null ? {} : { fingerprint }),
+    detail:
+      fingerprint === null
+        ? `The service has not been able to read the SSH host key of ${host.address}. Make the host reachable, then confirm its key with "umpire keys confirm".`
+        : `The SSH host key of ${host.address} is not confirmed. Compare ${fingerprint} on the host, then confirm it with "umpire keys confirm".`,
+  });

@@ -72,11 +72,7 @@ export class SshCredentials {
     return this.database.write(async (tx) => {
       const before = await this.hold(tx, caller, id);
       demandMatch(ifMatch, before.version);
-      if (before.rotation && (key || change.user !== undefined))
-        throw conflict(
-          'key_rotation_under_way',
-          'The key of this credential is being rotated. Until that has ended, only its name can change.',
-        );
+      if (before.rotation && (key || change.user !== undefined)) throw conflict('key_rotation_under_way');
       const after = await this.hosts.changeCredential(tx, before, { ...change, ...key });
       await this.record(tx, caller.actor, 'changed', after);
       return after;
@@ -93,7 +89,7 @@ export class SshCredentials {
     });
     await deleting.catch((thrown: unknown) => {
       if (!isForeignKeyViolation(thrown)) throw thrown;
-      throw conflict('credential_in_use', 'Nodes or arbiters still use this credential. Give them another one first.');
+      throw conflict('credential_in_use');
     });
   }
 
@@ -121,5 +117,5 @@ export class SshCredentials {
 const given = (privateKey: string): SshKeyPair => {
   const read = readSshKey(new Secret(privateKey), 'privateKey');
   if (read.ok) return read.value;
-  throw invalid('invalid_ssh_key', read.findings[0]?.message ?? 'The private key cannot be used.', read.findings);
+  throw invalid('invalid_ssh_key', { cause: read.findings[0]?.message }).withFindings(read.findings);
 };

@@ -59,8 +59,7 @@ export class MaintenanceWindows {
       if (!window) throw notFound('maintenance window');
       demandMatch(ifMatch, window.version);
       const now = this.clock.now();
-      if (window.to <= now)
-        throw conflict('window_over', 'This maintenance window is over. Past windows cannot be changed.');
+      if (window.to <= now) throw conflict('window_over');
       const hasBegun = window.from < now;
       demandWritten(hasBegun ? await this.windows.end(tx, window, now) : await this.windows.delete(tx, window));
       const { customerId, clusterId, arbiterId, reason } = window;
@@ -74,10 +73,8 @@ export class MaintenanceWindows {
 
 const periodOf = (asked: NewWindow, now: Instant): Period => {
   const [from, to] = [parseInstant(asked.from), parseInstant(asked.to)];
-  if (from === null || to === null || from >= to)
-    throw invalid('window_backwards', 'A maintenance window must end after it begins.');
-  if (to <= now) throw invalid('window_in_the_past', 'A maintenance window must end in the future.');
-  if (to - from > LONGEST_WINDOW_MS)
-    throw invalid('window_too_long', 'A maintenance window can last at most 30 days. Plan several windows instead.');
+  if (from === null || to === null || from >= to) throw invalid('window_backwards');
+  if (to <= now) throw invalid('window_in_the_past');
+  if (to - from > LONGEST_WINDOW_MS) throw invalid('window_too_long');
   return { from, to };
 };

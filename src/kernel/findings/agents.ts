@@ -1,4 +1,5 @@
 import { each, type Declarations } from './declaration.ts';
+import { fromScript } from './sentences.ts';
 
 export const AGENTS = {
   invalid_report_target: {
@@ -13,19 +14,31 @@ export const AGENTS = {
     remedy: 'With http to a name or a public address, anybody on the way could read the tokens. Use an https URL.',
   },
   report_target_in_clear: {
+    message: (_subject: string, { address }: { address: string }) =>
+      `Over http to ${address}, anyone on that network can read an agent's token and use it to report false problems. Use TLS unless the network is entirely your own.`,
     remedy:
       'A warning: http to a private address. That is fine in a network that only you use; otherwise put TLS in front of the service.',
   },
-  agent_installed: { remedy: 'Remove the agents first. A new agent gets new tokens.' },
-  curl_missing: { remedy: 'curl was there when the job was planned, and is now missing. Try again.' },
+  agent_installed: {
+    message: (subject: string, { agents }: { agents: number }) =>
+      `${agents} nodes of "${subject}" already have an agent. Run a remove-agent job first.`,
+    remedy: 'Remove the agents first. A new agent gets new tokens.',
+  },
+  curl_missing: {
+    message: fromScript,
+    remedy: 'curl was there when the job was planned, and is now missing. Try again.',
+  },
   agent_not_written: {
+    message: fromScript,
     remedy:
       "The agent's files could not be written on that node: check free space and mounts. Nothing of it remains there.",
   },
   agent_not_started: {
+    message: fromScript,
     remedy: '`systemctl status umpire-agent` while it is tried, or `journalctl -u umpire-agent` after.',
   },
   agent_not_heard: {
+    message: fromScript,
     remedy:
       'The service received no report from that node. The message has what curl said there: `(6)` the name does not resolve, `(7)` or `(28)` no connection, `(60)` the node does not trust the certificate, 404 or 502 a proxy.',
   },
@@ -36,9 +49,12 @@ export const AGENTS = {
       "Something other than this service answered the node's report. Check where its address for reports leads from that node.",
   },
   ...each(['agent_not_stopped', 'agent_not_removed'], {
+    message: fromScript,
     remedy: '`systemctl status umpire-agent`, `mount` on that node; then remove the agents again.',
   }),
   agent_left_behind: {
+    message: (subject: string, { detail }: { cause: string; detail: string }) =>
+      `The agent could not be removed from ${subject}; its token is already revoked. ${detail} Fix this, then run another remove-agent job.`,
     remedy:
       'The token is refused, but the files are still on the node. Fix what the message names, then remove the agents again.',
   },

@@ -1,107 +1,250 @@
-import { each, type Declarations } from './declaration.ts';
+import { sharing, type Declarations } from './declaration.ts';
+import { detailAsRefusal, refusalByReason, type Detail } from './sentences.ts';
+
+interface OnboardedChange {
+  readonly reason: 'rename' | 'delete';
+  readonly id: string;
+}
+
+const MOST_NAMED = 10;
+
+const planLines = (lead: string, lines: readonly string[]): string[] => {
+  const more = lines.length > MOST_NAMED ? `; and ${lines.length - MOST_NAMED} more` : '';
+  return lines.length === 0 ? [] : [`${lead}: ${lines.slice(0, MOST_NAMED).join('; ')}${more}.`];
+};
 
 export const API_CONFLICTS = {
-  refused: { remedy: 'The plan was refused. The findings have every reason.' },
+  refused: {
+    refusal: ({ cause }: { cause: string | undefined }) => cause ?? 'This is not possible at the moment.',
+    remedy: 'The plan was refused. The findings have every reason.',
+  },
   audit_log_damaged: {
+    refusal: detailAsRefusal,
     remedy: 'The hashes or checkpoints of the audit log do not match its content, so nothing is signed.',
     see: ['audit.md#when-it-says-that-the-log-is-damaged'],
   },
   audit_key_closed: {
+    refusal: () => 'The signing key of the audit log cannot be decrypted.',
     remedy: 'The key of the audit log cannot be decrypted; the findings say why. Put the key-encryption key back.',
     see: ['certificates.md#a-new-key-encryption-key'],
   },
-  external_ref_taken: { remedy: 'Another customer has this reference.' },
+  external_ref_taken: {
+    message: (_subject: string, { id, system }: { id: string; system: string }) =>
+      `Another customer already has the id "${id}" in ${system}.`,
+    refusal: () => 'Another customer has just been given one of these references.',
+    remedy: 'Another customer has this reference.',
+  },
   customer_in_use: {
+    refusal: refusalByReason({
+      'not-deletable':
+        'This customer still has clusters, a qnetd instance, SSH credentials, tokens, webhooks, mail recipients or report schedules. Delete them first.',
+      'not-erasable': 'This customer still has resources in use. Remove them first.',
+      'in-use-again':
+        'New resources were created for this customer after its erasure began, and part of its history is already erased. Remove them, then repeat the request.',
+    }),
     remedy:
       'The customer still has clusters, a qnetd of its own, SSH credentials, tokens, webhooks, mail recipients or report schedules.',
   },
   plan_changed: {
+    message: (_subject: string, { added, removed }: { added: readonly string[]; removed: readonly string[] }) => {
+      const differences = [...planLines('No longer in it', removed), ...planLines('New in it', added)];
+      return [
+        'The plan has changed since it was shown, so nothing was started.',
+        ...(differences.length > 0 ? differences : ['Its order is different.']),
+        'Review the new plan, and confirm that.',
+      ].join(' ');
+    },
+    refusal: () => 'The plan has changed since it was approved. Review it and request approval again.',
     remedy:
       'The plan has changed since it was shown, and nothing was started. Review the new plan, then confirm it or request approval again.',
   },
-  ...each(['approval_decided', 'approval_expired', 'asker_gone'], {
-    remedy:
-      'Somebody has already decided, nobody decided within a day, or whoever requested it no longer has access. Request approval again.',
-  }),
+  ...sharing(
+    {
+      remedy:
+        'Somebody has already decided, nobody decided within a day, or whoever requested it no longer has access. Request approval again.',
+    },
+    {
+      approval_decided: {
+        refusal: ({ state }: { state?: string } = {}) =>
+          state === undefined
+            ? 'Somebody else has just decided this approval. Read it again.'
+            : `This approval has already been decided: it is ${state}.`,
+      },
+      approval_expired: { refusal: () => 'This approval has expired. Request the change again.' },
+      asker_gone: { refusal: () => 'The person who requested this no longer has access. Request the change again.' },
+    },
+  ),
   approvals_required: {
+    refusal: ({ name, id }: { name: string; id: string }) =>
+      `"${name}" requires approvals. "umpire api POST customers/${id}/waive-approvals" asks a second person to waive them. Then try again.`,
     remedy:
       'One person alone cannot switch approvals off, or delete or erase a customer that requires them. Ask to waive the approvals, have somebody else approve that, and try again.',
   },
-  approvals_not_required: { remedy: 'This customer needs no approvals, so there is nothing to waive.' },
+  approvals_not_required: {
+    refusal: () => 'This customer does not require approvals.',
+    remedy: 'This customer needs no approvals, so there is nothing to waive.',
+  },
   oidc_not_configured: {
+    refusal: () => 'No identity provider is configured.',
     remedy: 'No identity provider is configured, so there is no person to lock out. Revoke the token instead.',
   },
   token_of_environment: {
+    refusal: () => 'This token is UMPIRE_ADMIN_TOKEN. Change that variable and restart.',
     remedy:
       'This token is `UMPIRE_ADMIN_TOKEN`, and would be back after the next start. Change the variable and restart the service.',
   },
   cluster_busy: {
+    refusal: ({ jobId }: { jobId: string }) =>
+      `A job is changing this cluster. Wait for it to end: "umpire watch ${jobId}". If it is frozen, that command says how to end it. If the cluster no longer exists, forget it.`,
     remedy: 'A job is changing it. Wait for the job, or end it if it is frozen.',
     see: ['jobs.md#frozen'],
   },
   cluster_onboarded: {
+    refusal: (change: OnboardedChange) =>
+      change.reason === 'rename'
+        ? 'Its name is part of its certificates. Rename it on its nodes and run "umpire reconcile", or off-board it first.'
+        : `Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, run "umpire api POST clusters/${change.id}/forget".`,
     remedy:
       "The cluster's name is in its certificates, and its nodes have the device. Off-board it first. If it no longer exists, forget it.",
     see: ['offboarding.md', 'records.md#forget'],
   },
   host_key_not_seen: {
+    refusal: ({ address }: { address: string }) =>
+      `${address} has not been reachable yet, so there is no key to confirm.`,
     remedy: 'The service has never reached this host. Make it reachable; the service checks again every minute.',
   },
   host_key_differs: {
+    message: (subject: string, { presented, expected }: { presented: string; expected: string }) =>
+      `${subject} presents the key ${presented}, not ${expected}. Compare them on the host itself: somebody may be intercepting the connection.`,
     remedy: 'The fingerprint you compared is not the one that the host shows. Do not confirm it before you know why.',
   },
-  changed_meanwhile: { remedy: 'It changed at this very moment. Look at it, and try again.' },
-  delivery_pending: { remedy: 'It is being delivered. Wait for the next attempt.' },
-  report_not_ready: { remedy: 'The report is still being made. Ask again until its state is `done`.' },
+  changed_meanwhile: {
+    refusal: refusalByReason({
+      'token-changed': 'The token has just changed. Read it again.',
+      'webhook-changed': 'The webhook was changed at the same moment. Repeat the request.',
+      'host-key-changed': 'The host key has just changed. Read it again.',
+      'campaign-changed': 'The campaign has just changed. Read it again, then retry.',
+    }),
+    remedy: 'It changed at this very moment. Look at it, and try again.',
+  },
+  delivery_pending: {
+    refusal: () => 'This delivery is still pending. nextAttemptAt says when it is retried.',
+    remedy: 'It is being delivered. Wait for the next attempt.',
+  },
+  report_not_ready: {
+    refusal: ({ state }: { state: string }) => `The report is ${state}. Try again when it is done.`,
+    remedy: 'The report is still being made. Ask again until its state is `done`.',
+  },
   report_failed: {
+    refusal: () => 'The report has failed.',
     remedy: 'The report could not be made. Its finding says why: reports.',
     see: ['reference/findings.md#reports'],
   },
   too_many_recipients: {
+    refusal: ({ max }: { max: number }) =>
+      `A customer can have at most ${max} mail recipients. Delete one, or use a mailing list.`,
     remedy: "A customer's token can add mail recipients until the customer has ten. Delete one, or use a mailing list.",
   },
   too_many_report_schedules: {
+    refusal: ({ max }: { max: number }) => `A customer can have at most ${max} report schedules. Delete one first.`,
     remedy: "A customer's token can add report schedules until the customer has 20. Delete one.",
   },
   too_many_webhooks: {
+    refusal: ({ max }: { max: number }) =>
+      `A customer can have at most ${max} webhooks, including those that the provider has added for it. Delete one first.`,
     remedy: 'A customer can have ten webhooks. Delete one, or have one receiver forward its notices.',
   },
   too_many_reports: {
+    refusal: ({ max }: { max: number }) => `${max} reports are not finished yet. Wait for some of them.`,
     remedy: 'Fifty reports are already waiting for this customer, or for the MSP. Wait until some are done.',
   },
-  nothing_selected: { remedy: 'No onboarded cluster matches what the campaign selects.' },
-  rollover_under_way: { remedy: "Another campaign is already rolling over this arbiter's CA. Resume or abort it." },
-  ...each(['standby_exists', 'arbiter_is_standby', 'host_taken'], {
-    remedy: 'An arbiter has at most one standby, which needs a host of its own and takes no clusters or jobs.',
-    see: ['failover.md#keep-a-standby'],
-  }),
+  nothing_selected: {
+    refusal: () => 'No onboarded cluster matches the selector, so there is nothing to change.',
+    remedy: 'No onboarded cluster matches what the campaign selects.',
+  },
+  rollover_under_way: {
+    refusal: ({ name }: { name: string }) =>
+      `Another campaign is already rolling over the CA of "${name}". Resume it, or abort it first.`,
+    remedy: "Another campaign is already rolling over this arbiter's CA. Resume or abort it.",
+  },
+  ...sharing(
+    {
+      remedy: 'An arbiter has at most one standby, which needs a host of its own and takes no clusters or jobs.',
+      see: ['failover.md#keep-a-standby'],
+    },
+    {
+      standby_exists: {
+        refusal: ({ name }: { name: string }) => `"${name}" is already its standby. Delete that one first.`,
+      },
+      arbiter_is_standby: {
+        refusal: ({ name }: { name: string }) => `"${name}" is a standby. Use the arbiter that it stands in for.`,
+      },
+      host_taken: {
+        refusal: ({ name }: { name: string }) =>
+          `This address or host key belongs to the arbiter "${name}". Use a host of its own.`,
+      },
+    },
+  ),
   restore_pending: {
+    refusal: () => 'The hosts are still being compared with the restored database.',
     remedy: 'The hosts are still being compared with the restored database. Try again when that is done.',
   },
-  ...each(['campaign_over', 'campaign_not_running'], {
-    remedy: "This is not possible in the campaign's present state.",
-    see: ['campaigns.md'],
-  }),
-  window_over: { remedy: 'A maintenance window that is over cannot be changed.' },
+  ...sharing(
+    { remedy: "This is not possible in the campaign's present state.", see: ['campaigns.md'] },
+    {
+      campaign_over: { refusal: () => 'This campaign is over. Start another one for the remaining targets.' },
+      campaign_not_running: {
+        refusal: ({ order, state }: { order: string; state: string }) =>
+          `You cannot ${order} a campaign that is ${state}.`,
+      },
+    },
+  ),
+  window_over: {
+    refusal: () => 'This maintenance window is over. Past windows cannot be changed.',
+    remedy: 'A maintenance window that is over cannot be changed.',
+  },
   node_ids_unknown: {
+    refusal: () =>
+      'The node ids of this cluster are unknown until it is onboarded. A dry run of the onboarding shows the same figures.',
     remedy:
       'The node ids are known once the cluster is onboarded. Until then, use the figures from a dry run of the onboarding.',
   },
-  job_not_cancellable: { remedy: 'The job has ended, is already undoing, or only goes forward.' },
-  job_not_frozen: { remedy: 'Only a frozen job can be retried or undone. Request a new one.' },
+  job_not_cancellable: {
+    refusal: detailAsRefusal,
+    remedy: 'The job has ended, is already undoing, or only goes forward.',
+  },
+  job_not_frozen: {
+    refusal: detailAsRefusal,
+    remedy: 'Only a frozen job can be retried or undone. Request a new one.',
+  },
   service_frozen: {
+    message: (_subject: string, freeze: { detail: string } | { reason: string; steps: readonly string[] }) => {
+      if ('detail' in freeze)
+        return `All work on hosts is frozen (${freeze.detail}). Try again once the freeze is released ("umpire unfreeze"). Dry runs and vote monitoring continue.`;
+      const { reason, steps } = freeze;
+      const when = steps.length === 0 ? 'between two steps' : `during ${steps.join(', ')}`;
+      return `All work on hosts was frozen (${reason}) ${when}. The job stays frozen after "umpire unfreeze".`;
+    },
     remedy: 'Somebody has frozen all work on hosts. Find out why, and run `umpire unfreeze` when the reason is gone.',
     see: ['jobs.md#stopped-by-a-freeze'],
   },
   kek_not_everywhere: {
+    refusal: ({ hosts, keyId }: { hosts: string; keyId: string }) =>
+      `The service on ${hosts} does not have key ${keyId}, and could no longer read any secret. Add the key to its key file, and try again in a minute.`,
     remedy:
       'Another process of the service lacks the new key. A process that has just ended still counts for 4 minutes.',
     see: ['certificates.md#a-new-key-encryption-key'],
   },
   kek_file_unusable: {
+    message: (_subject: string, { detail }: Detail) =>
+      `The file with the key-encryption keys cannot be used: ${detail}.`,
+    refusal: ({ cause }: { cause: string | undefined }) => cause ?? 'The key file cannot be used.',
     remedy:
       'The key file cannot be read; the detail says why. Nothing was changed, and the previous keys are still used. Correct the file.',
     see: ['certificates.md#a-new-key-encryption-key'],
   },
-  request_in_progress: { remedy: 'The first request with this Idempotency-Key is still running.' },
+  request_in_progress: {
+    refusal: () => 'The first request with this Idempotency-Key is still running. Try again later.',
+    remedy: 'The first request with this Idempotency-Key is still running.',
+  },
 } satisfies Declarations;

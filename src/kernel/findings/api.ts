@@ -1,83 +1,238 @@
-import { each, type Declarations } from './declaration.ts';
+import { sharing, type Declarations } from './declaration.ts';
+import { detailAsRefusal, refusalByReason, type Detail } from './sentences.ts';
+
+const NOT_SERVED = {
+  'no-dashboard': 'The dashboard has not been built.',
+  'no-api': 'This process does not serve the API.',
+  'no-route': 'There is nothing at this path.',
+};
 
 export const API = {
-  ...each(['bad_request', 'invalid_request', 'invalid_field', 'invalid_json'], {
+  ...sharing(
+    { status: 400, remedy: 'Correct the request; the findings name the field.' },
+    {
+      bad_request: {
+        refusal: refusalByReason({
+          'body-unreadable': 'The request could not be read.',
+          'too-slow': 'The request did not arrive in time.',
+          'not-http': 'This is not an HTTP request. The service does not speak TLS.',
+          'path-unreadable': 'The path is not percent-encoded UTF-8.',
+        }),
+      },
+      invalid_request: { refusal: detailAsRefusal },
+      invalid_field: { message: (subject: string, { detail }: Detail) => `${subject}: ${detail}` },
+      invalid_json: { refusal: () => 'The body is not a JSON object.' },
+    },
+  ),
+  unknown_field: {
+    message: (subject: string, { kind, options = [] }: { kind?: string; options?: readonly string[] } = {}) =>
+      kind === undefined
+        ? `Unknown field "${subject}". /docs lists the fields.`
+        : `A job of kind ${kind} has no option ${options.join(', ')}.`,
+    refusal: detailAsRefusal,
     status: 400,
-    remedy: 'Correct the request; the findings name the field.',
-  }),
-  unknown_field: { status: 400, remedy: 'A typo: there is no such field, or no such option for this kind of job.' },
+    remedy: 'A typo: there is no such field, or no such option for this kind of job.',
+  },
   invalid_size: {
+    refusal: ({ most, least }: { most: number; least: number }) =>
+      `The log has ${most} events. Use a size from ${least} to ${most}.`,
     status: 400,
     remedy:
       'The audit log never had this many events, or the event is not among them. The message says which sizes are possible.',
   },
-  body_too_deep: { status: 400, remedy: 'Send JSON with at most 64 levels of objects and lists.' },
+  body_too_deep: {
+    refusal: ({ max }: { max: number }) => `The body is nested more than ${max} levels deep.`,
+    status: 400,
+    remedy: 'Send JSON with at most 64 levels of objects and lists.',
+  },
   report_schedule_too_frequent: {
+    refusal: () => 'A customer’s schedule can run at most once a day. Give one minute and one hour, as in "0 6 * * *".',
     status: 400,
     remedy: "A customer's token can schedule a report at most once a day. Give one minute and one hour in `cron`.",
   },
-  invalid_character: { status: 400, remedy: 'Remove U+0000, and any half of a surrogate pair, from the request.' },
-  invalid_cursor: { status: 400, remedy: 'Use `nextCursor` from the previous page.' },
-  invalid_idempotency_key: { status: 400, remedy: '1 to 255 printable ASCII characters.' },
-  ...each(['invalid_address', 'invalid_cluster_name', 'invalid_fingerprint', 'invalid_mail_address', 'invalid_user'], {
+  invalid_character: {
+    refusal: () => 'The request contains the character U+0000, or half of a surrogate pair. Remove it.',
     status: 400,
-    remedy: 'The message says what is allowed.',
-  }),
+    remedy: 'Remove U+0000, and any half of a surrogate pair, from the request.',
+  },
+  invalid_cursor: {
+    refusal: () => 'Invalid cursor. Use `nextCursor` from the previous page.',
+    status: 400,
+    remedy: 'Use `nextCursor` from the previous page.',
+  },
+  invalid_idempotency_key: {
+    refusal: () => 'An Idempotency-Key must consist of 1 to 255 printable ASCII characters.',
+    status: 400,
+    remedy: '1 to 255 printable ASCII characters.',
+  },
+  ...sharing(
+    { status: 400, remedy: 'The message says what is allowed.' },
+    {
+      invalid_address: {
+        message: () => 'An address is a DNS name, an IPv4 address or an IPv6 address without brackets.',
+      },
+      invalid_cluster_name: {
+        message: () =>
+          'A cluster name is 1 to 63 letters, digits, "-" or "_" and begins with a letter or digit. Enter the value of totem.cluster_name in corosync.conf.',
+      },
+      invalid_fingerprint: {
+        message: () =>
+          'A host key fingerprint is "SHA256:" and 43 characters of base64 without padding, as `ssh-keygen -lf` prints it.',
+      },
+      invalid_mail_address: {
+        message: () => 'Enter an e-mail address such as name@domain.example, without a display name.',
+      },
+      invalid_user: {
+        message: () =>
+          'A user name is 1 to 64 letters, digits, ".", "-", "_" or "@", and begins with a letter, a digit or "_".',
+      },
+    },
+  ),
   wrong_target: {
+    message: (_subject: string, { kind, about }: { kind: string; about: 'cluster' | 'arbiter' }) =>
+      `A ${kind} job is about ${about === 'cluster' ? 'a cluster. Send clusterId' : 'an arbiter. Send arbiterId'}.`,
     status: 400,
     remedy: '`onboard` and `verify` take `clusterId`, `prepare-arbiter` takes `arbiterId`, `rotate` either.',
   },
-  ...each(['reference_not_found', 'credential_not_found'], {
+  ...sharing(
+    {
+      status: 400,
+      remedy:
+        'The customer, arbiter or credential does not exist, or your token may not see it. An arbiter needs a credential of no customer; a node needs one of its own customer, or of none.',
+    },
+    {
+      reference_not_found: {
+        message: (subject: string, { what }: { what: string }) => `${subject}: there is no such ${what}.`,
+      },
+      credential_not_found: {
+        message: () => 'The provider has no such SSH credential. An arbiter cannot use a customer’s credential.',
+      },
+    },
+  ),
+  invalid_ssh_key: {
+    refusal: ({ cause }: { cause: string | undefined }) => cause ?? 'The private key cannot be used.',
     status: 400,
-    remedy:
-      'The customer, arbiter or credential does not exist, or your token may not see it. An arbiter needs a credential of no customer; a node needs one of its own customer, or of none.',
-  }),
-  invalid_ssh_key: { status: 400, remedy: 'The finding says what is wrong with the key.' },
+    remedy: 'The finding says what is wrong with the key.',
+  },
   not_found: {
+    refusal: (missing: { what: string } | { reason: keyof typeof NOT_SERVED }) =>
+      'what' in missing ? `There is no such ${missing.what}.` : NOT_SERVED[missing.reason],
     status: 404,
     remedy:
       'It does not exist, or your token may not see it. A process with the role `worker` only serves health checks.',
   },
-  method_not_allowed: { status: 405, remedy: 'See `/docs` for the methods of this path.' },
-  ...each(['window_backwards', 'window_in_the_past', 'window_too_long'], {
+  method_not_allowed: {
+    refusal: detailAsRefusal,
+    status: 405,
+    remedy: 'See `/docs` for the methods of this path.',
+  },
+  ...sharing(
+    { status: 400, remedy: 'A maintenance window must end after it begins, in the future, and after at most 30 days.' },
+    {
+      window_backwards: { refusal: () => 'A maintenance window must end after it begins.' },
+      window_in_the_past: { refusal: () => 'A maintenance window must end in the future.' },
+      window_too_long: {
+        refusal: () => 'A maintenance window can last at most 30 days. Plan several windows instead.',
+      },
+    },
+  ),
+  ...sharing(
+    {
+      status: 400,
+      remedy:
+        'Send `month=2026-11`, or `from` and `to` at most 366 days apart, but not both. A report takes `from` and `to`.',
+    },
+    {
+      period_invalid: {
+        message: () => '`to` must be later than `from`.',
+        refusal: refusalByReason({
+          'no-period': 'Enter either a month (2026-11), or both from and to, with to after from.',
+          'bad-month': 'Enter the month in the form 2026-11.',
+        }),
+      },
+      period_too_long: {
+        message: (_subject: string, { maxDays }: { maxDays: number }) =>
+          `A report can cover at most ${maxDays} days. Request several reports instead.`,
+        refusal: () => 'A period can have at most 366 days. Send several requests instead.',
+      },
+    },
+  ),
+  period_in_future: {
+    message: (_subject: string, { now }: { now: string }) => `\`to\` must not be later than now (${now}).`,
     status: 400,
-    remedy: 'A maintenance window must end after it begins, in the future, and after at most 30 days.',
-  }),
-  ...each(['period_invalid', 'period_too_long'], {
-    status: 400,
-    remedy:
-      'Send `month=2026-11`, or `from` and `to` at most 366 days apart, but not both. A report takes `from` and `to`.',
-  }),
-  period_in_future: { status: 400, remedy: 'A report covers the past. Choose an end that is now or earlier.' },
-  precondition_failed: { status: 412, remedy: 'It has changed since you read it. Read it again, then decide again.' },
-  body_too_large: { status: 413, remedy: '256 KiB at most.' },
-  ...each(['unsupported_media_type', 'unsupported_encoding'], {
-    status: 415,
-    remedy: 'Send `application/json` in UTF-8.',
-  }),
+    remedy: 'A report covers the past. Choose an end that is now or earlier.',
+  },
+  precondition_failed: {
+    refusal: () => 'The resource has changed since you read it. Read it again before you change it.',
+    status: 412,
+    remedy: 'It has changed since you read it. Read it again, then decide again.',
+  },
+  body_too_large: {
+    refusal: () => 'The body is larger than 256 KiB.',
+    status: 413,
+    remedy: '256 KiB at most.',
+  },
+  ...sharing(
+    { status: 415, remedy: 'Send `application/json` in UTF-8.' },
+    {
+      unsupported_media_type: { refusal: () => 'Send the body as application/json.' },
+      unsupported_encoding: {
+        refusal: refusalByReason({
+          'not-utf-8': 'The body is not valid UTF-8. Convert it, for example with `iconv -f WINDOWS-1252 -t UTF-8`.',
+          'other-charset': 'Send the body in UTF-8.',
+          'other-compression': 'Send the body uncompressed or compressed with gzip.',
+        }),
+      },
+    },
+  ),
   rule_of_arbiters: {
+    refusal: () => 'This rule is about arbiters, which belong to no customer. Set it for all customers.',
     status: 422,
     remedy:
       'This alert rule is about arbiters, which belong to no customer. Set it for all customers, with a token of no customer.',
   },
-  idempotency_key_reused: { status: 422, remedy: 'This key was used for a different request.' },
-  precondition_required: { status: 428, remedy: 'Send `If-Match` with the ETag that you read.' },
-  http_error: { remedy: 'The detail says what.' },
-  head_too_large: { status: 431, remedy: 'Shorten the URL or the headers.' },
+  idempotency_key_reused: {
+    refusal: () => 'This Idempotency-Key was already used for a different request. Use a new key.',
+    status: 422,
+    remedy: 'This key was used for a different request.',
+  },
+  precondition_required: {
+    refusal: () =>
+      'Send If-Match with the ETag of the version that you read. This prevents you from overwriting changes made by others.',
+    status: 428,
+    remedy: 'Send `If-Match` with the ETag that you read.',
+  },
+  http_error: {
+    refusal: detailAsRefusal,
+    remedy: 'The detail says what.',
+  },
+  head_too_large: {
+    refusal: ({ maxKiB }: { maxKiB: number }) => `The URL and the headers are larger than ${maxKiB} KiB.`,
+    status: 431,
+    remedy: 'Shorten the URL or the headers.',
+  },
   internal_error: {
+    refusal: () => "Internal error. The service's log has the details under this request id.",
     status: 500,
     remedy: "A bug in the service. Its log has the details under this request's id. Report it.",
   },
   audit_checkpoints_unreadable: {
+    refusal: ({ why }: { why: string }) =>
+      `UMPIRE_AUDIT_CHECKPOINT_DIR cannot be read, so the service signs no checkpoints: ${why}.`,
     status: 503,
     remedy:
       '`UMPIRE_AUDIT_CHECKPOINT_DIR` cannot be read; the detail says why. Until it can, no checkpoint, export, proof or report is signed. Mount it again, or correct its permissions.',
   },
   oidc_unavailable: {
+    refusal: () => 'The identity provider does not answer, so its tokens cannot be checked. Try again later.',
     status: 503,
     remedy:
       "The identity provider does not answer, or not correctly. The log says more. Umpire's own tokens still work.",
     see: ['access.md#an-identity-provider'],
   },
-  not_ready: { status: 503, remedy: 'The findings (`unusable`) say what does not work: `database` or `queue`.' },
+  not_ready: {
+    refusal: () => 'The service is not ready.',
+    status: 503,
+    remedy: 'The findings (`unusable`) say what does not work: `database` or `queue`.',
+  },
 } satisfies Declarations;

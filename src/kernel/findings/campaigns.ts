@@ -3,11 +3,17 @@ import { type Declarations } from './declaration.ts';
 
 export const CAMPAIGNS = {
   campaign_member_failed: {
+    message: (_subject: string, failed: { jobId: string; state: string } | { arbiterId: string; clusterId?: string }) =>
+      'state' in failed
+        ? `The job ended as "${failed.state}". See its steps before you resume the campaign.`
+        : 'Changing one of the targets failed. See its job.',
     remedy:
       'The job of one cluster did not succeed. `umpire log` says why. Then run `umpire campaign resume` or `umpire campaign abort`.',
     see: ['campaigns.md#what-stops-a-campaign'],
   },
   vote_lost_during_campaign: {
+    message: (subject: string, { at }: { at: string; clusterId?: string }) =>
+      `The vote of ${subject} was lost at ${at}, while targets on the same arbiter were being changed. Find the cause before you resume the campaign.`,
     remedy:
       'A vote was lost on an arbiter where the campaign was working. `umpire vote` says why. Fix it, then run `umpire campaign resume`.',
     see: ['campaigns.md#what-stops-a-campaign'],

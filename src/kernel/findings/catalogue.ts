@@ -13,6 +13,7 @@ import { COROSYNC_CONF } from './corosync-conf.ts';
 import type { Declaration } from './declaration.ts';
 import { FAILOVER } from './failover.ts';
 import { HOSTS } from './hosts.ts';
+import { ISSUING } from './issuing.ts';
 import { KEYS } from './keys.ts';
 import { NODE_COUNT } from './node-count.ts';
 import { NODES } from './nodes.ts';
@@ -53,6 +54,7 @@ export const SUBJECTS = {
   RESTARTS,
   TOOLS,
   CERTIFICATES,
+  ISSUING,
   KEYS,
   REVOCATION,
   AGENTS,
@@ -71,14 +73,33 @@ type Declared<Code, Subject = (typeof SUBJECTS)[keyof typeof SUBJECTS]> = Subjec
   ? Subject[Code & keyof Subject]
   : never;
 
-/** The codes whose sentence is in the catalogue. */
-export type WordedCode = {
-  [Code in FindingCode]: Declared<Code> extends { message: unknown } ? Code : never;
+type CodesWith<Sentence extends keyof Declaration> = {
+  [Code in FindingCode]: Declared<Code> extends Record<Sentence, unknown> ? Code : never;
 }[FindingCode];
+
+/** The codes whose sentence as a finding is in the catalogue. */
+export type WordedCode = CodesWith<'message'>;
+
+/** The codes whose sentence as a refusal is in the catalogue. */
+export type RefusalCode = CodesWith<'refusal'>;
 
 /** What the sentence of a code takes after its subject: its parameters, or nothing. */
 export type ParamsOf<Code extends WordedCode> =
   Declared<Code> extends { message: (subject: string, ...params: infer Rest) => string } ? Rest : never;
+
+/** What the sentence of a refusal takes: its values, or nothing. */
+export type ValuesOf<Code extends RefusalCode> =
+  Declared<Code> extends { refusal: (...values: infer Values) => string } ? Values : never;
+
+/**
+ * A sentence that does not come from the catalogue. There is none for a literal code that is `Worded` there. A variable that can hold
+ * several codes may come with any text, so that findings can be passed on.
+ */
+export type FreeText<Code, Worded, Whole = Code> = Code extends Worded
+  ? [Whole] extends [Code]
+    ? never
+    : string
+  : string;
 
 const DECLARATIONS: ReadonlyMap<string, Declaration> = new Map(
   Object.values(SUBJECTS).flatMap((subject) => Object.entries<Declaration>(subject)),
@@ -88,6 +109,9 @@ export const isFindingCode = (code: string): code is FindingCode => DECLARATIONS
 
 export const messageFor = (code: WordedCode, subject: string, params: object): string =>
   DECLARATIONS.get(code)?.message?.(subject, params as never) ?? '';
+
+export const refusalFor = (code: RefusalCode, values?: unknown): string =>
+  DECLARATIONS.get(code)?.refusal?.(values as never) ?? '';
 
 /** What to do about a finding or a refusal. null only for a code that an older version stored. */
 export const remedyFor = (code: string): string | null => {

@@ -1,8 +1,28 @@
 import { command } from './actions.ts';
-import { each, type Declarations } from './declaration.ts';
+import { each, sharing, type Declarations } from './declaration.ts';
+import { fromScript, type Detail } from './sentences.ts';
+
+const WILL_BE_REFUSED = 'qnetd will refuse it at the next handshake.';
+
+const HOUR = 60;
+const DAY = 24 * HOUR;
+
+const inWords = (minutes: number): string => (minutes < DAY ? `${minutes / HOUR} hour` : `${minutes / DAY} days`);
+
+interface RenewalWindow {
+  readonly validityMinutes: number;
+  readonly renewBeforeMinutes: number;
+  readonly min: number;
+  readonly max: number;
+}
+
+const allowedWindow = ({ validityMinutes, min, max }: RenewalWindow): string =>
+  `For a validity of ${validityMinutes} minutes, set renewBeforeMinutes to ${min} to ${max}, or to null for a third of it.`;
 
 export const CERTIFICATES = {
   issuer_not_valid: {
+    message: (_subject: string, _params: { notBefore: string; notAfter: string }) =>
+      'The CA is not valid now. If the clock is right, move its clusters to another qnetd with "umpire move", then replace it with "umpire campaign ca-rollover".',
     remedy: 'Check the clock of the service. If the CA has really expired.',
     see: ['rollover.md#after-the-ca-has-expired'],
   },
@@ -13,6 +33,7 @@ export const CERTIFICATES = {
     see: ['rollover.md'],
   },
   issuer_unusable: {
+    message: (_subject: string, { detail }: Detail) => `The CA cannot sign. ${detail}`,
     remedy: 'The signing key does not belong to the CA. Restore the right key, or replace the CA.',
     see: ['rollover.md'],
   },
@@ -20,63 +41,83 @@ export const CERTIFICATES = {
     message: () => 'This arbiter has no such CA. "umpire api GET authorities" lists its CAs.',
     remedy: 'This CA belongs to another arbiter. `umpire api GET authorities` lists the right one.',
   },
-  ca_distrusted: { remedy: 'This CA was taken out of use for good. Start a rollover to the next one.' },
-  ca_issues: { remedy: 'This CA is in use. A rollover replaces it first.', see: ['rollover.md'] },
+  ca_distrusted: {
+    message: (_subject: string, { ca }: { ca: string }) =>
+      `${ca} was distrusted, which cannot be undone. Create the next generation with a campaign of kind "ca-rollover".`,
+    remedy: 'This CA was taken out of use for good. Start a rollover to the next one.',
+  },
+  ca_issues: {
+    message: (_subject: string, { ca }: { ca: string }) =>
+      `${ca} is the CA that issues certificates now. Replace it first, with a campaign of kind "ca-rollover".`,
+    remedy: 'This CA is in use. A rollover replaces it first.',
+    see: ['rollover.md'],
+  },
   ca_in_use: {
+    message: (_subject: string, { ca, detail }: { ca: string; users: number; detail: { names: readonly string[] } }) =>
+      `${detail.names.join(', ')} still use certificates from ${ca}, and would be refused at the next connection. Rotate these certificates first.`,
     remedy:
       'The hosts named still show certificates of this CA. Rotate them; a campaign does that in its phase `clients`.',
   },
   ...each(['ca_not_trusted', 'ca_still_trusted', 'ca_still_there'], {
+    message: fromScript,
     remedy:
       "`certutil` failed on that host's live database. The transcript has its output. Is the file system full or read-only?",
   }),
   ca_nickname_taken: {
+    message: fromScript,
     remedy: "Somebody added another certificate under this CA's nickname (`certutil -L`). Delete it there, then retry.",
   },
   handshake_failed: {
+    message: (subject: string, { why, address, port }: { why: string; address: string; port: number }) =>
+      `A test of the TLS handshake between ${subject} and port ${port} of the arbiter (${address}) failed (${why}). No existing connection was affected, and the job undoes its changes.`,
     remedy:
       'Node and arbiter did not accept each other in a test, and the change was undone. Compare `certutil -L` on both.',
     see: ['rollover.md#the-jobs'],
   },
   old_ca_kept: {
+    message: (subject: string, { detail }: { cause: string; detail: string }) =>
+      `The old CA could not be deleted from the NSS database of ${subject}. It is no longer trusted there. ${detail}`,
     remedy: 'The old CA is still in that database, but no longer trusted. Harmless; `certutil -D -n` deletes it.',
   },
-  ...each(['request_too_large', 'request_unreadable', 'key_unreadable', 'possession_not_proven'], {
-    remedy:
-      "The host's certificate request is damaged. Request the job again. If it persists, check `certutil` on that host.",
-  }),
-  pem_unreadable: { remedy: 'A stored certificate or key is not valid PEM.' },
-  ...each(
-    [
-      'key_kind_refused',
-      'curve_refused',
-      'point_compressed',
-      'rsa_key_too_short',
-      'rsa_key_too_long',
-      'rsa_modulus_even',
-      'rsa_exponent_refused',
-    ],
-    {
-      remedy:
-        "The host created a key of a kind that is not accepted. Umpire's own script creates P-256 keys. Check which `certutil` is installed there.",
-    },
-  ),
+  pem_unreadable: {
+    message: (_subject: string, { label }: { blocks: number; label: string }) =>
+      `Provide exactly one PEM block "${label}".`,
+    remedy: 'A stored certificate or key is not valid PEM.',
+  },
   certificate_expired: {
+    message: (
+      subject: string,
+      { notAfter, detail }: { serial: string; notAfter: string; detail: { hasVote: boolean } },
+    ) => {
+      const effect = detail.hasVote ? 'The vote will be lost at the next reconnect.' : WILL_BE_REFUSED;
+      return `The certificate of ${subject} expired at ${notAfter}. ${effect} Rotate it while the host is still connected. Restart nothing before that.`;
+    },
     remedy:
       'The host is still connected, but will be refused at its next handshake. Do not restart qnetd or qdevice. First give it a new certificate with `umpire rotate`.',
     see: ['renewal.md'],
   },
   certificate_ends_soon: {
+    message: (
+      subject: string,
+      { notAfter, detail }: { serial: string; notAfter: string; detail: string | undefined },
+    ) => {
+      const stuck = detail === undefined ? '"umpire certificates" says why.' : `The last rotation failed: ${detail}`;
+      return `The certificate of ${subject} expires at ${notAfter} and has not been renewed. ${stuck}`;
+    },
     remedy:
       'This certificate should have been renewed by now. `umpire certificates` says what it waits for, and why the last attempt failed.',
     action: command('certificates'),
     see: ['renewal.md'],
   },
   latent_expiry: {
+    message: (subject: string, { detail }: { detail: { since: string } }) =>
+      `${subject} is connected, but the arbiter has not trusted its CA since ${detail.since}: ${WILL_BE_REFUSED} Umpire has requested a new certificate. Restart neither qnetd nor qdevice before it is installed.`,
     remedy:
       'A connected node would be refused at its next handshake, because the arbiter no longer trusts its CA. A rotation is requested automatically. Until then, do not restart qnetd or qdevice.',
   },
   ca_trust_taken: {
+    message: (subject: string) =>
+      `${subject} is connected, but its CA is no longer trusted in the arbiter's database: ${WILL_BE_REFUSED} Restore the trust with a trust-ca job for the arbiter. Restart neither qnetd nor qdevice before that.`,
     remedy:
       "Somebody removed the trust in the CA from the arbiter's NSS database. A job of the kind `trust-ca` restores it without a restart.",
     see: ['rollover.md#the-jobs'],
@@ -91,53 +132,74 @@ export const CERTIFICATES = {
     message: () => 'The rotation could not be planned. See the log of the service for the cause.',
     remedy: 'The service could not plan the rotation. Its log says why.',
   },
-  invalid_validity: { remedy: 'Choose a lifetime within the limits that the message names, in whole minutes.' },
-  ...each(['renewal_window_too_long', 'renewal_window_too_short'], {
-    remedy: 'Choose how early to renew within the limits that the message names, or leave it empty.',
-    see: ['renewal.md#how-long-they-live'],
-  }),
+  invalid_validity: {
+    message: (subject: string, { min, max }: { validityMinutes: number; min: number; max: number }) =>
+      `The validity of a ${subject} certificate must be ${inWords(min)} to ${inWords(max)}, in whole minutes.`,
+    remedy: 'Choose a lifetime within the limits that the message names, in whole minutes.',
+  },
+  ...sharing(
+    {
+      remedy: 'Choose how early to renew within the limits that the message names, or leave it empty.',
+      see: ['renewal.md#how-long-they-live'],
+    },
+    {
+      renewal_window_too_long: {
+        message: (_subject: string, window: RenewalWindow) =>
+          `A new certificate would soon be due again. ${allowedWindow(window)}`,
+      },
+      renewal_window_too_short: {
+        message: (_subject: string, window: RenewalWindow) =>
+          `This leaves no time for another attempt. ${allowedWindow(window)}`,
+      },
+    },
+  ),
   policy_of_arbiters: {
+    refusal: () => 'Server certificates belong to the arbiters, not to a customer. Set their policy for all customers.',
     remedy: 'Server certificates do not belong to a customer: name none, and use a token of the MSP.',
   },
-  ...each(['invalid_cron', 'unknown_time_zone', 'invalid_duration', 'schedule_never_opens'], {
-    remedy: 'The schedule was refused. The message says what the field may contain.',
-    see: ['renewal.md#at-which-hours'],
-  }),
-  ...each(['certificate_unreadable', 'invalid_serial', 'invalid_ca_name'], {
-    remedy: 'A bug in the service, or damaged data. Report it.',
-  }),
+  ...sharing(
+    {
+      remedy: 'The schedule was refused. The message says what the field may contain.',
+      see: ['renewal.md#at-which-hours'],
+    },
+    {
+      invalid_cron: {
+        message: (_subject: string, _params: { cron: string }) =>
+          'Enter five fields, separated by single spaces: minute, hour, day of the month, month, day of the week. For example, "0 2 * * 6" means Saturdays at 2:00.',
+      },
+      unknown_time_zone: {
+        message: (_subject: string, _params: { timeZone: string }) =>
+          'Enter a time zone from the IANA database, such as Europe/Paris or UTC.',
+      },
+      invalid_duration: {
+        message: (_subject: string, { min, max }: { durationMinutes: number; min: number; max: number }) =>
+          `The duration must be a whole number of minutes from ${min} to ${max}.`,
+      },
+      schedule_never_opens: {
+        message: () => 'This schedule never opens within the next year. Check the day and the month.',
+      },
+    },
+  ),
+  ...sharing(
+    { remedy: 'A bug in the service, or damaged data. Report it.' },
+    {
+      certificate_unreadable: {
+        message: (_subject: string, { detail }: Detail) => `This is not a valid DER certificate: ${detail}.`,
+      },
+      invalid_serial: {
+        message: (_subject: string, _params: { bytes: number }) =>
+          'A serial number must have 16 to 19 bytes, and begin with a byte from 0x01 to 0x7f (RFC 5280, 4.1.2.2).',
+      },
+      invalid_ca_name: {
+        message: (_subject: string, _params: { generation: number }) =>
+          'The name of a CA needs the UUID of an instance and a generation from 1 to 9999.',
+      },
+    },
+  ),
   nss_database_unreadable: {
     message: (subject: string) =>
       `The NSS database on ${subject} could not be read. Check that libnss3-tools is installed there.`,
     remedy:
       'The certificates on a host could not be read, or not all of them. Install `libnss3-tools` there. `certutil -L -d sql:…` shows whether the database can be read. A node with more than 50 certificates is ignored. The next check is in an hour.',
   },
-  ...each(
-    [
-      'order_kind_refused',
-      'order_name_refused',
-      'order_validity_empty',
-      'order_validity_too_long',
-      'order_outlives_issuer',
-    ],
-    { remedy: 'The profile does not allow a requested certificate. Nothing was signed. Report it.' },
-  ),
-  ...each(
-    [
-      'lint_version',
-      'lint_serial',
-      'lint_signature_algorithm',
-      'lint_issuer',
-      'lint_subject',
-      'lint_validity',
-      'lint_public_key',
-      'lint_key_usage',
-      'lint_extended_key_usage',
-      'lint_basic_constraints',
-      'lint_subject_key_id',
-      'lint_authority_key_id',
-      'lint_other_extensions',
-    ],
-    { remedy: 'A certificate did not pass the check after signing, and was discarded. Report it.' },
-  ),
 } satisfies Declarations;

@@ -1,5 +1,6 @@
 import { each, type Declarations } from './declaration.ts';
 
+/** These codes have no `message`: the sentence of a check is its `title`, which stays with the check in `conformance/rules/`. */
 export const CONFORMANCE = {
   tls_demanded: {
     remedy:

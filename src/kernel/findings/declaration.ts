@@ -1,9 +1,15 @@
 import type { ActionMaker } from './actions.ts';
 
-/** What the catalogue knows about a code. */
-export interface Declaration {
-  /** What was found. The type of `params` is what raising the code requires. Without it, the place that raises the code words it. */
+/** The types of the parameters are what raising the code requires. Without a sentence, the place that raises the code words it. */
+interface Sentences {
+  /** What was found. The finding shows its parameters as `params`, except for `detail`, which is only for the sentence. */
   readonly message?: (subject: string, params: never) => string;
+  /** Why a request was refused with this code. */
+  readonly refusal?: (values: never) => string;
+}
+
+/** What the catalogue knows about a code. */
+export interface Declaration extends Sentences {
   /** What to do about it. It must be understandable alone, at a terminal and on a page. Backticks mark what is typed. */
   readonly remedy: string;
   /** The remedy with its real values. Only for a remedy that needs no decision of the user. */
@@ -17,9 +23,18 @@ export interface Declaration {
 /** By code. A code is `snake_case`, and never changes its meaning, because programs switch on it. */
 export type Declarations = Readonly<Record<string, Declaration>>;
 
-/** Declares several codes that have the same remedy. */
-export const each = <Code extends string>(
+/** Declares several codes in the same way. */
+export const each = <Code extends string, Shared extends Declaration>(
   codes: readonly Code[],
-  declaration: Declaration,
-): Record<NoInfer<Code>, Declaration> =>
-  Object.fromEntries(codes.map((code) => [code, declaration])) as Record<Code, Declaration>;
+  declaration: Shared,
+): Record<NoInfer<Code>, NoInfer<Shared>> =>
+  Object.fromEntries(codes.map((code) => [code, declaration])) as Record<Code, Shared>;
+
+type WithRemedy<Own> = { [Code in keyof Own]: Own[Code] & Pick<Declaration, 'remedy'> };
+
+/** Declares several codes that have the same remedy, but their own sentences. */
+export const sharing = <Own extends Readonly<Record<string, Sentences>>>(
+  advice: Omit<Declaration, keyof Sentences>,
+  sentences: Own,
+): NoInfer<WithRemedy<Own>> =>
+  Object.fromEntries(Object.entries(sentences).map(([code, own]) => [code, { ...advice, ...own }])) as WithRemedy<Own>;

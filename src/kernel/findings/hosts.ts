@@ -8,12 +8,20 @@ export const HOSTS = {
     remedy: 'The login cannot become root. Log in as root, or give the user sudo without a password.',
     see: ['security.md#ssh'],
   },
-  clock_skew: { remedy: 'Use NTP. With clocks more than 30 s apart, no certificate is issued.' },
+  clock_skew: {
+    message: (subject: string, { seconds }: { seconds: number }) =>
+      `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} the clock of this service. Synchronise both with NTP.`,
+    remedy: 'Use NTP. With clocks more than 30 s apart, no certificate is issued.',
+  },
   clock_unknown: {
     message: (subject: string) => `${subject} did not report its time. Run "date" there to see why.`,
     remedy: 'The host did not report its time. Try `date +%s%3N` there.',
   },
-  disk_full: { remedy: 'Free some space: 50 MiB are needed for `/etc/corosync` and `/var/lib`.' },
+  disk_full: {
+    message: (subject: string, { freeKiB, neededKiB }: { freeKiB: number; neededKiB: number }) =>
+      `${subject} has only ${freeKiB} KiB of free disk space; a change needs ${neededKiB} KiB. Make room.`,
+    remedy: 'Free some space: 50 MiB are needed for `/etc/corosync` and `/var/lib`.',
+  },
   machine_id_missing: {
     message: (subject: string) => `${subject} has no machine id. Run systemd-machine-id-setup there.`,
     remedy: 'Run `systemd-machine-id-setup`.',
@@ -36,6 +44,8 @@ export const HOSTS = {
     remedy: '`pvecm`, `pcs`, `crm` or a certificate script of corosync is running. Wait until it has finished.',
   },
   other_umpire: {
+    message: (subject: string, { ageS }: { ageS: number; about: string }) =>
+      `Another installation of this service changed ${subject} ${ageS} s ago. Wait until its job has ended, or for two minutes, then try again.`,
     remedy:
       'Another installation of Umpire is changing that host, or did less than two minutes ago. Only one should manage a cluster: decide which. `cat /run/umpire/change` there.',
   },

@@ -1,7 +1,32 @@
 import { type Declarations } from './declaration.ts';
+import { detailAsMessage, detailAsRefusal, type Detail } from './sentences.ts';
+
+interface DailyLimit {
+  readonly limit: number;
+  readonly what: string;
+  /** When the limit is reset. */
+  readonly until: string;
+}
+
+const limitReached = ({ limit, what, until }: DailyLimit): string =>
+  `A customer is limited to ${limit} ${what} a day. More are possible from ${until}.`;
+
+/** By status, or by its first digit. */
+const HINTS: Readonly<Record<number, string>> = {
+  3: ' Redirects are not followed.',
+  401: ' Check the credential.',
+  403: ' Check the credential and its permissions.',
+  404: ' Check the URL.',
+};
+
+const hintFor = (status: number): string => HINTS[status] ?? HINTS[Math.floor(status / 100)] ?? '';
 
 export const NOTIFICATIONS = {
-  invalid_webhook_url: { remedy: 'The message says which part of the URL is not allowed.' },
+  invalid_webhook_url: {
+    message: detailAsMessage,
+    refusal: () => 'The stored URL cannot be decrypted. Send it again.',
+    remedy: 'The message says which part of the URL is not allowed.',
+  },
   webhook_host_unknown: {
     message: () => 'The host name of the URL cannot be resolved. Check its spelling.',
     remedy:
@@ -18,45 +43,70 @@ export const NOTIFICATIONS = {
     remedy: '`http://` is only allowed for addresses in `UMPIRE_WEBHOOK_ALLOW`. Use `https://`.',
   },
   webhook_answered: {
+    message: (_subject: string, { status, isBusy }: { status: number; isBusy?: true }) =>
+      isBusy
+        ? `The receiver is busy (${status}), so its messages wait.`
+        : `The receiver answered ${status} instead of 2xx.${hintFor(status)}`,
     remedy:
       'The receiver did not answer 2xx (the delivery log has the beginning of the answer). With 401 or 403, correct the credential.',
   },
   webhook_rejected: {
+    message: (_subject: string, { status, format, detail }: Detail & { status: number; format: string }) =>
+      `The receiver rejected the format "${format}" with ${status}${detail && `: ${detail}`}. Choose the format that it expects, then send the delivery again.`,
     remedy:
       'The receiver does not understand the message, so it is not retried. Choose its format, then send the delivery again.',
     see: ['receivers.md#formats'],
   },
   invalid_webhook_format: {
+    refusal: detailAsRefusal,
     remedy: 'The message says which credential or option this format needs.',
     see: ['receivers.md#formats'],
   },
   webhook_secret_wrong: {
+    refusal: () => 'Send the secret of an active webhook as a bearer token.',
     remedy: 'To report a ticket, send the secret of that webhook, not a token. The webhook must be active.',
     see: ['receivers.md#any-ticket-system'],
   },
-  webhook_timeout: { remedy: 'No answer within 15 s. The receiver should answer before it processes the notice.' },
+  webhook_timeout: {
+    message: () => 'The receiver did not answer within 15 s.',
+    remedy: 'No answer within 15 s. The receiver should answer before it processes the notice.',
+  },
   webhook_unreached: {
+    message: (_subject: string, { cause }: { cause?: string } = {}) =>
+      cause === undefined ? 'The delivery failed for an unknown reason.' : `The connection failed: ${cause}.`,
     remedy:
       "With `ECONNREFUSED`, `ETIMEDOUT` or `EHOSTUNREACH`, check the connection. With `CERT_…`, `…SELF_SIGNED…` or `ERR_TLS_…`, check the receiver's certificate.",
   },
   webhook_gone: {
+    message: (_subject: string, _params: { status: number }) =>
+      'The receiver answered 410 (Gone), so the webhook was disabled.',
     remedy: 'The receiver answered 410, so the webhook was disabled. Enable it when the receiver is back.',
   },
   webhook_secret_unreadable: {
+    refusal: () =>
+      'The current secret cannot be decrypted, so it cannot keep signing beside a new one. Repeat the request with overlapHours 0.',
     remedy: 'The stored secret cannot be decrypted, and the finding says why. Replace the secret, without an overlap.',
     see: ['reference/findings.md#keys'],
   },
   mail_limit_reached: {
+    message: (_subject: string, limit: DailyLimit) => limitReached(limit),
+    refusal: limitReached,
     remedy:
       'The customer has used up a daily limit for mail. The message says when it is reset. A mail over the limit is not retried: redeliver it then if it is still needed.',
     see: ['notifications.md#limits-for-customers'],
   },
-  mail_not_configured: { remedy: 'Set `UMPIRE_SMTP_URL` and `UMPIRE_MAIL_FROM`, on every process.' },
+  mail_not_configured: {
+    message: () => 'UMPIRE_SMTP_URL is not set.',
+    refusal: () => 'No mail server is configured. Set UMPIRE_SMTP_URL and UMPIRE_MAIL_FROM.',
+    remedy: 'Set `UMPIRE_SMTP_URL` and `UMPIRE_MAIL_FROM`, on every process.',
+  },
   mail_unreached: {
+    message: (_subject: string, { cause }: { cause: string }) => `The connection to the mail server failed: ${cause}.`,
     remedy:
       "With `ESOCKET`, `ETIMEDOUT` or `EDNS`, check the connection to the mail server. With `ETLS`, it offers no STARTTLS, or its certificate is not trusted (`NODE_EXTRA_CA_CERTS`). With an `AADSTS` code, check the application's id and secret.",
   },
   mail_refused: {
+    message: (_subject: string, { status }: { status: number }) => `The mail server answered ${status}.`,
     remedy:
       "The log has the mail server's answer. With 5xx to the address, correct the address. With 535, correct the password, or the application's permissions.",
     see: ['notifications.md#microsoft-365'],

@@ -1,15 +1,42 @@
-import { each, type Declarations } from './declaration.ts';
+import { each, sharing, type Declarations } from './declaration.ts';
+import { fromScript, type Detail } from './sentences.ts';
+
+/** Why a certificate cannot be revoked. */
+type Obstacle =
+  | { reason: 'server-certificate' | 'not-of-a-cluster' }
+  | { reason: 'unusable'; state: string }
+  | { reason: 'expired'; notAfter: string };
 
 export const REVOCATION = {
   revoked_but_connected: {
+    message: (subject: string) =>
+      `${subject} is connected, but its certificate was revoked: qnetd will refuse it at the next handshake. If the node should keep its vote, rotate the certificates of its cluster. Otherwise shut it down or block its access to the arbiter.`,
     remedy:
       "The node's certificate was revoked, but its connection, and so its vote, continues. Switch the node off, or cut it off from the arbiter. If it should stay, rotate its cluster.",
     see: ['revocation.md#when-is-it-out'],
   },
-  ...each(['certificate_not_of_cluster', 'already_revoked'], {
-    remedy: "The cluster's page lists which certificates can be revoked, and which already are.",
-  }),
-  certificate_not_revocable: { remedy: "It is qnetd's own certificate, was never given out, or has expired." },
+  ...sharing(
+    { remedy: "The cluster's page lists which certificates can be revoked, and which already are." },
+    {
+      certificate_not_of_cluster: { message: (subject: string) => `"${subject}" has no such certificate.` },
+      already_revoked: { message: () => 'This certificate is already revoked. There is nothing to do.' },
+    },
+  ),
+  certificate_not_revocable: {
+    message: (_subject: string, obstacle: Obstacle) => {
+      switch (obstacle.reason) {
+        case 'server-certificate':
+          return 'A qnetd certificate cannot be revoked, because nodes do not read revocation lists. Rotate the arbiter’s certificate instead.';
+        case 'not-of-a-cluster':
+          return 'qnetd’s own certificate cannot be revoked, because the nodes do not read revocation lists. Rotate the arbiter’s certificate instead.';
+        case 'unusable':
+          return `This certificate is ${obstacle.state}, so nobody can use it.`;
+        case 'expired':
+          return `This certificate expired at ${obstacle.notAfter}.`;
+      }
+    },
+    remedy: "It is qnetd's own certificate, was never given out, or has expired.",
+  },
   no_connection_to_end: {
     message: (subject: string) =>
       `No node of "${subject}" uses this certificate, so there is no connection to end. Try again without "now".`,
@@ -30,19 +57,26 @@ export const REVOCATION = {
     see: ['revocation.md#looking-by-hand'],
   },
   revocation_not_effective: {
+    message: (subject: string, { seconds }: { seconds: number }) =>
+      `qnetd still accepts the revoked certificate of ${subject}, ${seconds} s after the revocation list was published. Check whether it uses the NSS database of this service.`,
     remedy:
       'qnetd still accepted the certificate 2 minutes after the list was published, and the job was undone. Does qnetd read another database (`-S nss_db_dir`)?',
   },
   connection_not_ended: {
+    message: (_subject: string, { detail }: { cause: string; detail: string }) =>
+      `The certificate is revoked and qnetd will refuse new connections with it, but the open connection could not be ended: ${detail} Switch the node off, or block its access to the arbiter.`,
     remedy:
       'The revocation with `--now` is done, and new handshakes are refused, but the open connection may continue. Switch the node off, or cut it off from the arbiter.',
     see: ['revocation.md#when-is-it-out'],
   },
   connection_still_listed: {
+    message: (subject: string, { seconds }: { seconds: number }) =>
+      `qdevice on ${subject} was restarted, but qnetd still lists its connection after ${seconds} s.`,
     remedy:
       'qdevice was restarted, but qnetd still lists its connection. Check `corosync-qnetd-tool -l` on the arbiter: qnetd may hang.',
   },
   crl_not_read: {
+    message: (subject: string) => `The revocation list on ${subject} cannot be read.`,
     remedy:
       "`crlutil` could not read the arbiter's list of revoked certificates. The transcript has its output. Nothing was changed. Is `libnss3-tools` installed? Can `certutil -L` read the database?",
   },
@@ -53,14 +87,26 @@ export const REVOCATION = {
       "The arbiter has a list with a higher number than Umpire's, and Umpire's CA did not sign it. Nothing was changed. Find out who put it there, delete it with `crlutil -D`, and revoke again.",
   },
   crl_overtaken: {
+    message: fromScript,
     remedy:
       "Other jobs changed the arbiter's list of revoked certificates five times in a row. Try again. If it persists, a second copy of this service is working there.",
   },
   ...each(['crl_not_published', 'crl_not_withdrawn'], {
+    message: fromScript,
     remedy:
       "`crlutil` failed on the arbiter's database. The transcript has its output. Is `libnss3-tools` installed? Is the file system full or read-only?",
   }),
-  ...each(['revocation_list_refused', 'revocation_list_unreadable', 'revocation_list_failed'], {
-    remedy: 'A list of revoked certificates could not be created, and nothing was published. Report it.',
-  }),
+  ...sharing(
+    { remedy: 'A list of revoked certificates could not be created, and nothing was published. Report it.' },
+    {
+      revocation_list_refused: { message: (_subject: string, { detail }: Detail & { number: number }) => detail },
+      revocation_list_unreadable: {
+        message: (_subject: string, { detail }: Detail) => `This is not a valid revocation list: ${detail}.`,
+      },
+      revocation_list_failed: {
+        message: (_subject: string, { detail }: { number: number; detail: string }) =>
+          `The revocation list could not be issued. ${detail}`,
+      },
+    },
+  ),
 } satisfies Declarations;

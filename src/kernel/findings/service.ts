@@ -1,12 +1,32 @@
-import { each, type Declarations } from './declaration.ts';
+import { sharing, type Declarations } from './declaration.ts';
+import { detailAsMessage, type Detail } from './sentences.ts';
 
 export const SERVICE = {
-  unusable: { remedy: 'The database or the queue does not answer within 3 s.' },
-  ...each(['queue_unavailable', 'queue_trouble'], {
-    remedy:
-      'The server of the queue (Redis or PostgreSQL) is down or refuses commands. No job is lost: workers find them in the journal. Check that server.',
-  }),
+  unusable: {
+    message: (subject: string, { isDiskFull }: { isDiskFull?: true } = {}) =>
+      isDiskFull
+        ? 'The disk of the database is full, so nothing can be stored. Make room.'
+        : `The ${subject} is unavailable.`,
+    remedy: 'The database or the queue does not answer within 3 s.',
+  },
+  ...sharing(
+    {
+      remedy:
+        'The server of the queue (Redis or PostgreSQL) is down or refuses commands. No job is lost: workers find them in the journal. Check that server.',
+    },
+    {
+      queue_unavailable: {
+        message: (_subject: string, _params: { operation: string; reason: string }) =>
+          'The queue cannot be reached. The next sweep of the journal wakes the work.',
+      },
+      queue_trouble: {
+        message: (_subject: string, _params: { reason: string; keptBack: number }) =>
+          'The queue had an error and keeps trying.',
+      },
+    },
+  ),
   queue_not_shared: {
+    message: (_subject: string, { detail }: Detail) => `This process keeps its queue in memory. ${detail}`,
     remedy:
       "The database user may not create the queue's schema, so this process keeps its queue in memory. That is enough for one process. For several, do what the message says.",
   },
@@ -20,26 +40,66 @@ export const SERVICE = {
       'A processor threw an error. The journal decides whether the work is tried again.',
     remedy: 'Some work failed. It starts again within a minute. The log has the reason.',
   },
-  ...each(['work_abandoned', 'stopping'], {
-    remedy: 'The service stopped while work was running. The work continues after the next start.',
-  }),
-  ...each(['what_if_unknown_node', 'what_if_bad_partitions', 'what_if_unknown_tie_breaker'], {
-    remedy: 'The question names nodes that the cluster does not have, or partitions that are not possible.',
-  }),
-  ...each(['restore_adopted', 'restore_list_cut'], {
-    remedy: 'Nothing: the records were corrected after a restore. At most 2,000 findings are listed.',
-    see: ['backups.md#after-a-restore'],
-  }),
-  ...each(['restore_differs', 'restore_not_compared'], {
-    remedy:
-      'The service could not adopt something, or could not read a host. Do what the message says, then run `umpire api POST restore`.',
-  }),
+  ...sharing(
+    { remedy: 'The service stopped while work was running. The work continues after the next start.' },
+    {
+      work_abandoned: {
+        message: (_subject: string, _params: { ids: readonly string[] }) =>
+          'Work was still running when the service stopped.',
+      },
+      stopping: { message: () => 'The service is stopping: finish the current step.' },
+    },
+  ),
+  ...sharing(
+    { remedy: 'The question names nodes that the cluster does not have, or partitions that are not possible.' },
+    {
+      what_if_unknown_node: {
+        message: (
+          _subject: string,
+          { detail }: { unknown: readonly number[]; detail: { unknown: string; known: string } },
+        ) => `This cluster has no ${detail.unknown}; its nodes are ${detail.known}.`,
+      },
+      what_if_bad_partitions: {
+        message: (_subject: string, _params: { up: readonly number[] }) =>
+          'Put each running node into exactly one partition, and leave no partition empty.',
+      },
+      what_if_unknown_tie_breaker: {
+        message: (_subject: string, { tieBreaker }: { tieBreaker: number }) =>
+          `The tie-breaker is node ${tieBreaker}, which is not in this cluster. Use one of its nodes, "lowest" or "highest".`,
+      },
+    },
+  ),
+  ...sharing(
+    {
+      remedy: 'Nothing: the records were corrected after a restore. At most 2,000 findings are listed.',
+      see: ['backups.md#after-a-restore'],
+    },
+    {
+      restore_adopted: { message: detailAsMessage },
+      restore_list_cut: { message: (_subject: string, { more }: { more: number }) => `${more} more are not listed.` },
+    },
+  ),
+  ...sharing(
+    {
+      remedy:
+        'The service could not adopt something, or could not read a host. Do what the message says, then run `umpire api POST restore`.',
+    },
+    {
+      restore_differs: { message: detailAsMessage },
+      restore_not_compared: {
+        message: (subject: string, { detail }: { cause: string; detail: string | undefined }) =>
+          `${subject} could not be compared, so its records may be out of date. ${detail ?? 'See the log of the service.'}`,
+      },
+    },
+  ),
   restore_cannot_know: {
     message: () =>
       'Hosts know nothing of tokens, settings and erasures. Repeat such changes if they were made after the backup: a revoked token is valid again.',
     remedy: 'Repeat the changes of tokens, settings and erasures that were made after the backup.',
   },
   job_from_backup: {
+    message: (_subject: string, { kind }: { jobId: string; kind: string }) =>
+      `This ${kind} job had not ended when the backup was made, and was cancelled without touching a host. Check its target with "umpire reconcile" or its conformance.`,
     remedy:
       'The job was unfinished in the backup, and was cancelled. Check its target with `umpire reconcile` or its conformance.',
   },

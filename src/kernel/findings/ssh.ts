@@ -1,8 +1,12 @@
 import { confirmHostKey } from './actions.ts';
 import { type Declarations } from './declaration.ts';
+import type { Detail } from './sentences.ts';
 
 export const SSH = {
   host_key_unconfirmed: {
+    // Each way of reaching a host has its own way to confirm the key, and says so itself.
+    message: (_subject: string, { detail }: Detail & { fingerprint?: string; hostKeyId?: string }) => detail,
+    refusal: ({ address }: { address: string }) => `The SSH host key of ${address} is not confirmed.`,
     remedy:
       'Read the fingerprint on the host itself (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`), and give it to `umpire keys confirm --from -`. For a host that is not registered yet, give it to `--host-keys`.',
     action: confirmHostKey,
@@ -29,7 +33,12 @@ export const SSH = {
     remedy: 'sshd is not running there, or uses another port.',
   },
   ssh_unreachable: {
-    message: () => 'The address cannot be resolved or reached. Check the host name, routes and firewalls.',
+    message: (subject: string, { port, reason }: { port?: number; reason?: 'no-answer' | 'first-contact' } = {}) => {
+      if (port === undefined)
+        return 'The address cannot be resolved or reached. Check the host name, routes and firewalls.';
+      const noAnswer = `No SSH server answers at ${subject}, port ${port}.`;
+      return reason === 'first-contact' ? `${noAnswer} Check the address, the port and firewalls.` : noAnswer;
+    },
     remedy: 'The name does not resolve, or there is no route.',
   },
   ssh_protocol_error: {

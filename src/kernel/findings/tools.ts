@@ -1,5 +1,8 @@
 import { each, type Declarations } from './declaration.ts';
 
+type Counts = Record<'connectedClusters' | 'connectedClients' | 'listedClusters' | 'listedClients', number>;
+
+/** The sentences of `…_unreadable` and `…_down` quote the tool, and are the same for all tools: `corosync/tools/strict-tool.ts` words them. */
 export const TOOLS = {
   ...each(['quorumtool_unreadable', 'quorumtool_down'], {
     remedy: 'Run `corosync-quorumtool -s` as root on the node.',
@@ -12,6 +15,8 @@ export const TOOLS = {
     remedy: '`corosync-quorumtool` cannot reach corosync: it is not running, or the SSH user may not ask it.',
   },
   qnetd_list_contradicts_status: {
+    message: (_subject: string, { connectedClusters, connectedClients, listedClusters, listedClients }: Counts) =>
+      `corosync-qnetd counts ${connectedClusters} clusters and ${connectedClients} clients, but lists ${listedClusters} clusters with ${listedClients} clients. If this lasts, a client uses a name that imitates other clusters, or the list is incomplete. Check the names of the connected clients.`,
     remedy:
       "The list of clusters does not match qnetd's own count. Try again. If it persists, a client's name is imitating lines of the list.",
   },

@@ -70,5 +70,4 @@ const markOf = (path: string): string | null => {
   return found === undefined ? null : [found.dev, found.ino, found.size, found.mtimeNs].join(' ');
 };
 
-const unusable = (why: string): Finding =>
-  error('kek_file_unusable', 'kek', `The file with the key-encryption keys cannot be used: ${why}.`);
+const unusable = (why: string): Finding => error('kek_file_unusable', 'kek', { detail: why });

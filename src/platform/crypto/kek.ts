@@ -21,9 +21,8 @@ export const loadKek = (base64: Secret): Result<Kek> => {
   const text = base64.reveal().trim();
   const bytes = Buffer.from(text, 'base64');
   // Comparing the round trip rejects stray bits in the last digit, so that each key has exactly one text.
-  if (!BASE64_OF_32_BYTES.test(text) || bytes.toString('base64') !== text) {
-    return fail(error('invalid_kek', 'kek', 'The key-encryption key must be 32 bytes in base64, 44 characters.'));
-  }
+  if (!BASE64_OF_32_BYTES.test(text) || bytes.toString('base64') !== text)
+    return fail(error('invalid_kek', 'kek', { reason: 'length' }));
   const key = createSecretKey(bytes);
   const id = createHmac('sha256', key).update('umpire kek id').digest('hex').slice(0, 16);
   bytes.fill(0);
@@ -51,7 +50,7 @@ export const loadKeks = (lines: Secret): Result<readonly [Kek, ...Kek[]]> => {
   }
   const [first, ...more] = keks;
   if (first === undefined || keks.length > MAX_KEYS)
-    return fail(error('invalid_kek', 'kek', `There must be 1 to ${MAX_KEYS} key-encryption keys, one per line.`));
+    return fail(error('invalid_kek', 'kek', { reason: 'count', max: MAX_KEYS }));
   return succeed([first, ...more]);
 };
 

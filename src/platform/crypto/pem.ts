@@ -20,13 +20,8 @@ export const decodePem = (text: string, labels: readonly string[], subject: stri
   const blocks = labels.flatMap((label) => blocksOf(text, label));
   const [block] = blocks;
   const base64 = block?.replace(/\s+/g, '') ?? '';
-  if (blocks.length !== 1 || base64 === '' || !BASE64.test(base64)) {
-    return fail(
-      error('pem_unreadable', subject, `Provide exactly one PEM block "${labels[0] ?? ''}".`, {
-        blocks: blocks.length,
-      }),
-    );
-  }
+  if (blocks.length !== 1 || base64 === '' || !BASE64.test(base64))
+    return fail(error('pem_unreadable', subject, { blocks: blocks.length, label: labels[0] ?? '' }));
   return succeed(Buffer.from(base64, 'base64'));
 };
 

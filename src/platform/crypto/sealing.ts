@@ -1,6 +1,5 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
-import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import type { Kek, Keyring } from './kek.ts';
 import { randomNonce } from './random.ts';
 import { Secret } from './secret.ts';
@@ -38,19 +37,17 @@ export const seal = (secret: Secret, place: Place, { current }: Keyring): string
  */
 export const unseal = (sealed: string, place: Place, keyring: Keyring): Result<Secret> => {
   const parts = ENVELOPE.exec(sealed)?.groups;
-  if (parts === undefined) return refuse('seal_unreadable', place, 'It is not a sealed text.');
+  if (parts === undefined) return refuse('seal_unreadable', place);
   const kek = keyring.find(parts['keyId'] ?? '');
-  if (kek === null)
-    return refuse('seal_key_unknown', place, 'It was sealed with a key that is missing from the key file.');
+  if (kek === null) return refuse('seal_key_unknown', place);
   const bytes = Buffer.from(parts['sealed'] ?? '', 'base64url');
   const nonce = Buffer.from(parts['nonce'] ?? '', 'base64url');
   // Several base64url texts decode to the same bytes. Only the one that `seal` writes is accepted.
-  if (bytes.toString('base64url') !== parts['sealed'])
-    return refuse('seal_unreadable', place, 'It is not a sealed text.');
+  if (bytes.toString('base64url') !== parts['sealed']) return refuse('seal_unreadable', place);
   try {
     return succeed(new Secret(decrypt(bytes, nonce, place, kek)));
   } catch {
-    return refuse('seal_broken', place, 'The sealed text was changed, or belongs to another row.');
+    return refuse('seal_broken', place);
   }
 };
 
@@ -72,5 +69,5 @@ const decrypt = (bytes: Buffer, nonce: Buffer, place: Place, kek: Kek): string =
 const boundTo = ({ table, column, id }: Place, kek: Kek): Buffer =>
   Buffer.from(JSON.stringify([VERSION, kek.id, table, column, id]), 'utf8');
 
-const refuse = (code: FindingCode, { table, column, id }: Place, why: string) =>
-  fail(error(code, `${table}.${column}`, `A stored secret cannot be opened. ${why}`, { id }));
+const refuse = (code: 'seal_unreadable' | 'seal_key_unknown' | 'seal_broken', { table, column, id }: Place) =>
+  fail(error(code, `${table}.${column}`, { id }));

@@ -92,43 +92,20 @@ export const parseSshKey = (text: string): ParsedKey | Error => {
 };
 
 const unreadable = (text: string, problem: Error, subject: string): Finding => {
-  if (text.startsWith('PuTTY-User-Key-File'))
-    return error(
-      'ssh_key_unreadable',
-      subject,
-      'This key is in PuTTY’s format. Convert it with `puttygen FILE -O private-openssh -o NEW`, or in PuTTYgen with Conversions, Export OpenSSH key.',
-    );
+  if (text.startsWith('PuTTY-User-Key-File')) return error('ssh_key_unreadable', subject, { reason: 'putty' });
   if (problem.message.startsWith('Encrypted') || text.startsWith('-----BEGIN ENCRYPTED'))
-    return error(
-      'ssh_key_encrypted',
-      subject,
-      'The private key has a passphrase. Remove it with `ssh-keygen -p -N ""`.',
-    );
-  return error(
-    'ssh_key_unreadable',
-    subject,
-    'This is not a complete private key in OpenSSH’s format or PEM. Send the whole file, with its BEGIN and END lines.',
-  );
+    return error('ssh_key_encrypted', subject);
+  return error('ssh_key_unreadable', subject, { reason: 'incomplete' });
 };
 
 const judge = (key: ParsedKey, subject: string): Finding | null => {
-  if (!key.isPrivateKey()) {
-    return error(
-      'ssh_key_public',
-      subject,
-      'This is the public key. Send the private key, or have the service generate one.',
-    );
-  }
-  if (!isConsistent(key)) {
-    return error('ssh_key_inconsistent', subject, 'The public and private parts of the key do not match.');
-  }
+  if (!key.isPrivateKey()) return error('ssh_key_public', subject);
+  if (!isConsistent(key)) return error('ssh_key_inconsistent', subject);
   const publicKey = createPublicKey(key.getPublicPEM());
   const kind = publicKey.asymmetricKeyType;
   // RSA only: reading the details of an untrusted elliptic-curve key can crash the process (public-key.ts).
   const isWeakRsa = kind === 'rsa' && (publicKey.asymmetricKeyDetails?.modulusLength ?? 0) < 2_048;
-  return isWeakRsa || kind === 'dsa'
-    ? error('ssh_key_too_weak', subject, 'Use Ed25519, ECDSA, or RSA of at least 2048 bits.')
-    : null;
+  return isWeakRsa || kind === 'dsa' ? error('ssh_key_too_weak', subject) : null;
 };
 
 const isConsistent = (key: ParsedKey): boolean => {

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { INestApplication } from '@nestjs/common';
 import { json, type NextFunction, type Request, type Response } from 'express';
-import { Problem } from './problem.ts';
+import { httpProblem, Problem } from './problem.ts';
 import { isReport } from './reports-in-turn.ts';
 
 export const MAX_BODY_BYTES = 256 * 1024;
@@ -16,19 +16,11 @@ const isUnreadable = (thrown: unknown): thrown is Unreadable =>
   typeof thrown === 'object' && thrown !== null && 'status' in thrown && 'type' in thrown;
 
 const PROBLEMS: Readonly<Record<string, Problem>> = {
-  'entity.too.large': new Problem(413, 'body_too_large', 'The body is larger than 256 KiB.'),
-  'entity.parse.failed': new Problem(400, 'invalid_json', 'The body is not a JSON object.'),
-  'entity.verify.failed': new Problem(
-    415,
-    'unsupported_encoding',
-    'The body is not valid UTF-8. Convert it, for example with `iconv -f WINDOWS-1252 -t UTF-8`.',
-  ),
-  'charset.unsupported': new Problem(415, 'unsupported_encoding', 'Send the body in UTF-8.'),
-  'encoding.unsupported': new Problem(
-    415,
-    'unsupported_encoding',
-    'Send the body uncompressed or compressed with gzip.',
-  ),
+  'entity.too.large': httpProblem(413, 'body_too_large'),
+  'entity.parse.failed': httpProblem(400, 'invalid_json'),
+  'entity.verify.failed': httpProblem(415, 'unsupported_encoding', { reason: 'not-utf-8' }),
+  'charset.unsupported': httpProblem(415, 'unsupported_encoding', { reason: 'other-charset' }),
+  'encoding.unsupported': httpProblem(415, 'unsupported_encoding', { reason: 'other-compression' }),
 };
 
 /** Accepts JSON bodies only. A problem about an unreadable body never quotes it. */
@@ -42,7 +34,7 @@ export const readJsonBodies = (app: INestApplication): void => {
 const demandJson = (request: Request, _: Response, next: NextFunction): void => {
   // `is` returns null without a body, and false for another type.
   const isOther = request.is('application/json') === false && request.header('content-length') !== '0';
-  next(isOther ? new Problem(415, 'unsupported_media_type', 'Send the body as application/json.') : undefined);
+  next(isOther ? httpProblem(415, 'unsupported_media_type') : undefined);
 };
 
 /** A signature is checked against the bytes as they arrived. */
@@ -73,13 +65,9 @@ const valuesIn = (body: unknown): unknown[] | null => {
 const isUnstorable = (value: unknown): boolean =>
   typeof value === 'string' && (value.includes('\0') || !value.isWellFormed());
 
-const TOO_DEEP = new Problem(400, 'body_too_deep', `The body is nested more than ${MAX_DEPTH} levels deep.`);
+const TOO_DEEP = httpProblem(400, 'body_too_deep', { max: MAX_DEPTH });
 
-const UNSTORABLE = new Problem(
-  400,
-  'invalid_character',
-  'The request contains the character U+0000, or half of a surrogate pair. Remove it.',
-);
+const UNSTORABLE = httpProblem(400, 'invalid_character');
 
 /** Runs before anything that walks the body recursively. */
 const requireUsableValues = (request: Request, _: Response, next: NextFunction): void => {
@@ -93,6 +81,6 @@ const requireUsableValues = (request: Request, _: Response, next: NextFunction):
 // Express recognises an error handler by its four parameters.
 const explainUnreadable = (thrown: unknown, _request: Request, _response: Response, next: NextFunction): void => {
   if (!isUnreadable(thrown)) return next(thrown);
-  const plain = new Problem(thrown.status, 'bad_request', 'The request could not be read.');
+  const plain = httpProblem(thrown.status, 'bad_request', { reason: 'body-unreadable' });
   next(thrown.status >= 400 && thrown.status < 500 ? (PROBLEMS[thrown.type] ?? plain) : thrown);
 };

@@ -28,6 +28,6 @@ export const callerOf = (request: Request, { id, bearer, scopes, scope, person, 
 /** The caller as a controller's argument. The token guard puts it on the request. */
 export const TheCaller = createParamDecorator((_: unknown, context: ExecutionContext): Caller => {
   const caller = context.switchToHttp().getRequest<Authenticated>().umpireCaller;
-  if (!caller) throw unauthenticated('unauthorized', 'Send a token: Authorization: Bearer ump_…');
+  if (!caller) throw unauthenticated('unauthorized', { reason: 'no-token' });
   return caller;
 });

@@ -25,6 +25,5 @@ export const demandOwnSite = (request: Request, publicUrl: string | null): void 
     origin === undefined
       ? request.method === 'GET' || request.method === 'HEAD'
       : origin === publicUrl || URL.parse(origin)?.host === request.host;
-  if (!isOwnOrigin || (site !== 'same-origin' && site !== 'none'))
-    throw forbidden('cross_site', "A session works only from Umpire's own pages.");
+  if (!isOwnOrigin || (site !== 'same-origin' && site !== 'none')) throw forbidden('cross_site');
 };

@@ -1,6 +1,6 @@
 import { Router, static as serveFiles, type NextFunction, type Request, type Response } from 'express';
 import { packageFile } from '../files/package-file.ts';
-import { Problem } from './problem.ts';
+import { httpProblem } from './problem.ts';
 
 const root = packageFile('dist/web');
 
@@ -25,7 +25,7 @@ const sendPage = (request: Request, response: Response, next: NextFunction): voi
   // With helmet's `no-referrer`, some browsers send `Origin: null` even to our own address.
   const headers = { 'Content-Security-Policy': POLICY, 'Referrer-Policy': 'same-origin', 'Cache-Control': 'no-cache' };
   response.vary('Accept').sendFile('index.html', { root, headers }, (failure?: Error) => {
-    if (failure && !response.headersSent) next(new Problem(404, 'not_found', 'The dashboard has not been built.'));
+    if (failure && !response.headersSent) next(httpProblem(404, 'not_found', { reason: 'no-dashboard' }));
   });
 };
 

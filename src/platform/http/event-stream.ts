@@ -51,10 +51,7 @@ export class EventStreams {
   async send(caller: Caller, response: Response, events: Events): Promise<void> {
     const limits = limitsOf(caller);
     const reached = limits.find(({ key, max }) => (this.open.get(key) ?? 0) >= max);
-    if (reached) {
-      const detail = `${reached.who} already has ${reached.max} open event streams. Close one first.`;
-      throw tooOften('too_many_streams', detail, RETRY_SECONDS);
-    }
+    if (reached) throw tooOften('too_many_streams', RETRY_SECONDS, { who: reached.who, max: reached.max });
     this.count(limits, 1);
     try {
       await sendEvents(response, events);

@@ -1,16 +1,12 @@
 import { maxHeaderSize, STATUS_CODES, type Server } from 'node:http';
 import { PROBLEM_JSON } from './problem.filter.ts';
-import { documentOf, Problem } from './problem.ts';
+import { documentOf, httpProblem, Problem } from './problem.ts';
 
 const PROBLEMS: Readonly<Record<string, Problem>> = {
-  HPE_HEADER_OVERFLOW: new Problem(
-    431,
-    'head_too_large',
-    `The URL and the headers are larger than ${maxHeaderSize / 1024} KiB.`,
-  ),
-  ERR_HTTP_REQUEST_TIMEOUT: new Problem(408, 'bad_request', 'The request did not arrive in time.'),
+  HPE_HEADER_OVERFLOW: httpProblem(431, 'head_too_large', { maxKiB: maxHeaderSize / 1024 }),
+  ERR_HTTP_REQUEST_TIMEOUT: httpProblem(408, 'bad_request', { reason: 'too-slow' }),
 };
-const UNREADABLE = new Problem(400, 'bad_request', 'This is not an HTTP request. The service does not speak TLS.');
+const UNREADABLE = httpProblem(400, 'bad_request', { reason: 'not-http' });
 
 /** Node refuses these requests before Express sees them, and would send no reason. */
 export const explainOversizedHeads = (server: Server): void => {

@@ -20,8 +20,7 @@ export const pageOf = <T extends z.ZodType>(item: T, more: z.ZodRawShape = {}) =
 
 const CURSOR = /^[0-9a-f-]{36}$/;
 
-export const invalidCursor = (): Refusal =>
-  invalid('invalid_cursor', 'Invalid cursor. Use `nextCursor` from the previous page.');
+export const invalidCursor = (): Refusal => invalid('invalid_cursor');
 
 /** @throws Refusal `invalid_cursor` */
 export const pageRequest = (query: { limit: number; cursor?: string | undefined }): PageRequest => {

@@ -1,13 +1,12 @@
 import { HttpException } from '@nestjs/common';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { Refusal } from '../../kernel/refusal.ts';
-import { Problem, problemOfRefusal } from './problem.ts';
+import { httpProblem, Problem, problemOfRefusal } from './problem.ts';
 
 const CODES: Readonly<Record<number, FindingCode>> = {
   400: 'bad_request',
   401: 'unauthorized',
   403: 'forbidden',
-  404: 'not_found',
   405: 'method_not_allowed',
   413: 'body_too_large',
   415: 'unsupported_media_type',
@@ -21,9 +20,6 @@ export const problemOf = (thrown: unknown): Problem | null => {
   if (!(thrown instanceof HttpException)) return null;
   const status = thrown.getStatus();
   if (status >= 500) return null;
-  return new Problem(
-    status,
-    CODES[status] ?? 'http_error',
-    status === 404 ? 'There is nothing at this path.' : thrown.message,
-  );
+  if (status === 404) return httpProblem(404, 'not_found', { reason: 'no-route' });
+  return new Problem(status, CODES[status] ?? 'http_error', thrown.message);
 };

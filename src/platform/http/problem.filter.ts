@@ -1,6 +1,6 @@
 import { Catch, Logger, type ArgumentsHost, type ExceptionFilter } from '@nestjs/common';
 import type { Request, Response } from 'express';
-import { documentOf, Problem } from './problem.ts';
+import { documentOf, httpProblem, Problem } from './problem.ts';
 import { problemOf } from './problem-of.ts';
 import { requestIdOf } from './request-id.ts';
 
@@ -29,10 +29,6 @@ export class ProblemFilter implements ExceptionFilter {
 
   private unexpected(thrown: unknown): Problem {
     this.log.error(thrown instanceof Error ? thrown : new Error(`thrown: ${typeof thrown}`));
-    return new Problem(
-      500,
-      'internal_error',
-      "Internal error. The service's log has the details under this request id.",
-    );
+    return httpProblem(500, 'internal_error');
   }
 }

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import type { Finding } from '../../kernel/finding.ts';
-import type { FindingCode } from '../../kernel/findings/catalogue.ts';
+import { refusalFor, type FindingCode, type RefusalCode, type ValuesOf } from '../../kernel/findings/catalogue.ts';
 import type { Refusal, RefusalReason } from '../../kernel/refusal.ts';
 import { problemSchema } from './schemas.ts';
 
@@ -17,6 +17,10 @@ export class Problem extends Error {
     super(`${code}: ${detail}`);
   }
 }
+
+/** For what only HTTP can get wrong, with the sentence from the catalogue. Use cases throw a `Refusal`. */
+export const httpProblem = <Code extends RefusalCode>(status: number, code: Code, ...values: ValuesOf<Code>): Problem =>
+  new Problem(status, code, refusalFor(code, values[0]));
 
 const STATUSES: Readonly<Record<RefusalReason, number>> = {
   invalid: 400,

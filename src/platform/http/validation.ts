@@ -17,20 +17,17 @@ const unknownFields = (issue: StandardSchemaV1.Issue): readonly string[] =>
 
 const findingsOf = (issue: StandardSchemaV1.Issue): Finding[] => {
   const unknown = unknownFields(issue);
-  if (unknown.length === 0) return [error('invalid_field', pathOf(issue), `${pathOf(issue)}: ${issue.message}`)];
+  if (unknown.length === 0) return [error('invalid_field', pathOf(issue), { detail: issue.message })];
   const parent = pathOf(issue) === 'body' ? '' : `${pathOf(issue)}.`;
-  return unknown.map((field) =>
-    error('unknown_field', `${parent}${field}`, `Unknown field "${parent}${field}". /docs lists the fields.`),
-  );
+  return unknown.map((field) => error('unknown_field', `${parent}${field}`));
 };
 
 const problemOf = (issues: readonly StandardSchemaV1.Issue[]): Refusal => {
   const all = issues.slice(0, MOST_ISSUES).flatMap(findingsOf);
   const unknown = all.find((finding) => finding.code === 'unknown_field');
   const findings = all.slice(0, MOST_FINDINGS);
-  return unknown
-    ? invalid('unknown_field', unknown.message, findings)
-    : invalid('invalid_request', findings[0]?.message ?? 'The request does not match its schema.', findings);
+  const detail = (unknown ?? findings[0])?.message ?? 'The request does not match its schema.';
+  return invalid(unknown ? 'unknown_field' : 'invalid_request', { detail }).withFindings(findings);
 };
 
 /** Checks bodies, queries and path parameters against their schemas. Each mistake becomes a finding, up to a limit. */

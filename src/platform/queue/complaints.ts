@@ -28,11 +28,6 @@ export class Complaints {
     }
     const keptBack = last?.keptBack ?? 0;
     this.#since.set(part, { at: now, keptBack: 0 });
-    this.#report(
-      warning('queue_trouble', part, 'The queue had an error and keeps trying.', {
-        reason: messageOf(failure),
-        keptBack,
-      }),
-    );
+    this.#report(warning('queue_trouble', part, { reason: messageOf(failure), keptBack }));
   }
 }

@@ -33,7 +33,7 @@ export const openQueue = async (place: QueuePlace, report: QueueReport): Promise
   } catch (failure) {
     // A process that does everything itself works without a shared queue.
     if (place.isShared || !(failure instanceof DatabaseUnfitForQueue)) throw failure;
-    report(warning('queue_not_shared', 'queue', `This process keeps its queue in memory. ${failure.message}`));
+    report(warning('queue_not_shared', 'queue', { detail: failure.message }));
     return new MemoryQueue(report);
   }
 };

@@ -7,10 +7,7 @@ const ANSWER_MS = 2_500;
 
 /** Why the queue did not do what was asked. `reason` is the driver's message, which names hosts and files but no secrets. */
 export const unavailable = (operation: string, reason: string): Finding =>
-  error('queue_unavailable', 'queue', 'The queue cannot be reached. The next sweep of the journal wakes the work.', {
-    operation,
-    reason,
-  });
+  error('queue_unavailable', 'queue', { operation, reason });
 
 /** @returns the queue's answer, or a finding when there was none in time */
 export const ask = async <T>(operation: string, store: BullQueue, question: () => Promise<T>): Promise<Result<T>> => {

@@ -64,7 +64,7 @@ export class WorkRunner {
 
   /** Asks running work to end. */
   stop(): void {
-    this.#stopping = info('stopping', 'queue', 'The service is stopping: finish the current step.');
+    this.#stopping = info('stopping', 'queue');
     for (const { abort } of this.#running.values()) abort.abort(this.#stopping);
   }
 
@@ -74,9 +74,7 @@ export class WorkRunner {
     const idle = new Promise<void>((resolve) => (this.#idle = resolve));
     await withinMs(boundMs, idle).catch(() => {
       const ids = [...this.#running.keys()];
-      this.#parts.report(
-        warning('work_abandoned', 'queue', 'Work was still running when the service stopped.', { ids }),
-      );
+      this.#parts.report(warning('work_abandoned', 'queue', { ids }));
     });
   }
 

@@ -25,11 +25,7 @@ export class DeleteNode {
   /** @throws a refusal: 409 `still_voting` if its device is connected, because it would lose the vote at its next handshake */
   async run(caller: Caller, path: NodePath, ifMatch: string | undefined): Promise<RemovalReport> {
     const { cluster, node } = await this.nodes.find(caller, path, ifMatch);
-    if ((await this.connected.of(cluster)).get(node.id))
-      throw conflict(
-        'still_voting',
-        `${node.address} is still connected to the arbiter. Take it out of its cluster first. If only its address is wrong, correct that instead.`,
-      );
+    if ((await this.connected.of(cluster)).get(node.id)) throw conflict('still_voting', { address: node.address });
     const certificateIds = await this.database.write(async (tx) => {
       await this.nodes.remove(tx, caller.actor, cluster, node);
       await this.sightings.forgetHost(tx, node.id);

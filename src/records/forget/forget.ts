@@ -62,11 +62,7 @@ export class Forget implements ApprovableChange, OnModuleInit {
   async begin(caller: Caller, stored: Readonly<Record<string, unknown>>, approved: string): Promise<void> {
     const request = forgetRequest.parse(stored);
     const { rows, digest } = await this.plan(caller, request);
-    if (digest !== approved)
-      throw conflict(
-        'plan_changed',
-        'The plan has changed since it was approved. Review it and request approval again.',
-      );
+    if (digest !== approved) throw conflict('plan_changed');
     await this.remove(caller, request, rows);
   }
 
@@ -83,10 +79,7 @@ export class Forget implements ApprovableChange, OnModuleInit {
     const rows = await this.removals.find(this.database.read, caller.scope, target);
     demandMatch(ifMatch, rows.arbiter?.version ?? 0);
     if (rows.clusters.length + rows.jobs.length > 0 || rows.instances.some(({ state }) => state === 'prepared'))
-      throw conflict(
-        'arbiter_not_empty',
-        `This arbiter has clusters, a prepared qnetd or an unfinished job. If it is out of service, run "umpire api POST arbiters/${id}/forget".`,
-      );
+      throw conflict('arbiter_not_empty', { id });
     if (rows.needs.length > 0) throw refused(hostInUse(rows.name, rows.needs));
     await this.remove(caller, target, rows);
   }

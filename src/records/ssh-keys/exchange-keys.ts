@@ -100,11 +100,6 @@ const accepts = async (visit: Visit, host: HostRef): Promise<boolean> => {
 
 const notAccepted = ({ address }: HostRef): Finding => error('new_key_refused', address);
 
-const stillAccepted = ({ address }: HostRef): Finding =>
-  error(
-    'old_key_still_accepted',
-    address,
-    `${address} still accepts the key, although it is not in authorized_keys. Remove it wherever else sshd gets its keys.`,
-  );
+const stillAccepted = ({ address }: HostRef): Finding => error('old_key_still_accepted', address);
 
 const stillNeeded = ({ address }: HostRef): Finding => error('old_key_still_needed', address);

@@ -94,11 +94,7 @@ export class KeyRotations implements OnApplicationBootstrap, BeforeApplicationSh
     const credential = await this.database.write(async (tx) => {
       const before = await this.credentials.hold(tx, caller, id);
       demandMatch(ifMatch, before.version);
-      if (before.rotation?.phase !== 'installing')
-        throw conflict(
-          'key_rotation_not_cancellable',
-          'A rotation can be cancelled only while the new key is being installed.',
-        );
+      if (before.rotation?.phase !== 'installing') throw conflict('key_rotation_not_cancellable');
       await this.credentials.record(tx, caller.actor, 'rotation-cancelled', before);
       return this.hosts.changeCredential(tx, before, { rotation: this.entering('withdrawing', before.rotation) });
     });

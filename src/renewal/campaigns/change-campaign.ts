@@ -55,7 +55,7 @@ export class ChangeCampaign {
         ...(order === 'abort' ? { endedAt: now } : {}),
       };
       if (!(await this.campaigns.update(tx, campaign, change)))
-        throw conflict('changed_meanwhile', 'The campaign has just changed. Read it again, then retry.');
+        throw conflict('changed_meanwhile', { reason: 'campaign-changed' });
       if (order === 'abort') await this.abortRollover(tx, id, caller.actor);
       if (order === 'resume')
         await this.campaigns.retryMembers(tx, id, isReviewed ? ['failed', 'refused'] : ['refused']);
@@ -77,5 +77,5 @@ export class ChangeCampaign {
 
 const notPossible = (order: CampaignOrder, { state }: Campaign) =>
   state === 'done' || state === 'aborted'
-    ? conflict('campaign_over', 'This campaign is over. Start another one for the remaining targets.')
-    : conflict('campaign_not_running', `You cannot ${order} a campaign that is ${state}.`);
+    ? conflict('campaign_over')
+    : conflict('campaign_not_running', { order, state });

@@ -31,10 +31,9 @@ export class PlanMove {
 
   async demandPossible(session: Session, scope: Scope, { toArbiterId }: NewMove): Promise<void> {
     if (scope.kind === 'customer')
-      throw forbidden(
-        'forbidden',
-        'A move changes arbiters, which belong to the provider. Use a token of the provider.',
-      );
+      throw forbidden('forbidden', {
+        detail: 'A move changes arbiters, which belong to the provider. Use a token of the provider.',
+      });
     if (toArbiterId !== undefined) await this.destination(session, toArbiterId);
   }
 

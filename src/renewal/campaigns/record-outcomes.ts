@@ -62,7 +62,4 @@ const outcomeOf = ({ state }: Job): MemberState | null => {
 };
 
 const reasonOf = ({ id, state, finding }: Job): Finding =>
-  finding ??
-  error('campaign_member_failed', id, `The job ended as "${state}". See its steps before you resume the campaign.`, {
-    jobId: id,
-  });
+  finding ?? error('campaign_member_failed', id, { jobId: id, state });

@@ -69,11 +69,7 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
   async begin(caller: Caller, request: Readonly<Record<string, unknown>>, digest: string): Promise<void> {
     const asked = newCampaign.parse(request);
     const turns = await this.turnsOf(caller, asked);
-    if (digestOf(asked, turns) !== digest)
-      throw conflict(
-        'plan_changed',
-        'The plan has changed since it was approved. Review it and request approval again.',
-      );
+    if (digestOf(asked, turns) !== digest) throw conflict('plan_changed');
     // Listed one by one, so that the selector cannot match other clusters in the meantime.
     const clusterIds = turns.map(({ target }) => target.id);
     await this.start(caller, asked.kind === 'ca-rollover' ? asked : { ...asked, selector: { clusterIds } });

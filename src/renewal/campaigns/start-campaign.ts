@@ -117,7 +117,6 @@ export class StartCampaign {
 }
 
 const demandSome = (clusters: readonly Cluster[]): readonly Cluster[] => {
-  if (clusters.length === 0)
-    throw conflict('nothing_selected', 'No onboarded cluster matches the selector, so there is nothing to change.');
+  if (clusters.length === 0) throw conflict('nothing_selected');
   return clusters;
 };

@@ -98,11 +98,7 @@ export class StartRollover {
         `"${arbiter.name}" is not prepared, so it has no CA to replace. Prepare the arbiter first.`,
       );
     const underWay = await this.rollovers.underWay(session, instance.id);
-    if (underWay)
-      throw conflict(
-        'rollover_under_way',
-        `Another campaign is already rolling over the CA of "${arbiter.name}". Resume it, or abort it first.`,
-      );
+    if (underWay) throw conflict('rollover_under_way', { name: arbiter.name });
     return { instance, from };
   }
 }

@@ -1,7 +1,6 @@
 import { certificateProfile, usualValidityMinutes, type Profile } from '../../certificates/rules/profile.ts';
 import type { Validity } from '../../certificates/rules/validity.ts';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
-import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { DAY_MS, MINUTE_MS } from '../../kernel/time.ts';
 
 /** Certificates that are renewed automatically. A CA is rolled over by a campaign instead. */
@@ -54,22 +53,22 @@ export const renewalPolicy = (kind: RenewedKind, settings: RenewalSettings): Res
   if (!profile.ok) return profile;
   const bounds = windowBounds(validityMinutes);
   if (renewBeforeMinutes !== null && renewBeforeMinutes > bounds.max)
-    return fail(badWindow('renewal_window_too_long', kind, 'A new certificate would soon be due again', settings));
+    return fail(badWindow('renewal_window_too_long', kind, settings));
   if (renewBeforeMinutes !== null && !(Number.isInteger(renewBeforeMinutes) && renewBeforeMinutes >= bounds.min))
-    return fail(badWindow('renewal_window_too_short', kind, 'This leaves no time for another attempt', settings));
+    return fail(badWindow('renewal_window_too_short', kind, settings));
   const renewBeforeMs = (renewBeforeMinutes ?? validityMinutes * USUAL_PART) * MINUTE_MS;
   return succeed({ kind, profile: profile.value, renewBeforeMs: Math.round(renewBeforeMs) } as RenewalPolicy);
 };
 
-const badWindow = (code: FindingCode, kind: RenewedKind, why: string, settings: RenewalSettings) => {
+const badWindow = (code: `renewal_window_too_${'long' | 'short'}`, kind: RenewedKind, settings: RenewalSettings) => {
   const { validityMinutes, renewBeforeMinutes } = settings;
   const { min, max } = windowBounds(validityMinutes);
-  return error(
-    code,
-    `${kind}.renewBeforeMinutes`,
-    `${why}. For a validity of ${validityMinutes} minutes, set renewBeforeMinutes to ${min} to ${max}, or to null for a third of it.`,
-    { validityMinutes, renewBeforeMinutes: renewBeforeMinutes ?? 0, min, max },
-  );
+  return error(code, `${kind}.renewBeforeMinutes`, {
+    validityMinutes,
+    renewBeforeMinutes: renewBeforeMinutes ?? 0,
+    min,
+    max,
+  });
 };
 
 /** The policy if nobody configured another one. */

@@ -25,10 +25,6 @@ interface Named {
   readonly name: string;
 }
 
-const IN_USE = 'This customer still has resources in use. Remove them first.';
-const IN_USE_AGAIN =
-  'New resources were created for this customer after its erasure began, and part of its history is already erased. Remove them, then repeat the request.';
-
 /** How long one transaction erases history, because other writers wait for it. */
 const TRANSACTION_MS = 20;
 
@@ -55,7 +51,9 @@ export class EraseCustomer {
   async run({ scope, actor }: Caller, customerId: string, confirmedName: string): Promise<Erased> {
     if (!covers(scope, customerId)) throw notFound('customer');
     if (scope.kind === 'customer')
-      throw forbidden('forbidden', 'Only the provider can erase a customer. Use a token that belongs to no customer.');
+      throw forbidden('forbidden', {
+        detail: 'Only the provider can erase a customer. Use a token that belongs to no customer.',
+      });
     const at = this.clock.now();
     const customer = { customerId, name: confirmedName };
     await this.database.write(async (tx) => {
@@ -66,7 +64,7 @@ export class EraseCustomer {
     const count = (table: string, rows: number) => (erased[table] = (erased[table] ?? 0) + rows);
     await this.eraseHistory(customer, count);
     const otherRuns = await this.database.shred(async (tx) => {
-      await this.demandUnused(tx, customer, IN_USE_AGAIN);
+      await this.demandUnused(tx, customer, 'in-use-again');
       for (const rule of ERASING)
         if (rule.each === undefined) count(rule.table, await this.erasure.erase(tx, rule, customerId));
       const others = (await this.erasure.runsBegun(tx, customerId)) - 1;
@@ -86,7 +84,7 @@ export class EraseCustomer {
         await yielder.yieldIfDue();
         const rows = await this.database.write(async (tx) => {
           // Otherwise a job that was created in the meantime would lose its steps while it runs.
-          await this.demandUnused(tx, customer, IN_USE_AGAIN);
+          await this.demandUnused(tx, customer, 'in-use-again');
           return this.erasePiece(tx, rule, ids);
         });
         count(rule.table, rows);
@@ -109,12 +107,16 @@ export class EraseCustomer {
     const name = customer?.name ?? (await this.erasure.nameOfDeleted(session, customerId));
     if (name === null) throw notFound('customer');
     if (name !== confirmedName) throw notConfirmed();
-    await this.demandUnused(session, { customerId, name }, IN_USE);
+    await this.demandUnused(session, { customerId, name }, 'not-erasable');
   }
 
-  private async demandUnused(session: Session, { customerId, name }: Named, message: string): Promise<void> {
+  private async demandUnused(
+    session: Session,
+    { customerId, name }: Named,
+    reason: 'not-erasable' | 'in-use-again',
+  ): Promise<void> {
     const findings = findingsFor(name, await this.erasure.leftovers(session, customerId));
-    if (findings.length > 0) throw conflict('customer_in_use', message, findings);
+    if (findings.length > 0) throw conflict('customer_in_use', { reason }).withFindings(findings);
   }
 }
 

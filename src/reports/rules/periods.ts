@@ -20,17 +20,10 @@ export const LONGEST_REPORT_DAYS = 366;
  */
 export const reportPeriod = (from: string, to: string, now: Instant): Result<Period> => {
   const [begin, end] = [parseInstant(from), parseInstant(to)];
-  if (begin === null || end === null || begin >= end)
-    return fail(error('period_invalid', 'to', '`to` must be later than `from`.'));
+  if (begin === null || end === null || begin >= end) return fail(error('period_invalid', 'to'));
   if (end - begin > LONGEST_REPORT_DAYS * DAY_MS)
-    return fail(
-      error(
-        'period_too_long',
-        'to',
-        `A report can cover at most ${LONGEST_REPORT_DAYS} days. Request several reports instead.`,
-      ),
-    );
-  if (end > now) return fail(error('period_in_future', 'to', `\`to\` must not be later than now (${iso(now)}).`));
+    return fail(error('period_too_long', 'to', { maxDays: LONGEST_REPORT_DAYS }));
+  if (end > now) return fail(error('period_in_future', 'to', { now: iso(now) }));
   return succeed({ from: begin, to: end });
 };
 

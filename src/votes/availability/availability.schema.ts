@@ -30,15 +30,14 @@ export const periodIn = ({ month, from, to }: AvailabilityQuery, now: Instant): 
   if (from === undefined && to === undefined) return monthIn(month ?? monthName(now));
   const [begin, end] = [parseInstant(from ?? ''), parseInstant(to ?? '')];
   if (month !== undefined || begin === null || end === null || begin >= end)
-    throw invalid('period_invalid', 'Enter either a month (2026-11), or both from and to, with to after from.');
-  if (end - begin > LONGEST_PERIOD_MS)
-    throw invalid('period_too_long', 'A period can have at most 366 days. Send several requests instead.');
+    throw invalid('period_invalid', { reason: 'no-period' });
+  if (end - begin > LONGEST_PERIOD_MS) throw invalid('period_too_long');
   return { from: begin, to: end };
 };
 
 const monthIn = (text: string): Period => {
   const period = monthOf(text);
-  if (!period) throw invalid('period_invalid', 'Enter the month in the form 2026-11.');
+  if (!period) throw invalid('period_invalid', { reason: 'bad-month' });
   return period;
 };
 

@@ -24,12 +24,7 @@ export class AnswerWhatIf {
   async run({ scope }: Caller, clusterId: string, query: WhatIfQuery): Promise<WhatIfAnswer> {
     const cluster = await this.clusters.find(this.database.read, scope, clusterId);
     if (!cluster) throw notFound('cluster');
-    if (cluster.nodes.some(({ nodeId }) => nodeId === null)) {
-      throw conflict(
-        'node_ids_unknown',
-        'The node ids of this cluster are unknown until it is onboarded. A dry run of the onboarding shows the same figures.',
-      );
-    }
+    if (cluster.nodes.some(({ nodeId }) => nodeId === null)) throw conflict('node_ids_unknown');
     const evidence =
       cluster.state === 'onboarded' ? (await this.judge.judge(cluster)).evidence : await this.watch.onRequest(cluster);
     const result = answerWhatIf(evidence, query.from, failureIn(query));

@@ -35,5 +35,5 @@ export const clientPage = (rows: readonly ClientRow[], limit: number, cursor: st
 const keyIn = (cursor: string): string => {
   const key = Buffer.from(cursor, 'base64url').toString();
   if (/^\["[0-9a-f-]{36}",".*","\d{10}",".*"\]$/s.test(key)) return key;
-  throw invalid('invalid_cursor', 'Invalid cursor. Use `nextCursor` from the previous page.');
+  throw invalid('invalid_cursor');
 };

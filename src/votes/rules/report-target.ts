@@ -40,9 +40,4 @@ const FIELD = 'options.reportTo';
 
 const invalid = (): Finding => error('invalid_report_target', FIELD);
 const inTheOpen = (): Finding => error('report_target_in_the_open', FIELD);
-const inClear = (address: HostAddress): Finding =>
-  warning(
-    'report_target_in_clear',
-    FIELD,
-    `Over http to ${address}, anyone on that network can read an agent's token and use it to report false problems. Use TLS unless the network is entirely your own.`,
-  );
+const inClear = (address: HostAddress): Finding => warning('report_target_in_clear', FIELD, { address });

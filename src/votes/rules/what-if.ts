@@ -62,8 +62,12 @@ const unknownNodes = (question: WhatIfQuestion): Finding[] => {
   const mentioned = [...question.down, ...(question.partitions ?? []).flat(), ...(question.activePartition ?? [])];
   const unknown = [...new Set(mentioned)].filter((id) => !question.nodes.includes(id));
   if (unknown.length === 0) return [];
-  const text = `This cluster has no ${nodesInWords(ascending(unknown))}; its nodes are ${ascending(question.nodes).join(', ')}.`;
-  return [error('what_if_unknown_node', 'down', text, { unknown })];
+  return [
+    error('what_if_unknown_node', 'down', {
+      unknown,
+      detail: { unknown: nodesInWords(ascending(unknown)), known: ascending(question.nodes).join(', ') },
+    }),
+  ];
 };
 
 const badPartitions = (question: WhatIfQuestion): Finding[] => {
@@ -71,15 +75,13 @@ const badPartitions = (question: WhatIfQuestion): Finding[] => {
   const placed = question.partitions?.flat() ?? up;
   const eachOnce = placed.length === up.length && up.every((id) => placed.includes(id));
   if (eachOnce && !question.partitions?.some((partition) => partition.length === 0)) return [];
-  const text = 'Put each running node into exactly one partition, and leave no partition empty.';
-  return [error('what_if_bad_partitions', 'partitions', text, { up })];
+  return [error('what_if_bad_partitions', 'partitions', { up })];
 };
 
 /** qnetd accepts such a tie-breaker, but the result then depends on the order of its clients, which is not predictable. */
 const unknownTieBreaker = ({ tieBreaker, nodes }: WhatIfQuestion): Finding[] => {
   if (typeof tieBreaker !== 'number' || nodes.includes(tieBreaker)) return [];
-  const text = `The tie-breaker is node ${tieBreaker}, which is not in this cluster. Use one of its nodes, "lowest" or "highest".`;
-  return [error('what_if_unknown_tie_breaker', 'tieBreaker', text, { tieBreaker })];
+  return [error('what_if_unknown_tie_breaker', 'tieBreaker', { tieBreaker })];
 };
 
 /** @returns `what_if_…` errors if the question does not fit the cluster */

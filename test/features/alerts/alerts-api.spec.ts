@@ -5,8 +5,8 @@ import { DAY_MS, plus } from '../../../src/kernel/time.ts';
 import { Job } from '../../../src/changes/job.entity.ts';
 import { JobsStore } from '../../../src/changes/jobs.store.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { error } from '../../../src/kernel/finding.ts';
 import type { Agent } from '../app.ts';
 import { ABSENT, found, LOST, startAlertsApp, type AlertsApp, type ShownAlert } from './alerts-app.ts';
 
@@ -130,7 +130,7 @@ onEachDatabase('alerts over the API', (start) => {
   it('include frozen jobs until someone resumes them', async () => {
     const jobs = app.umpire.app.get(JobsStore, { strict: false });
     const now = app.clock.now();
-    const finding = error('job_frozen', '10.77.1.1', 'Undoing failed.');
+    const finding = anyError('job_frozen', '10.77.1.1', 'Undoing failed.');
     const job: Job = {
       id: randomUUIDv7(),
       kind: 'onboard',

@@ -6,10 +6,10 @@ import { ProbeQnetd } from '../../../src/changes/steps/probe-qnetd.ts';
 import { StepWatch } from '../../../src/changes/step-watch.ts';
 import { StepFailure } from '../../../src/changes/step.ts';
 import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
-import { error } from '../../../src/kernel/finding.ts';
 import { plus } from '../../../src/kernel/time.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { startJobsApp, type JobsApp, type Wishes } from './jobs-app.ts';
@@ -205,7 +205,7 @@ describe('a rotation of a server certificate whose qnetd was already restarted',
 });
 
 describe('a rotation of a server certificate that fails after the restart', () => {
-  const failing = error('arbiter_certificate_differs', 'north', 'Another one is shown.');
+  const failing = anyError('arbiter_certificate_differs', 'north', 'Another one is shown.');
 
   it('restores the old one with another restart, gated like the first', async () => {
     const probe = await onboarded();

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Job } from '../../../src/changes/job.entity.ts';
-import { error } from '../../../src/kernel/finding.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { versionIn } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { startJobsApp, type JobsApp, type ShownJob } from './jobs-app.ts';
@@ -214,7 +214,10 @@ describe('a job that is asked to cancel', () => {
     app.hosts.before('stop-qdevice.sh', () => refusing('votes_missing'), SECOND);
     const id = await app.onboard();
     await app.ended(id);
-    const finding = error('job_frozen', SECOND, 'The undo failed.', { step: 'start-qdevice', cause: 'votes_missing' });
+    const finding = anyError('job_frozen', SECOND, 'The undo failed.', {
+      step: 'start-qdevice',
+      cause: 'votes_missing',
+    });
     await app.database.write((tx) => tx.manager.save(Job, { id, finding }));
 
     app.hosts.leave('stop-qdevice.sh');

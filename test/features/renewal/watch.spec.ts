@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
-import { error } from '../../../src/kernel/finding.ts';
 import { DAY_MS, HOUR_MS, iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import { Job } from '../../../src/changes/job.entity.ts';
 import type { Transaction } from '../../../src/platform/database/database.ts';
@@ -12,11 +11,12 @@ import { FlightsStore } from '../../../src/renewal/campaigns/flights.store.ts';
 import { RequestRotation } from '../../../src/renewal/request-rotation.ts';
 import { Renewal } from '../../../src/renewal/renewal.entity.ts';
 import { RenewalsStore } from '../../../src/renewal/renewals.store.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { eventually } from '../changes/jobs-app.ts';
 import { epoch, startRenewalApp, type RenewalApp } from './renewal-app.ts';
 
-const DEGRADED = error('membership_differs', 'c1', 'A node is away.');
+const DEGRADED = anyError('membership_differs', 'c1', 'A node is away.');
 
 onEachDatabase('automatic renewal', (start) => {
   let app: RenewalApp;

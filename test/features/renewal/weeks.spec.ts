@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { error } from '../../../src/kernel/finding.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { epoch, startRenewalApp, type RenewalApp } from './renewal-app.ts';
 
@@ -37,7 +37,7 @@ onEachDatabase('renewals by week', (start) => {
   it('count as failing once a rotation was refused', async () => {
     expect(await listed('failing=true')).toEqual([]);
     app.clock.advance(epoch((await app.renewal()).dueAt) - app.clock.now() + MINUTE_MS);
-    app.rotations = error('membership_differs', 'c1', 'A node is away.');
+    app.rotations = anyError('membership_differs', 'c1', 'A node is away.');
     await app.pass();
     expect(await listed('failing=true')).toMatchObject([{ failures: 1 }]);
   });

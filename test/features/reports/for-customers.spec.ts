@@ -2,9 +2,9 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ConformanceStore } from '../../../src/conformance/conformance.store.ts';
 import { keepChecks } from '../../../src/conformance/rules/judge.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
-import { error } from '../../../src/kernel/finding.ts';
 import { DAY_MS, HOUR_MS, instant, iso, plus } from '../../../src/kernel/time.ts';
 import { WorkReports } from '../../../src/reports/work-reports.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
@@ -33,7 +33,7 @@ onEachDatabasePreferringPostgres('what customers get to see', (start) => {
       const change = { customerId, state: name === 'bare' ? 'registered' : 'onboarded' } as const;
       await app.database.write((tx) => tx.manager.update(Cluster, { id }, change));
     }
-    const findings = [error('one_failure_from_loss', 'offline', ''), error('node_offline', '10.0.0.2', '')];
+    const findings = [anyError('one_failure_from_loss', 'offline', ''), anyError('node_offline', '10.0.0.2', '')];
     await putState(app, { customerId, clusterId: mill.offline }, 'at-risk', {
       findings,
       lossesWithArbiter: 0,

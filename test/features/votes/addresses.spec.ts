@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { error } from '../../../src/kernel/finding.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { addressOf } from '../fake-cluster.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
@@ -35,7 +35,7 @@ const lookAtArbiter = async (): Promise<void> => {
 const loseSight = async (): Promise<void> => {
   first.clock.advance(SECOND_MS);
   const { source, at } = await saying(1);
-  await keep({ source, at, raw: { unreachable: error('ssh_connect_timeout', addressOf(1), 'No answer.') } });
+  await keep({ source, at, raw: { unreachable: anyError('ssh_connect_timeout', addressOf(1), 'No answer.') } });
 };
 
 beforeEach(async () => {

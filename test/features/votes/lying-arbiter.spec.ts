@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { error } from '../../../src/kernel/finding.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import type { State } from '../../../src/votes/rules/vote-state.ts';
 import { ReadVotes } from '../../../src/votes/read-votes.ts';
 import type { NewReading } from '../../../src/votes/source.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
 import { codesOf, DOWN, sourcesOf, startWellApp, withoutTheVote, type Outputs } from './sources.ts';
@@ -57,7 +57,7 @@ const TRUTHS: Record<string, { readonly is: State; readonly told: () => Promise<
       app.hosts.cluster.down.delete(2);
       const alone = await said(1, (outputs) => ({ ...outputs, quorum: quorum.stdout, device: device.stdout }));
       const { source, at } = await said(2);
-      return [alone, { source, at, raw: { unreachable: error('ssh_connect_timeout', '10.77.1.2', 'No answer.') } }];
+      return [alone, { source, at, raw: { unreachable: anyError('ssh_connect_timeout', '10.77.1.2', 'No answer.') } }];
     },
   },
   'no node reports any more': {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { error } from '../../../src/kernel/finding.ts';
 import type { InstanceSight } from '../../../src/votes/rules/instance-state.ts';
 import { instant } from '../../../src/kernel/time.ts';
 import { NewestView } from '../../../src/votes/newest-view.ts';
 import { instanceSight } from '../../../src/votes/raw-reading.ts';
 import { arbiterTools, type Condition } from '../../bench/readings/fleet.ts';
+import { anyError } from '../../unit/any-finding.ts';
 
 const ON_RECORD = { readingId: 'r1', digest: 'd1', firstAt: instant(1), lastAt: instant(1) };
 
@@ -31,7 +31,7 @@ describe('the newest view of an arbiter', () => {
 
   it('drops the clusters as soon as the output is unreadable', () => {
     const before = NewestView.ofArbiter(ON_RECORD, said('well')).sight;
-    const finding = error('ssh_unreachable', 'north', 'No.');
+    const finding = anyError('ssh_unreachable', 'north', 'No.');
     const sight: InstanceSight = { reading: { kind: 'unknown', finding }, unreachable: finding };
     expect(NewestView.ofArbiter(ON_RECORD, sight, before).sight).toEqual(sight);
   });

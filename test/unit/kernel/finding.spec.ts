@@ -16,11 +16,11 @@ describe('a finding', () => {
     [warning, 'warning'],
     [info, 'info'],
   ])('has a code, a subject, a message, parameters and a severity', (make, severity) => {
-    expect(make('clock_skew', 'node 1', 'The clock is off.', { seconds: 40 })).toEqual({
+    expect(make('clock_skew', 'node 1', { seconds: 40 })).toEqual({
       code: 'clock_skew',
       severity,
       subject: 'node 1',
-      message: 'The clock is off.',
+      message: 'The clock of node 1 is 40 s ahead of the clock of this service. Synchronise both with NTP.',
       params: { seconds: 40 },
     });
   });
@@ -40,7 +40,19 @@ describe('a finding', () => {
   });
 
   it('has no parameters by default', () => {
-    expect(info('clock_skew', 's', 'm').params).toEqual({});
+    expect(info('clock_unknown', 's').params).toEqual({});
+  });
+
+  it('leaves out of its parameters what is only for the sentence', () => {
+    const { message, params } = error('signer_failed', 's', { serial: '01', detail: 'It broke.' });
+    expect(message).toBe('The certificate could not be issued. It broke.');
+    expect(params).toEqual({ serial: '01' });
+  });
+
+  it('takes another sentence than the catalogue’s only from a finding that is passed on', () => {
+    // @ts-expect-error The catalogue has the sentence of this code.
+    const stored = error('clock_unknown', 's', 'An older sentence.');
+    expect(warning(stored.code, stored.subject, stored.message).message).toBe('An older sentence.');
   });
 });
 
@@ -56,13 +68,13 @@ describe('a list of findings', () => {
 
 describe('a result', () => {
   it('is either a value with findings', () => {
-    const said = [warning('clock_skew', 's', 'm')];
+    const said = [warning('clock_unknown', 's')];
     expect(succeed(7, said)).toEqual({ ok: true, value: 7, findings: said });
     expect(succeed(undefined)).toEqual({ ok: true, value: undefined, findings: [] });
   });
 
   it('or all the reasons for the failure', () => {
-    const reasons = [error('clock_skew', 's', 'm'), error('disk_full', 's', 'm')];
+    const reasons = [error('clock_unknown', 's'), error('missing_rights', 's')];
     expect(fail(...reasons)).toEqual({ ok: false, findings: reasons });
   });
 });

@@ -51,6 +51,5 @@ export const loopbackAddress = (attempt: Attempt): Finding => {
 
 export const handshakeFailed = (attempt: Attempt, why: string): Finding => {
   const { subject, address, port } = attempt;
-  const message = `A test of the TLS handshake between ${called(attempt)} and port ${port} of the arbiter (${address}) failed (${why}). No existing connection was affected, and the job undoes its changes.`;
-  return error('handshake_failed', subject, message, { why, address, port });
+  return error('handshake_failed', { subject, called: called(attempt) }, { why, address, port });
 };

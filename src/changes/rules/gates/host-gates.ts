@@ -12,9 +12,7 @@ export const MAX_SKEW_MS = 30_000;
 /** A package with its dependencies needs less than 30 MiB, an NSS database less than 100 KiB. */
 const MIN_FREE_KIB = 50 * 1024;
 
-export const signsUnknown = (subject: string): Finding => {
-  return error('signs_unknown', subject);
-};
+export const signsUnknown = (subject: string): Finding => error('signs_unknown', subject);
 
 export const HOST_GATES: readonly HostGate[] = [
   {
@@ -30,16 +28,14 @@ export const HOST_GATES: readonly HostGate[] = [
       if (clockOffsetMs === null) return error('clock_unknown', subject);
       if (Math.abs(clockOffsetMs) <= MAX_SKEW_MS) return null;
       const seconds = Math.round(clockOffsetMs / 1000);
-      const message = `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} the clock of this service. Synchronise both with NTP.`;
-      return error('clock_skew', subject, message, { seconds });
+      return error('clock_skew', subject, { seconds });
     },
   },
   {
     because: 'a change that runs out of disk space stops halfway',
     check: ({ freeKiB }, subject) => {
       if (freeKiB === null || freeKiB >= MIN_FREE_KIB) return null;
-      const message = `${subject} has only ${freeKiB} KiB of free disk space; a change needs ${MIN_FREE_KIB} KiB. Make room.`;
-      return error('disk_full', subject, message, { freeKiB });
+      return error('disk_full', subject, { freeKiB, neededKiB: MIN_FREE_KIB });
     },
   },
   {
@@ -116,8 +112,7 @@ export const goingDown = (path: string | undefined, subject: string): Finding | 
 export const otherUmpire = (detail: string | undefined, subject: string): Finding | null => {
   if (detail === undefined) return null;
   const [age = '', about = ''] = detail.split(' ');
-  const message = `Another installation of this service changed ${subject} ${age} s ago. Wait until its job has ended, or for two minutes, then try again.`;
-  return error('other_umpire', subject, message, { ageS: Number(age), about });
+  return error('other_umpire', subject, { ageS: Number(age), about });
 };
 
 /** All closed gates of a host, and the warnings. */

@@ -21,8 +21,8 @@ export const notProven = ({ address }: { readonly address: string }): Finding =>
 export const nodeOfAnother = (
   address: string,
   other: { readonly clusterId: string; readonly clusterName: string; readonly customerName: string } | null,
-): Finding => {
-  const whose = other ? `${other.clusterName} (${other.customerName})` : 'another cluster';
-  const message = `${address} is a node of ${whose}, which already has its vote. Leave that host as it is. If it is listed here by mistake, correct or delete this record. If it has really moved, off-board or reconcile the other cluster first.`;
-  return error('node_in_two_clusters', address, message, other ? { clusterId: other.clusterId } : {});
-};
+): Finding =>
+  error('node_in_two_clusters', address, {
+    reason: 'has-vote',
+    ...(other && { clusterId: other.clusterId, detail: other }),
+  });

@@ -70,13 +70,8 @@ export const targetGone = (job: ReportedJob): Finding => {
 export const stoppedByFreeze = (job: ReportedJob, reason: string): Finding => {
   const interrupted = job.steps.filter(({ state }) => state === 'running' || state === 'undoing');
   const names = interrupted.map(({ name, subject }) => `"${name}" on ${subject}`);
-  const when = names.length === 0 ? 'between two steps' : `during ${names.join(', ')}`;
-  const message = `All work on hosts was frozen (${reason}) ${when}. The job stays frozen after "umpire unfreeze".`;
-  return withWaysOut(job, error('service_frozen', interrupted[0]?.subject ?? 'job', message, { reason, steps: names }));
+  return withWaysOut(job, error('service_frozen', interrupted[0]?.subject ?? 'job', { reason, steps: names }));
 };
 
 /** For a job whose target is forgotten or replaced, which leaves nothing to repair. */
-export const abandoned = (subject: string, jobId: string): Finding =>
-  warning('job_abandoned', subject, `The frozen job ends as cancelled. What it has changed on hosts is not undone.`, {
-    jobId,
-  });
+export const abandoned = (subject: string, jobId: string): Finding => warning('job_abandoned', subject, { jobId });

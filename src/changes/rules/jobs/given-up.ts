@@ -85,5 +85,5 @@ export const givenUp = (job: GivenUpJob): Finding => {
   ];
   const steps = [...new Set(begunSteps(job.steps).map(({ name }) => name))];
   const params = { jobId: job.id, steps, ...(repair !== null && { repair }) };
-  return warning('job_abandoned', job.kind, sentences.filter(Boolean).join(' '), params);
+  return warning('job_abandoned', job.kind, { ...params, detail: sentences.filter(Boolean).join(' ') });
 };

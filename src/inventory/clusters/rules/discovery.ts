@@ -5,6 +5,7 @@ import { isPveClusterStopped, pveClusterStopped } from '../../../corosync/facts/
 import { peerKeysOf, ringOf } from '../../../corosync/facts/ring.ts';
 import { answer, listing, type Sections } from '../../../corosync/facts/sections.ts';
 import { error, fail, succeed, type Result } from '../../../kernel/finding.ts';
+import type { Undiscovered } from '../../../kernel/findings/records.ts';
 import { hostAddress } from '../../../kernel/names.ts';
 
 /** Corosync allows 384 nodes (PROCESSOR_COUNT_MAX), but no clusters beyond 32 are known. */
@@ -39,17 +40,16 @@ export const listedCluster = (
   address: string,
   fingerprintOf: (base64: string) => string,
 ): Result<ListedCluster> => {
-  const notFound = (why: string) => fail(error('cluster_not_discovered', address, `${address} ${why}`));
+  const notFound = (obstacle: Undiscovered) => fail(error('cluster_not_discovered', address, obstacle));
   if (isPveClusterStopped(sections)) return fail(pveClusterStopped(address));
   const config = answer(sections, 'config') ?? '';
-  if (config.length % 4 !== 0 || !/^[A-Za-z0-9+/]+={0,2}$/.test(config))
-    return notFound('has no readable /etc/corosync/corosync.conf. Give the address of a cluster node.');
+  if (config.length % 4 !== 0 || !/^[A-Za-z0-9+/]+={0,2}$/.test(config)) return notFound({ reason: 'no-config' });
   const conf = parse(atob(config));
   const view = conf.ok ? readConf(conf.value) : conf;
   if (!view.ok) return view;
   const { clusterName: name, nodes: listed } = view.value;
   if (listed.length < 2 || listed.length > MAX_NODES)
-    return notFound(`is not in a cluster of 2 to ${MAX_NODES} nodes: its corosync.conf lists ${listed.length}.`);
+    return notFound({ reason: 'node-count', listed: listed.length, max: MAX_NODES });
 
   const pairs = ['members', 'resolved']
     .flatMap((part) => listing(sections, part).split('\n'))
@@ -67,7 +67,7 @@ export const listedCluster = (
   const self =
     found.find(({ nodeId }) => nodeId === ring?.self) ??
     found.find(({ candidates }) => candidates.some((one) => own.includes(one)));
-  if (!self) return notFound('is not in the nodelist of its own corosync.conf. Give the address of another node.');
+  if (!self) return notFound({ reason: 'not-listed' });
 
   // A wildcard in DNS gives several nodes the same address, which then identifies none of them.
   const isUnique = (one: string) =>

@@ -62,28 +62,14 @@ export const leftOnNode = ({ state, jobId }: GoneCluster, { address, leftovers }
   return leftOn(address, wasChanged && 'the device in corosync.conf, corosync-qdevice, its NSS database, any agent');
 };
 
-const leftOn = (address: string, installed: string | false): Finding => {
-  const message = `If ${address} still exists, it keeps ${installed ? `${installed}, and ` : ''}the SSH key of this service in authorized_keys.`;
-  return warning('left_on_host', address, message);
-};
+const leftOn = (address: string, installed: string | false): Finding =>
+  warning('left_on_host', address, { detail: installed });
 
 const stillVoting = (name: string, force: boolean): Finding =>
-  force
-    ? warning(
-        'still_voting',
-        name,
-        `The vote of "${name}" is still in use. It will end without an alert, which can cost a cluster its quorum.`,
-      )
-    : error(
-        'still_voting',
-        name,
-        `The vote of "${name}" is still in use. Off-board instead. If that is impossible, add force:=true.`,
-      );
+  (force ? warning : error)('still_voting', name, { force });
 
-const hasClusters = (name: string, clusters: readonly GoneCluster[]): Finding => {
-  const message = `"${name}" still has clusters. Move them to another arbiter with "umpire move", or forget them too by adding withClusters:=true.`;
-  return error('arbiter_has_clusters', name, message, { clusters: clusters.map((cluster) => cluster.name) });
-};
+const hasClusters = (name: string, clusters: readonly GoneCluster[]): Finding =>
+  error('arbiter_has_clusters', name, { clusters: clusters.map((cluster) => cluster.name) });
 
 const underWay = (name: string, jobId: string): Finding =>
   error('change_in_progress', name, `A job is under way. Wait for it to end: "umpire watch ${jobId}".`, {

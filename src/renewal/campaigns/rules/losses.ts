@@ -55,12 +55,7 @@ const absencesIn = (changes: readonly VoteChange[], now: Instant): readonly Abse
 
 const lossOf = ({ clusterId, clusterName, at, isForeign = false }: VoteChange): Finding => {
   const name = isForeign ? 'another cluster' : clusterName;
-  return error(
-    'vote_lost_during_campaign',
-    name,
-    `The vote of ${name} was lost at ${iso(at)}, while targets on the same arbiter were being changed. Find the cause before you resume the campaign.`,
-    { ...(isForeign ? {} : { clusterId }), at: iso(at) },
-  );
+  return error('vote_lost_during_campaign', name, { ...(isForeign ? {} : { clusterId }), at: iso(at) });
 };
 
 const isLossBy = (members: readonly Member[], absence: Absence): boolean => {

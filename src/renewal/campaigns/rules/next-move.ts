@@ -63,7 +63,7 @@ const beside = ({ members, pace, inFlight, now }: Situation, wave: number): read
 };
 
 const failedWithoutReason = ({ clusterId, arbiterId }: Member): Finding =>
-  error('campaign_member_failed', clusterId ?? arbiterId, 'Changing one of the targets failed. See its job.', {
+  error('campaign_member_failed', clusterId ?? arbiterId, {
     ...(clusterId === null ? {} : { clusterId }),
     arbiterId,
   });

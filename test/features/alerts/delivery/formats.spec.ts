@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { error } from '../../../../src/kernel/finding.ts';
+import { anyError } from '../../../unit/any-finding.ts';
 import { startWebServer, type WebServer } from '../../../unit/platform/webhook/web-server.ts';
 import { startApp } from '../../app.ts';
 import { found, HEALTHY, LOST, startAlertsApp, type AlertsApp } from '../alerts-app.ts';
@@ -58,7 +58,7 @@ describe('an incident from opening to resolving', () => {
     await pass();
     [incident] = (await app.admin.get('/v1/incidents')).body.items;
     const long = Array.from({ length: 40 }, (_, node) =>
-      error('node_offline', `n${node}`, '<&> @all 🥐\n'.repeat(900)),
+      anyError('node_offline', `n${node}`, '<&> @all 🥐\n'.repeat(900)),
     );
     await app.vote({ ...LOST, findings: [...found('quorum_lost'), ...found('quorum_differs'), ...long] });
     await pass();

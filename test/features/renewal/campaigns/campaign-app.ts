@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
-import { error, type Finding } from '../../../../src/kernel/finding.ts';
+import type { Finding } from '../../../../src/kernel/finding.ts';
 import type { JobState } from '../../../../src/changes/rules/jobs/progress.ts';
 import { JobEnds } from '../../../../src/changes/job-ends.ts';
 import { Job } from '../../../../src/changes/job.entity.ts';
@@ -9,6 +9,7 @@ import { RequestJob } from '../../../../src/changes/request-job.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import type { Caller } from '../../../../src/kernel/caller.ts';
 import type { Refusal } from '../../../../src/kernel/refusal.ts';
+import { anyError } from '../../../unit/any-finding.ts';
 import { startApp, type TestApp } from '../../app.ts';
 import type { Start } from '../../each-database.ts';
 import { created, eventually, FINGERPRINT } from '../../changes/jobs-app.ts';
@@ -123,7 +124,7 @@ const runningJob = (app: TestApp, caller: Caller, kind: string, cluster: Cluster
   endedAt: null,
 });
 
-const FAILED: Finding = error('vote_not_cast', 'a node', 'No vote within 40 seconds.');
+const FAILED: Finding = anyError('vote_not_cast', 'a node', 'No vote within 40 seconds.');
 
 const endJob = async (app: TestApp, clusterId: string, state: JobState): Promise<void> => {
   const running = () => app.database.read.manager.findOneBy(Job, { clusterId, state: 'running' });

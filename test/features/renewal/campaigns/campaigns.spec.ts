@@ -6,7 +6,6 @@ import { BeginMember } from '../../../../src/renewal/campaigns/begin-member.ts';
 import { CampaignsStore } from '../../../../src/renewal/campaigns/campaigns.store.ts';
 import { DriveCampaigns } from '../../../../src/renewal/campaigns/drive-campaigns.ts';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import { NOTHING_REMEMBERED } from '../../../../src/renewal/rules/progress.ts';
 import { DAY_MS, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
@@ -15,6 +14,7 @@ import { EVERYTHING } from '../../../../src/kernel/scope.ts';
 import { conflict, notFound, refused } from '../../../../src/kernel/refusal.ts';
 import { Renewal } from '../../../../src/renewal/renewal.entity.ts';
 import { VoteTransition } from '../../../../src/votes/vote.entity.ts';
+import { anyError } from '../../../unit/any-finding.ts';
 import { eventually } from '../../changes/jobs-app.ts';
 import { startCampaignApp, type CampaignApp } from './campaign-app.ts';
 
@@ -168,7 +168,7 @@ describe('a campaign', () => {
   });
 
   it('skips targets that the gates refuse, reports why, and continues one at a time until one succeeds', async () => {
-    app.refuse.set(idOf(0), refused([error('node_offline', 'c0', 'A node is away.')]));
+    app.refuse.set(idOf(0), refused([anyError('node_offline', 'c0', 'A node is away.')]));
     const id = await app.start({ selector: { clusterIds: [0, 3, 5].map(idOf) } });
     await expectAsked(0, 3);
     await app.end(3);

@@ -2,12 +2,12 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { QnetdInstance } from '../../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import { HOUR_MS, MINUTE_MS, plus } from '../../../../src/kernel/time.ts';
 import { Job } from '../../../../src/changes/job.entity.ts';
 import { conflict, refused } from '../../../../src/kernel/refusal.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
+import { anyError } from '../../../unit/any-finding.ts';
 import { startRolloverApp, type RolloverApp } from './rollover-app.ts';
 
 let app: RolloverApp;
@@ -21,7 +21,7 @@ const each = (kind: string): string[] => NAMES.map((name) => `${kind} ${name}`);
 const idOf = (name: string): string => app.ids.get(name) ?? '';
 const setState = (name: string, state: Cluster['state']) =>
   app.database.write((tx) => tx.manager.update(Cluster, { id: idOf(name) }, { state }));
-const away = error('node_offline', 'a node', 'It is off.');
+const away = anyError('node_offline', 'a node', 'It is off.');
 
 describe('a CA rollover', () => {
   it('trusts both CAs, rotates the nodes, then the arbiter, and distrusts the old CA last (invariant 18)', async () => {

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import { HOUR_MS, iso, plus } from '../../../../src/kernel/time.ts';
 import { Job } from '../../../../src/changes/job.entity.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
+import { anyError } from '../../../unit/any-finding.ts';
 import { addressOf } from '../../fake-cluster.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
@@ -78,8 +78,8 @@ onEachDatabase('the fleet summary', (start) => {
   it('lists the most urgent clusters first', async () => {
     const since = app.clock.now();
     await state('c1', 'ok');
-    await state('a', 'at-risk', { findings: [error('vote_not_cast', 'a', 'No.')], since: plus(since, -1) });
-    await state('b', 'lost', { findings: [error('quorum_lost', 'b', 'No.')], lossesWithArbiter: null });
+    await state('a', 'at-risk', { findings: [anyError('vote_not_cast', 'a', 'No.')], since: plus(since, -1) });
+    await state('b', 'lost', { findings: [anyError('quorum_lost', 'b', 'No.')], lossesWithArbiter: null });
     await state('c', 'at-risk', { presence: 'absent' });
     const { worst } = await summary();
     expect(worst.map(({ name }: { name: string }) => name)).toEqual(['b', 'c', 'd', 'a']);
@@ -96,7 +96,7 @@ onEachDatabase('the fleet summary', (start) => {
 
   it('says when reports stopped, without outdated reasons', async () => {
     const freshUntil = plus(app.clock.now(), 60_000);
-    await state('c1', 'at-risk', { findings: [error('vote_not_cast', 'a', 'No.')] });
+    await state('c1', 'at-risk', { findings: [anyError('vote_not_cast', 'a', 'No.')] });
     app.clock.advance(HOUR_MS);
     const { worst } = await summary();
     expect(worst.find(({ name }: { name: string }) => name === 'c1')).toMatchObject({
@@ -116,7 +116,7 @@ onEachDatabase('the fleet summary', (start) => {
       byState: { ok: 1, degraded: 0, unreachable: 0, unknown: 0 },
       notOk: [],
     });
-    await putInstanceState(app, instance, 'unreachable', { findings: [error('ssh_unreachable', 'north', 'No.')] });
+    await putInstanceState(app, instance, 'unreachable', { findings: [anyError('ssh_unreachable', 'north', 'No.')] });
     expect((await summary()).arbiters.notOk).toMatchObject([
       { ...instance, arbiter: 'north', state: 'unreachable', findings: [{ code: 'ssh_unreachable' }] },
     ]);

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { error } from '../../../../src/kernel/finding.ts';
 import { DAY_MS, HOUR_MS, instant, iso, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../../src/votes/prune-history.ts';
 import { Reading, VoteTransition } from '../../../../src/votes/vote.entity.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
+import { anyError } from '../../../unit/any-finding.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putState, putTransition } from '../../vote-rows.ts';
@@ -25,7 +25,7 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
   /** Present since October, absent for an hour on the 10th, with views that stay fresh for another minute. */
   const anHourAway = async () => {
     await putTransition(app, app, at(-5), 'ok');
-    const findings = [error('quorum_lost', 'c', 'It was lost.')];
+    const findings = [anyError('quorum_lost', 'c', 'It was lost.')];
     await putTransition(app, app, at(9), 'lost', { findings });
     await putTransition(app, app, plus(at(9), HOUR_MS), 'ok');
     await putState(app, app, 'ok', { since: plus(at(9), HOUR_MS) });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { judgeAlert, SUPPRESSED_CHECK_MS, UPDATE_EVERY_MS, type OnRecord } from '../../../../src/alerts/rules/judge.ts';
-import { error, type Params } from '../../../../src/kernel/finding.ts';
+import type { Params } from '../../../../src/kernel/finding.ts';
 import { SECOND_MS } from '../../../../src/kernel/time.ts';
+import { anyError } from '../../any-finding.ts';
 import { after, at, live, ruleWith, symptomAt, noticesIn, type Phase } from './alert-world.ts';
 
 const FINE: Phase = { from: 0, verdict: 'fine' };
@@ -91,7 +92,7 @@ describe('an update', () => {
   it('reports a second finding of the same kind, but not a changed age', () => {
     const stranger = (params: Params) => ({
       ...symptomAt('bad', at(0)),
-      findings: [error('unexpected_client', 'duo', 'A message.', params)],
+      findings: [anyError('unexpected_client', 'duo', 'A message.', params)],
     });
     const circumstances = { rule, windows: [], now: at(0) };
     const opened = judgeAlert(stranger({ addresses: ['192.0.2.1'], ageMs: 1 }), null, circumstances);

@@ -6,8 +6,8 @@ import {
   type Names,
   type NoticeAlert,
 } from '../../../../src/alerts/rules/notice.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import { NOT_URGENT } from '../../../../src/alerts/delivery/rules/notice.ts';
+import { anyError } from '../../any-finding.ts';
 import { at } from './alert-world.ts';
 
 const alert: NoticeAlert = {
@@ -18,7 +18,7 @@ const alert: NoticeAlert = {
   subject: { kind: 'cluster', id: 'cluster-1' },
   jobId: null,
   summary: 'Cluster duo runs without the vote.',
-  findings: [error('qnetd_down', 'north', 'qnetd does not run.')],
+  findings: [anyError('qnetd_down', 'north', 'qnetd does not run.')],
   details: { vote: { state: 'at-risk', lossesSurvived: { withArbiter: 1, withoutArbiter: 0 } } },
   since: at(0),
   openedAt: at(1),

@@ -3,9 +3,9 @@ import { ARBITER_CHECKS } from '../../../../src/conformance/rules/arbiter-checks
 import { isUnreached, runChecks } from '../../../../src/conformance/rules/check.ts';
 import { INSTANCE_CHECKS } from '../../../../src/conformance/rules/instance-checks.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS } from '../../../../src/conformance/rules/node-checks.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import { DAY_MS, plus, SECOND_MS } from '../../../../src/kernel/time.ts';
 import type { ToolOutput } from '../../../../src/kernel/tool-output.ts';
+import { anyError } from '../../any-finding.ts';
 import {
   arbiterSeen,
   certificate,
@@ -353,7 +353,7 @@ describe('a node', () => {
   });
 
   it('cannot be compared with an unreachable arbiter', () => {
-    const unreachable = error('ssh_connect_timeout', 'north', 'No answer.');
+    const unreachable = anyError('ssh_connect_timeout', 'north', 'No answer.');
     expect(unmet(ofNode(nodeSeen({}, { arbiter: { unreachable } })))).toEqual(['unknown arbiter_apart']);
   });
 
@@ -381,7 +381,7 @@ describe('a cluster', () => {
 
 describe('the checks', () => {
   it('are all unknown for an unreachable host (invariant 21)', () => {
-    const unreachable = error('ssh_connect_timeout', 'north', 'No answer.');
+    const unreachable = anyError('ssh_connect_timeout', 'north', 'No answer.');
     const found = [
       ...runChecks(ARBITER_CHECKS, 'x', { unreachable }),
       ...runChecks(INSTANCE_CHECKS, 'x', { unreachable }),

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { isDue, type TestResult, type TestSituation } from '../../../../src/failover/rules/test-result.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import { DAY_MS, HOUR_MS, instant, MINUTE_MS, plus } from '../../../../src/kernel/time.ts';
+import { anyError } from '../../any-finding.ts';
 
 const at = instant(Date.parse('2026-11-22T10:00:00Z'));
 const passed: TestResult = { jobId: 'job', finding: null, tested: null, at };
-const failed: TestResult = { ...passed, finding: error('proof_failed', 'north', 'It failed.') };
+const failed: TestResult = { ...passed, finding: anyError('proof_failed', 'north', 'It failed.') };
 const daily: TestSituation['schedule'] = { next: (after) => plus(after, DAY_MS) };
 
 const isDueAfter = (ms: number, situation: Partial<TestSituation>): boolean =>

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { warning } from '../../../../src/kernel/finding.ts';
 import type { Hours } from '../../../../src/renewal/rules/begin.ts';
 import { renewalDueAt } from '../../../../src/renewal/rules/due.ts';
 import {
@@ -10,10 +9,11 @@ import {
 } from '../../../../src/renewal/rules/progress.ts';
 import { needOfTarget } from '../../../../src/renewal/rules/target.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
+import { anyWarning } from '../../any-finding.ts';
 import { inputOf, issuedNow, NOW, policyOf } from './worlds.ts';
 
 const YEAR = policyOf(365 * 24 * 60);
-const REFUSED = warning('membership_differs', 'c1', 'A node is away.');
+const REFUSED = anyWarning('membership_differs', 'c1', 'A node is away.');
 const ANY_TIME: { readonly hours: Hours; readonly vote: string } = {
   hours: { schedules: [], windows: [] },
   vote: 'ok',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { QnetdCluster } from '../../../../src/corosync/tools/qnetd-tool.ts';
-import { error } from '../../../../src/kernel/finding.ts';
 import { freshUntil, limitsOf } from '../../../../src/votes/rules/cadence.ts';
 import { changedClusters } from '../../../../src/votes/rules/changed-clusters.ts';
+import { anyError } from '../../any-finding.ts';
 import {
   faults,
   NOW,
@@ -52,7 +52,7 @@ describe('the changed clusters of an arbiter', () => {
   });
 
   it('are all if qnetd goes down, accepts plaintext or contradicts itself', () => {
-    const finding = error('qnetd_down', 'arbiter', 'Down.');
+    const finding = anyError('qnetd_down', 'arbiter', 'Down.');
     const down = { ...sightOf(status), status: { kind: 'down', finding } as const };
     expect(changedClusters(sightOf(status), down)).toBe('all');
     expect(changedClusters(sightOf(status), sightOf(withStatus({ tls: 'supported' })))).toBe('all');

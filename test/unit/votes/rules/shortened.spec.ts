@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { error } from '../../../../src/kernel/finding.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { firstOfEachCode, inOrder, MAX_NAMED, shortened } from '../../../../src/votes/rules/shortened.ts';
 import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { anyError } from '../../any-finding.ts';
 import { faults, withClient, withClients, withDevice, withQuorum, world, type Fault } from './worlds.ts';
 
 const ids = (count: number): NodeId[] => Array.from({ length: count }, (_, index) => (index + 1) as NodeId);
@@ -20,8 +20,8 @@ describe('lists in findings', () => {
   });
 
   it('keep the first findings of each code, and the last of them counts the rest', () => {
-    const alike = ids(25).map((id) => error('unexpected_client', 'duo', `Client ${id}.`, { id }));
-    const other = error('client_not_verified', 'duo', 'One more.');
+    const alike = ids(25).map((id) => anyError('unexpected_client', 'duo', `Client ${id}.`, { id }));
+    const other = anyError('client_not_verified', 'duo', 'One more.');
     const named = firstOfEachCode([...alike, other]);
     expect(named).toHaveLength(MAX_NAMED + 1);
     expect(named.at(-2)).toMatchObject({

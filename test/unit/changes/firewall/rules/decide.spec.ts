@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { decideFirewall, type FirewallSituation } from '../../../../../src/changes/firewall/rules/decide.ts';
-import { error } from '../../../../../src/kernel/finding.ts';
+import { anyError } from '../../../any-finding.ts';
 import { NODES, instanceSeen } from '../../../conformance/rules/seen.ts';
 
 const { clusters, facts } = instanceSeen();
@@ -65,7 +65,7 @@ describe('a firewall is refused', () => {
   });
 
   it('while qnetd does not list its clients', () => {
-    const finding = error('qnetd_down', 'north', 'qnetd does not run.');
+    const finding = anyError('qnetd_down', 'north', 'qnetd does not run.');
     expect(codes({ connected: { kind: 'down', finding } })).toEqual(['qnetd_down']);
   });
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { error } from '../../../../../src/kernel/finding.ts';
 import { decideMove, type MovingSituation } from '../../../../../src/changes/move/rules/decide.ts';
 import { placeOf } from '../../../../../src/corosync/qnetd/instance-place.ts';
 import { quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
+import { anyError } from '../../../any-finding.ts';
 import { onboarded, onEach, withText } from '../../offboard/rules/situations.ts';
 import { healthy } from '../../onboard/rules/situations.ts';
 
@@ -69,7 +69,7 @@ describe('a move to another instance', () => {
     ],
     [
       'an instance that cannot be probed',
-      (one) => ({ ...one, to: { ...one.to, found: { unreachable: error('ssh_unreachable', 'north', 'Away.') } } }),
+      (one) => ({ ...one, to: { ...one.to, found: { unreachable: anyError('ssh_unreachable', 'north', 'Away.') } } }),
       'ssh_unreachable',
     ],
     [

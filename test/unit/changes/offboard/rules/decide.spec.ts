@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { NodeFacts } from '../../../../../src/corosync/facts/node-facts.ts';
 import { decideOffboarding } from '../../../../../src/changes/offboard/rules/decide.ts';
 import { quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
-import { error, hasError } from '../../../../../src/kernel/finding.ts';
+import { hasError } from '../../../../../src/kernel/finding.ts';
+import { anyError } from '../../../any-finding.ts';
 import { configText } from '../../onboard/rules/situations.ts';
 import { onboarded, onEach, withText, type Break } from './situations.ts';
 
@@ -62,9 +63,9 @@ describe('the offboarding of a healthy cluster', () => {
 });
 
 describe('an unhealthy device is reported once (invariant 3)', () => {
-  const unreadable = error('qdevice_unreadable', '', 'exit code 137');
+  const unreadable = anyError('qdevice_unreadable', '', 'exit code 137');
   it.each<[string, Partial<NodeFacts>, string]>([
-    ['down', { device: { kind: 'down', finding: error('qdevice_down', '', 'It is down.') } }, 'qdevice_down'],
+    ['down', { device: { kind: 'down', finding: anyError('qdevice_down', '', 'It is down.') } }, 'qdevice_down'],
     [
       'hung',
       { device: { kind: 'unknown', finding: unreadable }, signs: [{ kind: 'hung', detail: 'qdevice' }] },
@@ -117,7 +118,7 @@ describe('an offboarding is refused', () => {
     ],
     [
       'a node whose qdevice does not answer',
-      onEach(() => ({ device: { kind: 'down', finding: error('qdevice_down', '', 'It is down.') } }), 1),
+      onEach(() => ({ device: { kind: 'down', finding: anyError('qdevice_down', '', 'It is down.') } }), 1),
       'qdevice_down',
     ],
     [
@@ -133,7 +134,10 @@ describe('an offboarding is refused', () => {
     ],
     [
       'an arbiter that cannot be probed',
-      (s) => ({ ...s, arbiter: { ...s.arbiter, found: { unreachable: error('ssh_unreachable', 'north', 'Away.') } } }),
+      (s) => ({
+        ...s,
+        arbiter: { ...s.arbiter, found: { unreachable: anyError('ssh_unreachable', 'north', 'Away.') } },
+      }),
       'ssh_unreachable',
     ],
     [
@@ -141,7 +145,7 @@ describe('an offboarding is refused', () => {
       (s) => ({
         ...s,
         nodes: s.nodes.map((node, index) =>
-          index === 0 ? { ...node, found: { unreachable: error('ssh_unreachable', node.address, 'Away.') } } : node,
+          index === 0 ? { ...node, found: { unreachable: anyError('ssh_unreachable', node.address, 'Away.') } } : node,
         ),
       }),
       'ssh_unreachable',
@@ -172,7 +176,7 @@ describe('an offboarding is refused', () => {
 });
 
 describe('with an arbiter that is gone for good', () => {
-  const dead = { unreachable: error('ssh_unreachable', 'north', 'Away.') };
+  const dead = { unreachable: anyError('ssh_unreachable', 'north', 'Away.') };
   const notConnected = onEach(({ device }) =>
     device.kind === 'known'
       ? { device: { ...device, value: { ...device.value, net: { ...device.value.net, state: 'connecting' } } } }

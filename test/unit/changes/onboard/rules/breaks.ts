@@ -1,7 +1,7 @@
 import type { QnetdStatus } from '../../../../../src/corosync/tools/qnetd-tool.ts';
 import type { SignKind } from '../../../../../src/corosync/facts/signs.ts';
-import { error } from '../../../../../src/kernel/finding.ts';
 import { hostAddress, nodeId, type NodeId } from '../../../../../src/kernel/names.ts';
+import { anyError } from '../../../any-finding.ts';
 import { known, world } from '../../../votes/rules/worlds.ts';
 import type { OnboardingSituation } from '../../../../../src/changes/onboard/rules/situation.ts';
 import { CONFIGS } from './config-breaks.ts';
@@ -17,7 +17,7 @@ export interface Row {
 
 const unreadable = {
   kind: 'unknown',
-  finding: error('quorumtool_unreadable', '', 'It printed something else.'),
+  finding: anyError('quorumtool_unreadable', '', 'It printed something else.'),
 } as const;
 
 const HOSTS: readonly Row[] = [
@@ -270,7 +270,7 @@ const CLUSTERS: readonly Row[] = [
   },
   {
     what: 'an arbiter whose qnetd is down',
-    breaks: onArbiter({ status: { kind: 'down', finding: error('qnetd_down', '', 'It is down.') } }),
+    breaks: onArbiter({ status: { kind: 'down', finding: anyError('qnetd_down', '', 'It is down.') } }),
     code: 'qnetd_down',
   },
   {
@@ -306,7 +306,7 @@ const CLUSTERS: readonly Row[] = [
   },
   {
     what: 'a qnetd whose clusters cannot be read',
-    breaks: onArbiter({ clusters: { kind: 'unknown', finding: error('qnetd_unreadable', '', 'Something else.') } }),
+    breaks: onArbiter({ clusters: { kind: 'unknown', finding: anyError('qnetd_unreadable', '', 'Something else.') } }),
     code: 'arbiter_unreadable',
   },
   { what: 'a name that is connected already', breaks: connected('office'), code: 'name_taken' },

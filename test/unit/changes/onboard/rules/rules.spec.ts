@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from '../../../../../src/corosync/conf/parse.ts';
 import { readConf } from '../../../../../src/corosync/conf/read.ts';
-import { error, type Finding } from '../../../../../src/kernel/finding.ts';
+import type { Finding } from '../../../../../src/kernel/finding.ts';
 import { CLUSTER_GATES } from '../../../../../src/changes/rules/gates/cluster-gates.ts';
 import { CONFIG_GATES } from '../../../../../src/changes/rules/gates/config-gates.ts';
 import { KEPT_DEVICE_GATES } from '../../../../../src/changes/rules/gates/kept-device-gates.ts';
@@ -15,6 +15,7 @@ import { decideOnboarding } from '../../../../../src/changes/onboard/rules/decid
 import { NODE_RULES } from '../../../../../src/changes/onboard/rules/node-rules.ts';
 import type { OnboardingSituation } from '../../../../../src/changes/onboard/rules/situation.ts';
 import { placeOf } from '../../../../../src/corosync/qnetd/instance-place.ts';
+import { anyError } from '../../../any-finding.ts';
 import { BROKEN, type Row } from './breaks.ts';
 import { healthy, NAME, onArbiter, onNode } from './situations.ts';
 
@@ -110,7 +111,7 @@ it('the rows cover every obstacle in corosync.conf itself', () => {
 });
 
 describe('a host that cannot be probed', () => {
-  const unreachable = error('ssh_connect_timeout', '10.77.1.2', 'It did not answer.');
+  const unreachable = anyError('ssh_connect_timeout', '10.77.1.2', 'It did not answer.');
 
   it('causes a refusal with the probe’s error if it is a node', () => {
     const situation = healthy();
@@ -154,7 +155,7 @@ describe('the finding for a host', () => {
   });
 
   it('with a hung corosync is just that, with no confusing findings about missing output', () => {
-    const unreadable = { kind: 'unknown', finding: error('quorumtool_unreadable', '', 'exit code 137') } as const;
+    const unreadable = { kind: 'unknown', finding: anyError('quorumtool_unreadable', '', 'exit code 137') } as const;
     const signs = [{ kind: 'hung', detail: 'corosync' } as const];
     const { findings } = decideOnboarding(onNode(2, { quorum: unreadable, runningVersion: null, signs })(healthy()));
     expect(codesOf(errorsOf(findings))).toEqual(['corosync_hung', 'versions_differ']);
@@ -191,7 +192,7 @@ describe('the boundaries of the rules', () => {
   });
 
   it('an unparsable line of the list is only quoted for a dedicated qnetd', () => {
-    const finding = error('qnetd_unreadable', '', 'It said "Cluster of a neighbour".', {
+    const finding = anyError('qnetd_unreadable', '', 'It said "Cluster of a neighbour".', {
       seen: 'Cluster of a neighbour',
     });
     const situation = onArbiter({ clusters: { kind: 'unknown', finding } })(healthy());

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { error, type Finding } from '../../../../../src/kernel/finding.ts';
+import type { Finding } from '../../../../../src/kernel/finding.ts';
 import { seenNodes } from '../../../../../src/changes/rules/gates/situation.ts';
 import { quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
 import { serverFindings, type ServerSituation } from '../../../../../src/changes/rotate/rules/decide-server.ts';
 import { decideRotation } from '../../../../../src/changes/rotate/rules/decide.ts';
 import type { RotationSituation } from '../../../../../src/changes/rotate/rules/situation.ts';
+import { anyError } from '../../../any-finding.ts';
 import { ARBITER, healthy } from '../../onboard/rules/situations.ts';
 import { onNodes, whole } from './situations.ts';
 
@@ -77,7 +78,7 @@ describe('a rotation is refused', () => {
         ...whole(),
         nodes: whole().nodes.map((node) => ({
           ...node,
-          found: { unreachable: error('ssh_unreachable', node.address, 'Away.') },
+          found: { unreachable: anyError('ssh_unreachable', node.address, 'Away.') },
         })),
       },
       'ssh_unreachable',
@@ -86,13 +87,13 @@ describe('a rotation is refused', () => {
       'with an arbiter that cannot be reached',
       {
         ...whole(),
-        arbiter: { ...whole().arbiter, found: { unreachable: error('ssh_unreachable', 'north', 'Away.') } },
+        arbiter: { ...whole().arbiter, found: { unreachable: anyError('ssh_unreachable', 'north', 'Away.') } },
       },
       'ssh_unreachable',
     ],
     [
       'if a device is down',
-      onNodes({ device: { kind: 'down', finding: error('qdevice_down', '', 'Down.') } }, 'node-1')(whole()),
+      onNodes({ device: { kind: 'down', finding: anyError('qdevice_down', '', 'Down.') } }, 'node-1')(whole()),
       'qdevice_down',
     ],
     [
@@ -132,13 +133,13 @@ describe('a new server certificate', () => {
     ['on a skewed clock (invariant 19)', showing({ clockOffsetMs: -45_000 }), 'clock_skew'],
     [
       'if qnetd is down',
-      showing({ status: { kind: 'down', finding: error('qnetd_down', '', 'Down.') } }),
+      showing({ status: { kind: 'down', finding: anyError('qnetd_down', '', 'Down.') } }),
       'qnetd_down',
     ],
     ['if qnetd has just come back', showing({ signs: [{ kind: 'young-qnetd', detail: '3' }] }), 'qnetd_restarting'],
     [
       'if qnetd does not list its clients',
-      showing({ clusters: { kind: 'unknown', finding: error('qnetd_unreadable', '', 'What?') } }),
+      showing({ clusters: { kind: 'unknown', finding: anyError('qnetd_unreadable', '', 'What?') } }),
       'qnetd_unreadable',
     ],
     [
@@ -150,7 +151,7 @@ describe('a new server certificate', () => {
       'for an arbiter that cannot be reached',
       {
         ...situation,
-        arbiter: { ...ARBITER, prepared: true, found: { unreachable: error('ssh_unreachable', 'north', 'Away.') } },
+        arbiter: { ...ARBITER, prepared: true, found: { unreachable: anyError('ssh_unreachable', 'north', 'Away.') } },
       },
       'ssh_unreachable',
     ],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEVICE_GATES } from '../../../../../src/changes/rules/gates/device-gates.ts';
 import { gateFindings } from '../../../../../src/changes/rules/gates/gates.ts';
-import { error } from '../../../../../src/kernel/finding.ts';
+import { anyError } from '../../../any-finding.ts';
 import { world } from '../../../votes/rules/worlds.ts';
 import { healthy, ofCluster, onNode, onNodes, type Break } from '../../onboard/rules/situations.ts';
 
@@ -24,9 +24,9 @@ const stopped = onNode(2, {
     ['corosync-qdevice.service', unit('failed')],
   ]),
 });
-const silent = onNode(2, { device: { kind: 'down', finding: error('qdevice_down', '', 'It is down.') } });
+const silent = onNode(2, { device: { kind: 'down', finding: anyError('qdevice_down', '', 'It is down.') } });
 const hung = onNode(2, {
-  device: { kind: 'unknown', finding: error('qdevice_unreadable', '', 'exit code 137') },
+  device: { kind: 'unknown', finding: anyError('qdevice_unreadable', '', 'exit code 137') },
   signs: [{ kind: 'hung', detail: 'qdevice' }],
 });
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { USUAL_PACE, type Member, type Pace } from '../../../../../src/renewal/campaigns/rules/campaign.ts';
 import type { InFlight } from '../../../../../src/renewal/campaigns/rules/in-flight.ts';
 import { nextMove, type Move } from '../../../../../src/renewal/campaigns/rules/next-move.ts';
-import { error } from '../../../../../src/kernel/finding.ts';
+import { anyError } from '../../../any-finding.ts';
 import { anyFleet, anyPace, inFlightOf, later, member, NOON } from './members.ts';
 import { repeats } from '../../../../runner/selection.ts';
 
@@ -11,7 +11,7 @@ const moveOf = (members: readonly Member[], pace: Pace = USUAL_PACE): Move =>
   nextMove({ state: 'running', members, pace, inFlight: inFlightOf(members), losses: [], now: NOON });
 const begun = (move: Move): string[] => (move.kind === 'begin' ? move.members.map(({ id }) => id) : []);
 
-const failure = error('vote_not_cast', 'c1', 'No vote.');
+const failure = anyError('vote_not_cast', 'c1', 'No vote.');
 
 describe('the next move of a campaign (invariant 20)', () => {
   it('begins with the canary alone', () => {

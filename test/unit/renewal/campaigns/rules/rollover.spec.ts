@@ -7,8 +7,8 @@ import {
   type PhaseMove,
   type PhaseSituation,
 } from '../../../../../src/renewal/campaigns/rules/rollover.ts';
-import { error } from '../../../../../src/kernel/finding.ts';
 import { HOUR_MS, instant, plus } from '../../../../../src/kernel/time.ts';
+import { anyError } from '../../../any-finding.ts';
 import { member } from './members.ts';
 
 const NOW = instant(1_000_000_000);
@@ -56,7 +56,7 @@ describe('a rollover, when every member of a phase has had its turn', () => {
   });
 
   it('retries targets that the gates refused, and reports them while it waits', () => {
-    const finding = error('node_offline', '10.1.1.2', 'away');
+    const finding = anyError('node_offline', '10.1.1.2', 'away');
     const refused = (ago: number): Member => member('c1', { state: 'refused', endedAt: plus(NOW, -ago), finding });
     const unreached = [target('c1')];
     expect(waitsFor(at({ members: [refused(AGAIN_AFTER_MS - 1)], unreached }))).toEqual(['node_offline 10.1.1.2']);
