@@ -120,8 +120,7 @@ export class StepRunner {
     if (thrown instanceof SshFailure || thrown instanceof HostRefusal || thrown instanceof StepFailure)
       return thrown.finding;
     this.log.error(thrown instanceof Error ? thrown : new Error(`thrown: ${typeof thrown}`));
-    const message = `The step "${step.name}" failed because of an internal error. See the service’s log for details.`;
-    return error('step_crashed', step.subject, message);
+    return error('step_crashed', step.subject, { step: step.name });
   }
 
   private workOf(step: JobStep): StepWork<unknown, unknown> {

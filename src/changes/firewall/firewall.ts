@@ -143,12 +143,8 @@ const stepsToDrop = (
 export const notPrepared = (name: string): Finding =>
   error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared: run "umpire prepare" first.`);
 
-const listFull = ({ arbiter, instance }: JobTarget): Finding => {
-  const message = `Port ${instance.port} of "${arbiter.name}" can admit at most ${MAX_NAMED} additional addresses and ranges. Replace the list with --admit-only, or switch the firewall off with --off.`;
-  return error('firewall_list_full', arbiter.name, message, { most: MAX_NAMED });
-};
+const listFull = ({ arbiter, instance }: JobTarget): Finding =>
+  error('firewall_list_full', arbiter.name, { most: MAX_NAMED, port: instance.port });
 
-const openAlready = ({ arbiter, instance }: JobTarget): Finding => {
-  const message = `Port ${instance.port} of "${arbiter.name}" has no firewall, so there is nothing to do.`;
-  return info('no_firewall', arbiter.name, message);
-};
+const openAlready = ({ arbiter, instance }: JobTarget): Finding =>
+  info('no_firewall', arbiter.name, { port: instance.port });

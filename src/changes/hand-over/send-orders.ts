@@ -83,8 +83,7 @@ const findingOf = (thrown: unknown): Finding => (thrown instanceof StepFailure ?
 const within = async (ms: number, subject: string, answer: Promise<Answer>): Promise<Answer> => {
   const answered = new AbortController();
   const timedOut = wait(ms, undefined, { signal: answered.signal }).then((): never => {
-    const message = `${subject} did not confirm within ${ms / 1000} seconds that its device has ended. Check whether it is up and not overloaded, then try again.`;
-    throw new StepFailure(error('hand_over_too_slow', subject, message));
+    throw new StepFailure(error('hand_over_too_slow', subject, { seconds: ms / 1000 }));
   });
   return Promise.race([answer, timedOut]).finally(() => answered.abort());
 };

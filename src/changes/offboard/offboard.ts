@@ -114,10 +114,8 @@ export class Offboard implements JobKind<Options> {
   }
 }
 
-const unknownNode = (cluster: string, ids: readonly string[]) => {
-  const message = `"${cluster}" has no node ${ids.join(', ')}.`;
-  return error('absent_node_unknown', 'options.absentNodes', message);
-};
+const unknownNode = (cluster: string, ids: readonly string[]) =>
+  error('absent_node_unknown', 'options.absentNodes', { cluster, nodes: ids });
 
 /**
  * corosync.conf is changed first, while every device still votes, so that quorum never depends on a device that is about to stop. What

@@ -236,10 +236,7 @@ const whyNoWitness = (node: SeenNode): readonly Finding[] => {
   return [quorum.kind === 'down' ? corosyncDown(address) : { ...quorum.finding, subject: address }];
 };
 
-const clusterNotFound = (name: string): Finding => {
-  const message = `No node of "${name}" could tell what the cluster looks like. If all its SSH addresses have changed, repeat the request with one of them in "addresses".`;
-  return error('cluster_not_found', name, message);
-};
+const clusterNotFound = (name: string): Finding => error('cluster_not_found', name);
 
 const noAnswer = (address: string, port: number): Finding =>
   error('ssh_unreachable', address, { port, reason: 'no-answer' });

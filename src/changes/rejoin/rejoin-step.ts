@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { describeVersionExit } from '../../corosync/tools/version-exit.ts';
 import { info } from '../../kernel/finding.ts';
 import { clusterOf, type PlanRequest } from '../job-kind.ts';
 import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
@@ -31,10 +30,7 @@ export const planRejoin = async ({ target, openHost }: PlanRequest<unknown>): Pr
     steps: inStages(
       ...outdated.map(({ hostId }) => [planned<Input>('rejoin-node', addressOf(hostId), hostId, { hostIds })]),
     ),
-    findings: outdated.map(({ hostId, exit }) => {
-      const message = `${describeVersionExit(addressOf(hostId), exit)} This job only brings the node back. If the vote is not ok afterwards, run "umpire reconcile" again.`;
-      return info('node_rejoins', addressOf(hostId), message);
-    }),
+    findings: outdated.map(({ hostId, exit }) => info('node_rejoins', addressOf(hostId), { ...exit })),
     quorum: null,
   };
 };

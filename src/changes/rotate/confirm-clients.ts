@@ -79,7 +79,5 @@ export class ConfirmClients implements Step<Input> {
 
 const notBack = (subject: string, missing: readonly NotedClient[]): Finding => {
   const names = missing.slice(0, MAX_NAMED).map(({ cluster, nodeId }) => `node ${nodeId} of "${cluster}"`);
-  const rest = missing.length > MAX_NAMED ? ` and ${missing.length - MAX_NAMED} more` : '';
-  const message = `After the restart of qnetd on "${subject}", these nodes are not connected again, or have no vote: ${names.join(', ')}${rest}. See "journalctl -t corosync-qnetd" there.`;
-  return error('clients_not_back', subject, message, { clients: names });
+  return error('clients_not_back', subject, { clients: names, more: missing.length - names.length });
 };

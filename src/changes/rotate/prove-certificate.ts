@@ -69,8 +69,7 @@ const demandAccepted = async (work: StepWork<Input>): Promise<void> => {
   const { subject, qnetd } = work;
   if (trial.verdict === 'refused') {
     const { alert } = trial;
-    const message = `qnetd refuses the new certificate of ${subject} (${alert}). Check which CAs its database trusts: certutil -L -d ${qnetd.database}.`;
-    throw new StepFailure(error('certificate_not_accepted', subject, message, { alert }));
+    throw new StepFailure(error('certificate_not_accepted', subject, { alert, database: qnetd.database }));
   }
   if (trial.verdict === 'unclear') {
     // A proof by restart is no way around this: the device would most likely fail in the same way, and lose its vote.

@@ -73,11 +73,9 @@ export class ReachStandby implements Step<Reached> {
       .filter((_, index) => trials[index] && couldNotConnect(trials[index]))
       .map((node) => node.address);
     if (cutOff.length === 0) return;
-    const own = firewalled
-      ? " Umpire's own firewall is one of them, and admits the same addresses as on the arbiter."
-      : '';
-    const message = `${cutOff.join(', ')} cannot reach TCP port ${port} of the standby (${address}). Open it for the nodes in every firewall between them.${own}`;
-    throw new StepFailure(error('standby_port_closed', subject, message, { address, port }));
+    throw new StepFailure(
+      error('standby_port_closed', subject, { address, port, nodes: cutOff, firewalled: Boolean(firewalled) }),
+    );
   }
 }
 

@@ -47,8 +47,7 @@ export class ProbeQnetd implements Step<Input, null> {
 }
 
 const differenceOf = (seen: QnetdProbe, expected: string, subject: string): Finding | null => {
-  if (seen.tls !== 'required')
-    return error('arbiter_tls_not_required', subject, 'qnetd answers, but does not require TLS.', { tls: seen.tls });
+  if (seen.tls !== 'required') return error('arbiter_tls_not_required', subject, { tls: seen.tls });
   if (!seen.clientCertificateRequired) return error('arbiter_asks_no_certificate', subject);
   if (seen.certificate === null || sha256(seen.certificate) !== expected) {
     return error('arbiter_certificate_differs', subject);

@@ -97,10 +97,8 @@ export class ProveAcceptance implements Step<Input, Trial> {
   }
 }
 
-const stillRefused = ({ subject, input, qnetd }: StepWork<Input, unknown>, alert: string) => {
-  const message = `qnetd still refuses the certificate of ${subject}, although it is trusted again. When all nodes of all clusters of that qnetd are online, run "systemctl restart ${qnetd.unit}" on ${input.address}.`;
-  return error('certificate_still_refused', subject, message, { alert });
-};
+const stillRefused = ({ subject, input, qnetd }: StepWork<Input, unknown>, alert: string) =>
+  error('certificate_still_refused', subject, { alert, unit: qnetd.unit, arbiter: input.address });
 
 export const proveRefusal = (subject: string, hostId: string, input: Input) =>
   planned('prove-refusal', subject, hostId, input);

@@ -174,28 +174,12 @@ const savedItem = (raw: string): Item | null => {
 const keysOf = (lines: SetAside['lines']): readonly string[] =>
   SET_ASIDE_KEYS.filter((key) => lines.some(({ raw }) => savedItem(raw)?.key === key));
 
-const deviceNotThere = (): Finding =>
-  error(
-    'device_not_there',
-    'quorum.device',
-    'The file contains no quorum device, so there is nothing to remove or change.',
-  );
-const alreadyBack = (key: string): Finding =>
-  warning('two_node_already_back', `quorum.${key}`, `${key} is already in the file and was not changed.`);
+const deviceNotThere = (): Finding => error('device_not_there', 'quorum.device', { wasExpected: false });
+const alreadyBack = (key: string): Finding => warning('two_node_already_back', `quorum.${key}`, { key });
 const nodeCountChanged = (key: string, before: number, now: number): Finding =>
-  warning(
-    'two_node_left_out',
-    `quorum.${key}`,
-    `${key} was not restored, because the cluster had ${before} nodes then and has ${now} now.`,
-    { before, now },
-  );
+  warning('two_node_left_out', `quorum.${key}`, { before, now, key });
 const setAsideNotUsable = (): Finding => error('set_aside_not_usable', 'quorum.two_node');
-const configVersionMissing = (): Finding =>
-  error(
-    'config_version_missing',
-    'totem.config_version',
-    'The file has no totem section to hold a config_version. Add one.',
-  );
+const configVersionMissing = (): Finding => error('config_version_missing', 'totem.config_version');
 const configVersionNotHigher = (version: number): Finding =>
   error('config_version_not_higher', 'totem.config_version', {
     version,

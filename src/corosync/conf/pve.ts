@@ -1,5 +1,4 @@
-import type { Finding } from '../../kernel/finding.ts';
-import { errorAt } from './parse-faults.ts';
+import { error, type Finding } from '../../kernel/finding.ts';
 import type { CorosyncConf, Item, Section, Visit } from './tree.ts';
 import { itemsOf, sectionsOf } from './walk.ts';
 
@@ -32,19 +31,6 @@ const isMisreadOpening = ({ entry: { opening, name } }: Visit<Section>): boolean
 const isRepeated = ({ entry, path }: Visit<Section>, index: number, all: readonly Visit<Section>[]): boolean =>
   !LISTS.includes(entry.name) && all.findIndex((other) => other.path === path) !== index;
 
-const valueNotOneWord = ({ path, line }: Visit<Item>): Finding =>
-  errorAt(
-    'pve_value_not_one_word',
-    path,
-    line,
-    'Proxmox VE requires "key: value", with a space after the colon and a value that is a single word without "#". For a command with arguments, use a wrapper script.',
-  );
-const braceNotApart = ({ path, line }: Visit<Section>): Finding =>
-  errorAt(
-    'pve_brace_not_apart',
-    path,
-    line,
-    'Proxmox VE requires that a section begins with one word without "#", a space and "{". Correct the line.',
-  );
-const sectionRepeated = ({ path, line }: Visit<Section>): Finding =>
-  errorAt('pve_section_repeated', path, line, 'Proxmox VE only reads one section of this name. Merge the sections.');
+const valueNotOneWord = ({ path, line }: Visit<Item>): Finding => error('pve_value_not_one_word', path, { line });
+const braceNotApart = ({ path, line }: Visit<Section>): Finding => error('pve_brace_not_apart', path, { line });
+const sectionRepeated = ({ path, line }: Visit<Section>): Finding => error('pve_section_repeated', path, { line });

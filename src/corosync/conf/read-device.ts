@@ -3,7 +3,6 @@ import { nodeId } from '../../kernel/names.ts';
 import type { Algorithm, TieBreaker } from '../tools/qnetd-tool.ts';
 import { numberAt, type Cmap } from './cmap.ts';
 import { signedNumber } from './number.ts';
-import { errorAt } from './parse-faults.ts';
 
 /** `quorum.device` as it will be in force, defaults filled in (corosync-qdevice(8)). */
 export interface ConfDevice {
@@ -137,9 +136,4 @@ const toIpVersion: Reader<DeviceNet['forceIpVersion']> = (text) => {
 const modelMissing = (): Finding => error('device_model_missing', 'quorum.device');
 const hostMissing = (): Finding => error('device_host_missing', 'quorum.device.net.host');
 const notAllowed = (key: string, allowed: string, line: number): Finding =>
-  errorAt(
-    'device_value_not_allowed',
-    `quorum.device.${key}`,
-    line,
-    `corosync-qdevice does not accept this value. Allowed: ${allowed}.`,
-  );
+  error('device_value_not_allowed', `quorum.device.${key}`, { line, allowed });

@@ -2,7 +2,6 @@ import { error, fail, succeed, type Finding, type Result } from '../../kernel/fi
 import { ipAddress } from '../../kernel/ip-address.ts';
 import { hostAddress, nodeId, type NodeId } from '../../kernel/names.ts';
 import { numberAt, type Cmap, type StoredValue } from './cmap.ts';
-import { errorAt } from './parse-faults.ts';
 
 /** A node as `nodelist` names it. */
 export interface ConfNode {
@@ -113,17 +112,13 @@ const repeatedIds = (nodes: readonly ConfNode[]): readonly Finding[] => {
 };
 
 const nodelistMissing = (): Finding => error('nodelist_missing', 'nodelist');
-const idMissing = (index: number, line: number, runningId: number | null): Finding => {
-  const id = runningId ?? 'the "Node ID" that corosync-quorumtool shows there';
-  const message = `This node has no nodeid. Give it the one that it runs with, ${id}; any other needs a restart of corosync.`;
-  return errorAt('node_id_missing', nodeName(index), line, message, { index });
-};
+const idMissing = (index: number, line: number, runningId: number | null): Finding =>
+  error('node_id_missing', nodeName(index), { index, line, ...(runningId !== null && { runningId }) });
 const idNotAllowed = (index: number, line: number): Finding =>
-  errorAt('node_id_not_allowed', nodeName(index), line, 'Give this node a nodeid from 1 to 4294967295.', { index });
+  error('node_id_not_allowed', nodeName(index), { index, line });
 const addressMissing = (index: number, line: number): Finding =>
-  errorAt('node_address_missing', nodeName(index), line, 'This node has no address. Add ring0_addr.', { index });
-const addressNotAllowed = (path: string, line: number): Finding =>
-  errorAt('node_address_not_allowed', path, line, 'Write one host name or IP address here, and nothing else.');
+  error('node_address_missing', nodeName(index), { index, line });
+const addressNotAllowed = (path: string, line: number): Finding => error('node_address_not_allowed', path, { line });
 const idRepeated = (id: NodeId): Finding => error('node_id_repeated', 'nodelist.node.nodeid', { id });
 
 const nodeName = (index: number): string => `nodelist.node.${index}`;

@@ -1,7 +1,6 @@
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { clusterName, type ClusterName } from '../../kernel/names.ts';
 import { cmapOf, type Cmap } from './cmap.ts';
-import { errorAt } from './parse-faults.ts';
 import { readDevice, type ConfDevice } from './read-device.ts';
 import { readNodes, type ConfNode, type RunningNode } from './read-nodes.ts';
 import { readQuorumOptions, type QuorumOptions } from './read-quorum.ts';
@@ -56,7 +55,7 @@ const slipsIn = (cmap: Cmap): readonly Finding[] =>
     if (/^[\w.:-]*$/.test(text)) return [];
     const code = ONE_WORD.find(({ keys }) => keys.test(path))?.code;
     const slip = code && slipIn(`${path}: ${text}`);
-    return code && slip ? [errorAt(code, path, line, slip)] : [];
+    return code && slip ? [error(code, path, { line, slip })] : [];
   });
 
 const readClusterName = (cmap: Cmap): Result<ClusterName> => {
@@ -77,23 +76,8 @@ const readConfigVersion = (cmap: Cmap): Result<number> => {
 
 const clusterNameMissing = (): Finding => error('cluster_name_missing', 'totem.cluster_name');
 const clusterNameNotAllowed = (line: number): Finding =>
-  errorAt(
-    'cluster_name_not_allowed',
-    'totem.cluster_name',
-    line,
-    'The cluster name must be 1 to 63 letters, digits, "-" or "_", because it is used in certificates. Change it on every node, then stop corosync on all nodes and start it again.',
-  );
+  error('cluster_name_not_allowed', 'totem.cluster_name', { line });
 const configVersionMisplaced = (line: number): Finding =>
-  errorAt(
-    'config_version_missing',
-    'totem.config_version',
-    line,
-    'Corosync ignores a config_version outside the totem section. Move it into that section.',
-  );
+  error('config_version_missing', 'totem.config_version', { line });
 const configVersionTooHigh = (line: number): Finding =>
-  errorAt(
-    'config_version_too_high',
-    'totem.config_version',
-    line,
-    'The config_version is above 2^53, so it cannot be increased reliably. Set a smaller one on every node.',
-  );
+  error('config_version_too_high', 'totem.config_version', { line });

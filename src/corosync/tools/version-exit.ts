@@ -14,7 +14,3 @@ export const versionExitIn = ({ exitCode, stdout }: ToolOutput): VersionExit | n
   if (exitCode !== 0 || members === undefined || own === undefined) return null;
   return BigInt(own) < BigInt(members) ? { own, members } : null;
 };
-
-/** What has happened, as the first sentence of a finding. */
-export const describeVersionExit = (node: string, { own, members }: VersionExit): string =>
-  `corosync on ${node} has exited because it has version ${own} of corosync.conf, and the cluster runs version ${members}.`;

@@ -1,11 +1,7 @@
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
 
 export const oldHostStillVotes = (address: string, node: string): Finding =>
-  error(
-    'old_host_still_votes',
-    address,
-    `${node} is still connected to the arbiter, so the old host is not off. Switch it off. If you just did, try again in 20 seconds.`,
-  );
+  error('old_host_still_votes', address, { node });
 
 export const nothingToRebuild = (arbiter: string): Finding =>
   error(

@@ -1,4 +1,16 @@
-import { each, type Declarations } from './declaration.ts';
+import { SECOND_MS } from '../time.ts';
+import { type Declarations } from './declaration.ts';
+
+const REQUIRE_TLS = {
+  remedy:
+    'qnetd accepts clients without TLS. Put `COROSYNC_QNETD_OPTIONS="-s req"` into `/etc/default/corosync-qnetd`, and check which clusters need their vote before you restart it.',
+  see: ['arbiter.md#restarting-it'],
+};
+
+const REMOVE_BEFORE_ERASURE = {
+  remedy: 'Erasure: first remove what the finding names.',
+  see: ['erasure.md'],
+};
 
 export const ARBITER = {
   arbiter_not_prepared: { remedy: 'Run `umpire prepare` first.' },
@@ -11,7 +23,13 @@ export const ARBITER = {
       'The arbiter is a guest of the cluster. Use an arbiter outside it. If that guest is only an old copy, delete it or change its MAC addresses and UUID.',
     see: ['onboarding.md#an-arbiter-inside-its-cluster'],
   },
-  arbiter_is_a_node: { remedy: 'The arbiter runs corosync, or is a node of this cluster. Use a separate host.' },
+  arbiter_is_a_node: {
+    message: (_subject: string, { node }: { node?: string } = {}) =>
+      node === undefined
+        ? 'corosync runs on this host, so it is a node of some cluster. An arbiter must be independent of the clusters. Use a host of its own.'
+        : `The arbiter is ${node}, a node of this cluster. It must be a host of its own.`,
+    remedy: 'The arbiter runs corosync, or is a node of this cluster. Use a separate host.',
+  },
   arbiter_in_use: {
     remedy:
       "Its qnetd has clients with certificates of another CA, and preparing it would lock them out. Prepare a qnetd for each customer instead (`umpire prepare --customer`), and adopt their clusters with `umpire reconcile --option to=own`. If it is a customer's qnetd already, it belongs to another installation: use other ports. If it is this installation's, the records are out of date: `umpire api POST restore`.",
@@ -24,11 +42,18 @@ export const ARBITER = {
       "Its qnetd can hardly open more connections, and a full one does not let clients reconnect. Use another arbiter. Debian's own unit allows 1024 files: a drop-in with `LimitNOFILE=4096` makes room after its next restart (which clusters can afford that). The limit is 4,000 clients for each qnetd.",
     see: ['risk.md#may-qnetd-be-stopped'],
   },
-  ...each(['arbiter_tls_not_required', 'arbiter_accepts_plaintext'], {
-    remedy:
-      'qnetd accepts clients without TLS. Put `COROSYNC_QNETD_OPTIONS="-s req"` into `/etc/default/corosync-qnetd`, and check which clusters need their vote before you restart it.',
-    see: ['arbiter.md#restarting-it'],
-  }),
+  arbiter_tls_not_required: {
+    message: (subject: string, { tls }: { tls?: string } = {}) =>
+      tls === undefined
+        ? `qnetd on "${subject}" does not require TLS, so anyone can impersonate any cluster. Run it with "-s req". If it has no clients, "umpire prepare" does that.`
+        : 'qnetd answers, but does not require TLS.',
+    ...REQUIRE_TLS,
+  },
+  arbiter_accepts_plaintext: {
+    message: (_subject: string, _params?: { tls: string }) =>
+      'qnetd accepts clients without TLS and without a certificate, under any cluster name. Run it with "-s req".',
+    ...REQUIRE_TLS,
+  },
   arbiter_asks_no_certificate: {
     message: () => 'qnetd answers, but does not ask clients for a certificate.',
     remedy: "Something added `-c off` to qnetd's options. Remove it.",
@@ -44,6 +69,10 @@ export const ARBITER = {
       'This name, in any letter case, is already used on this arbiter. Rename one cluster, or use another arbiter. For an arbiter: choose another name.',
   },
   qnetd_restarting: {
+    message: (subject: string, params: { ageMs: number } | { unitState: string }) =>
+      'ageMs' in params
+        ? `qnetd on "${subject}" was started only ${params.ageMs / SECOND_MS} s ago. Check its journal for the reason, and try again once it has run for a minute.`
+        : `The unit of qnetd on "${subject}" is "${params.unitState}". Check its journal for the reason, and try again when it is running.`,
     remedy:
       'qnetd crashed or was restarted a moment ago. See `journalctl -u corosync-qnetd -t corosync-qnetd`, and try again after it has run for a minute.',
   },
@@ -98,10 +127,14 @@ export const ARBITER = {
       "A node cannot connect to the qnetd that the job needs. The message has the port and the reason. If it names Umpire's own firewall, run its command. Otherwise open that port between the nodes and the arbiter: each customer's qnetd has its own. `corosync.conf` was not changed.",
   },
   arbiter_address_loopback: {
+    message: (subject: string, { address, port }: { address: string; port: number }) =>
+      `On ${subject}, the arbiter's address ${address} is a loopback address, so the node would look for port ${port} on itself. Change the arbiter's address to one at which the nodes reach it.`,
     remedy:
       "The arbiter's address is written to the nodes, so it must lead from them to the arbiter. Change it on the arbiter's page. If it is a name, also check `/etc/hosts` on the node.",
   },
   arbiter_not_gone: {
+    message: (subject: string, { answersNodes }: { answersNodes: boolean }) =>
+      `The request says that the arbiter "${subject}" is gone, but it still answers ${answersNodes ? 'the nodes' : 'this service'}. Leave --arbiter-gone out.`,
     remedy:
       'The arbiter answers, so the steps on it are needed too: leave `--arbiter-gone` out. If it was cut off a moment ago, try again after half a minute.',
   },
@@ -115,14 +148,31 @@ export const ARBITER = {
     remedy: 'This arbiter has a qnetd for each customer. Name one with `--customer`.',
   },
   instance_not_there: {
+    message: (subject: string, { isShared }: { isShared: boolean }) =>
+      isShared
+        ? `"${subject}" has no shared qnetd instance.`
+        : `This customer has no qnetd instance of its own on "${subject}". First run "umpire prepare" with --customer.`,
     remedy:
       'Run `umpire prepare --customer` for this customer first. With `--to shared`: this arbiter has no shared qnetd.',
   },
   name_not_confirmed: { remedy: 'To erase a customer, give its name exactly as `umpire customers` shows it.' },
-  ...each(['cluster_still_there', 'instance_still_there', 'job_still_there'], {
-    remedy: 'Erasure: first remove what the finding names.',
-    see: ['erasure.md'],
-  }),
+  cluster_still_there: {
+    message: (subject: string) =>
+      `Off-board the cluster "${subject}", then delete it. If it no longer exists, forget it.`,
+    ...REMOVE_BEFORE_ERASURE,
+  },
+  instance_still_there: {
+    message: (_subject: string, { instances }: { instances?: number } = {}) =>
+      instances === undefined
+        ? 'The customer’s own qnetd keeps running without a cluster. A retire-instance job removes it.'
+        : 'This customer has its own qnetd instance. Remove it with a retire-instance job.',
+    ...REMOVE_BEFORE_ERASURE,
+  },
+  job_still_there: {
+    message: (_subject: string, { jobs }: { jobs: number }) =>
+      `Unfinished jobs of this customer: ${jobs}. "umpire jobs" lists them.`,
+    ...REMOVE_BEFORE_ERASURE,
+  },
   instance_in_use: {
     remedy:
       'Off-board and delete its clusters, or move them. `umpire restart-safe` names the clusters that are connected. If the message names clusters that still depend on the qnetd or its host, run `umpire reconcile` for each.',

@@ -1,15 +1,63 @@
-import { each, type Declarations } from './declaration.ts';
+import { type Declarations } from './declaration.ts';
+
+/** The `config_version` of a node whose corosync has exited, and that of the members. */
+interface Versions {
+  readonly own: string;
+  readonly members: string;
+}
+
+/** What has happened, as the first sentence of a finding. */
+export const describeVersionExit = (node: string, { own, members }: Versions): string =>
+  `corosync on ${node} has exited because it has version ${own} of corosync.conf, and the cluster runs version ${members}.`;
+
+const ONLY_THE_PLAN = 'Nothing. They describe the plan.';
+
+const LOGIN_FAILED =
+  'The findings before this one say why a login failed. If a node has a new SSH address, give it with `--address`.';
+
+const RESTART = 'systemctl stop corosync-qdevice && systemctl restart corosync';
+
+/** What comes next in a rename, given the first node that still runs under the old name. */
+const RENAME_STEPS = {
+  'restart-each': () => 'Restart corosync there, one node at a time',
+  'restart-last': () => `When this job is done, run "${RESTART}" there`,
+  'restart-first': (node: string) => `Run "${RESTART}" on ${node}`,
+  'revert-name': () => 'Write the running name back into the file, reload it',
+  offboard: () => 'Run "umpire offboard", restart corosync there, one node at a time',
+};
+
+export type RenameStep = keyof typeof RENAME_STEPS;
+
+interface Rename {
+  readonly addresses: readonly string[];
+  readonly name: string;
+  readonly runningName: string;
+  readonly next: RenameStep;
+}
 
 export const CHANGED_CLUSTER = {
-  ...each(['change_planned', 'nothing_to_do', 'device_already_removed'], {
-    remedy: 'Nothing. They describe the plan.',
-  }),
+  change_planned: { remedy: ONLY_THE_PLAN },
+  nothing_to_do: {
+    message: (subject: string) => `"${subject}" has the device that it should have, and its records are right.`,
+    remedy: ONLY_THE_PLAN,
+  },
+  device_already_removed: {
+    message: (subject: string) =>
+      `Another tool has removed the device of "${subject}". This job revokes its certificates and deletes what is left of it.`,
+    remedy: ONLY_THE_PLAN,
+  },
   config_outdated: {
+    message: (subject: string, params: Versions) =>
+      `${describeVersionExit(subject, params)} Run "umpire reconcile", or retry the job that is frozen. Either gives the node the current file and starts corosync.`,
     remedy:
       'The node missed a change of `corosync.conf`, and its corosync exits at every start. Run `umpire reconcile`, or `umpire retry` if a job is frozen: both bring it back. The vote reports this as `corosync_down`.',
     see: ['reconcile.md#a-node-that-missed-a-change'],
   },
-  node_rejoins: { remedy: 'The job only brings that node back. Run another one if the vote is not `ok` afterwards.' },
+  node_rejoins: {
+    message: (subject: string, params: Versions) =>
+      `${describeVersionExit(subject, params)} This job only brings the node back. If the vote is not ok afterwards, run "umpire reconcile" again.`,
+    remedy: 'The job only brings that node back. Run another one if the vote is not `ok` afterwards.',
+  },
   node_cannot_rejoin: {
     remedy:
       'Umpire cannot prove that the repair is safe; the message says why. Copy `/etc/corosync/corosync.conf` from a member, then run `systemctl reset-failed; systemctl restart corosync` on the node. Start `corosync-qdevice` if the cluster has a device.',
@@ -19,11 +67,23 @@ export const CHANGED_CLUSTER = {
       `${subject} is in corosync.conf, but is not a member of the cluster. Bring it back. If it is switched off for good, repeat this with "--dead ${subject}".`,
     remedy: 'Bring the node back. If it is switched off for good, name it with `--dead`.',
   },
-  dead_node_online: { remedy: 'Take the node out of `--dead`, or switch it off and wait 15 s for qnetd to notice.' },
-  ...each(['node_not_found', 'cluster_not_found'], {
-    remedy:
-      'The findings before this one say why a login failed. If a node has a new SSH address, give it with `--address`.',
-  }),
+  dead_node_online: {
+    message: (subject: string, { seenBy }: { seenBy: 'cluster' | 'arbiter' }) =>
+      seenBy === 'cluster'
+        ? `${subject} is listed as dead, but it is a member of the cluster. Remove it from the list.`
+        : `${subject} is listed as dead, but it is connected to the arbiter. Switch it off, and try again after 15 seconds.`,
+    remedy: 'Take the node out of `--dead`, or switch it off and wait 15 s for qnetd to notice.',
+  },
+  node_not_found: {
+    message: (subject: string) =>
+      `${subject} is a member of the cluster, but the service could not log in to it. If it has an SSH address that is neither on record nor in corosync.conf, repeat the request with that address in "addresses".`,
+    remedy: LOGIN_FAILED,
+  },
+  cluster_not_found: {
+    message: (subject: string) =>
+      `No node of "${subject}" could tell what the cluster looks like. If all its SSH addresses have changed, repeat the request with one of them in "addresses".`,
+    remedy: LOGIN_FAILED,
+  },
   credential_not_own: {
     message: (subject: string) =>
       `The nodes are reached with an SSH credential of the provider, so only the provider can confirm the host key of ${subject}.`,
@@ -41,9 +101,20 @@ export const CHANGED_CLUSTER = {
       `${subject} is no longer a node, and nothing was done on it. If it belongs to another cluster, leave it as it is. Otherwise it must not start corosync with its old file: if you keep the machine, run there: systemctl disable --now corosync-qdevice corosync && rm -rf /etc/corosync/qdevice`,
     remedy: 'Unless it belongs to another cluster, keep corosync on that machine from starting with its old file.',
   },
-  device_provisional: { remedy: 'Run `umpire reconcile` again when the nodes have changed.' },
-  rename_pending: { remedy: 'Do the next step, which the message names.', see: ['reconcile.md#renaming'] },
+  device_provisional: {
+    message: (_subject: string, { nodeCount }: { nodeCount: number }) =>
+      `ffsplit does not suit ${nodeCount} nodes, and is used only while the node list changes. Run "umpire reconcile" again when that is over.`,
+    remedy: 'Run `umpire reconcile` again when the nodes have changed.',
+  },
+  rename_pending: {
+    message: (subject: string, { addresses, name, runningName, next }: Rename) =>
+      `corosync.conf names the cluster "${name}", but corosync on ${addresses.join(', ')} still runs as "${runningName}". ${RENAME_STEPS[next](subject)}, then run "umpire reconcile" again.`,
+    remedy: 'Do the next step, which the message names.',
+    see: ['reconcile.md#renaming'],
+  },
   hand_over_too_slow: {
+    message: (subject: string, { seconds }: { seconds: number }) =>
+      `${subject} did not confirm within ${seconds} seconds that its device has ended. Check whether it is up and not overloaded, then try again.`,
     remedy:
       'The node did not confirm in time that its device has ended, so the hand-over was given up. Check that the node is up and not overloaded, then try again.',
     see: ['hand-over.md'],
@@ -68,6 +139,8 @@ export const CHANGED_CLUSTER = {
     remedy: 'The job was begun before the upgrade, and has been undone. Request it again.',
   },
   device_timeout_too_short: {
+    message: (subject: string, { timeoutMs }: { timeoutMs: number }) =>
+      `The device on ${subject} has a timeout of ${timeoutMs} ms, too short to replace it without losing its vote. Remove quorum.device.timeout from corosync.conf, reload it, and restart corosync-qdevice on one node after the other.`,
     remedy: 'Remove `quorum.device.timeout`, reload, and restart corosync-qdevice on one node after the other.',
   },
   stock_qnetd_kept: {

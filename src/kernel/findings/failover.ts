@@ -1,4 +1,8 @@
+import { quoted } from '../shell-word.ts';
 import { type Declarations } from './declaration.ts';
+
+const cannotBeRefused = (host: string, validUntil: string): string =>
+  `The certificate of qnetd on ${host} is valid only until ${validUntil}, and nodes cannot refuse an expired one.`;
 
 export const FAILOVER = {
   old_host_unconfirmed: {
@@ -6,6 +10,8 @@ export const FAILOVER = {
       'The new host takes the address of the old one, which must not vote any more. Switch it off, keep it off, and repeat the request with the confirmation that it is off (`--old-host-is-off`). If SSH still reaches it at another address, give that address instead.',
   },
   old_host_still_votes: {
+    message: (_subject: string, { node }: { node: string }) =>
+      `${node} is still connected to the arbiter, so the old host is not off. Switch it off. If you just did, try again in 20 seconds.`,
     remedy:
       'A node is still connected to the old host, so it is not off. Switch it off. Nodes take up to 20 s to notice.',
   },
@@ -16,11 +22,20 @@ export const FAILOVER = {
     see: ['failover.md#move-it'],
   },
   old_host_certificate_ends: {
+    message: (
+      subject: string,
+      { validUntil, cluster, isOff }: { validUntil: string; cluster: string; isOff: boolean },
+    ) =>
+      isOff
+        ? `${cannotBeRefused(subject, validUntil)} Keep it off until this job is done.`
+        : `${cannotBeRefused(subject, validUntil)} That host could vote beside the new one. Switch it off, keep it off, and run "umpire reconcile ${quoted(cluster)} --old-host-is-off".`,
     remedy:
       'Nodes cannot refuse an expired certificate, so the old host could vote beside the new one. Switch it off, keep it off, and run `umpire reconcile --old-host-is-off`.',
     see: ['security.md#replaced-arbiters'],
   },
   new_host_certificate_ends: {
+    message: (subject: string, { validUntil, qnetd }: { validUntil: string; qnetd: string }) =>
+      `${cannotBeRefused(subject, validUntil)} Run "umpire rotate ${qnetd}" first.`,
     remedy:
       'Nodes cannot refuse an expired certificate, so the new host could later vote beside another. Run `umpire rotate` for the arbiter first.',
   },
@@ -30,6 +45,20 @@ export const FAILOVER = {
     see: ['failover.md#rebuild-it'],
   },
   standby_port_closed: {
+    message: (
+      _subject: string,
+      {
+        address,
+        port,
+        nodes,
+        firewalled,
+      }: { address: string; port: number; nodes: readonly string[]; firewalled: boolean },
+    ) => {
+      const own = firewalled
+        ? " Umpire's own firewall is one of them, and admits the same addresses as on the arbiter."
+        : '';
+      return `${nodes.join(', ')} cannot reach TCP port ${port} of the standby (${address}). Open it for the nodes in every firewall between them.${own}`;
+    },
     remedy:
       'Open the port of the standby for the nodes in every firewall between them. Then run `umpire test-standby`.',
   },

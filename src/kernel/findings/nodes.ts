@@ -1,5 +1,6 @@
 import { onCluster, onNode, reconcile } from './actions.ts';
 import { type Declarations } from './declaration.ts';
+import { describeInFile, type InFile } from './in-file.ts';
 
 export const NODES = {
   already_onboarded: {
@@ -40,6 +41,8 @@ export const NODES = {
     see: ['reconcile.md'],
   },
   not_one_cluster: {
+    message: (_subject: string, { addresses: [member, other] }: { addresses: readonly [string, string] }) =>
+      `${member} and ${other} are not in one running cluster: what ${member} sends to the ring addresses of its members does not arrive at ${other}. One of them may belong to another customer, so leave both as they are. Find out which one is wrong, and run "umpire reconcile" with the SSH address of the right node in --address.`,
     remedy:
       "Change nothing on these hosts: one of them may belong to another customer. Find out which record is wrong, and run `umpire reconcile` with `--address` and `--host-keys` of the right node. If they are one cluster after all, a firewall between them admits corosync's port only from certain source ports: admit any.",
     see: ['safety.md#one-running-cluster'],
@@ -54,7 +57,13 @@ export const NODES = {
       'Wait some seconds and try again. If it persists, check the network between the nodes: `corosync-cfgtool -s`.',
     action: onNode('corosync-cfgtool -s'),
   },
-  configs_differ: { remedy: 'Make `corosync.conf` the same on all nodes, byte for byte, then `corosync-cfgtool -R`.' },
+  configs_differ: {
+    message: (_subject: string, { duringJob }: { duringJob: boolean }) =>
+      duringJob
+        ? 'corosync.conf is no longer the same on all nodes, or cannot be read on one. Check who changed it, and make it the same everywhere.'
+        : 'corosync.conf differs between the nodes. Make the files identical first, byte for byte.',
+    remedy: 'Make `corosync.conf` the same on all nodes, byte for byte, then `corosync-cfgtool -R`.',
+  },
   versions_differ: {
     message: (_subject: string, { versions }: { versions: readonly string[] }) =>
       `The nodes run different versions of the configuration: ${versions.join(', ')}. Reload it with corosync-cfgtool -R, and restart corosync on the node that lags behind.`,
@@ -91,6 +100,16 @@ export const NODES = {
       'The node could not set the timer that would take the change back. Check `systemctl status` and free disk space there. Nothing was reloaded.',
   },
   device_already_there: {
+    message: (subject: string, params: { found: 'running' | 'after-offboarding' } | InFile) => {
+      if (!('found' in params))
+        return describeInFile(
+          params,
+          'The cluster already has a quorum device. Run "umpire reconcile", which adopts it.',
+        );
+      return params.found === 'running'
+        ? `corosync-qdevice already runs on ${subject}. Run "umpire reconcile" to adopt that device without losing its vote.`
+        : 'The cluster has a device again that was not set up by this service. Adopt it with "umpire reconcile", or remove it with the tool that set it up.';
+    },
     remedy: 'The cluster has a device from another tool. Run `umpire reconcile`, which adopts it.',
     action: reconcile,
   },

@@ -1,14 +1,36 @@
 import { onCluster, onNode, reconcile } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
+/** The algorithm of a running device. */
+interface OtherAlgorithm {
+  readonly seen: string;
+  readonly expected: string;
+}
+
+/** The device in corosync.conf. */
+interface OtherDevice {
+  readonly host: string;
+  readonly algorithm: string;
+  readonly expectedHost: string;
+  readonly expectedAlgorithm: string;
+}
+
 export const OFFBOARDING = {
   absent_node_online: {
     message: (subject: string) =>
       `${subject} is listed as absent, but it is a member of the cluster. Remove it from the list.`,
     remedy: 'A node that is named as absent is a member of the cluster. Leave it out of `--absent`.',
   },
-  absent_node_unknown: { remedy: 'Name only nodes of this cluster as absent. `umpire vote` lists them.' },
+  absent_node_unknown: {
+    message: (_subject: string, { cluster, nodes }: { cluster: string; nodes: readonly string[] }) =>
+      `"${cluster}" has no node ${nodes.join(', ')}.`,
+    remedy: 'Name only nodes of this cluster as absent. `umpire vote` lists them.',
+  },
   device_differs: {
+    message: (subject: string, params: OtherAlgorithm | OtherDevice) =>
+      'seen' in params
+        ? `corosync-qdevice on ${subject} uses the algorithm ${params.seen}, but this cluster was onboarded with ${params.expected}. Its corosync.conf was edited. Run "umpire reconcile".`
+        : `Someone has replaced the device in corosync.conf; it should have host ${params.expectedHost} and algorithm ${params.expectedAlgorithm}. Run "umpire reconcile".`,
     remedy:
       'The device in `corosync.conf` has another arbiter, algorithm or option than was written. Run `umpire reconcile`.',
     action: reconcile,
@@ -54,6 +76,8 @@ export const OFFBOARDING = {
       'The arbiter accepted a certificate that it was told to refuse, and the job was undone. Check which NSS database qnetd reads: `-S nss_db_dir` in `/etc/default/corosync-qnetd`.',
   },
   certificate_still_refused: {
+    message: (subject: string, { unit, arbiter }: { alert: string; unit: string; arbiter: string }) =>
+      `qnetd still refuses the certificate of ${subject}, although it is trusted again. When all nodes of all clusters of that qnetd are online, run "systemctl restart ${unit}" on ${arbiter}.`,
     remedy:
       "The job was undone up to here, and the arbiter's database trusts the node's certificate again, but qnetd still refuses it. Restart that qnetd when all its clusters are whole, then run `umpire retry`.",
     see: ['risk.md#may-qnetd-be-stopped', 'arbiter.md#trusting-a-certificate-again'],
@@ -63,6 +87,8 @@ export const OFFBOARDING = {
       "`certutil` failed on the arbiter's database. The transcript has its output. Is `/etc/corosync/qnetd` full or read-only?",
   }),
   certificate_not_accepted: {
+    message: (subject: string, { alert, database }: { alert: string; database: string }) =>
+      `qnetd refuses the new certificate of ${subject} (${alert}). Check which CAs its database trusts: certutil -L -d ${database}.`,
     remedy:
       "qnetd refuses a node's new certificate. The job was undone, and no vote was lost. Check with `certutil -L` whether its database still trusts the instance's CA, and see `journalctl -t corosync-qnetd`.",
     see: ['rotation.md#the-proof'],
@@ -72,10 +98,16 @@ export const OFFBOARDING = {
       'Testing the new certificate against qnetd did not finish (no connection, or qnetd hangs), and the job was undone. Fix this, then try again. Do not restart the device meanwhile, because it may not get its vote back.',
   },
   proof_by_restart: {
+    message: (subject: string) =>
+      `${subject} lacks tstclnt (libnss3-tools) or perl, so its device is restarted to prove its certificate.`,
     remedy:
       'For information: this node lacks the tools for the handshake, so its device will be restarted. To avoid that, install `libnss3-tools` with `tstclnt`.',
   },
   proof_not_possible: {
+    message: (subject: string, { target }: { target: 'arbiter' | 'node' }) =>
+      target === 'arbiter'
+        ? 'qnetd reads its certificate only when it starts, so a new one can be proven only by a restart. Leave "proof" out.'
+        : `${subject} lacks tstclnt (libnss3-tools) or perl, which are needed to test its certificate. Install them, or use --option proof=restart.`,
     remedy:
       'The node lacks `tstclnt` or Perl for the handshake. Install them, or do not ask for this kind of proof. For an arbiter, only a restart proves its certificate.',
   },
@@ -100,6 +132,15 @@ export const OFFBOARDING = {
       'Between the check of all clusters and the restart of qnetd, a client connected, disconnected or lost sight of a node. Try again when it is quiet: `corosync-qnetd-tool -l -v`.',
   },
   client_certificate_ended: {
+    message: (
+      subject: string,
+      { address, since, hasExpired }: { address: string; since: string; hasExpired: boolean },
+    ) => {
+      const why = hasExpired
+        ? `expired at ${since}`
+        : `was issued by a CA that the arbiter has not trusted since ${since}`;
+      return `The certificate of ${address} of "${subject}" ${why}. After a restart qnetd would refuse it, and the node would lose its vote. Rotate the certificates of "${subject}" first.`;
+    },
     remedy:
       "For a rotation of the arbiter: a connected node's certificate has expired, or its CA is no longer trusted, so qnetd would refuse it after the restart. Rotate that cluster first. Its new certificates need no restart.",
   },
@@ -110,6 +151,10 @@ export const OFFBOARDING = {
       'A warning for a rotation of the arbiter: this node is still connected with a revoked certificate, and the restart ends its connection. If it should keep its vote, rotate its cluster first.',
   },
   clients_not_back: {
+    message: (subject: string, { clients, more }: { clients: readonly string[]; more: number }) => {
+      const rest = more > 0 ? ` and ${more} more` : '';
+      return `After the restart of qnetd on "${subject}", these nodes are not connected again, or have no vote: ${clients.join(', ')}${rest}. See "journalctl -t corosync-qnetd" there.`;
+    },
     remedy:
       'After the restart of qnetd, not everybody is back with the vote they had; the message names them. The job restores the old certificate. See `journalctl -t corosync-qnetd`, and those nodes.',
   },

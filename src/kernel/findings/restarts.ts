@@ -1,7 +1,18 @@
-import { each, type Declarations } from './declaration.ts';
+import { type Declarations } from './declaration.ts';
+
+/** The votes that the nodes have without the device, and those that they need. */
+interface OwnVotes {
+  readonly votesWithoutDevice: number;
+  readonly quorum: number;
+}
+
+const NO_QUORUM_TO_LOSE =
+  'Stopping qnetd takes no quorum from this cluster. If it has none already, a rotation of the arbiter waits, because the cluster may need qnetd to get it back.';
 
 export const RESTARTS = {
   restart_loses_quorum: {
+    message: (_subject: string, { votesWithoutDevice, quorum }: OwnVotes) =>
+      `Its nodes have only ${votesWithoutDevice} of the ${quorum} votes needed for quorum, so it depends on the arbiter's vote. Bring its nodes back first.`,
     remedy:
       "The cluster needs the arbiter's vote. Bring its nodes back before you stop qnetd. A rotation of the arbiter waits for that.",
     see: ['risk.md#may-qnetd-be-stopped'],
@@ -15,8 +26,15 @@ export const RESTARTS = {
       'qnetd has not been read recently, so clusters that are not registered here may depend on it. Check the findings of the arbiter.',
     remedy: 'qnetd could not be read just now, so unknown clusters may depend on it.',
   },
-  ...each(['restart_keeps_quorum', 'quorum_lost_already'], {
-    remedy:
-      'Stopping qnetd takes no quorum from this cluster. If it has none already, a rotation of the arbiter waits, because the cluster may need qnetd to get it back.',
-  }),
+  restart_keeps_quorum: {
+    message: (_subject: string, params: OwnVotes | { allOnline: true }) =>
+      'allOnline' in params
+        ? 'All its nodes are online, and they have quorum without the device.'
+        : `Its nodes have ${params.votesWithoutDevice} votes of their own, and ${params.quorum} are needed for quorum.`,
+    remedy: NO_QUORUM_TO_LOSE,
+  },
+  quorum_lost_already: {
+    message: () => 'The cluster has already lost quorum. It may need the arbiter to recover.',
+    remedy: NO_QUORUM_TO_LOSE,
+  },
 } satisfies Declarations;

@@ -1,6 +1,8 @@
 import { onJob, onNode } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
+const ONLY_WHO_IS_ADMITTED = 'Nothing to do: this says whom the port will admit, or that it admits everybody already.';
+
 export const STEPS = {
   job_frozen: {
     remedy: 'Fix the cause, then continue the job. Give it up only if the cause cannot be fixed.',
@@ -52,9 +54,24 @@ export const STEPS = {
       'Within 40 s, nodes and arbiter did not both report `ok` twice in a row. The message says what was found, and `umpire vote` how it is now.',
     see: ['reference/findings.md#vote-states'],
   },
-  ...each(['firewall_admits', 'no_firewall'], {
-    remedy: 'Nothing to do: this says whom the port will admit, or that it admits everybody already.',
-  }),
+  firewall_admits: {
+    message: (
+      _subject: string,
+      { port, admitted, keepsOthers }: { port: number; admitted: readonly string[]; keepsOthers: boolean },
+    ) => {
+      const list = admitted.length > 0 ? admitted.join(', ') : 'no one else';
+      const kept = keepsOthers
+        ? ' Addresses that are already admitted stay admitted until every node has been seen connected.'
+        : '';
+      return `Port ${port} will admit this service, and ${list}.${kept}`;
+    },
+    remedy: ONLY_WHO_IS_ADMITTED,
+  },
+  no_firewall: {
+    message: (subject: string, { port }: { port: number }) =>
+      `Port ${port} of "${subject}" has no firewall, so there is nothing to do.`,
+    remedy: ONLY_WHO_IS_ADMITTED,
+  },
   firewall_shuts_out: {
     remedy:
       'The firewall would shut out somebody who is connected. The message says who. Register them, revoke their certificate, or, if it is one of your nodes behind an address translation (`client_from_elsewhere`), add its address with `--admit`.',
@@ -66,6 +83,8 @@ export const STEPS = {
     remedy: 'A node is registered by name, but firewall rules need addresses. Add its address with `--admit`.',
   },
   firewall_list_full: {
+    message: (subject: string, { most, port }: { most: number; port: number }) =>
+      `Port ${port} of "${subject}" can admit at most ${most} additional addresses and ranges. Replace the list with --admit-only, or switch the firewall off with --off.`,
     remedy:
       "Replace the list with `--admit-only`, using ranges. If a site's address keeps changing, switch the firewall off.",
   },
@@ -74,7 +93,11 @@ export const STEPS = {
   }),
   qnetd_silent: { remedy: 'qnetd says how many clients it has, but not which. Try again.' },
   command_failed: { remedy: 'A script ended with an unexpected exit code. The transcript has all of its output.' },
-  step_crashed: { remedy: 'A bug in the service. Its log has the details. Report it.' },
+  step_crashed: {
+    message: (_subject: string, { step }: { step: string }) =>
+      `The step "${step}" failed because of an internal error. See the service’s log for details.`,
+    remedy: 'A bug in the service. Its log has the details. Report it.',
+  },
   illegal_job_event: {
     message: (_subject: string, { state, direction, event }: { state: string; direction: string; event: string }) =>
       `A job that is ${state} (${direction}) cannot take "${event}".`,

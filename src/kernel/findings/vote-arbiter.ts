@@ -1,18 +1,46 @@
 import { capitalised } from '../capitalised.ts';
+import { inOrder } from '../in-order.ts';
+import { quoted } from '../shell-word.ts';
+import { SECOND_MS } from '../time.ts';
 import { onNode, reconcile } from './actions.ts';
-import { each, type Declarations } from './declaration.ts';
+import { type Declarations } from './declaration.ts';
+
+const NO_SSH_TO_ARBITER =
+  'The service cannot reach the arbiter over SSH. The votes themselves may be fine: if nothing else is wrong, the state is `unknown` and not `at-risk`.';
+
+const NOT_REGISTERED =
+  'This node is not registered. If it has joined the cluster, run `umpire reconcile`. Disconnect any other client.';
+
+const ARBITER_SAYS = { absent: 'has no such client', ack: 'says ACK', nack: 'says NACK' };
 
 export const VOTE_ARBITER = {
   uses_former_host: {
+    message: (
+      subject: string,
+      { address, unit, isConnected }: { address: string; unit: string; isConnected: boolean },
+    ) => {
+      const follow = `When all nodes are online, run "umpire reconcile ${quoted(subject)}".`;
+      return isConnected
+        ? `The cluster still gets its vote from ${address}, the former host of its arbiter. Keep that host running. ${follow}`
+        : `The cluster still asks ${address}, the former host of its arbiter, and gets no answer. ${follow} Until then only that host can give it the vote: start it, and run "systemctl enable --now ${unit}" there.`;
+    },
     remedy:
       'The cluster was left behind at the former host of its arbiter. Keep that host running, or start it. Run `umpire reconcile` when all nodes are online.',
     action: reconcile,
     see: ['failover.md#a-cluster-that-was-left-behind'],
   },
-  ...each(['arbiter_not_read', 'arbiter_view_stale'], {
-    remedy:
-      'The service cannot reach the arbiter over SSH. The votes themselves may be fine: if nothing else is wrong, the state is `unknown` and not `at-risk`.',
-  }),
+  arbiter_not_read: {
+    message: (_subject: string, { isForeign }: { isForeign: boolean }) =>
+      isForeign
+        ? 'The stock qnetd on the registered arbiter has not confirmed the vote. The device may use another host. Run "umpire reconcile" to give the cluster the vote of this arbiter.'
+        : 'The arbiter has not been read yet, so it does not confirm the vote. Check that the service can reach the arbiter over SSH.',
+    remedy: NO_SSH_TO_ARBITER,
+  },
+  arbiter_view_stale: {
+    message: (_subject: string, { ageMs }: { ageMs: number }) =>
+      `The arbiter was last read ${Math.round(ageMs / SECOND_MS)} s ago, so its view has expired. Check that the service can reach the arbiter over SSH.`,
+    remedy: NO_SSH_TO_ARBITER,
+  },
   arbiter_unreadable: {
     message: (_subject: string, { reason }: { reason: string }) =>
       `The arbiter could not be read (${reason}), so its view is unknown. See the findings of the arbiter.`,
@@ -54,10 +82,12 @@ export const VOTE_ARBITER = {
     remedy: 'Somebody changed the algorithm in `corosync.conf`. Run `umpire reconcile`.',
     action: reconcile,
   },
-  ...each(['unexpected_client', 'unexpected_member'], {
-    remedy:
-      'This node is not registered. If it has joined the cluster, run `umpire reconcile`. Disconnect any other client.',
-  }),
+  unexpected_client: { remedy: NOT_REGISTERED },
+  unexpected_member: {
+    message: (_subject: string, { nodeIds }: { nodeIds: readonly number[] }) =>
+      `Nodes have joined the cluster that are not registered here (${inOrder(nodeIds)}). Run "umpire reconcile", which registers them and gives them the device. Until then the figures for this cluster are wrong.`,
+    remedy: NOT_REGISTERED,
+  },
   client_from_elsewhere: {
     remedy:
       "A client connects from an address that its node does not have. If packets are translated on the way (VPN, NAT), all clients of the cluster come from one address, and this is only an info. Otherwise somebody has the node's certificate: find out who is at that address. Bring all nodes back first, because a cluster with one node left needs this vote. Then rotate the cluster, and revoke the old certificate. Until a node was checked over SSH, only its registered address is known.",
@@ -75,7 +105,11 @@ export const VOTE_ARBITER = {
       `${capitalised(subject)} is not connected to the arbiter. Check corosync-qdevice on the node, and the network between them.`,
     remedy: 'That node is not connected to the arbiter. Check its corosync-qdevice, then the connection.',
   },
-  client_duplicated: { remedy: 'Two machines use one node id. Take one away.' },
+  client_duplicated: {
+    message: (subject: string, { addresses }: { addresses: readonly string[] }) =>
+      `${addresses.length} clients are connected to the arbiter as ${subject}. Several machines use the same cluster name and node id; shut down the wrong one.`,
+    remedy: 'Two machines use one node id. Take one away.',
+  },
   client_undecided: {
     message: (subject: string) =>
       `The arbiter has not yet decided whether ${subject} gets its vote; it is waiting for a stable membership. If this lasts longer than a minute, compare the node lists and ring ids of all nodes.`,
@@ -89,6 +123,11 @@ export const VOTE_ARBITER = {
       'NACK: another part of the cluster has the vote, or this one is too small. Check the network between the nodes.',
   },
   views_disagree: {
+    message: (
+      subject: string,
+      { nodeSays, arbiterSays }: { nodeSays: 'cast' | 'not-cast'; arbiterSays: keyof typeof ARBITER_SAYS },
+    ) =>
+      `${capitalised(subject)} reports that the vote of the quorum device is ${nodeSays === 'cast' ? 'cast' : 'not cast'}, while the arbiter ${ARBITER_SAYS[arbiterSays]}. If this lasts, check whether the node uses another arbiter, or whether one of the two reports is forged.`,
     remedy:
       'Node and arbiter contradict each other. If it lasts, the node is connected to another arbiter. `corosync-qdevice-tool -sv` on the node shows which.',
     action: onNode('corosync-qdevice-tool -sv'),

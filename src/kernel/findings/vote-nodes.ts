@@ -1,9 +1,32 @@
 import { capitalised } from '../capitalised.ts';
+import { SECOND_MS } from '../time.ts';
 import { onNode, reconcile } from './actions.ts';
-import { each, type Declarations } from './declaration.ts';
+import { type Declarations } from './declaration.ts';
+
+export const START_DEVICE =
+  'Run "systemctl start corosync-qdevice" there. If it stops again, run "umpire reconcile": a new or reinstalled node has no certificate, and an edited device may have wrong settings.';
+
+const NO_FRESH_VIEW = 'The service has no fresh view of the node.';
+
+const DEVICE_STOPPED = {
+  remedy:
+    'Run `systemctl start corosync-qdevice` on that node. If it stops again, as it does on a new or reinstalled node, run `umpire reconcile`.',
+  action: onNode('systemctl start corosync-qdevice'),
+};
+
+const REQUIRE_TLS = 'qnetd must run with `-s req`. Then `umpire reconcile` sets `quorum.device.net.tls: required`.';
 
 export const VOTE_NODES = {
-  ...each(['node_not_read', 'node_view_stale'], { remedy: 'The service has no fresh view of the node.' }),
+  node_not_read: {
+    message: (subject: string) =>
+      `${capitalised(subject)} has not been read yet. Check that the service can reach it over SSH.`,
+    remedy: NO_FRESH_VIEW,
+  },
+  node_view_stale: {
+    message: (subject: string, { ageMs }: { ageMs: number }) =>
+      `${capitalised(subject)} was last read ${Math.round(ageMs / SECOND_MS)} s ago, so its view has expired. Check that the service can reach it over SSH.`,
+    remedy: NO_FRESH_VIEW,
+  },
   node_unreachable: {
     remedy:
       'The service cannot log in on the node, and the message says why. If it was reinstalled or has a new address, run `umpire reconcile`.',
@@ -15,13 +38,19 @@ export const VOTE_NODES = {
     see: ['reference/findings.md#tools-that-were-not-understood'],
   },
   agent_silent: {
+    message: (subject: string, { ageMs }: { ageMs: number }) =>
+      `The agent on ${subject} has not reported for ${Math.round(ageMs / SECOND_MS)} s, so changes there are only noticed at the next regular check. Run "journalctl -u umpire-agent" on the node to see why.`,
     remedy: 'The agent on that node has not reported for 150 s. The service still checks the node itself.',
     see: ['agent.md#if-an-agent-is-silent'],
   },
   node_clock_differs: {
+    message: (subject: string, { seconds }: { seconds: number }) =>
+      `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} the clock of this service. This does not affect the vote, but the node cannot get certificates until its clock is right. Set up NTP there.`,
     remedy: "That node's clock differs from the service's by more than 30 s. The vote does not depend on it. Use NTP.",
   },
   node_is_another: {
+    message: (subject: string, { found, cluster }: { found: string; cluster: string }) =>
+      `A different machine answers at the address of ${subject} of cluster ${cluster}: it reports ${found}. Its view is ignored. The node was replaced or renumbered, or the cluster was renamed. Run "umpire reconcile".`,
     remedy: 'The node was replaced or renumbered, or the cluster was renamed. Run `umpire reconcile`.',
     action: reconcile,
   },
@@ -31,6 +60,8 @@ export const VOTE_NODES = {
     remedy: 'The node contradicts itself, as nodes do while the membership changes. Check again in some seconds.',
   },
   node_offline: {
+    message: (subject: string, { seenBy, address }: { seenBy: number; members: readonly number[]; address: string }) =>
+      `${capitalised(subject)} is offline: node ${seenBy} does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "--dead ${address}".`,
     remedy:
       'Bring the node, its corosync or its network back. If it is gone for good, run `umpire reconcile` with its address in `--dead`.',
   },
@@ -56,6 +87,8 @@ export const VOTE_NODES = {
       'A hand-over to another qnetd did not finish, and `systemctl start` does nothing on a held node. Run `umpire retry` if a job is frozen, otherwise `umpire reconcile`. Do not delete the hold by hand.',
   },
   device_in_hand_over: {
+    message: (subject: string) =>
+      `The quorum device on ${subject} is held for a hand-over, which takes a few seconds. Wait for it to end.`,
     remedy: 'A job is pointing the device at another qnetd, which takes a few seconds. Wait for it to end.',
   },
   device_not_configured: {
@@ -64,12 +97,14 @@ export const VOTE_NODES = {
     remedy:
       'Another tool removed the device from `corosync.conf`, for example `pvecm qdevice remove`. `umpire reconcile` restores it; `umpire offboard` accepts that it is gone. Leave `two_node` as it is: without the device, two nodes need it.',
   },
-  ...each(['device_not_registered', 'qdevice_down'], {
-    remedy:
-      'Run `systemctl start corosync-qdevice` on that node. If it stops again, as it does on a new or reinstalled node, run `umpire reconcile`.',
-    action: onNode('systemctl start corosync-qdevice'),
-  }),
+  device_not_registered: {
+    message: (subject: string) => `No quorum device is registered on ${subject} (NR). ${START_DEVICE}`,
+    ...DEVICE_STOPPED,
+  },
+  qdevice_down: DEVICE_STOPPED,
   device_not_alive: {
+    message: (subject: string) =>
+      `corosync-qdevice on ${subject} is registered but does not answer in time (NA). It hangs or was killed. While all nodes are online, run "systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice" there.`,
     remedy:
       'The device hangs or was killed. While all nodes are online: `systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice`.',
   },
@@ -78,10 +113,18 @@ export const VOTE_NODES = {
     action: onNode('corosync-qdevice-tool -sv'),
   },
   device_not_connected: {
+    message: (
+      subject: string,
+      { state, host, port }: { state: string; host: string; port: number; reason?: 'handshake_failed' },
+    ) =>
+      `corosync-qdevice on ${subject} is not connected to ${host}:${port} (${state}). Check that qnetd runs, and the network to it. If both are fine, run "umpire reconcile", which corrects the certificate and the address.`,
     remedy:
       'Check that qnetd runs, and the connection to it. If both are fine, run `umpire reconcile`, which corrects the certificate and the address.',
   },
-  ...each(['device_without_tls', 'client_not_verified'], {
-    remedy: 'qnetd must run with `-s req`. Then `umpire reconcile` sets `quorum.device.net.tls: required`.',
-  }),
+  device_without_tls: {
+    message: (subject: string) =>
+      `corosync-qdevice on ${subject} is connected to the arbiter without TLS or without a certificate. Run "umpire reconcile", which sets quorum.device.net.tls to required.`,
+    remedy: REQUIRE_TLS,
+  },
+  client_not_verified: { remedy: REQUIRE_TLS },
 } satisfies Declarations;

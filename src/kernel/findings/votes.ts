@@ -1,12 +1,48 @@
+import { inOrder } from '../in-order.ts';
 import { onCluster, reconcile } from './actions.ts';
-import { each, type Declarations } from './declaration.ts';
+import { type Declarations } from './declaration.ts';
+
+const WHY_KEPT = {
+  'recorded-qnetd': 'that side uses the qnetd that Umpire has on record',
+  larger: 'that side has more nodes',
+  'lowest-node-id': 'the sides are equal, and that one has the lowest node id',
+};
+
+/** Which nodes go on and which have to stop, when a cluster has two votes. */
+interface Sides {
+  readonly keep: readonly string[];
+  readonly stop: readonly string[];
+  readonly reason: keyof typeof WHY_KEPT;
+  /** What to run on the nodes that have to stop. */
+  readonly command: string;
+}
+
+interface Repair {
+  readonly repairCommand: string;
+  readonly hasJob: boolean;
+}
+
+/** How to bring all devices of a cluster back to its qnetd. */
+export const repairAdvice = ({ repairCommand, hasJob }: Repair): string =>
+  hasJob
+    ? `A job on this cluster has not ended. If it is frozen, run "${repairCommand}".`
+    : `Run "${repairCommand}", which connects all nodes to the cluster's qnetd.`;
+
+const READ_ON_REQUEST =
+  'It is not onboarded, so it is read only on request: ask again in a few seconds. If this lasts, check';
+
+const CHECK_AGAIN = 'Check again in some seconds. If it persists, check the network between the nodes.';
 
 export const VOTES = {
   two_quorate_partitions: {
+    message: (_subject: string, { keep, stop, reason, command }: Sides & { quorate: readonly string[] }) =>
+      `Split brain: stop ${stop.join(', ')} now. Run "${command}" there, or cut the power. Keep ${keep.join(', ')} running, because ${WHY_KEPT[reason]}. Both sides are quorate without seeing each other, so both may run the same guests and write to the same storage. Repair the network between the nodes before you start ${stop.join(', ')} again.`,
     remedy:
       'A split brain, confirmed by a second reading. Power off the nodes that the message names, now. Repair the network between the nodes before you start them again.',
   },
   nodes_on_two_qnetds: {
+    message: (_subject: string, params: Sides & Repair & { qnetds: readonly string[] }) =>
+      `The nodes use different qnetds (${params.qnetds.join('; ')}), so a cut between them makes both sides quorate. ${repairAdvice(params)} If that has to wait, run "${params.command}" on ${params.stop.join(', ')}. Leave the device of ${params.keep.join(', ')} running, because ${WHY_KEPT[params.reason]}.`,
     remedy:
       'A cut between the nodes would make both sides quorate. Run `umpire reconcile`, or `umpire retry` if a job is frozen. If that has to wait, stop the quorum device on the nodes that the message names.',
   },
@@ -27,6 +63,8 @@ export const VOTES = {
       'The nodes that answered are not quorate, but the others may be. Reach the silent nodes before you do anything.',
   },
   no_fresh_node_view: {
+    message: (_subject: string, { hasDevice }: { hasDevice: boolean }) =>
+      `No node of this cluster was read recently, so it is unknown whether the cluster is quorate. ${hasDevice ? 'The view of the arbiter is no proof. Check' : READ_ON_REQUEST} that the service can reach the nodes over SSH.`,
     remedy:
       'No node answered. Check the connection from the service to the nodes. If the cluster is not onboarded, first ask again in a few seconds.',
     see: ['votes.md#before-onboarding'],
@@ -34,14 +72,33 @@ export const VOTES = {
   one_failure_from_loss: {
     remedy: 'One more failure stops the cluster. Repair this before any maintenance, also on the arbiter.',
   },
-  no_device: { remedy: 'The cluster has no quorum device. Run `umpire onboard`.', action: onCluster('onboard') },
+  no_device: {
+    message: (
+      _subject: string,
+      { nodeCount, lossesSurvived, twoNode }: { nodeCount: number; lossesSurvived: number; twoNode: boolean },
+    ) => {
+      const fence = twoNode
+        ? ' two_node lets either node continue alone; after a network split both do, and only fencing decides between them.'
+        : '';
+      return `This cluster has no quorum device yet. With all ${nodeCount} nodes up, it survives the loss of ${lossesSurvived}.${fence} Onboard it to give it the arbiter's vote.`;
+    },
+    remedy: 'The cluster has no quorum device. Run `umpire onboard`.',
+    action: onCluster('onboard'),
+  },
   unexpected_device: {
+    message: (_subject: string, _params: { name: string }) =>
+      'Another tool, such as pvecm, pcs or crmsh, gave this cluster its quorum device. Run "umpire reconcile" to adopt it. Until then its vote has no history, and the only alerts are those about two votes.',
     remedy:
       'Another tool set up this device. Umpire reports its vote, but alerts only about two votes. Run `umpire reconcile` to adopt it.',
     action: reconcile,
     see: ['votes.md#before-onboarding'],
   },
   parity_flipped: {
+    message: (
+      _subject: string,
+      { registered, algorithm }: { nodelists: readonly string[]; registered: number; algorithm: string },
+    ) =>
+      `The cluster is registered with ${registered} nodes and ${algorithm}, but now has ${registered % 2 === 0 ? 'an odd' : 'an even'} number of nodes, so the quorum device no longer fits. Run "umpire reconcile", which replaces it.`,
     remedy:
       'Nodes were added or removed, and the device no longer fits their number. Run `umpire reconcile`. Until then, treat the cluster as one without an arbiter.',
     action: reconcile,
@@ -57,10 +114,22 @@ export const VOTES = {
     remedy:
       'In the history: the cluster was off-boarded. From then on its vote is unknown, until it is onboarded again.',
   },
-  ...each(['memberships_differ', 'ring_ids_differ'], {
-    remedy: 'Check again in some seconds. If it persists, check the network between the nodes.',
-  }),
+  memberships_differ: {
+    message: (_subject: string, _params: { members: readonly string[] }) =>
+      'The nodes and the arbiter report different members. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
+    remedy: CHECK_AGAIN,
+  },
+  ring_ids_differ: {
+    message: (_subject: string, _params: { rings: readonly string[] }) =>
+      'The nodes and the arbiter report different ring ids. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
+    remedy: CHECK_AGAIN,
+  },
   configured_nodes_differ: {
+    message: (
+      _subject: string,
+      { registeredIds }: { nodelists: readonly string[]; registeredIds: readonly number[] },
+    ) =>
+      `The nodelist in corosync.conf does not match the registered nodes (${inOrder(registeredIds)}), because nodes were added or removed. Run "umpire reconcile".`,
     remedy: 'Nodes were added or removed. Run `umpire reconcile`.',
     action: reconcile,
   },

@@ -1,6 +1,19 @@
 import { onNode } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 
+export const ADJUST_SBD = 'Run "umpire onboard" or "umpire reconcile" with --adjust-sbd';
+
+const RESTARTS =
+  'sbd and Pacemaker restart on one node at a time, in maintenance mode: resources keep running, but are not recovered meanwhile.';
+
+const ABOUT_TIMEOUTS =
+  'What the job does with the timeouts of sbd and Pacemaker. Long timeouts are safe, but delay recovery.';
+
+const ABOUT_HA = {
+  remedy: 'What the job does with HA on Proxmox VE.',
+  see: ['watchdogs.md#ha-on-proxmox-ve'],
+};
+
 export const WATCHDOGS = {
   sbd_timeout_too_short: {
     remedy:
@@ -8,15 +21,25 @@ export const WATCHDOGS = {
     see: ['watchdogs.md'],
   },
   sbd_settings_not_applied: {
+    message: (subject: string, { syncSeconds }: { watchdogSeconds: number; syncSeconds: number }) =>
+      `/etc/default/sbd on ${subject} was changed after sbd started, so sbd may still use a watchdog timeout that is shorter than the device's sync_timeout of ${syncSeconds} s. ${ADJUST_SBD}: it restarts sbd while resources keep running.`,
     remedy: 'sbd started before its settings were last changed. `--adjust-sbd` restarts it safely.',
   },
   sbd_not_adjustable: {
     remedy: 'Remove the obstacle that the message names, or set the timeouts by hand.',
     see: ['watchdogs.md#by-hand'],
   },
-  ...each(['sbd_timeout_raised', 'sbd_timeout_restored', 'sbd_timeout_kept'], {
-    remedy: 'What the job does with the timeouts of sbd and Pacemaker. Long timeouts are safe, but delay recovery.',
-  }),
+  sbd_timeout_raised: {
+    message: (_subject: string, { changes }: { seconds: number; changes: readonly string[] }) =>
+      `The job changes ${changes.join(', ')}, so recovery from a failed node will take longer. ${RESTARTS}`,
+    remedy: ABOUT_TIMEOUTS,
+  },
+  sbd_timeout_restored: {
+    message: (_subject: string, { changes }: { changes: readonly string[] }) =>
+      `Once the device is gone, the job changes ${changes.join(', ')}. ${RESTARTS}`,
+    remedy: ABOUT_TIMEOUTS,
+  },
+  sbd_timeout_kept: { remedy: ABOUT_TIMEOUTS },
   sbd_needs_both_nodes: {
     message: (subject: string) =>
       `Without the device, two_node applies again, and sbd would reset ${subject} because sbd does not run on the other node. Start Pacemaker there first, which starts sbd.`,
@@ -31,10 +54,22 @@ export const WATCHDOGS = {
     remedy:
       'See `crm_mon -1` and `journalctl -u sbd -u pacemaker -u corosync` on that node. If the job is frozen, Pacemaker may be in maintenance mode until you retry it.',
   }),
-  ...each(['ha_disarmed_meanwhile', 'ha_stays_armed', 'ha_already_disarmed'], {
-    remedy: 'What the job does with HA on Proxmox VE.',
-    see: ['watchdogs.md#ha-on-proxmox-ve'],
-  }),
+  ha_disarmed_meanwhile: {
+    message: () =>
+      'HA is armed. The job disarms it while corosync.conf changes, and arms it again. Guests keep running, but are not recovered meanwhile.',
+    ...ABOUT_HA,
+  },
+  ha_stays_armed: {
+    message: (_subject: string, { mayDisarm }: { mayDisarm: boolean }) => {
+      const why = mayDisarm ? 'disarming needs Proxmox VE 9.2 on all nodes' : '"disarmHa" is false';
+      return `HA is not disarmed during the change, because ${why}. The job keeps quorum, but HA resets a node that loses it for a minute through another failure.`;
+    },
+    ...ABOUT_HA,
+  },
+  ha_already_disarmed: {
+    message: () => 'HA is already disarmed. The job will not arm it.',
+    ...ABOUT_HA,
+  },
   ha_state_unknown: {
     message: () =>
       'The state of HA cannot be read from /etc/pve/ha/manager_status or a node’s lrm_status, so HA may be armed. Check "ha-manager status" and try again, or go ahead without disarming: --option disarmHa=false.',

@@ -126,17 +126,12 @@ const notConfirmed = () => {
 };
 
 const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers): Finding[] => {
-  const findings = clusters.map((name) => {
-    const message = `Off-board the cluster "${name}", then delete it. If it no longer exists, forget it.`;
-    return error('cluster_still_there', name, message);
-  });
+  const findings = clusters.map((name) => error('cluster_still_there', name));
   if (instances > 0) {
-    const message = 'This customer has its own qnetd instance. Remove it with a retire-instance job.';
-    findings.push(error('instance_still_there', customer, message, { instances }));
+    findings.push(error('instance_still_there', customer, { instances }));
   }
   if (jobs > 0) {
-    const message = `Unfinished jobs of this customer: ${jobs}. "umpire jobs" lists them.`;
-    findings.push(error('job_still_there', customer, message, { jobs }));
+    findings.push(error('job_still_there', customer, { jobs }));
   }
   return findings;
 };

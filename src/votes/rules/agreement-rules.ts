@@ -1,6 +1,6 @@
+import { inOrder } from '../../kernel/in-order.ts';
 import { allIdsAreKnown, inventoryIds, sameIds, type ClusterRule } from './rule.ts';
 import { testimoniesIn, type Testimony } from './testimony.ts';
-import { inOrder } from './shortened.ts';
 import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
 
 /** `10.0.0.1: 1, 2; arbiter for node 2: 2` */
@@ -25,36 +25,25 @@ export const membersAreOurs: ClusterRule = (world) => {
   const ids = inventoryIds(world);
   const strangers = world.reference?.members.filter((member) => !ids.includes(member.nodeId)) ?? [];
   if (strangers.length === 0) return null;
-  return voteWarning(
-    'unexpected_member',
-    world.inventory.clusterName,
-    `Nodes have joined the cluster that are not registered here (${inOrder(strangers.map((member) => member.nodeId))}). Run "umpire reconcile", which registers them and gives them the device. Until then the figures for this cluster are wrong.`,
-    { nodeIds: strangers.map((member) => member.nodeId).toSorted((a, b) => a - b) },
-  );
+  return voteWarning('unexpected_member', world.inventory.clusterName, {
+    nodeIds: strangers.map((member) => member.nodeId).toSorted((a, b) => a - b),
+  });
 };
 
 /** Every view lists the same members. */
 export const membershipsAgree: ClusterRule = (world) => {
   const testimonies = testimoniesIn(world);
   if (!differ(testimonies.map(membershipOf))) return null;
-  return voteError(
-    'memberships_differ',
-    world.inventory.clusterName,
-    'The nodes and the arbiter report different members. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
-    { members: bySource(testimonies, membershipInWords) },
-  );
+  return voteError('memberships_differ', world.inventory.clusterName, {
+    members: bySource(testimonies, membershipInWords),
+  });
 };
 
 /** Every view has the same ring id. Different ones mean a partition or a transition, even if the members look the same. */
 export const ringIdsAgree: ClusterRule = (world) => {
   const testimonies = testimoniesIn(world);
   if (!differ(testimonies.map(ringOf))) return null;
-  return voteError(
-    'ring_ids_differ',
-    world.inventory.clusterName,
-    'The nodes and the arbiter report different ring ids. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
-    { rings: bySource(testimonies, ringOf) },
-  );
+  return voteError('ring_ids_differ', world.inventory.clusterName, { rings: bySource(testimonies, ringOf) });
 };
 
 /** Every node is configured with the nodes of the inventory, or ffsplit never settles (`qnetd_algo_ffsplit_is_membership_stable`). */
@@ -65,12 +54,10 @@ export const configuredNodesAreOurs: ClusterRule = (world) => {
     ({ configuredNodes }) => configuredNodes !== null && !sameIds(configuredNodes, ids),
   );
   if (deviating.length === 0) return null;
-  return voteWarning(
-    'configured_nodes_differ',
-    world.inventory.clusterName,
-    `The nodelist in corosync.conf does not match the registered nodes (${inOrder(ids)}), because nodes were added or removed. Run "umpire reconcile".`,
-    { nodelists: bySource(deviating, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
-  );
+  return voteWarning('configured_nodes_differ', world.inventory.clusterName, {
+    nodelists: bySource(deviating, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)),
+    registeredIds: ids,
+  });
 };
 
 /**
@@ -83,12 +70,11 @@ export const parityFitsTheDevice: ClusterRule = (world) => {
     ({ configuredNodes }) => configuredNodes !== null && configuredNodes.length % 2 !== nodes.length % 2,
   );
   if (device === null || flipped.length === 0) return null;
-  return voteError(
-    'parity_flipped',
-    clusterName,
-    `The cluster is registered with ${nodes.length} nodes and ${device.algorithm}, but now has ${nodes.length % 2 === 0 ? 'an odd' : 'an even'} number of nodes, so the quorum device no longer fits. Run "umpire reconcile", which replaces it.`,
-    { nodelists: bySource(flipped, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)) },
-  );
+  return voteError('parity_flipped', clusterName, {
+    nodelists: bySource(flipped, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)),
+    registered: nodes.length,
+    algorithm: device.algorithm,
+  });
 };
 
 /**

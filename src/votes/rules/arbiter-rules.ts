@@ -1,4 +1,3 @@
-import { capitalised } from '../../kernel/capitalised.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { comesFrom, isVerified, shareOneAddress, UNLESS_TRANSLATED } from './addresses.ts';
 import { valueOf, type NodeEvidence, type World } from './evidence.ts';
@@ -73,12 +72,7 @@ export const hasOneClient: NodeRule = (world, node) => {
   if (clients.length === 1) return null;
   return clients.length === 0
     ? voteError('client_absent', about(node))
-    : voteError(
-        'client_duplicated',
-        node.address,
-        `${clients.length} clients are connected to the arbiter as ${called(node)}. Several machines use the same cluster name and node id; shut down the wrong one.`,
-        { addresses: clients.map((client) => client.address).toSorted() },
-      );
+    : voteError('client_duplicated', about(node), { addresses: clients.map((client) => client.address).toSorted() });
 };
 
 /** The node has authenticated itself with a certificate. */
@@ -149,14 +143,8 @@ export const viewsAgreeOnTheVote: NodeRule = (world, node) => {
   const votes = clientsOf(world, node).map(effectiveVote);
   const granted = votes.includes('ack');
   if (isCounted === granted || votes.includes('undecided')) return null;
-  const arbiterSays = votes.length === 0 ? 'has no such client' : granted ? 'says ACK' : 'says NACK';
-  return voteError(
-    'views_disagree',
-    node.address,
-    `${capitalised(called(node))} reports that the vote of the quorum device is ${isCounted ? 'cast' : 'not cast'}, while the arbiter ${arbiterSays}. If this lasts, check whether the node uses another arbiter, or whether one of the two reports is forged.`,
-    {
-      nodeSays: isCounted ? 'cast' : 'not-cast',
-      arbiterSays: votes.length === 0 ? 'absent' : granted ? 'ack' : 'nack',
-    },
-  );
+  return voteError('views_disagree', about(node), {
+    nodeSays: isCounted ? 'cast' : 'not-cast',
+    arbiterSays: votes.length === 0 ? 'absent' : granted ? 'ack' : 'nack',
+  });
 };

@@ -3,7 +3,7 @@ import { warning, type Finding } from '../../kernel/finding.ts';
 import { seenAtArbiter, valueOf } from './evidence.ts';
 import { unauthorisedClients, type RegisteredCluster } from './imposters.ts';
 import { firstOfEachCode } from './shortened.ts';
-import { ACCEPTS_PLAINTEXT, withStartAdvice } from './sight-rules.ts';
+import { withStartAdvice } from './sight-rules.ts';
 import type { ArbiterView } from './views.ts';
 
 /** `ok`: qnetd answers and all its clients are legitimate. `degraded`: it answers, but there are problems (see the findings). */
@@ -20,7 +20,7 @@ export interface InstanceState {
 export type InstanceSight = Omit<ArbiterView, 'at'> & { readonly unreachable?: Finding };
 
 const demandsTls = ({ tls }: QnetdStatus): Finding[] =>
-  tls === 'required' ? [] : [warning('arbiter_accepts_plaintext', 'arbiter', ACCEPTS_PLAINTEXT, { tls })];
+  tls === 'required' ? [] : [warning('arbiter_accepts_plaintext', 'arbiter', { tls })];
 
 /**
  * Judges a qnetd instance from a single reading, so that unauthorised clients are found at once.

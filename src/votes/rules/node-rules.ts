@@ -2,7 +2,7 @@ import type { QuorumFlag } from '../../corosync/tools/quorumtool.ts';
 import { capitalised } from '../../kernel/capitalised.ts';
 import { valueOf } from './evidence.ts';
 import { countsDeviceVotes, isConnected, opinionOf, ownRow, rowVote } from './opinion.ts';
-import { about, called, START_DEVICE, expectedQuorum, type NodeRule } from './rule.ts';
+import { about, called, expectedQuorum, type NodeRule } from './rule.ts';
 import { voteError, voteWarning } from './vote-finding.ts';
 
 /** The three quorum values that a node prints agree. */
@@ -21,15 +21,11 @@ export const isSettled: NodeRule = (_world, node) => {
 export const isOnline: NodeRule = ({ reference }, node) =>
   reference === null || node.nodeId === null || reference.members.some((member) => member.nodeId === node.nodeId)
     ? null
-    : voteError(
-        'node_offline',
-        node.address,
-        `${capitalised(called(node))} is offline: node ${reference.nodeId} does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "--dead ${node.address}".`,
-        {
-          seenBy: reference.nodeId,
-          members: reference.members.map((member) => member.nodeId).toSorted((a, b) => a - b),
-        },
-      );
+    : voteError('node_offline', about(node), {
+        seenBy: reference.nodeId,
+        members: reference.members.map((member) => member.nodeId).toSorted((a, b) => a - b),
+        address: node.address,
+      });
 
 /** The node is not inquorate while another one is quorate. */
 export const sharesTheQuorum: NodeRule = ({ reference }, node) => {
@@ -85,27 +81,18 @@ export const castsTheVote: NodeRule = ({ inventory: { device } }, node) => {
   const status = valueOf(node.quorum);
   const row = status && ownRow(status);
   if (device === null || !status) return null;
-  const name = called(node);
   if (!row || rowVote(row) === 'not-registered') {
-    return voteError(
-      'device_not_registered',
-      node.address,
-      `No quorum device is registered on ${name} (NR). ${START_DEVICE}`,
-    );
+    return voteError('device_not_registered', about(node));
   }
   if (row.device !== null && row.device !== 'not-registered' && !row.device.alive) {
-    return voteError(
-      'device_not_alive',
-      node.address,
-      `corosync-qdevice on ${name} is registered but does not answer in time (NA). It hangs or was killed. While all nodes are online, run "systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice" there.`,
-    );
+    return voteError('device_not_alive', about(node));
   }
   return countsDeviceVotes(status, device)
     ? null
     : voteError(
         'vote_not_cast',
         node.address,
-        `${capitalised(name)} does not count the votes of the quorum device (${device.votes}); its total is ${status.totalVotes}. The device may be alive (A) without voting (V). Check the arbiter, the network to it and the certificates.`,
+        `${capitalised(called(node))} does not count the votes of the quorum device (${device.votes}); its total is ${status.totalVotes}. The device may be alive (A) without voting (V). Check the arbiter, the network to it and the certificates.`,
         { totalVotes: status.totalVotes, deviceVotes: status.device?.votes ?? 0, expectedDeviceVotes: device.votes },
       );
 };
@@ -114,17 +101,12 @@ export const castsTheVote: NodeRule = ({ inventory: { device } }, node) => {
 export const deviceIsConnected: NodeRule = ({ inventory }, node) => {
   const daemon = valueOf(node.device);
   return inventory.device !== null && daemon && !isConnected(daemon)
-    ? voteError(
-        'device_not_connected',
-        node.address,
-        `corosync-qdevice on ${called(node)} is not connected to ${daemon.net.host}:${daemon.net.port} (${daemon.net.state}). Check that qnetd runs, and the network to it. If both are fine, run "umpire reconcile", which corrects the certificate and the address.`,
-        {
-          state: daemon.net.state,
-          host: daemon.net.host,
-          port: daemon.net.port,
-          ...(node.isRejected && { reason: 'handshake_failed' }),
-        },
-      )
+    ? voteError('device_not_connected', about(node), {
+        state: daemon.net.state,
+        host: daemon.net.host,
+        port: daemon.net.port,
+        ...(node.isRejected && { reason: 'handshake_failed' }),
+      })
     : null;
 };
 
@@ -133,11 +115,7 @@ export const deviceUsesTls: NodeRule = ({ inventory }, node) => {
   const daemon = valueOf(node.device);
   const tls = daemon?.net.tlsActive;
   return inventory.device !== null && daemon && isConnected(daemon) && !(tls?.active && tls.certificateSent)
-    ? voteWarning(
-        'device_without_tls',
-        node.address,
-        `corosync-qdevice on ${called(node)} is connected to the arbiter without TLS or without a certificate. Run "umpire reconcile", which sets quorum.device.net.tls to required.`,
-      )
+    ? voteWarning('device_without_tls', about(node))
     : null;
 };
 
@@ -145,11 +123,6 @@ export const deviceUsesTls: NodeRule = ({ inventory }, node) => {
 export const deviceIsAsExpected: NodeRule = ({ inventory: { device } }, node) => {
   const daemon = valueOf(node.device);
   return device !== null && daemon && daemon.net.algorithm !== device.algorithm
-    ? voteWarning(
-        'device_differs',
-        node.address,
-        `corosync-qdevice on ${called(node)} uses the algorithm ${daemon.net.algorithm}, but this cluster was onboarded with ${device.algorithm}. Its corosync.conf was edited. Run "umpire reconcile".`,
-        { seen: daemon.net.algorithm, expected: device.algorithm },
-      )
+    ? voteWarning('device_differs', about(node), { seen: daemon.net.algorithm, expected: device.algorithm })
     : null;
 };

@@ -69,20 +69,9 @@ const agentFindings = (pushes: readonly NodeView[], { inventory, at, limits }: V
     return Math.abs(offsetMs) > MAX_SKEW_MS ? [clockDiffers(address, offsetMs)] : [];
   });
 
-const silent = (address: string, forMs: number): VoteFinding =>
-  voteInfo(
-    'agent_silent',
-    address,
-    `The agent on ${address} has not reported for ${Math.round(forMs / SECOND_MS)} s, so changes there are only noticed at the next regular check. Run "journalctl -u umpire-agent" on the node to see why.`,
-    { ageMs: forMs },
-  );
+const silent = (address: string, forMs: number): VoteFinding => voteInfo('agent_silent', address, { ageMs: forMs });
 
 const clockDiffers = (address: string, offsetMs: number): VoteFinding => {
   const seconds = Math.round(offsetMs / SECOND_MS);
-  return voteInfo(
-    'node_clock_differs',
-    address,
-    `The clock of ${address} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} the clock of this service. This does not affect the vote, but the node cannot get certificates until its clock is right. Set up NTP there.`,
-    { seconds },
-  );
+  return voteInfo('node_clock_differs', address, { seconds });
 };

@@ -1,3 +1,4 @@
+import { repairAdvice } from '../../kernel/findings/votes.ts';
 import { quoted } from '../../kernel/shell-word.ts';
 import type { Inventory } from './views.ts';
 import type { VoteState } from './vote-state.ts';
@@ -12,10 +13,7 @@ export interface Repair {
 /** A frozen job blocks every other job on its cluster, and finishes the hand-over itself. */
 export const repairOf = ({ clusterName, path = clusterName, hasJob }: Inventory): Repair => {
   const command = `umpire ${hasJob ? 'retry' : 'reconcile'} ${quoted(path)}`;
-  const advice = hasJob
-    ? `A job on this cluster has not ended. If it is frozen, run "${command}".`
-    : `Run "${command}", which connects all nodes to the cluster's qnetd.`;
-  return { command, advice };
+  return { command, advice: repairAdvice({ repairCommand: command, hasJob: Boolean(hasJob) }) };
 };
 
 export const hasRepairCommand = ({ findings }: VoteState): boolean =>

@@ -31,23 +31,19 @@ export const byVotes = (
   { own, quorum }: { readonly own: number; readonly quorum: number },
 ): RestartImpact => {
   const params = { votesWithoutDevice: own, quorum };
-  if (own >= quorum) {
-    const text = `Its nodes have ${own} votes of their own, and ${quorum} are needed for quorum.`;
-    return { impact: 'stays-quorate', reason: info('restart_keeps_quorum', name, text, params) };
-  }
-  const text = `Its nodes have only ${own} of the ${quorum} votes needed for quorum, so it depends on the arbiter's vote. Bring its nodes back first.`;
-  return { impact: 'would-lose', reason: error('restart_loses_quorum', name, text, params) };
+  if (own >= quorum) return { impact: 'stays-quorate', reason: info('restart_keeps_quorum', name, params) };
+  return { impact: 'would-lose', reason: error('restart_loses_quorum', name, params) };
 };
 
 export const alreadyLost = (name: string): RestartImpact => ({
   impact: 'lost',
-  reason: info('quorum_lost_already', name, 'The cluster has already lost quorum. It may need the arbiter to recover.'),
+  reason: info('quorum_lost_already', name),
 });
 
 /** In an `ok` cluster every node is online, so their own votes are always enough. */
 export const whileOk = (name: string): RestartImpact => ({
   impact: 'stays-quorate',
-  reason: info('restart_keeps_quorum', name, 'All its nodes are online, and they have quorum without the device.'),
+  reason: info('restart_keeps_quorum', name, { allOnline: true }),
 });
 
 const impactIn = (evidence: VoteEvidence): RestartImpact => {

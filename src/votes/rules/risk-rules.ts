@@ -92,24 +92,17 @@ export const hasADevice: ClusterRule = (world) => {
   if (inventory.device !== null || reference === null || reference.device) return null;
   const shape = shapeOf(world);
   const plain = figures({ ...shape, arbiter: 'down' });
-  const fence = shape.twoNode
-    ? ' two_node lets either node continue alone; after a network split both do, and only fencing decides between them.'
-    : '';
-  return voteWarning(
-    'no_device',
-    inventory.clusterName,
-    `This cluster has no quorum device yet. With all ${shape.nodeCount} nodes up, it survives the loss of ${plain.nodeLossesSurvived}.${fence} Onboard it to give it the arbiter's vote.`,
-    { nodeCount: shape.nodeCount, lossesSurvived: plain.nodeLossesSurvived, twoNode: shape.twoNode },
-  );
+  return voteWarning('no_device', inventory.clusterName, {
+    nodeCount: shape.nodeCount,
+    lossesSurvived: plain.nodeLossesSurvived,
+    twoNode: shape.twoNode,
+  });
 };
 
 /** A cluster that is not onboarded has no device. One that the other rules can judge is no fault in itself. */
 export const hasNoUnexpectedDevice: ClusterRule = ({ inventory: { clusterName, device, isForeign }, reference }) =>
   isForeign || (device === null && reference?.device)
-    ? (isForeign ? voteInfo : voteWarning)(
-        'unexpected_device',
-        clusterName,
-        'Another tool, such as pvecm, pcs or crmsh, gave this cluster its quorum device. Run "umpire reconcile" to adopt it. Until then its vote has no history, and the only alerts are those about two votes.',
-        { name: reference?.device?.name ?? 'Qdevice' },
-      )
+    ? (isForeign ? voteInfo : voteWarning)('unexpected_device', clusterName, {
+        name: reference?.device?.name ?? 'Qdevice',
+      })
     : null;

@@ -16,9 +16,6 @@ export const called = ({ nodeId, address }: NodeEvidence): string =>
 
 export const about = (node: NodeEvidence): CalledSubject => ({ subject: node.address, called: called(node) });
 
-export const START_DEVICE =
-  'Run "systemctl start corosync-qdevice" there. If it stops again, run "umpire reconcile": a new or reinstalled node has no certificate, and an edited device may have wrong settings.';
-
 /** The known ids of the registered nodes, ascending. */
 export const inventoryIds = (world: World): readonly NodeId[] =>
   world.nodes.flatMap((node) => (node.nodeId === null ? [] : [node.nodeId])).toSorted((a, b) => a - b);

@@ -1,7 +1,5 @@
 import type { Finding, Params } from '../../kernel/finding.ts';
-
-/** The most items that a finding lists; the rest are only counted. A forged reading may contain thousands. */
-export const MAX_NAMED = 20;
+import { MAX_NAMED } from '../../kernel/in-order.ts';
 
 const isTooLong = (value: Params[string]): value is readonly string[] | readonly number[] =>
   Array.isArray(value) && value.length > MAX_NAMED;
@@ -14,12 +12,6 @@ export const shortened = (params: Params): Params => {
     if (isTooLong(value)) kept[`${name}Count`] = value.length;
   }
   return kept;
-};
-
-/** `1, 2, 3`, or for many ids the lowest ones and the number of the others. */
-export const inOrder = (ids: readonly number[]): string => {
-  const named = ids.toSorted((a, b) => a - b).slice(0, MAX_NAMED);
-  return named.join(', ') + (ids.length > MAX_NAMED ? ` and ${ids.length - MAX_NAMED} more` : '');
 };
 
 /** Limits the findings of each code. The last one of a code says how many more there are. */

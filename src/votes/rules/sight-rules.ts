@@ -1,8 +1,9 @@
-import { describeVersionExit } from '../../corosync/tools/version-exit.ts';
 import { capitalised } from '../../kernel/capitalised.ts';
 import type { Finding } from '../../kernel/finding.ts';
+import { describeVersionExit } from '../../kernel/findings/changed-cluster.ts';
+import { START_DEVICE } from '../../kernel/findings/vote-nodes.ts';
 import { repairOf } from './repair.ts';
-import { ownCluster, called, START_DEVICE, type ClusterRule, type NodeRule } from './rule.ts';
+import { about, called, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 
 /** These only mean that a view is missing, expired or unreadable. They prove nothing about the cluster. */
@@ -21,7 +22,6 @@ const MISSING_VIEW_CODES: readonly VoteFindingCode[] = [
 export const isMissingView = ({ code }: Finding): boolean => MISSING_VIEW_CODES.some((one) => one === code);
 
 const ARBITER = 'arbiter';
-const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
 
 /**
  * Reports an unreadable arbiter to every customer. The output itself may contain a line about another customer's cluster, so only the
@@ -44,20 +44,9 @@ export const arbiterIsSeen: ClusterRule = ({ clusters, inventory, formerQnetd })
       return null;
     case 'never':
     case 'foreign':
-      return voteWarning(
-        'arbiter_not_read',
-        ARBITER,
-        inventory.isForeign
-          ? 'The stock qnetd on the registered arbiter has not confirmed the vote. The device may use another host. Run "umpire reconcile" to give the cluster the vote of this arbiter.'
-          : 'The arbiter has not been read yet, so it does not confirm the vote. Check that the service can reach the arbiter over SSH.',
-      );
+      return voteWarning('arbiter_not_read', ARBITER, { isForeign: Boolean(inventory.isForeign) });
     case 'stale':
-      return voteWarning(
-        'arbiter_view_stale',
-        ARBITER,
-        `The arbiter was last read ${seconds(clusters.ageMs)} ago, so its view has expired. Check that the service can reach the arbiter over SSH.`,
-        { ageMs: clusters.ageMs },
-      );
+      return voteWarning('arbiter_view_stale', ARBITER, { ageMs: clusters.ageMs });
     case 'unreachable':
     case 'unreadable':
       return arbiterUnreadable(clusters.finding);
@@ -74,14 +63,9 @@ export const arbiterIsSeen: ClusterRule = ({ clusters, inventory, formerQnetd })
   }
 };
 
-export const ACCEPTS_PLAINTEXT =
-  'qnetd accepts clients without TLS and without a certificate, under any cluster name. Run it with "-s req".';
-
 /** qnetd refuses clients without TLS. This is not a fault of the cluster, so it is only information. */
 export const arbiterRequiresTls: ClusterRule = (world) =>
-  world.acceptsPlaintext && ownCluster(world) !== null
-    ? voteInfo('arbiter_accepts_plaintext', ARBITER, ACCEPTS_PLAINTEXT)
-    : null;
+  world.acceptsPlaintext && ownCluster(world) !== null ? voteInfo('arbiter_accepts_plaintext', ARBITER) : null;
 
 /** There is a fresh, readable quorum view of the node, and it comes from the right machine. */
 export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
@@ -96,18 +80,9 @@ export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
     case 'seen':
       return null;
     case 'never':
-      return voteWarning(
-        'node_not_read',
-        node.address,
-        `${name} has not been read yet. Check that the service can reach it over SSH.`,
-      );
+      return voteWarning('node_not_read', about(node));
     case 'stale':
-      return voteWarning(
-        'node_view_stale',
-        node.address,
-        `${name} was last read ${seconds(node.quorum.ageMs)} ago, so its view has expired. Check that the service can reach it over SSH.`,
-        { ageMs: node.quorum.ageMs },
-      );
+      return voteWarning('node_view_stale', about(node), { ageMs: node.quorum.ageMs });
     case 'unreachable':
       return voteWarning(
         'node_unreachable',
@@ -123,12 +98,7 @@ export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
         { reason: node.quorum.finding.code },
       );
     case 'foreign':
-      return voteError(
-        'node_is_another',
-        node.address,
-        `A different machine answers at the address of ${called(node)} of cluster ${inventory.clusterName}: it reports ${node.quorum.found}. Its view is ignored. The node was replaced or renumbered, or the cluster was renamed. Run "umpire reconcile".`,
-        { found: node.quorum.found },
-      );
+      return voteError('node_is_another', about(node), { found: node.quorum.found, cluster: inventory.clusterName });
     case 'down':
       return voteError(
         'corosync_down',

@@ -1,3 +1,4 @@
+import { inOrder } from '../../kernel/in-order.ts';
 import type { Period } from '../../kernel/time.ts';
 import type { QdeviceNet } from '../../corosync/tools/qdevice-tool-net.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
@@ -5,19 +6,12 @@ import { valueOf, type NodeEvidence, type World } from './evidence.ts';
 import { opinionOf } from './opinion.ts';
 import { repairOf } from './repair.ts';
 import { clientsOf, type ClusterRule } from './rule.ts';
-import { inOrder } from './shortened.ts';
-import { chooseSide, type Choice, type Reason, type Side } from './sides.ts';
+import { chooseSide, type Choice, type Side } from './sides.ts';
 import { voteError, voteWarning, type VoteFinding } from './vote-finding.ts';
 
 /** Without `--force`, the guests would go on writing for minutes while they shut down. */
 const POWER_OFF = 'systemctl poweroff --force';
 const STOP_DEVICE = 'systemctl stop corosync-qdevice';
-
-const REASONS: Readonly<Record<Reason, string>> = {
-  'recorded-qnetd': 'that side uses the qnetd that Umpire has on record',
-  larger: 'that side has more nodes',
-  'lowest-node-id': 'the sides are equal, and that one has the lowest node id',
-};
 
 const namesOf = (side: Side): string[] => side.map(({ name }) => name);
 const listed = (side: Side): string => namesOf(side).join(', ');
@@ -68,19 +62,11 @@ const onePartitionIsQuorate: ClusterRule = (world) => {
   );
   const distinct = [...new Map(sides.map((side) => [side.map(({ id }) => id).join(), side])).values()];
   const choice = chooseSide(world, distinct);
-  const [keep, stop] = [listed(choice.keep), listed(choice.stop)];
-  return voteError(
-    'two_quorate_partitions',
-    world.inventory.clusterName,
-    `Split brain: stop ${stop} now. Run "${POWER_OFF}" there, or cut the power. Keep ${keep} running, because ${REASONS[choice.reason]}. Both sides are quorate without seeing each other, so both may run the same guests and write to the same storage. Repair the network between the nodes before you start ${stop} again.`,
-    {
-      ...paramsOf(choice),
-      command: POWER_OFF,
-      quorate: quorate.map(
-        ({ status }) => `node ${status.nodeId} with ${inOrder(status.members.map((m) => m.nodeId))}`,
-      ),
-    },
-  );
+  return voteError('two_quorate_partitions', world.inventory.clusterName, {
+    ...paramsOf(choice),
+    command: POWER_OFF,
+    quorate: quorate.map(({ status }) => `node ${status.nodeId} with ${inOrder(status.members.map((m) => m.nodeId))}`),
+  });
 };
 
 interface Attached {
@@ -134,13 +120,14 @@ const nodesUseOneQnetd: ClusterRule = (world) => {
   const sideOf = (group: readonly Attached[]): Side => group.map(({ node }) => node);
   const choice = chooseSide(world, groups.map(sideOf));
   const qnetds = groups.map((group) => `${listed(sideOf(group))} at ${group[0]?.endpoint}`);
-  const { command, advice } = repairOf(world.inventory);
-  return voteError(
-    'nodes_on_two_qnetds',
-    world.inventory.clusterName,
-    `The nodes use different qnetds (${qnetds.join('; ')}), so a cut between them makes both sides quorate. ${advice} If that has to wait, run "${STOP_DEVICE}" on ${listed(choice.stop)}. Leave the device of ${listed(choice.keep)} running, because ${REASONS[choice.reason]}.`,
-    { ...paramsOf(choice), command: STOP_DEVICE, repairCommand: command, qnetds },
-  );
+  const { command } = repairOf(world.inventory);
+  return voteError('nodes_on_two_qnetds', world.inventory.clusterName, {
+    ...paramsOf(choice),
+    command: STOP_DEVICE,
+    repairCommand: command,
+    qnetds,
+    hasJob: Boolean(world.inventory.hasJob),
+  });
 };
 
 /** Only the worst that is proven is reported: the advice for two qnetds does not work while the cluster is split. */

@@ -93,9 +93,6 @@ const UNPROVEN_CODES: readonly string[] = ['no_fresh_node_view', 'quorum_unprove
 /** Whether it is unknown if any partition is quorate. The state `unknown` alone does not mean that. */
 export const isUnproven = (codes: readonly string[]): boolean => codes.some((code) => UNPROVEN_CODES.includes(code));
 
-const READ_ON_REQUEST =
-  'It is not onboarded, so it is read only on request: ask again in a few seconds. If this lasts, check';
-
 /** A fresh view of one of its nodes proves that the cluster is quorate. */
 export const isProvenQuorate: ClusterRule = (world) => {
   const { clusterName } = world.inventory;
@@ -106,10 +103,6 @@ export const isProvenQuorate: ClusterRule = (world) => {
   }
   const heard = world.nodes.filter((node) => valueOf(node.quorum) !== null || node.quorum.kind === 'down');
   return heard.length === 0
-    ? voteWarning(
-        'no_fresh_node_view',
-        clusterName,
-        `No node of this cluster was read recently, so it is unknown whether the cluster is quorate. ${world.inventory.device === null ? READ_ON_REQUEST : 'The view of the arbiter is no proof. Check'} that the service can reach the nodes over SSH.`,
-      )
+    ? voteWarning('no_fresh_node_view', clusterName, { hasDevice: world.inventory.device !== null })
     : voteWarning('quorum_unproven', clusterName, { heard: heard.map((node) => node.address) });
 };

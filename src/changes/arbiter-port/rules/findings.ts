@@ -45,8 +45,7 @@ export const portFirewalled = (attempt: Attempt, { message, params }: Explanatio
 
 export const loopbackAddress = (attempt: Attempt): Finding => {
   const { subject, address, port } = attempt;
-  const message = `On ${called(attempt)}, the arbiter's address ${address} is a loopback address, so the node would look for port ${port} on itself. Change the arbiter's address to one at which the nodes reach it.`;
-  return error('arbiter_address_loopback', subject, message, { address, port });
+  return error('arbiter_address_loopback', { subject, called: called(attempt) }, { address, port });
 };
 
 export const handshakeFailed = (attempt: Attempt, why: string): Finding => {

@@ -42,14 +42,7 @@ export const decideFirewall = (situation: FirewallSituation): FirewallDecision =
     ...(further.length > 0 ? [] : clusters.flatMap(withoutAddress)),
   ];
   const keepsOthers = waysIn.includes(null);
-  const list = admitted.length > 0 ? admitted.join(', ') : 'no one else';
-  const kept = keepsOthers
-    ? ' Addresses that are already admitted stay admitted until every node has been seen connected.'
-    : '';
-  const admits = info('firewall_admits', arbiter, `Port ${port} will admit this service, and ${list}.${kept}`, {
-    port,
-    admitted,
-  });
+  const admits = info('firewall_admits', arbiter, { port, admitted, keepsOthers });
   return { admitted, keepsOthers, findings: errors.length > 0 ? errors : [admits] };
 };
 

@@ -1,5 +1,4 @@
 import { error, warning, type Finding } from '../../../kernel/finding.ts';
-import { quoted } from '../../../kernel/shell-word.ts';
 import { DAY_MS, iso, type Instant } from '../../../kernel/time.ts';
 
 /** A host of the instance, with the validity of the certificate that it serves with. */
@@ -44,19 +43,13 @@ export const departureFindings = ({ cluster, qnetd, from, to, oldHostIsOff, now 
   ];
 };
 
-const cannotBeRefused = ({ address, notAfter }: ServingHost): string =>
-  `The certificate of qnetd on ${address} is valid only until ${notAfter === null ? 'unknown' : iso(notAfter)}, and nodes cannot refuse an expired one.`;
+const endOf = ({ notAfter }: ServingHost): string => (notAfter === null ? 'unknown' : iso(notAfter));
 
-const oldCertificateEnds = (cluster: string, host: ServingHost, isOff: boolean): Finding => {
-  const problem = cannotBeRefused(host);
-  if (isOff)
-    return warning('old_host_certificate_ends', host.address, `${problem} Keep it off until this job is done.`);
-  const message = `${problem} That host could vote beside the new one. Switch it off, keep it off, and run "umpire reconcile ${quoted(cluster)} --old-host-is-off".`;
-  return error('old_host_certificate_ends', host.address, message);
-};
+const oldCertificateEnds = (cluster: string, host: ServingHost, isOff: boolean): Finding =>
+  (isOff ? warning : error)('old_host_certificate_ends', host.address, { validUntil: endOf(host), cluster, isOff });
 
 const newCertificateEnds = (qnetd: string, host: ServingHost): Finding =>
-  error('new_host_certificate_ends', host.address, `${cannotBeRefused(host)} Run "umpire rotate ${qnetd}" first.`);
+  error('new_host_certificate_ends', host.address, { validUntil: endOf(host), qnetd });
 
 export const oldHostUnconfirmed = (address: string, cause: string): Finding =>
   error(

@@ -41,12 +41,11 @@ export const decideOffboarding = (situation: OffboardingSituation): Verdict<Offb
 
 /** For a cluster whose device another tool has removed. corosync is not touched, so the state of the cluster does not matter. */
 export const decideCleanUp = ({ cluster: { name }, arbiter, nodes }: OffboardingSituation): Verdict<never> => {
-  const message = `Another tool has removed the device of "${name}". This job revokes its certificates and deletes what is left of it.`;
   const unreachable = 'unreachable' in arbiter.found ? arbiter.found.unreachable : null;
   const ofArbiter = arbiter.isGone ? (notGone(arbiter, nodes) ?? arbiterLeftBehind(arbiter)) : unreachable;
   return {
     decision: null,
-    findings: withoutNulls([ofArbiter, info('device_already_removed', name, message)]),
+    findings: withoutNulls([ofArbiter, info('device_already_removed', name)]),
     quorum: null,
   };
 };

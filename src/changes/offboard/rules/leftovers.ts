@@ -60,9 +60,7 @@ const withDevice = (node: SeenNode, name: string): readonly Finding[] => {
   const config = configOf(node);
   if (!config?.ok) return config?.findings ?? [];
   if (config.value.view.quorum.device === null) return [];
-  const message =
-    'The cluster has a device again that was not set up by this service. Adopt it with "umpire reconcile", or remove it with the tool that set it up.';
-  return [error('device_already_there', name, message)];
+  return [error('device_already_there', name, { found: 'after-offboarding' })];
 };
 
 const obstaclesOf = (

@@ -73,17 +73,19 @@ export const deviceFindings = (
 ): readonly Finding[] => {
   if (device === null) return NO_FINDINGS;
   const found = view.quorum.device;
-  if (found === null) {
-    const message =
-      'Someone has removed the quorum device from corosync.conf. Run "umpire reconcile" to put it back, or "umpire offboard" to do without it.';
-    return [error('device_not_there', cluster.name, message)];
-  }
+  if (found === null) return [error('device_not_there', cluster.name, { wasExpected: true })];
   const ours = netDevice(arbiter.address as HostAddress, device.algorithm === 'lms' ? 'lms' : 'ffsplit', arbiter.port);
   if (!ours.ok) return ours.findings;
   if (hasSettingsOf(found, ours.value)) return NO_FINDINGS;
-  const message = `Someone has replaced the device in corosync.conf; it should have host ${arbiter.address} and algorithm ${device.algorithm}. Run "umpire reconcile".`;
   const { host = '', algorithm = '' } = found.net ?? {};
-  return [error('device_differs', cluster.name, message, { host, algorithm })];
+  return [
+    error('device_differs', cluster.name, {
+      host,
+      algorithm,
+      expectedHost: arbiter.address,
+      expectedAlgorithm: device.algorithm,
+    }),
+  ];
 };
 
 /** Whether corosync runs under another name than the certificates have, so that the device of this node cannot vote. */

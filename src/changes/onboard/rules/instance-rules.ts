@@ -21,8 +21,7 @@ export const INSTANCE_RULES: readonly Gate<[situation: Pick<OnboardingSituation,
       }
       if (facts.status.kind !== 'known') return [{ ...facts.status.finding, subject: name }];
       if (facts.status.value.tls === 'required') return NO_FINDINGS;
-      const message = `qnetd on "${name}" does not require TLS, so anyone can impersonate any cluster. Run it with "-s req". If it has no clients, "umpire prepare" does that.`;
-      return [error('arbiter_tls_not_required', name, message)];
+      return [error('arbiter_tls_not_required', name)];
     },
   },
   {

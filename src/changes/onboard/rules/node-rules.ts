@@ -11,8 +11,7 @@ export const NODE_RULES: readonly Gate<[node: SeenNode], Finding | null>[] = [
     check: ({ address, facts }) => {
       const isActive = facts.units.get('corosync-qdevice.service')?.active === 'active';
       if (facts.device.kind !== 'known' && !isActive) return null;
-      const message = `corosync-qdevice already runs on ${address}. Run "umpire reconcile" to adopt that device without losing its vote.`;
-      return error('device_already_there', address, message);
+      return error('device_already_there', address, { found: 'running' });
     },
   },
   {

@@ -12,9 +12,7 @@ export const servesOurs = ({ database, status }: ArbiterFacts): boolean =>
 export const arbiterHostFindings = (facts: ArbiterFacts, name: string): Finding[] => {
   const findings = hostFindings(facts, name);
   if (facts.units.get('corosync.service')?.active === 'active') {
-    const message =
-      'corosync runs on this host, so it is a node of some cluster. An arbiter must be independent of the clusters. Use a host of its own.';
-    findings.push(error('arbiter_is_a_node', name, message));
+    findings.push(error('arbiter_is_a_node', name));
   }
   return findings;
 };

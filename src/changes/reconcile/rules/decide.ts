@@ -68,8 +68,7 @@ const adviceOn = (
   const present = deviceIn(config.view);
   if (!present) return adviceFor({ nodeCount, acceptOddNodeRisk: acceptOddNodeRisk || cluster.onboarded });
   if (device.algorithm !== deviceFor(nodeCount).algorithm) {
-    const message = `ffsplit does not suit ${nodeCount} nodes, and is used only while the node list changes. Run "umpire reconcile" again when that is over.`;
-    return [warning('device_provisional', cluster.name, message)];
+    return [warning('device_provisional', cluster.name, { nodeCount })];
   }
   return present.algorithm === device.algorithm ? NO_FINDINGS : adviceFor({ nodeCount, acceptOddNodeRisk: true });
 };

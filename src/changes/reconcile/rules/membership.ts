@@ -79,7 +79,7 @@ export const membershipFindings = (
   config.view.nodes.flatMap((node) => {
     const isDead = dead.includes(node);
     if (absent.includes(node)) return isDead ? [] : nodeAbsent(nameOf(node));
-    if (isDead) return notDead(nameOf(node), 'it is a member of the cluster. Remove it from the list');
+    if (isDead) return error('dead_node_online', nameOf(node), { seenBy: 'cluster' });
     return unreached.includes(node) ? nodeNotFound(nameOf(node)) : [];
   });
 
@@ -87,10 +87,4 @@ const nodeAbsent = (node: string): Finding => {
   return error('node_absent', node);
 };
 
-const nodeNotFound = (node: string): Finding => {
-  const message = `${node} is a member of the cluster, but the service could not log in to it. If it has an SSH address that is neither on record nor in corosync.conf, repeat the request with that address in "addresses".`;
-  return error('node_not_found', node, message);
-};
-
-export const notDead = (node: string, why: string): Finding =>
-  error('dead_node_online', node, `${node} is listed as dead, but ${why}.`);
+const nodeNotFound = (node: string): Finding => error('node_not_found', node);

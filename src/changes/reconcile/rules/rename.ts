@@ -1,4 +1,5 @@
 import { error, warning, type Finding } from '../../../kernel/finding.ts';
+import type { RenameStep } from '../../../kernel/findings/changed-cluster.ts';
 import { NO_FINDINGS } from '../../rules/gates/gate.ts';
 import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
 import type { ReconcilingSituation } from './situation.ts';
@@ -6,8 +7,6 @@ import type { ReconcilingSituation } from './situation.ts';
 /** The nodes on which corosync still runs under another name than the file has. It takes a new name only when it starts. */
 export const notRenamed = ({ nodes, cluster }: ReconcilingSituation): readonly SeenNode[] =>
   seenNodes(nodes).filter(({ facts }) => facts.runningName !== null && facts.runningName !== cluster.name);
-
-const RESTART = 'systemctl stop corosync-qdevice && systemctl restart corosync';
 
 /**
  * The next thing to do in a rename. qnetd takes two names for two clusters, so only one name may have certificates at a time. The vote goes
@@ -19,13 +18,12 @@ export const renameFindings = (situation: ReconcilingSituation): readonly Findin
   const [first] = behind;
   if (!first) return NO_FINDINGS;
   const addresses = behind.map(({ address }) => address);
-  const state = `corosync.conf names the cluster "${cluster.name}", but corosync on ${addresses.join(', ')} still runs as "${first.facts.runningName ?? ''}".`;
-  const finding = (make: typeof error, advice: string): Finding[] => [
-    make('rename_pending', first.address, `${state} ${advice}, then run "umpire reconcile" again.`, { addresses }),
+  const names = { name: cluster.name, runningName: first.facts.runningName ?? '' };
+  const finding = (make: typeof error, next: RenameStep): Finding[] => [
+    make('rename_pending', first.address, { addresses, ...names, next }),
   ];
-  if (config.view.quorum.device === null) return finding(error, 'Restart corosync there, one node at a time');
-  if (behind.length === 1) return finding(warning, `When this job is done, run "${RESTART}" there`);
-  if (nodes.length === 2) return finding(error, `Run "${RESTART}" on ${first.address}`);
-  if (!cluster.onboarded) return finding(error, 'Write the running name back into the file, reload it');
-  return finding(error, 'Run "umpire offboard", restart corosync there, one node at a time');
+  if (config.view.quorum.device === null) return finding(error, 'restart-each');
+  if (behind.length === 1) return finding(warning, 'restart-last');
+  if (nodes.length === 2) return finding(error, 'restart-first');
+  return finding(error, cluster.onboarded ? 'offboard' : 'revert-name');
 };

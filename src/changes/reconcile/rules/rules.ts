@@ -3,7 +3,7 @@ import { sameClusterName, type ClusterName } from '../../../kernel/names.ts';
 import { INSTANCE_RULES } from '../../onboard/rules/instance-rules.ts';
 import { NO_FINDINGS, type Gate } from '../../rules/gates/gate.ts';
 import { seenNodes, type ArbiterFound, type SeenNode } from '../../rules/gates/situation.ts';
-import { nameOf, notDead } from './membership.ts';
+import { nameOf } from './membership.ts';
 import { renameFindings } from './rename.ts';
 import type { ReconcilingSituation } from './situation.ts';
 
@@ -38,9 +38,7 @@ const isClientOf = ({ facts: { device } }: SeenNode, { address, port }: ArbiterF
 export const stillConnected = ({ dead, connected }: ReconcilingSituation): Finding[] =>
   dead
     .filter(({ nodeId }) => connected.includes(nodeId))
-    .map((node) =>
-      notDead(nameOf(node), 'it is connected to the arbiter. Switch it off, and try again after 15 seconds'),
-    );
+    .map((node) => error('dead_node_online', nameOf(node), { seenBy: 'arbiter' }));
 
 /** The other cluster may belong to another customer, so the message must not say more about it. */
 export const nameFindings = (name: string, namesThere: readonly string[]): readonly Finding[] => {
@@ -55,16 +53,9 @@ const MIN_TIMEOUT_MS = 10_000;
 export const handOverObstacles = (nodes: readonly SeenNode[]): Finding[] =>
   nodes.flatMap(({ address, facts: { device } }) => {
     if (device.kind !== 'known' || device.value.heartbeatMs >= MIN_TIMEOUT_MS) return [];
-    const message = `The device on ${address} has a timeout of ${device.value.heartbeatMs} ms, too short to replace it without losing its vote. Remove quorum.device.timeout from corosync.conf, reload it, and restart corosync-qdevice on one node after the other.`;
-    return error('device_timeout_too_short', address, message);
+    return error('device_timeout_too_short', address, { timeoutMs: device.value.heartbeatMs });
   });
 
 /** @param customerId null for the shared instance */
 export const noInstance = (arbiter: string, customerId: string | null): Finding =>
-  error(
-    'instance_not_there',
-    arbiter,
-    customerId === null
-      ? `"${arbiter}" has no shared qnetd instance.`
-      : `This customer has no qnetd instance of its own on "${arbiter}". First run "umpire prepare" with --customer.`,
-  );
+  error('instance_not_there', arbiter, { isShared: customerId === null });

@@ -20,8 +20,7 @@ export const summaryOf = (
   return tasks.flatMap(([isNeeded, sentence]) => (isNeeded ? info('change_planned', cluster.name, sentence) : []));
 };
 
-export const nothingToDo = (cluster: string): Finding =>
-  info('nothing_to_do', cluster, `"${cluster}" has the device that it should have, and its records are right.`);
+export const nothingToDo = (cluster: string): Finding => info('nothing_to_do', cluster);
 
 export const nodeLeft = (address: string): Finding => {
   return warning('node_left', address);

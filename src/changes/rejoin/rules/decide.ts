@@ -2,8 +2,9 @@ import { parse } from '../../../corosync/conf/parse.ts';
 import { readConf, type ConfView } from '../../../corosync/conf/read.ts';
 import { runningVersionOf } from '../../../corosync/facts/node-facts.ts';
 import { answer, base64Answer, section, type Sections } from '../../../corosync/facts/sections.ts';
-import { describeVersionExit, versionExitIn, type VersionExit } from '../../../corosync/tools/version-exit.ts';
+import { versionExitIn, type VersionExit } from '../../../corosync/tools/version-exit.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
+import { describeVersionExit } from '../../../kernel/findings/changed-cluster.ts';
 
 export interface RejoinFacts {
   /** corosync.conf in base64. */

@@ -25,11 +25,7 @@ export const qnetdFindings = (arbiter: ArbiterFound): Finding[] =>
     ? [arbiter.found.unreachable]
     : [...hostFindings(arbiter.found.facts, arbiter.name), ...ofQnetd(arbiter)];
 
-const startOnly = (subject: string): Finding => {
-  const message =
-    'qnetd reads its certificate only when it starts, so a new one can be proven only by a restart. Leave "proof" out.';
-  return error('proof_not_possible', subject, message);
-};
+const startOnly = (subject: string): Finding => error('proof_not_possible', subject, { target: 'arbiter' });
 
 const ofQnetd = (arbiter: ArbiterFound): Finding[] => {
   const { name } = arbiter;

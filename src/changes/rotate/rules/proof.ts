@@ -17,11 +17,6 @@ export const proofFor = (
 ): Result<Proof> => {
   if (asked === 'restart') return succeed('restart');
   if (facts.canTry) return succeed('handshake');
-  const lacks = `${address} lacks tstclnt (libnss3-tools) or perl`;
-  if (asked === 'auto') {
-    const restarted = `${lacks}, so its device is restarted to prove its certificate.`;
-    return succeed('restart', [info('proof_by_restart', address, restarted)]);
-  }
-  const message = `${lacks}, which are needed to test its certificate. Install them, or use --option proof=restart.`;
-  return fail(error('proof_not_possible', address, message));
+  if (asked === 'auto') return succeed('restart', [info('proof_by_restart', address)]);
+  return fail(error('proof_not_possible', address, { target: 'node' }));
 };

@@ -17,10 +17,7 @@ export const refusedFindings = (connected: readonly RefusedClient[]): Finding[] 
 
 const wouldLoseVote = ({ cluster, address, cause, since }: RefusedClient): Finding => {
   const at = since === null ? '' : iso(since);
-  const why =
-    cause === 'ended' ? `expired at ${at}` : `was issued by a CA that the arbiter has not trusted since ${at}`;
-  const message = `The certificate of ${address} of "${cluster}" ${why}. After a restart qnetd would refuse it, and the node would lose its vote. Rotate the certificates of "${cluster}" first.`;
-  return error('client_certificate_ended', cluster, message, { address, since: at });
+  return error('client_certificate_ended', cluster, { address, since: at, hasExpired: cause === 'ended' });
 };
 
 const leftOut = ({ cluster, address }: RefusedClient): Finding => {

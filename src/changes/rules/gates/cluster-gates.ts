@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
+import { SECOND_MS } from '../../../kernel/time.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
 import { NO_FINDINGS, type Gate } from './gate.ts';
 import { guestArbiterFindings } from './guest-arbiter.ts';
@@ -32,8 +33,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
     because: 'a reload reads the file on every node, so different files would split the cluster',
     check: ({ cluster, nodes }) => {
       if (new Set(seenNodes(nodes).map(({ facts }) => facts.config)).size <= 1) return NO_FINDINGS;
-      const message = 'corosync.conf differs between the nodes. Make the files identical first, byte for byte.';
-      return [error('configs_differ', cluster.name, message)];
+      return [error('configs_differ', cluster.name, { duringJob: false })];
     },
   },
   {
@@ -76,8 +76,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
           (facts?.machineId && node.facts.machineId === facts.machineId),
       );
       if (!inside) return NO_FINDINGS;
-      const message = `The arbiter is ${inside.address}, a node of this cluster. It must be a host of its own.`;
-      return [error('arbiter_is_a_node', arbiter.name, message)];
+      return [error('arbiter_is_a_node', arbiter.name, { node: inside.address })];
     },
   },
   {
@@ -90,10 +89,8 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
       const facts = seenArbiter(arbiter);
       const young = signOf(facts?.signs ?? null, 'young-qnetd');
       const active = facts?.units.get(arbiter.place.unit)?.active ?? '';
-      const message = young
-        ? `qnetd on "${arbiter.name}" was started only ${young.detail} s ago. Check its journal for the reason, and try again once it has run for a minute.`
-        : `The unit of qnetd on "${arbiter.name}" is "${active}". Check its journal for the reason, and try again when it is running.`;
-      return young || CHANGING.includes(active) ? [error('qnetd_restarting', arbiter.name, message)] : NO_FINDINGS;
+      if (young) return [error('qnetd_restarting', arbiter.name, { ageMs: Number(young.detail) * SECOND_MS })];
+      return CHANGING.includes(active) ? [error('qnetd_restarting', arbiter.name, { unitState: active })] : NO_FINDINGS;
     },
   },
   {

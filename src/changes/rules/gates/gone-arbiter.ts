@@ -7,8 +7,7 @@ export const notGone = (arbiter: ArbiterFound, nodes: readonly NodeFound[] = [])
     ({ facts: { device } }) => device.kind === 'known' && device.value.net.state === 'connected',
   );
   if (!isConnected && seenArbiter(arbiter) === null) return null;
-  const message = `The request says that the arbiter "${arbiter.name}" is gone, but it still answers ${isConnected ? 'the nodes' : 'this service'}. Leave --arbiter-gone out.`;
-  return error('arbiter_not_gone', arbiter.name, message);
+  return error('arbiter_not_gone', arbiter.name, { answersNodes: isConnected });
 };
 
 /** A warning about an arbiter on which nothing was done. */

@@ -2,7 +2,6 @@ import { error, type Finding } from '../../../kernel/finding.ts';
 import type { QuorumStatus } from '../../../corosync/tools/quorumtool.ts';
 import { pveClusterStopped } from '../../../corosync/facts/pve-cluster.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
-import { describeVersionExit } from '../../../corosync/tools/version-exit.ts';
 import type { Gate } from './gate.ts';
 import { whyNoVotes } from './node-config.ts';
 import type { ClusterSituation, SeenNode } from './situation.ts';
@@ -101,11 +100,7 @@ export const corosyncDown = (address: string): Finding => {
 /** Starting corosync does not help on a node that has missed a change of corosync.conf. */
 export const configOutdated = ({ address, facts: { versionExit } }: SeenNode): Finding | null => {
   if (!versionExit) return null;
-  const advice =
-    'Run "umpire reconcile", or retry the job that is frozen. Either gives the node the current file and starts corosync.';
-  return error('config_outdated', address, `${describeVersionExit(address, versionExit)} ${advice}`, {
-    ...versionExit,
-  });
+  return error('config_outdated', address, { ...versionExit });
 };
 
 export const corosyncHung = (address: string): Finding => {

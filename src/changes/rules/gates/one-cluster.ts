@@ -5,11 +5,8 @@ import { error, type Finding } from '../../../kernel/finding.ts';
 export const assumesOneCluster = ({ code }: Finding): boolean =>
   ['views_differ', 'configs_differ', 'versions_differ'].includes(code);
 
-export const notOneCluster = ({ member, other }: Conflict<{ readonly address: string }>): Finding => {
-  const addresses = [member.address, other.address];
-  const message = `${addresses.join(' and ')} are not in one running cluster: what ${member.address} sends to the ring addresses of its members does not arrive at ${other.address}. One of them may belong to another customer, so leave both as they are. Find out which one is wrong, and run "umpire reconcile" with the SSH address of the right node in --address.`;
-  return error('not_one_cluster', other.address, message, { addresses });
-};
+export const notOneCluster = ({ member, other }: Conflict<{ readonly address: string }>): Finding =>
+  error('not_one_cluster', other.address, { addresses: [member.address, other.address] });
 
 /** For a job that needs a whole cluster, the absence of a conflict is not enough. */
 export const notProven = ({ address }: { readonly address: string }): Finding => {

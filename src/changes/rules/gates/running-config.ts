@@ -1,5 +1,4 @@
 import { cmapOf } from '../../../corosync/conf/cmap.ts';
-import { errorAt } from '../../../corosync/conf/parse-faults.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { isAmong } from '../../../kernel/ip-address.ts';
 import type { ReadConfig } from './node-config.ts';
@@ -18,11 +17,7 @@ export const nodeIdFinding = ({ conf, view }: ReadConfig, { address, facts }: Se
   const written = [...cmapOf(conf)].find(
     ([path, { number }]) => /^nodelist.*nodeid$/.test(path) && number === BigInt(configured),
   );
-  const message = `corosync on ${address} runs as node ${running}, but the file makes it node ${configured}. Write "nodeid: ${running}" and reload, or restart corosync on all nodes.`;
-  const params = { running, configured };
-  return written
-    ? errorAt('node_id_differs', address, written[1].line, message, params)
-    : error('node_id_differs', address, message, params);
+  return error('node_id_differs', address, { running, configured, ...(written && { line: written[1].line }) });
 };
 
 /** What corosync does not run yet, and how to apply it; null if nothing is known to differ. */

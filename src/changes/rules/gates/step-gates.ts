@@ -106,9 +106,7 @@ export const STEP_GATES: readonly StepGate[] = [
       const texts = new Set(seen(nodes).map(({ glance }) => glance.config));
       const [first] = nodes;
       if (!first || (texts.size <= 1 && !texts.has(null))) return NO_FINDINGS;
-      const message =
-        'corosync.conf is no longer the same on all nodes, or cannot be read on one. Check who changed it, and make it the same everywhere.';
-      return [error('configs_differ', first.address, message)];
+      return [error('configs_differ', first.address, { duringJob: true })];
     },
   },
   {

@@ -41,14 +41,10 @@ const obstacleOf = (nodes: readonly SbdNode[]): string | null => {
   return membersOf(nodes).length === 0 ? 'Pacemaker runs on no node' : null;
 };
 
-const RESTARTS =
-  'sbd and Pacemaker restart on one node at a time, in maintenance mode: resources keep running, but are not recovered meanwhile.';
-
-const summaryOf = ({ files, properties }: SbdChange): string =>
-  [
-    ...new Set(files.map(({ node, seconds }) => `SBD_WATCHDOG_TIMEOUT from ${node.watchdogSeconds} to ${seconds}`)),
-    ...properties.map(({ name, from, to }) => `${name} from ${from} to ${to}`),
-  ].join(', ');
+const changesOf = ({ files, properties }: SbdChange): string[] => [
+  ...new Set(files.map(({ node, seconds }) => `SBD_WATCHDOG_TIMEOUT from ${node.watchdogSeconds} to ${seconds}`)),
+  ...properties.map(({ name, from, to }) => `${name} from ${from} to ${to}`),
+];
 
 /**
  * Gives all nodes one watchdog timeout that outlasts the device.
@@ -76,8 +72,7 @@ export const raiseSbd = (
   }
   const isReversible = device === null && waitsFor(propertiesOf(nodes), watchdogs);
   const change = { members: membersOf(nodes), files, properties, isReversible };
-  const message = `The job changes ${summaryOf(change)}, so recovery from a failed node will take longer. ${RESTARTS}`;
-  return succeed(change, [warning('sbd_timeout_raised', cluster, message, { seconds })]);
+  return succeed(change, [warning('sbd_timeout_raised', cluster, { seconds, changes: changesOf(change) })]);
 };
 
 /** Reverts `raiseSbd`, completely or not at all. Long timeouts do no harm, so nothing here prevents the removal of a device. */
@@ -107,8 +102,7 @@ export const lowerSbd = (
   }
   const stale = files.filter(({ node, text }) => text !== node.settings || node.isChangedSinceStart);
   const change = { members: membersOf(nodes), files: stale, properties, isReversible: false };
-  const message = `Once the device is gone, the job changes ${summaryOf(change)}. ${RESTARTS}`;
-  return { change, findings: [warning('sbd_timeout_restored', cluster, message)] };
+  return { change, findings: [warning('sbd_timeout_restored', cluster, { changes: changesOf(change) })] };
 };
 
 /** With two_node, sbd resets its node unless the other node's sbd runs too (sbd-cluster.c). */

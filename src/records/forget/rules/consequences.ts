@@ -76,9 +76,4 @@ const underWay = (name: string, jobId: string): Finding =>
     jobId,
   });
 
-const unusedInstance = (name: string): Finding =>
-  info(
-    'instance_still_there',
-    name,
-    'The customer’s own qnetd keeps running without a cluster. A retire-instance job removes it.',
-  );
+const unusedInstance = (name: string): Finding => info('instance_still_there', name);

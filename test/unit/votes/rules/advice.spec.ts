@@ -20,7 +20,13 @@ describe('adviceFor', () => {
   it.each([true, false])('strongly recommends a device for 2 nodes (risk accepted: %s)', (acceptOddNodeRisk) => {
     const advice = adviceFor({ nodeCount: 2, acceptOddNodeRisk });
     expect(codes(advice)).toEqual(['info qdevice_strongly_recommended']);
-    expect(advice[0]?.params).toEqual({ nodeCount: 2, lossesWithArbiter: 1, lossesWithoutArbiter: 0 });
+    expect(advice[0]?.params).toEqual({
+      nodeCount: 2,
+      lossesWithArbiter: 1,
+      lossesWithoutArbiter: 0,
+      quorum: 2,
+      expectedVotes: 3,
+    });
     expect(advice[0]?.message).toContain('2 of 3 votes');
   });
 
@@ -31,6 +37,7 @@ describe('adviceFor', () => {
       nodeCount,
       lossesWithArbiter: nodeCount / 2,
       lossesWithoutArbiter: nodeCount / 2 - 1,
+      lossesWithoutDevice: nodeCount / 2 - 1,
     });
   });
 

@@ -276,6 +276,7 @@ describe('values derived from the views', () => {
     const deviating = withClient(1, { configuredNodes: [3, 1] as NodeId[] })(world({ nodeCount: 2 }));
     expect(found(voteState(deviating), 'configured_nodes_differ').params).toEqual({
       nodelists: ['arbiter for node 1: 1, 3'],
+      registeredIds: [1, 2],
     });
   });
 
@@ -283,6 +284,7 @@ describe('values derived from the views', () => {
     expect(found(voteState(world({ nodeCount: 3, down: [3] })), 'node_offline').params).toEqual({
       seenBy: 1,
       members: [1, 2],
+      address: '10.77.1.3',
     });
     const cut = voteState(
       world({
