@@ -34,7 +34,7 @@ export class SendIncidentNotice {
     now: Instant,
   ): Promise<void> {
     const { id: incidentId, customerId, key, severity, resolution, assessment } = after;
-    const data = { incidentId, key, severity, resolution, cause: assessment.causes[0]?.code ?? '' };
+    const data = { incidentId, dedupKey: key, severity, resolution, cause: assessment.causes[0]?.code ?? '' };
     // Open pages follow the audit log, and need every change of the diagnosis.
     if (action !== null || after.changedAt !== before.changedAt || after.clearedAt !== before.clearedAt)
       await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[action ?? 'update'], data });

@@ -137,7 +137,7 @@ const EVENTS = [
   events('alert.muted').with<{ alertId: string; until: string | null }>(),
   events('incident.opened', 'incident.updated', 'incident.resolved').with<{
     incidentId: string;
-    key: string;
+    dedupKey: string;
     cause: string;
     severity: string;
     resolution: string | null;

@@ -30,6 +30,7 @@ export const NOUNS: Readonly<Record<string, string>> = {
   votes: 'Whether a cluster has its external vote, and whether it would survive the next failure.',
   jobs: 'Changes on hosts. Each has a plan, named steps and an undo.',
   alerts: 'Problems that have lasted long enough to tell somebody.',
+  incidents: 'The alerts that have one cause, with their diagnosis. People are told of these.',
   fleet: 'All clusters at a glance.',
   search: 'Find things by their name, address or reference.',
   events: 'One stream of everything that changes.',

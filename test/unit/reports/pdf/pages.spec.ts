@@ -29,7 +29,8 @@ describe('A report drawn in its own thread', () => {
     await expect(drawing).rejects.toThrow('stopping');
   });
 
-  it('hardly uses the main thread', async () => {
+  // The main thread may be collecting the garbage of earlier files just then.
+  it('hardly uses the main thread', { retry: 2 }, async () => {
     const [ofThread, ofAll] = [process.threadCpuUsage(), process.cpuUsage()];
     await drawInThread(longer(report('availability'), 300), never);
     const worked = ({ user, system }: NodeJS.CpuUsage): number => user + system;
