@@ -45,7 +45,9 @@ onEachDatabase('forgetting', (start) => {
     app.hosts.cluster.arbiterIsDown = true;
     const { body: plan } = await forget(cluster, { dryRun: true }).expect(200);
     expect(codesIn(plan)).toEqual(['left_on_host']);
-    await app.admin.post(`${cluster}/forget`).expect(200, plan);
+    // A node that no longer exists has no name.
+    const findings = plan.findings.map((finding: object) => ({ ...finding, subjectName: null }));
+    await app.admin.post(`${cluster}/forget`).expect(200, { ...plan, findings });
     await app.admin.get(cluster).expect(404);
     expect(await certificateStates()).toEqual(['installed', 'revoked']);
     await erase().expect(200);

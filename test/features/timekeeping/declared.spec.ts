@@ -51,6 +51,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'votes/take-report.ts': COMPARED,
   'votes/watch-closely.ts': INTERVAL,
   'votes/watch-freshness.ts': STORED,
+  'votes/watch-overdue.ts': INTERVAL,
   'votes/watch-registered.ts': QUEUE,
   'votes/watch-votes.ts': QUEUE,
 };
