@@ -23,8 +23,8 @@ const unreachableBecause = (facts: ClusterFacts, isReason: (code: string) => boo
     findingsOf(facts, 'node_unreachable').filter((finding) => isReason(reasonOf(finding))),
   );
 
-/** Whether no node answers, not even with a refusal. */
-export const isSilent = (facts: ClusterFacts): boolean =>
+/** Whether SSH gets through to no node. */
+const isSilent = (facts: ClusterFacts): boolean =>
   unreachableBecause(facts, isNetworkFailure).length === facts.nodes.length;
 
 /** The nodes connect to the arbiter by themselves, so its list tells a dark site from one that only Umpire cannot reach. */

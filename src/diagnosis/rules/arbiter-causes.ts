@@ -61,7 +61,9 @@ export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFai
     ...(stopped ? [ofArbiter(arbiter, 'qnetd_stopped', { action: start })] : []),
     ...(hung ? [ofArbiter(arbiter, 'qnetd_hung', { action: restart })] : []),
   ];
-  return causes.length > 0 || failures.length === 0 ? causes : [ofArbiter(arbiter, 'arbiter_misconfigured')];
+  if (causes.length > 0 || failures.length === 0) return causes;
+  const wasRead = failures.every(({ reason }) => reason === 'arbiter_accepts_plaintext');
+  return [ofArbiter(arbiter, wasRead ? 'arbiter_misconfigured' : 'arbiter_unreadable')];
 };
 
 export const unknownClientAt = (arbiter: Pick<KnownArbiter, 'id' | 'name'>): Cause =>

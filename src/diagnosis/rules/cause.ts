@@ -20,6 +20,7 @@ export const CAUSE_CODES = [
   'arbiter_down',
   'qnetd_stopped',
   'qnetd_hung',
+  'arbiter_unreadable',
   'arbiter_misconfigured',
   'left_behind',
   // the way from the nodes to the arbiter

@@ -64,6 +64,10 @@ export const DE: Words = {
       what: `${hosts} hat einen qnetd, der hängt.`,
       next: 'Starten Sie ihn neu. Die Knoten verbinden sich von selbst; starten Sie bis dahin keinen neu.',
     }),
+    arbiter_unreadable: ({ hosts }) => ({
+      what: `${hosts} konnte nicht geprüft werden.`,
+      next: 'Folgen Sie den Befunden des Arbiters, die den Grund nennen. Starten Sie bis dahin keinen Knoten neu.',
+    }),
     arbiter_misconfigured: ({ hosts }) => ({
       what: `${hosts} hat einen qnetd, der nicht so arbeitet, wie Umpire ihn eingerichtet hat.`,
       next: 'Folgen Sie den Befunden des Arbiters. Prüfen Sie vor einem Neustart von qnetd, welche Cluster anhalten würden.',

@@ -64,6 +64,10 @@ export const EN: Words = {
       what: `${hosts} has a qnetd that hangs.`,
       next: 'Restart it. The nodes reconnect by themselves; until then, do not restart any.',
     }),
+    arbiter_unreadable: ({ hosts }) => ({
+      what: `${hosts} could not be checked.`,
+      next: 'Follow the findings of the arbiter, which say why. Until then, do not restart any node.',
+    }),
     arbiter_misconfigured: ({ hosts }) => ({
       what: `${hosts} has a qnetd that does not work as Umpire set it up.`,
       next: 'Follow the findings of the arbiter. Before you restart qnetd, check which clusters would stop.',

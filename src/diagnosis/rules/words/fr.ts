@@ -64,6 +64,10 @@ export const FR: Words = {
       what: `${hosts} a un qnetd qui est bloqué.`,
       next: 'Redémarrez-le. Les nœuds se reconnectent d’eux-mêmes ; d’ici là, n’en redémarrez aucun.',
     }),
+    arbiter_unreadable: ({ hosts }) => ({
+      what: `${hosts} n’a pas pu être contrôlé.`,
+      next: 'Suivez les constats de l’arbitre, qui en donnent la raison. D’ici là, ne redémarrez aucun nœud.',
+    }),
     arbiter_misconfigured: ({ hosts }) => ({
       what: `${hosts} a un qnetd qui ne fonctionne pas comme Umpire l’a configuré.`,
       next: 'Suivez les constats de l’arbitre. Avant de redémarrer qnetd, vérifiez quels clusters s’arrêteraient.',

@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest';
+import { assessArbiter } from '../../../src/diagnosis/rules/arbiter-causes.ts';
+import type { FindingCode } from '../../../src/kernel/findings/catalogue.ts';
+
+const assessed = (code: FindingCode) =>
+  assessArbiter({
+    id: 'A',
+    name: 'north',
+    login: null,
+    isVoteMissing: false,
+    isUmpireCutOff: false,
+    qnetds: [
+      {
+        unit: 'corosync-qnetd.service',
+        findings: [{ code, severity: 'error', subject: 'north', message: '', params: {} }],
+      },
+    ],
+  });
+
+describe('an arbiter', () => {
+  it.each([
+    'ssh_turned_away',
+    'ssh_protocol_error',
+    'sudo_refused',
+    'host_key_unconfirmed',
+    'qnetd_unreadable',
+  ] as const)('that cannot be read because of %s is not called misconfigured, and its votes are unknown', (code) =>
+    expect(assessed(code)).toMatchObject({ causes: [{ code: 'arbiter_unreadable' }], meaning: 'votes_unknown' }),
+  );
+
+  it('whose qnetd accepts clients without TLS is misconfigured, and still serves', () => {
+    expect(assessed('arbiter_accepts_plaintext')).toMatchObject({
+      causes: [{ code: 'arbiter_misconfigured' }],
+      meaning: 'no_effect_yet',
+    });
+  });
+});
