@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
+import { isAboutUmpire } from '../../diagnosis/rules/access.ts';
 import { KEYS } from '../../diagnosis/rules/cause.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
@@ -145,7 +146,7 @@ const ownerOf = (
   { customerId, clusterId, arbiterId }: Alert,
 ): Pick<Incident, 'customerId' | 'clusterId' | 'arbiterId'> => {
   const nobody = { customerId: null, clusterId: null, arbiterId: null };
-  if (key === KEYS.umpire) return nobody;
+  if (isAboutUmpire(key)) return nobody;
   if (key === KEYS.arbiter(arbiterId ?? '')) return { ...nobody, arbiterId };
   return key === KEYS.site(customerId ?? '') ? { ...nobody, customerId } : { customerId, clusterId, arbiterId };
 };

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { Alert, AlertChange } from '../../../client/umpire.ts';
+import type { Alert, AlertChange, Incident } from '../../../client/umpire.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
 import { find, fullName, subjectOf } from '../find.ts';
@@ -38,13 +38,17 @@ const findSubject = (session: Session, name: string): ReturnType<typeof find> =>
     throw thrown;
   });
 
+/** @returns null for an incident about Umpire itself */
+const subjectIdOf = ({ clusterId, arbiterId, customerId }: Incident): string | null =>
+  clusterId ?? arbiterId ?? customerId;
+
 /** Changes the open incidents of a cluster, of an arbiter itself, of a customer's site, or of Umpire, together with their alerts. */
 const change = async (session: Session, name: string, body: AlertChange, done: string): Promise<void> => {
   const { alerts, incidents } = session.umpire;
   const open = await collect(incidents.all({ state: 'open', limit: 500 }));
-  const cutOff = open.filter(({ key }) => key === 'umpire' && name.toLowerCase() === 'umpire');
-  const hit = cutOff.length > 0 ? null : await findSubject(session, name);
-  const own = hit ? open.filter((one) => (one.clusterId ?? one.arbiterId ?? one.customerId) === hit.id) : cutOff;
+  const isUmpire = name.toLowerCase() === 'umpire' && open.some((one) => subjectIdOf(one) === null);
+  const hit = isUmpire ? null : await findSubject(session, name);
+  const own = open.filter((one) => subjectIdOf(one) === (hit?.id ?? null));
   const ownAlerts =
     hit && hit.type !== 'customer'
       ? (await collect(alerts.all({ ...subjectOf(hit), state: 'open' }))).filter(

@@ -1,5 +1,5 @@
 import { quoted } from '../../kernel/shell-word.ts';
-import { KEYS, type Assessment } from './cause.ts';
+import { KEYS, type Assessment, type CauseCode } from './cause.ts';
 
 export interface Login {
   readonly user: string;
@@ -45,10 +45,14 @@ export const isCutOff = (fleet: Reachability): boolean =>
 export const isFallingSilent = (fleet: Reachability): boolean =>
   fleet.knownClusters === 0 && fleet.silentClusters > 0 && !isCutOff(fleet);
 
-export const CUT_OFF: Assessment = {
-  key: KEYS.umpire,
+const aboutUmpire = (code: CauseCode, key: string): Assessment => ({
+  key,
   meaning: 'votes_unknown',
-  causes: [
-    { code: 'umpire_cut_off', key: KEYS.umpire, culprits: [], subject: 'Umpire', isAboutArbiter: false, action: null },
-  ],
-};
+  causes: [{ code, key, culprits: [], subject: 'Umpire', isAboutArbiter: false, action: null }],
+});
+
+export const CUT_OFF = aboutUmpire('umpire_cut_off', KEYS.umpire);
+/** A check that is overdue, but has not failed, says nothing about the cluster. */
+export const BEHIND_WITH_CHECKS = aboutUmpire('not_read_yet', KEYS.checks);
+
+export const isAboutUmpire = (key: string): boolean => key === KEYS.umpire || key === KEYS.checks;

@@ -45,6 +45,8 @@ export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFai
   const { name, login } = arbiter;
   const unitsWith = (wanted: string): string =>
     failures.flatMap(({ reason, unit }) => (reason === wanted ? [unit] : [])).join(' ');
+  if (unitsWith('ssh_connection_refused'))
+    return [ofArbiter(arbiter, 'ssh_refused', { action: onHosts([name], 'systemctl start ssh') })];
   if (failures.some(({ reason }) => isNetworkFailure(reason))) return [ofArbiter(arbiter, 'arbiter_down')];
   if (unitsWith('host_key_mismatch'))
     return [

@@ -1,7 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import { unseenHosts } from './access-causes.ts';
-import { CUT_OFF } from './access.ts';
+import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from './cause.ts';
 import { has, ofCluster, pathOf, retry, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
 import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
@@ -32,16 +32,14 @@ const CAUSED_BY_JOBS: readonly CauseCode[] = [
   'cluster_changed',
 ];
 
-/** What is left to say if no rule explains why the vote is not ok. */
-const remainingCause = (facts: ClusterFacts): Cause => {
+/** What is left to say if no rule explains why the vote is not ok. @returns null if only a check is overdue */
+const remainingCause = (facts: ClusterFacts): Cause | null => {
   const { job, vote } = facts;
   if (vote.state === 'lost') return ofCluster(facts, 'too_few_votes');
   if (job?.isFrozen && job.isOnCluster)
     return ofCluster(facts, 'job_frozen', { key: KEYS.job(job.id), action: retry(pathOf(facts), job.id) });
   if (job && !job.isFrozen) return ofCluster(facts, 'job_running');
-  return vote.state === 'unknown'
-    ? ofCluster(facts, 'not_read_yet', { key: KEYS.access(facts.id) })
-    : ofCluster(facts, 'views_differ');
+  return vote.state === 'unknown' ? null : ofCluster(facts, 'views_differ');
 };
 
 const causesIn = (facts: ClusterFacts): readonly Cause[] => {
@@ -69,6 +67,7 @@ export const assessCluster = (facts: ClusterFacts): Assessment | null => {
   if (state === 'ok') return null;
   if (facts.isUmpireCutOff && state === 'unknown') return CUT_OFF;
   const [first = remainingCause(facts), ...others] = causesIn(facts);
+  if (first === null) return BEHIND_WITH_CHECKS;
   const key = state === 'lost' ? KEYS.quorum(facts.id) : first.key;
   return { key, causes: [first, ...others], meaning: meaningOf(facts) };
 };

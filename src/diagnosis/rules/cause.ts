@@ -95,6 +95,7 @@ export interface Assessment {
 /** The keys of causes, by what they belong to. Ticket systems and pagers know incidents by them. */
 export const KEYS = {
   umpire: 'umpire',
+  checks: 'checks',
   arbiter: (arbiterId: string): string => `arbiter:${arbiterId}`,
   site: (customerId: string): string => `site:${customerId}`,
   cluster: (clusterId: string): string => `cluster:${clusterId}`,

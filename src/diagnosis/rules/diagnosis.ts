@@ -1,5 +1,6 @@
 import type { Action } from '../../kernel/action.ts';
 import type { Language } from '../../kernel/language.ts';
+import { isAboutUmpire } from './access.ts';
 import { narrowTo, type Assessment, type Cause, type CauseCode } from './cause.ts';
 import { DE } from './words/de.ts';
 import { EN } from './words/en.ts';
@@ -61,7 +62,7 @@ const sentencesOf = (
     what: [first, ...others].map((cause) => asSentence(say(cause).what, cause)).join(' '),
     meaning: words.meanings[meaning],
     next:
-      isHidden(first, reader) || (reader === 'customer' && first.code === 'umpire_cut_off')
+      isHidden(first, reader) || (reader === 'customer' && isAboutUmpire(first.key))
         ? words.leaveToProvider
         : say(first).next,
   };

@@ -2,7 +2,19 @@ import { expect } from 'vitest';
 import type { JobView } from '../client.ts';
 import { CONF, onEach, reload } from '../hand-edits.ts';
 import { stepsOf } from '../world.ts';
-import { changedHostKey, inTurn, namesOf, powerOff, powerOn, runs, type Act, type Fault, type Role } from './fault.ts';
+import {
+  changedHostKey,
+  END_SSH_SESSIONS,
+  inTurn,
+  namesOf,
+  powerOff,
+  powerOn,
+  runs,
+  stoppedSshd,
+  type Act,
+  type Fault,
+  type Role,
+} from './fault.ts';
 
 const stopDevice = (role: Role): Act => runs(role, 'systemctl stop corosync-qdevice');
 const startDevice = (role: Role): Act => runs(role, 'systemctl reset-failed; systemctl enable --now corosync-qdevice');
@@ -35,8 +47,6 @@ const replaceCertificate: Act = ({ two, cluster }) =>
      certutil -S -x -s CN=${cluster.name} -t u,u,u -m 7 -v 12 -z ${CONF} -d . -n 'Cluster Cert' -f pwdfile.txt &&
      systemctl restart corosync-qdevice`,
   );
-
-const END_SSH_SESSIONS = 'for pid in $(pgrep -P "$(cat /run/sshd.pid)"); do kill "$pid"; done';
 
 /** Faults of one cluster, by the cluster on which they are tried. The three clusters go through theirs at the same time. */
 export const CLUSTER_FAULTS: Readonly<Record<string, readonly Fault[]>> = {
@@ -199,10 +209,7 @@ export const CLUSTER_FAULTS: Readonly<Record<string, readonly Fault[]>> = {
     },
     {
       name: 'sshd is stopped on a node',
-      inject: runs('one', `${END_SSH_SESSIONS}; systemctl stop ssh`),
-      restore: runs('one', 'systemctl start ssh'),
-      cause: 'ssh_refused',
-      culprits: ['one'],
+      ...stoppedSshd('one'),
       incidents: ['access'],
     },
     {

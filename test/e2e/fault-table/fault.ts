@@ -90,3 +90,12 @@ export const changedHostKey = (role: Role): Pick<Fault, 'inject' | 'restore' | '
   meanwhile: async (scene, onCall) =>
     expect(await onCall.read('umpire keys')).toMatch(new RegExp(`^${scene[role].address} .* CHANGED`, 'm')),
 });
+
+export const END_SSH_SESSIONS = 'for pid in $(pgrep -P "$(cat /run/sshd.pid)"); do kill "$pid"; done';
+
+export const stoppedSshd = (role: Role): Pick<Fault, 'inject' | 'restore' | 'cause' | 'culprits'> => ({
+  inject: runs(role, `${END_SSH_SESSIONS}; systemctl stop ssh`),
+  restore: runs(role, 'systemctl start ssh'),
+  cause: 'ssh_refused',
+  culprits: [role],
+});

@@ -1,4 +1,4 @@
-import { changedHostKey, inTurn, namesOf, powerOff, powerOn, type Act, type Fault } from './fault.ts';
+import { changedHostKey, inTurn, namesOf, powerOff, powerOn, stoppedSshd, type Act, type Fault } from './fault.ts';
 
 const stopQnetd: Act = ({ arbiter, qnetd }) => arbiter.run(['systemctl', 'stop', qnetd.unit]);
 const startQnetd: Act = ({ arbiter, qnetd }) => arbiter.run(['systemctl', 'start', qnetd.unit]);
@@ -70,6 +70,11 @@ export const WIDE_FAULTS: readonly Fault[] = [
     incidents: ['quorum', 'arbiter'],
     peers: ['arbiter'],
     isPhysical: true,
+  },
+  {
+    name: 'sshd is stopped on the arbiter',
+    ...stoppedSshd('arbiter'),
+    incidents: ['arbiter'],
   },
   { name: 'the host key of the arbiter has changed', ...changedHostKey('arbiter'), incidents: ['arbiter'] },
 ];

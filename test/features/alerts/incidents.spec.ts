@@ -190,6 +190,18 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     expect(await open()).toEqual([]);
   });
 
+  it('clusters that Umpire is too busy to check are one incident, which no customer owns', async () => {
+    await all((name) => ({ state: 'unknown', presence: 'unknown', findings: [found('no_fresh_node_view', name)] }));
+    await minutes(3);
+    expect(await open()).toMatchObject([{ key: 'checks', customerId: null, affected: { clusters: 3 } }]);
+    await all(() => ({}));
+    await minutes(2);
+    expect(toProvider()).toEqual([
+      '[error] Umpire is behind with its checks.',
+      '[error] Resolved: Umpire is behind with its checks.',
+    ]);
+  });
+
   it('another cause is told once it has lasted, and muting an alert mutes its incident', async () => {
     await vote('duo', nodeDown('duo'));
     await app.pass();

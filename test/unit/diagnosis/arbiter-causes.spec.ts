@@ -28,6 +28,13 @@ describe('an arbiter', () => {
     expect(assessed(code)).toMatchObject({ causes: [{ code: 'arbiter_unreadable' }], meaning: 'votes_unknown' }),
   );
 
+  it('that refuses SSH connections is running, and needs its sshd started', () => {
+    expect(assessed('ssh_connection_refused')).toMatchObject({
+      causes: [{ code: 'ssh_refused', action: { command: 'systemctl start ssh', hosts: ['north'] } }],
+      meaning: 'votes_unknown',
+    });
+  });
+
   it('whose qnetd accepts clients without TLS is misconfigured, and still serves', () => {
     expect(assessed('arbiter_accepts_plaintext')).toMatchObject({
       causes: [{ code: 'arbiter_misconfigured' }],

@@ -128,8 +128,8 @@ export const DE: Words = {
       what: `Corosync oder sein Quorum-Device gibt auf ${hosts} keine brauchbare Antwort.`,
       next: 'Prüfen Sie dort, ob beide noch reagieren. Ihre Antwort steht in den Befunden.',
     }),
-    not_read_yet: ({ subject }) => ({
-      what: `${subject} wurde von Umpire zuletzt nicht geprüft.`,
+    not_read_yet: () => ({
+      what: 'Umpire ist mit seinen Prüfungen im Rückstand.',
       next: 'Warten Sie eine Minute. Bleibt es so, prüfen Sie, ob Umpires Worker läuft und nicht überlastet ist.',
     }),
     unknown_client: ({ subject }) => ({

@@ -128,8 +128,8 @@ export const EN: Words = {
       what: `Corosync or its quorum device gives no usable answer on ${hosts}.`,
       next: 'Check there whether both still respond. The findings have what they said.',
     }),
-    not_read_yet: ({ subject }) => ({
-      what: `Umpire has not checked ${subject} recently.`,
+    not_read_yet: () => ({
+      what: 'Umpire is behind with its checks.',
       next: 'Wait a minute. If this lasts, check that Umpire’s worker is running and not overloaded.',
     }),
     unknown_client: ({ subject }) => ({

@@ -128,8 +128,8 @@ export const FR: Words = {
       what: `Corosync ou son device de quorum ne donne pas de réponse exploitable sur ${hosts}.`,
       next: 'Vérifiez-y que tous deux répondent encore. Leur réponse figure dans les constats.',
     }),
-    not_read_yet: ({ subject }) => ({
-      what: `Umpire n’a pas contrôlé ${subject} récemment.`,
+    not_read_yet: () => ({
+      what: 'Umpire est en retard dans ses contrôles.',
       next: 'Attendez une minute. Si cela dure, vérifiez que le worker d’Umpire tourne et n’est pas surchargé.',
     }),
     unknown_client: ({ subject }) => ({
