@@ -14,7 +14,6 @@ import type { Delivery } from './delivery.entity.ts';
 import { DeliveryMetrics } from './delivery-metrics.ts';
 import { paceIdOf } from './pace.entity.ts';
 import { PacesStore } from './paces.store.ts';
-import { afterPauseRequest } from './rules/pace.ts';
 import { nextAttemptAt } from './rules/retry.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
@@ -64,7 +63,7 @@ export class AttemptDelivery {
     const { state } = change;
     await this.database.write(async (tx) => {
       // First, because a claim also locks the pace before its deliveries.
-      await this.updatePace(tx, paceIdOf(delivery), outcome, now);
+      await this.paces.recordOutcome(tx, paceIdOf(delivery), outcome, now);
       if (!(await this.deliveries.settle(tx, delivery, change))) return;
       await this.deliveries.recordAttempt(tx, {
         id: randomUUIDv7(),
@@ -97,13 +96,6 @@ export class AttemptDelivery {
       return { state: 'pending', dueAt: createdAt, attempts: attempts - 1 };
     const dueAt = retry === 'later' ? nextAttemptAt({ attempts, now, giveUpAt, chance: randomFraction() }) : null;
     return dueAt === null ? { state: 'failed', dueAt, endedAt: now } : { state: 'pending', dueAt };
-  }
-
-  private async updatePace(tx: Transaction, id: string, outcome: AttemptOutcome, now: Instant): Promise<void> {
-    const { finding, retry, retryAfterMs } = outcome;
-    if (finding === null) await this.paces.resetPauses(tx, id);
-    else if (retry === 'after-pause' || (retry === 'later' && retryAfterMs !== null))
-      await this.paces.update(tx, id, afterPauseRequest(await this.paces.lock(tx, id), retryAfterMs, now));
   }
 
   private async disable(tx: Transaction, webhookId: string, finding: Finding): Promise<void> {

@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { MoreThan } from 'typeorm';
+import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { lockIfShared, updateRow } from '../../platform/database/rows.ts';
+import type { AttemptOutcome } from './attempt-outcome.ts';
 import { PaceRow } from './pace.entity.ts';
-import { UNUSED_PACE, type Pace } from './rules/pace.ts';
+import { afterPauseRequest, UNUSED_PACE, type Pace } from './rules/pace.ts';
 
 @Injectable()
 export class PacesStore {
@@ -28,8 +30,12 @@ export class PacesStore {
     return updateRow(tx, PaceRow, { id }, { nextAt, pausedUntil, pauses });
   }
 
-  resetPauses(tx: Transaction, id: string): Promise<void> {
-    return updateRow(tx, PaceRow, { id, pauses: MoreThan(0) }, { pauses: 0 });
+  /** Begins the pause that the receiver has asked for, or resets the count of pauses after a success. */
+  async recordOutcome(tx: Transaction, id: string, outcome: AttemptOutcome, now: Instant): Promise<void> {
+    const { finding, retry, retryAfterMs } = outcome;
+    if (finding === null) await updateRow(tx, PaceRow, { id, pauses: MoreThan(0) }, { pauses: 0 });
+    else if (retry === 'after-pause' || (retry === 'later' && retryAfterMs !== null))
+      await this.update(tx, id, afterPauseRequest(await this.lock(tx, id), retryAfterMs, now));
   }
 
   async delete(tx: Transaction, id: string): Promise<void> {

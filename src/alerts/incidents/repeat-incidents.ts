@@ -11,6 +11,7 @@ import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
+import { PacesStore } from '../delivery/paces.store.ts';
 import { isFor, withLink } from '../delivery/rules/notice.ts';
 import { messageOf, type Message } from '../delivery/rules/receivers/message.ts';
 import { SendToWebhook } from '../delivery/send-to-webhook.ts';
@@ -43,6 +44,7 @@ export class RepeatIncidents implements OnApplicationBootstrap, BeforeApplicatio
     private readonly notices: SendIncidentNotice,
     private readonly webhooks: WebhooksStore,
     private readonly send: SendToWebhook,
+    private readonly paces: PacesStore,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
@@ -57,11 +59,14 @@ export class RepeatIncidents implements OnApplicationBootstrap, BeforeApplicatio
 
   private async repeatTo(webhook: Webhook, signal: AbortSignal): Promise<void> {
     if (!isFor({ event: 'incident.opened', customerId: webhook.customerId }, webhook)) return;
+    if (this.clock.now() < (await this.paces.find(this.database.read, webhook.id)).pausedUntil) return;
     const incidents = (await this.recent()).filter((incident) => concerns(incident, webhook));
     for (let first = 0; first < incidents.length && !signal.aborted; first += BATCH) {
       const messages = await this.messagesOf(incidents.slice(first, first + BATCH), webhook);
-      const { finding } = await this.send.repeat(webhook, messages, signal);
-      if (finding) return this.log.warn(`incidents could not be repeated for webhook ${webhook.id}: ${finding.code}`);
+      const outcome = await this.send.repeat(webhook, messages, signal);
+      if (!outcome.finding) continue;
+      await this.database.write((tx) => this.paces.recordOutcome(tx, webhook.id, outcome, this.clock.now()));
+      return this.log.warn(`incidents could not be repeated for webhook ${webhook.id}: ${outcome.finding.code}`);
     }
   }
 

@@ -81,6 +81,25 @@ describe('a real Alertmanager', () => {
   });
 });
 
+it('incidents are not repeated while the proxy in front of Alertmanager has asked for a pause', async () => {
+  const app = await startAlertsApp(startApp, { config: ALLOWED });
+  onTestFinished(() => app.close());
+  const repeat = () => app.umpire.app.get(RepeatIncidents, { strict: false }).loop.again();
+  const { id } = await registerAt(app, web, { format: 'alertmanager' });
+  await app.vote(LOST);
+  await app.pass();
+  await settled(app, id);
+  web.answer = (response) => void response.writeHead(429, { 'retry-after': '90' }).end();
+  await repeat();
+  const refused = web.seen.length;
+  await app.pass(60);
+  await repeat();
+  expect(web.seen).toHaveLength(refused);
+  await app.pass(31);
+  await repeat();
+  expect(web.seen).toHaveLength(refused + 1);
+});
+
 describe('a heartbeat by ping', () => {
   const beating = async (path: string, login = '') => {
     const app = await startApp({
