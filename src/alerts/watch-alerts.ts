@@ -26,6 +26,8 @@ import { VotesSource } from './sources/votes.ts';
 const EVERY_MS = 2 * SECOND_MS;
 /** A new alert waits this long for its first message. */
 const INCIDENTS_EVERY_MS = SECOND_MS;
+/** With thousands of alerts a round takes seconds. Rounds without a pause would starve the readings that end those alerts. */
+const INCIDENTS_SHARE = 0.2;
 const BATCH = 500;
 /** On SQLite, subjects evaluated side by side share a commit. On PostgreSQL each takes a connection from everyone else. */
 const SIDE_BY_SIDE = 8;
@@ -57,6 +59,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
     this.loops = sources.map((source) => this.loopOver(source));
     this.incidentsLoop = new Repeat({
       everyMs: INCIDENTS_EVERY_MS,
+      maxShare: INCIDENTS_SHARE,
       what: 'updating incidents',
       log: this.log,
       run: () => incidents.run(),

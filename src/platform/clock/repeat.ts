@@ -1,7 +1,12 @@
 import type { Logger } from '@nestjs/common';
 
+/** A run may also have been long because it waited for the database. */
+const LONGEST_PAUSE_MS = 15_000;
+
 export interface RepeatedWork {
   readonly everyMs: number;
+  /** The largest part of the time that the runs may take, between 0 and 1. After a long run, some are left out. */
+  readonly maxShare?: number;
   /** Names the work in error logs: "checking the certificates". */
   readonly what: string;
   readonly log: Logger;
@@ -17,11 +22,21 @@ export class Repeat {
   private readonly stopping = new AbortController();
   private timer: NodeJS.Timeout | null = null;
   private current: Promise<void> | null = null;
+  private pausedUntil = 0;
 
   constructor(private readonly work: RepeatedWork) {}
 
   start(): void {
-    if (!this.stopping.signal.aborted) this.timer ??= setInterval(() => void this.now(), this.work.everyMs);
+    if (!this.stopping.signal.aborted) this.timer ??= setInterval(() => void this.runIfDue(), this.work.everyMs);
+  }
+
+  private async runIfDue(): Promise<void> {
+    const begunAt = performance.now();
+    if (this.current !== null || begunAt < this.pausedUntil) return;
+    await this.now();
+    const { maxShare = 1 } = this.work;
+    const endedAt = performance.now();
+    this.pausedUntil = Math.min(begunAt + (endedAt - begunAt) / maxShare, endedAt + LONGEST_PAUSE_MS);
   }
 
   /** Runs it now, or waits for the run that is under way. Never rejects. */

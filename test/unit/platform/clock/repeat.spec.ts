@@ -27,6 +27,17 @@ describe('repeated work', () => {
     await work.stop();
   });
 
+  it.each([
+    { runMs: 100, runs: 60 },
+    { runMs: 2_000, runs: 6 },
+    { runMs: 25_000, runs: 2 },
+  ])('with a share of a fifth, begins $runs runs of $runMs ms in a minute', async ({ runMs, runs }) => {
+    const run = vi.fn(() => new Promise<void>((resolve) => setTimeout(resolve, runMs)));
+    new Repeat({ everyMs: 1_000, maxShare: 0.2, what: 'the work', log, run }).start();
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(run).toHaveBeenCalledTimes(runs);
+  });
+
   it('logs a failure and continues', async () => {
     const run = vi
       .fn()
