@@ -71,7 +71,6 @@ export const certificateSymptoms = (
   const findings = [...ended.map((one) => expired(one, hasVote)), ...connected.map(refusal)];
   const moments = [...ends(ended), ...connected.flatMap(({ since }) => since ?? [])];
   const earliestEnd = earliestOf(ends(installed));
-  const isBlind = refused.some((node) => node.connected === null);
   const details = { certificates: { earliestEnd: earliestEnd === null ? null : iso(earliestEnd) } };
   return [
     {
@@ -79,7 +78,8 @@ export const certificateSymptoms = (
       since: earliestOf(moments) ?? now,
       details,
       findings,
-      verdict: verdictFrom(findings, isBlind),
+      // When such a node disconnects, the problem has got worse, so an open alert is not resolved.
+      verdict: verdictFrom(findings, refused.length > 0),
       summary: `${owner} is using a certificate that ${ended.length > 0 ? 'has expired' : 'qnetd will refuse at the next handshake'}.`,
     },
     {

@@ -63,8 +63,6 @@ interface RuleView {
 
 /** Long enough for the readings that follow a fault to arrive, as the shipped delays are. */
 const LONGEST_DELAY_S = 15;
-/** When a node fails, corosync on the others gives no answer until the device has a vote, which it waits for up to 30 s. */
-const UNKNOWN_DELAY_S = 45;
 
 /** Makes alerts open within seconds, and resolve at once. Conformance has its own suite: the lab's ports are open. */
 export const shortenDelays = async (client: Client): Promise<void> => {
@@ -73,7 +71,7 @@ export const shortenDelays = async (client: Client): Promise<void> => {
     await client.demand('PUT', `/v1/alert-rules/${rule}`, {
       enabled: enabled && rule !== 'not_conformant',
       severity,
-      afterSeconds: Math.min(afterSeconds, rule === 'vote_unknown' ? UNKNOWN_DELAY_S : LONGEST_DELAY_S),
+      afterSeconds: Math.min(afterSeconds, LONGEST_DELAY_S),
       resolveAfterSeconds: 0,
     });
 };

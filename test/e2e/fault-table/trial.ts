@@ -1,4 +1,5 @@
 import { expect, vi } from 'vitest';
+import type { Alert } from '../../../client/umpire.ts';
 import type { Diagnosis } from '../../../src/diagnosis/rules/diagnosis.ts';
 import { codesOf } from '../world.ts';
 import type { Fault, Scene } from './fault.ts';
@@ -47,7 +48,7 @@ export class Trial {
       throw failure;
     });
     const opened = await this.#incidents();
-    expect(opened.map(kindOf).toSorted(), inWords(opened)).toEqual(fault.incidents.toSorted());
+    expect(opened.map(kindOf).toSorted(), await this.#historyOf(opened)).toEqual(fault.incidents.toSorted());
     expect(opened.find((one) => kindOf(one) === fault.incidents[0])?.diagnosis.what, 'once it is resolved').toBe(
       diagnosis.what,
     );
@@ -85,6 +86,19 @@ export class Trial {
     if (fault.isPhysical) await fault.restore(scene);
     await this.untilWell();
     return diagnosis;
+  }
+
+  /** When each alert of these incidents was open, and why. */
+  async #historyOf(incidents: readonly Incident[]): Promise<string> {
+    const describe = async (incident: Incident): Promise<string> => {
+      const { items } = await this.#scene.client.get<{ items: Alert[] }>(`/v1/alerts?incidentId=${incident.id}`);
+      const lines = items.map(
+        ({ rule, openedAt, resolvedAt, findings }) =>
+          `  ${rule} from ${openedAt} to ${resolvedAt}: ${codesOf(findings).join(' ')}`,
+      );
+      return [inWords([incident]), ...lines].join('\n');
+    };
+    return (await Promise.all(incidents.map(describe))).join('\n');
   }
 
   /** Those that were opened during this trial, except the ones about another trial's cluster or customer. */

@@ -7,6 +7,9 @@ const ARBITER_CHECK_MS = 8 * SECOND_MS;
 /** By then, most nodes of a large fleet have timed out. */
 const NODE_CHECKS_MS = MINUTE_MS;
 
+/** While a node fails or a device reconnects, their tools give no answer for up to the device's `sync_timeout`. */
+const SYNC_MS = 30 * SECOND_MS;
+
 export interface Outlook {
   /** Of the alert's cluster or arbiter. */
   readonly assessment: Assessment | undefined;
@@ -19,12 +22,14 @@ export interface Outlook {
 const contradictsArbiter = ({ findings }: Member): boolean =>
   ['device_not_connected', 'views_disagree'].every((wanted) => findings.some(({ code }) => code === wanted));
 
-/** Whether a new alert waits for its incident, because the checks that are under way may show a wider cause. */
+/** Whether a new alert waits for its incident, because the checks that are under way may show another cause. */
 export const isTooEarly = (alert: Member, { assessment, isFallingSilent, now }: Outlook): boolean => {
   if (alert.incidentId !== null || ownKeyOf(alert) !== null) return false;
   const ageMs = now - alert.openedAt;
   if (alert.rule === 'arbiter_unreachable') return isFallingSilent && ageMs < NODE_CHECKS_MS;
   const cause = assessment?.causes[0]?.code;
+  // Neither can cost a vote, so what has is still to be seen.
+  if (cause === 'node_unreachable' || cause === 'node_unreadable') return now - alert.since < SYNC_MS;
   return (
     (cause === 'port_blocked' || cause === 'views_differ') && contradictsArbiter(alert) && ageMs < ARBITER_CHECK_MS
   );

@@ -5,7 +5,13 @@ import type { Assessment, CauseCode } from '../../../../src/diagnosis/rules/caus
 import { instant, SECOND_MS } from '../../../../src/kernel/time.ts';
 
 const alertOf = (rule: Member['rule'], codes: readonly string[] = [], incidentId: string | null = null): Member =>
-  ({ rule, incidentId, openedAt: instant(0), findings: codes.map((code) => ({ code })) }) as unknown as Member;
+  ({
+    rule,
+    incidentId,
+    since: instant(0),
+    openedAt: instant(0),
+    findings: codes.map((code) => ({ code })),
+  }) as unknown as Member;
 
 const waits = (alert: Member, cause: CauseCode, seconds: number, isFallingSilent = false): boolean => {
   const assessment = { causes: [{ code: cause }] } as unknown as Assessment;
@@ -29,6 +35,13 @@ describe('an alert about a device that the arbiter still lists', () => {
   it('never waits if the quorum is lost, or if it has an incident', () => {
     expect(waits(alertOf('vote_lost', CONTRADICTION), 'port_blocked', 0)).toBe(false);
     expect(waits(alertOf('vote_absent', CONTRADICTION, 'an incident'), 'port_blocked', 0)).toBe(false);
+  });
+});
+
+describe('an alert about a vote', () => {
+  it.each(['node_unreachable', 'node_unreadable'] as const)('waits up to 30 s for a better cause than %s', (cause) => {
+    expect([29, 30].map((seconds) => waits(alertOf('next_failure_fatal'), cause, seconds))).toEqual([true, false]);
+    expect(waits(alertOf('vote_lost'), cause, 0)).toBe(false);
   });
 });
 

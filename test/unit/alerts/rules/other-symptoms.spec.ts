@@ -160,7 +160,7 @@ describe('symptoms of certificates', () => {
     ];
     const codes = symptom(...causes).findings.map(({ code }) => code);
     expect(codes).toEqual(['revoked_but_connected', 'latent_expiry', 'ca_trust_taken']);
-    expect(symptom(refused({ connected: false })).verdict).toBe('fine');
+    expect(symptom(refused({ connected: false })).verdict).toBe('unclear');
     expect(symptom(refused({ connected: null })).verdict).toBe('unclear');
   });
 
