@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { makeProgram } from '../src/cli/program.ts';
-import { isFindingCode, remedyFor, SUBJECTS } from '../src/kernel/findings/catalogue.ts';
+import { scriptError } from '../src/kernel/finding.ts';
+import { remedyFor, SUBJECTS } from '../src/kernel/findings/catalogue.ts';
 import { findingsPage } from './reference/findings-page.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -16,9 +17,7 @@ const sourceText = (ending: string, except = /^kernel\/findings\//): string =>
     .map((path) => readFileSync(join(ROOT, 'src', path), 'utf8'))
     .join('\n');
 
-const SHELL_CODES = [...sourceText('.sh').matchAll(/\brefuse (\w+)|umpire: (\w+): /g)].map(
-  ([, called, printed]) => called ?? printed ?? '',
-);
+const SHELL_CODES = sourceText('.sh').match(/(?<=\brefuse )\w+|(?<=umpire: |why=')\w+(?=: )/g) ?? [];
 
 const API_WORDS =
   /\/v1\b|`(GET|POST|PATCH|DELETE) |\b(params|options|evidence)[.`]\w|"\w+": |`[a-z]+[A-Z]\w*`|\b(CLUSTER|ARBITER|NODE|PORT|PATH)\b|\ban? `?(reconcile|rotate|onboard|offboard|prepare-arbiter)`? job/;
@@ -37,9 +36,10 @@ describe('the catalogue of findings', () => {
     expect(CODES.filter((code, at) => CODES.indexOf(code) !== at)).toEqual([]);
   });
 
-  it('declares every code that a shell script refuses with', () => {
-    expect(SHELL_CODES).toEqual(expect.arrayContaining(['votes_missing', 'config_not_running']));
-    expect(SHELL_CODES.filter((code) => !isFindingCode(code))).toEqual([]);
+  it('has a sentence for scripts for exactly the codes that they refuse with', () => {
+    const declared = CODES.filter((code) => scriptError(code, 'host', 'said'));
+    expect(SHELL_CODES).toEqual(expect.arrayContaining(['votes_missing', 'config_not_running', 'missing_rights']));
+    expect(new Set(declared)).toEqual(new Set(SHELL_CODES));
   });
 
   it('declares no code that the service does not use', () => {

@@ -77,14 +77,7 @@ export class OidcTokens {
     const id = idOfPerson({ issuer, subject });
     if (await this.isRefused(id)) throw forbidden('subject_refused');
     const granted = grantedBy(groups, mapping, (group) => plainGroup(group, issuer));
-    if (!granted.ok) {
-      const [finding] = granted.findings;
-      throw forbidden(
-        finding?.code ?? 'forbidden',
-        finding?.message ?? 'None of your groups has access to this service.',
-        granted.findings,
-      );
-    }
+    if (!granted.ok) throw forbidden(granted.findings);
     const { scopes, customerId } = granted.value;
     return {
       id,

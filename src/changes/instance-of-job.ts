@@ -66,7 +66,5 @@ export class InstanceOfJob {
   }
 }
 
-const notNamed = (arbiter: string, kind: string) => {
-  const message = `"${arbiter}" has no shared qnetd instance, only one for each customer. Select one with --customer.`;
-  return invalid('instance_not_named', message, [error('instance_not_named', 'options.customerId', message, { kind })]);
-};
+const notNamed = (arbiter: string, kind: string) =>
+  invalid(error('instance_not_named', 'options.customerId', { kind, arbiter }));

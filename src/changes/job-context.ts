@@ -17,7 +17,7 @@ import type { JobKind, JobTarget } from './job-kind.ts';
 import type { Job, JobStep } from './job.entity.ts';
 import { InstanceOfJob } from './instance-of-job.ts';
 import { presentJob } from './jobs.schema.ts';
-import { type NewJob } from './job-requests.schema.ts';
+import type { NewJob } from './job-requests.schema.ts';
 import { JobsStore } from './jobs.store.ts';
 
 /** Finds the target of a job within the caller's scope, and locks it for the job. */
@@ -73,8 +73,7 @@ export class JobContext {
   private async inTheWay(session: Session, jobId: string | typeof ANOTHER, subject: string): Promise<Finding> {
     const job = jobId === ANOTHER ? null : await this.jobs.find(session, EVERYTHING, jobId);
     if (job) return jobInTheWay({ ...job, steps: await this.jobs.stepsOf(session, job.id) }, subject);
-    const message = `Another job is changing ${subject} or its arbiter. Try again when it has ended.`;
-    return error('change_in_progress', subject, message);
+    return error('change_in_progress', subject, { reason: 'not-shown' });
   }
 
   private async requireFree(tx: Transaction, jobId: string | typeof ANOTHER | null, subject: string): Promise<void> {
@@ -147,8 +146,7 @@ export class JobContext {
   private async requireSameStandby(tx: Transaction, { arbiterId, plan }: Job): Promise<void> {
     await this.arbiters.hold(tx, arbiterId);
     const standby = await this.arbiters.standbyOf(tx, arbiterId);
-    if (standby?.address !== plan.otherHost?.address)
-      throw conflict('change_in_progress', 'The standby has just changed. Try again.');
+    if (standby?.address !== plan.otherHost?.address) throw conflict('change_in_progress');
   }
 
   /** Only one job may change a cluster at a time, and none while its qnetd instance is being changed, or vice versa. */

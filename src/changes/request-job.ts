@@ -94,7 +94,7 @@ export class RequestJob {
     };
     if (!asked.dryRun) await this.stores.demandUnfrozen();
     const busy = draft.kind.changes ? await this.stores.busy(caller.scope, kind, draft.target) : null;
-    if (busy && !asked.dryRun) throw conflict('change_in_progress', busy.message, [busy]);
+    if (busy && !asked.dryRun) throw conflict(busy);
     if (busy) return { kind: 'plan', plan: refusal([busy]) };
     const taken = kind.changes ? await this.stores.hostsOfOthers(caller.scope, draft.target) : [];
     if (taken.length > 0) return refusedFor(asked, refusal(taken));
@@ -202,5 +202,5 @@ const optionsOf = (kind: JobKind, asked: NewJob): unknown => {
       ? error('unknown_field', field, { kind: kind.name, options: issue.keys })
       : error('invalid_field', field, { detail: issue.message });
   });
-  throw invalid(findings[0]?.code ?? 'invalid_request', findings[0]?.message ?? 'The options are invalid.', findings);
+  throw invalid(findings);
 };

@@ -176,7 +176,7 @@ const isNoteworthy = ({ from, to }: CheckChange): boolean => from !== null || to
 const nothingToCheck = ({ kind }: ConformanceSubject, name: string) => {
   const finding =
     kind === 'cluster'
-      ? error('not_onboarded', name, `"${name}" is not onboarded. Onboard it first.`)
-      : error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared. Run "umpire prepare" first.`);
+      ? error('not_onboarded', name, { reason: 'nothing-to-check' })
+      : error('arbiter_not_prepared', name, { reason: 'nothing-to-check' });
   return conflict(finding);
 };

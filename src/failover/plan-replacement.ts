@@ -74,7 +74,7 @@ export class PlanReplacement {
     const findings = [
       ...found.findings,
       ...(await this.testFindings(service, standby, asked.ignoreFailedTests)),
-      ...stillNeeded(standby ? 'standby_in_use' : 'instance_in_use', entry.address, 'qnetd on the new host', inTheWay),
+      ...stillNeeded(standby ? 'standby_in_use' : 'instance_in_use', entry.address, 'new-host', inTheWay),
       ...(stopAt ? await this.oldHost.whyNotStopped(service, stopAt) : []),
       ...(takesAddress && !stopAt ? await this.oldHost.whyNotOff(clusters, entry.address, asked.oldHostIsOff) : []),
     ];

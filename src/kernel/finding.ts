@@ -1,4 +1,11 @@
-import { messageFor, type FindingCode, type FreeText, type ParamsOf, type WordedCode } from './findings/catalogue.ts';
+import {
+  isFindingCode,
+  messageFor,
+  scriptMessageFor,
+  type FindingCode,
+  type ParamsOf,
+  type WordedCode,
+} from './findings/catalogue.ts';
 
 /**
  * Problems are data: a stable code, a severity, a subject and the figures behind it. Only `message` is text for users. Findings know nothing
@@ -25,25 +32,20 @@ export interface CalledSubject {
   readonly called: string;
 }
 
-export interface FindingMaker<Code extends FindingCode = FindingCode, Made extends Finding = Finding> {
-  /** With the sentence from the catalogue. */
-  <Worded extends Code & WordedCode>(code: Worded, subject: string | CalledSubject, ...params: ParamsOf<Worded>): Made;
-  /** For a code that has no sentence there, or to pass on the code and the message of another finding. */
-  <Given extends Code>(code: Given, subject: string, message: FreeText<Given, WordedCode>, params?: Params): Made;
-}
+/** Makes a finding with the sentence from the catalogue. */
+export type FindingMaker<Code extends FindingCode = FindingCode, Made extends Finding = Finding> = <
+  Worded extends Code & WordedCode,
+>(
+  code: Worded,
+  subject: string | CalledSubject,
+  ...params: ParamsOf<Worded>
+) => Made;
 
 const finding = (severity: Severity): FindingMaker => {
-  const make = (
-    code: FindingCode,
-    about: string | CalledSubject,
-    third: unknown = {},
-    params: Params = {},
-  ): Finding => {
+  const make = (code: WordedCode, about: string | CalledSubject, given: Params = {}): Finding => {
     const { subject, called } = typeof about === 'string' ? { subject: about, called: about } : about;
-    if (typeof third === 'string') return { code, severity, subject, message: third, params };
-    const given = third as Params;
-    const { detail: _onlyForTheSentence, ...shown } = given;
-    return { code, severity, subject, message: messageFor(code as WordedCode, called, given), params: shown };
+    const { detail: _onlyForTheSentence, ...params } = given;
+    return { code, severity, subject, message: messageFor(code, called, given), params };
   };
   return make as FindingMaker;
 };
@@ -54,6 +56,13 @@ export const error = finding('error');
 export const warning = finding('warning');
 /** A finding for information only. */
 export const info = finding('info');
+
+/** The finding for `refuse code 'said'` in a shell script; null if the catalogue has no such code for scripts. */
+export const scriptError = (code: string, host: string, said: string): Finding | null => {
+  if (!isFindingCode(code)) return null;
+  const message = scriptMessageFor(code, host, said);
+  return message === null ? null : { code, severity: 'error', subject: host, message, params: {} };
+};
 
 export const hasError = (findings: readonly Finding[]): boolean => findings.some((f) => f.severity === 'error');
 

@@ -1,5 +1,5 @@
 import type { Finding } from './finding.ts';
-import { refusalFor, type FindingCode, type FreeText, type RefusalCode, type ValuesOf } from './findings/catalogue.ts';
+import { refusalFor, type FindingCode, type RefusalCode, type ValuesOf } from './findings/catalogue.ts';
 
 /** Why a request was refused. */
 export type RefusalReason =
@@ -34,25 +34,29 @@ export class Refusal extends Error {
   withFindings(findings: readonly Finding[]): Refusal {
     return new Refusal(this.reason, this.code, this.detail, findings, this.retryAfter);
   }
+
+  /** Its code and its sentence, for a place that stores findings. */
+  asFinding(subject: string): Finding {
+    return { code: this.code, severity: 'error', subject, message: this.detail, params: {} };
+  }
 }
 
 interface RefusalMaker {
   /** With the sentence from the catalogue. */
   <Code extends RefusalCode>(code: Code, ...values: ValuesOf<Code>): Refusal;
-  /** With the code and the sentence of its only finding. */
-  (finding: Finding): Refusal;
-  /** For a code that has no such sentence in the catalogue, or to pass on the code and the message of a finding. */
-  <Code extends FindingCode>(code: Code, detail: FreeText<Code, RefusalCode>, findings?: readonly Finding[]): Refusal;
+  /** With the code and the sentence of its first finding. */
+  (findings: Finding | readonly Finding[]): Refusal;
 }
 
-const because = (reason: RefusalReason): RefusalMaker => {
-  const make = (cause: FindingCode | Finding, given?: unknown, findings: readonly Finding[] = []): Refusal => {
-    if (typeof cause !== 'string') return new Refusal(reason, cause.code, cause.message, [cause]);
-    const detail = typeof given === 'string' ? given : refusalFor(cause as RefusalCode, given);
-    return new Refusal(reason, cause, detail, findings);
+const because =
+  (reason: RefusalReason): RefusalMaker =>
+  (cause: RefusalCode | Finding | readonly Finding[], values?: unknown): Refusal => {
+    if (typeof cause === 'string') return new Refusal(reason, cause, refusalFor(cause, values));
+    const findings = [cause].flat();
+    const [first] = findings;
+    if (!first) throw new Error('A refusal needs a code or a finding.');
+    return new Refusal(reason, first.code, first.message, findings);
   };
-  return make as RefusalMaker;
-};
 
 /** Also used for resources outside the caller's scope, so that the caller cannot tell whether they exist. */
 export const notFound = (what: string): Refusal => because('not-found')('not_found', { what });

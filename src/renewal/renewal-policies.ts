@@ -130,10 +130,7 @@ export class RenewalPolicies extends IssuingPolicy {
     before: RenewalPolicyRow | null,
   ): Promise<void> {
     const made = renewalPolicy(kind, { validityMinutes, renewBeforeMinutes });
-    if (!made.ok) {
-      const [first] = made.findings;
-      throw invalid(first?.code ?? 'invalid_request', first?.message ?? '', made.findings);
-    }
+    if (!made.ok) throw invalid(made.findings);
     const updatedAt = this.clock.now();
     const version = (before?.version ?? 0) + 1;
     const whose = ownerKey(customerId);

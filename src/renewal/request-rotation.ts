@@ -115,7 +115,7 @@ export class RequestRotation {
   private findingOf(thrown: unknown): Finding {
     if (thrown instanceof Refusal) {
       const first = thrown.findings.find(({ severity }) => severity === 'error') ?? thrown.findings[0];
-      return first ?? error(thrown.code, ROTATE, thrown.detail);
+      return first ?? thrown.asFinding(ROTATE);
     }
     this.log.error(thrown);
     return error('rotation_not_planned', ROTATE);

@@ -87,9 +87,7 @@ export class RotationSchedules {
   private demandOpening(asked: NewSchedule): void {
     const read = readSchedule(asked);
     const opens = read.ok ? opensWithinAYear(read.value, this.clock.now()) : read;
-    if (opens.ok) return;
-    const [first] = opens.findings;
-    throw invalid(first?.code ?? 'invalid_request', first?.message ?? '', opens.findings);
+    if (!opens.ok) throw invalid(opens.findings);
   }
 }
 

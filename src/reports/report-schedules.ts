@@ -131,8 +131,7 @@ export class ReportSchedules {
 
 const demand = (read: Result<Recurrence>): Recurrence => {
   if (read.ok) return read.value;
-  const [first] = read.findings;
-  throw invalid(first?.code ?? 'invalid_request', first?.message ?? '', read.findings);
+  throw invalid(read.findings);
 };
 
 const auditedSchedule = ({ id: scheduleId, kind: reportKind, format, cron, timeZone }: ReportSchedule) => ({

@@ -71,10 +71,7 @@ export class Reports implements OnModuleInit {
   /** @throws Refusal for an invalid period, an unknown customer, or too many unfinished reports */
   async create(caller: Caller, { customerId: asked, from, to, ...options }: NewReport): Promise<Report> {
     const period = reportPeriod(from, to, this.clock.now());
-    if (!period.ok) {
-      const [finding] = period.findings;
-      throw invalid(finding?.code ?? 'period_invalid', finding?.message ?? '', period.findings);
-    }
+    if (!period.ok) throw invalid(period.findings);
     const customerId = ownerFor(caller, asked);
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.reports.find(tx, scope, id));

@@ -4,7 +4,6 @@ import { TokensStore } from '../tokens.store.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { areTwoPeople } from '../../kernel/bearer.ts';
 import { stateAt, type ApprovalState } from '../../kernel/approval.ts';
-import { error } from '../../kernel/finding.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -61,7 +60,7 @@ export class DecideApproval {
       // Another approval at the same moment has begun the change, and this attempt collided with it.
       if (await this.isBegun(approval)) return this.noteBegun(approval);
       if (!(thrown instanceof Refusal) || thrown.reason === 'unavailable') throw thrown;
-      const finding = thrown.findings[0] ?? error(thrown.code, approval.subject, thrown.detail);
+      const finding = thrown.findings[0] ?? thrown.asFinding(approval.subject);
       await this.save(caller, approval, 'refused', { finding });
       throw thrown;
     }

@@ -4,8 +4,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { ownerFor, type Caller } from '../../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
-import type { Finding } from '../../kernel/finding.ts';
-import { conflict, invalid, notFound, type Refusal } from '../../kernel/refusal.ts';
+import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { webhookUrl } from '../../kernel/webhook-url.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -184,9 +183,9 @@ export class Webhooks {
   /** Reports at once what would fail at the first delivery. Each delivery checks again, because DNS answers change. */
   private async checkUrl(text: string, mayBeInside: boolean): Promise<string> {
     const read = webhookUrl(text);
-    if (!read.ok) throw unusable(read.findings);
+    if (!read.ok) throw invalid(read.findings);
     const found = await this.targets.find(read.value, mayBeInside);
-    if (!found.ok) throw unusable(found.findings);
+    if (!found.ok) throw invalid(found.findings);
     return read.value.href;
   }
 
@@ -224,8 +223,3 @@ export const auditedWebhook = ({ id: webhookId, name, url }: WebhookWithUrl) => 
   name,
   host: URL.parse(url)?.hostname ?? '',
 });
-
-const unusable = (findings: readonly Finding[]): Refusal => {
-  const [first] = findings;
-  return invalid(first?.code ?? 'invalid_webhook_url', first?.message ?? 'This URL cannot be used.', findings);
-};

@@ -1,6 +1,6 @@
 import { isUnreached } from '../../conformance/rules/check.ts';
 import { isNoLongerCheckable, type KeptCheck } from '../../conformance/rules/judge.ts';
-import { error, warning, type Finding } from '../../kernel/finding.ts';
+import type { Finding } from '../../kernel/finding.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
 import { earliestOf } from './judge.ts';
 import type { Symptom } from './symptom.ts';
@@ -30,10 +30,23 @@ const MAX_FINDINGS = 20;
 const counted = (checks: readonly KeptCheck[], what: string): readonly string[] =>
   checks.length === 0 ? [] : [`${checks.length} ${checks.length === 1 ? 'check' : 'checks'} ${what}`];
 
-const failedFinding = ({ code, subject, title, mend }: KeptCheck): Finding =>
-  warning(code, subject, `Not met: ${title}. ${(mend ?? '').slice(0, 1_000)}`.trim());
-const hiddenFinding = ({ code, subject, title, evidence }: KeptCheck): Finding =>
-  warning(code, subject, `Was met, but can no longer be checked: ${title}. Reason: ${String(evidence['why'])}.`);
+/** A check is stored with its title and its fix, and an older version may have stored it. So its finding is made from those. */
+const findingOf = ({ code, subject }: KeptCheck, severity: Finding['severity'], message: string): Finding => ({
+  code,
+  severity,
+  subject,
+  message,
+  params: {},
+});
+
+const failedFinding = (check: KeptCheck): Finding =>
+  findingOf(check, 'warning', `Not met: ${check.title}. ${(check.mend ?? '').slice(0, 1_000)}`.trim());
+const hiddenFinding = (check: KeptCheck): Finding =>
+  findingOf(
+    check,
+    'warning',
+    `Was met, but can no longer be checked: ${check.title}. Reason: ${String(check.evidence['why'])}.`,
+  );
 
 const hadFailed = ({ result, known }: KeptCheck): boolean => result === 'unknown' && known?.result === 'failed';
 
@@ -72,7 +85,7 @@ export const ownRuleSymptom = ({ owner, checks, checkedAt }: JudgedConformance, 
     verdict: failed.length > 0 ? 'bad' : own.some(hadFailed) ? 'unclear' : 'fine',
     since: earliestOf(failed.map(({ since }) => since)) ?? checkedAt,
     summary: `${owner}: ${OWN_RULES[rule].problem}.`,
-    findings: failed.slice(0, MAX_FINDINGS).map(({ code, subject, mend: fix }) => error(code, subject, fix ?? '')),
+    findings: failed.slice(0, MAX_FINDINGS).map((check) => findingOf(check, 'error', check.mend ?? '')),
     details: {},
   };
 };

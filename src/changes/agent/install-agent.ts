@@ -58,8 +58,7 @@ export class InstallAgentKind implements JobKind<Options> {
   }
 
   private async obstacles({ id, name, state }: ClusterWithNodes): Promise<Finding[]> {
-    const notOnboarded = `"${name}" is not onboarded, so there is no vote to report. Onboard it first.`;
-    if (state !== 'onboarded') return [error('not_onboarded', name, notOnboarded)];
+    if (state !== 'onboarded') return [error('not_onboarded', name, { reason: 'nothing-to-report' })];
     const { length: agents } = await this.tokens.ofCluster(this.database.read, EVERYTHING, id);
     return agents === 0 ? [] : [error('agent_installed', name, { agents })];
   }

@@ -2,10 +2,10 @@ import { Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import type { FirewallTrace } from '../../inventory/clusters/rules/firewall-trace.ts';
 import type { HostSession } from '../../inventory/hosts/host-session.ts';
-import { hasError, type Finding } from '../../kernel/finding.ts';
+import { error, hasError, type Finding } from '../../kernel/finding.ts';
 import { isWithin } from '../../kernel/ip-range.ts';
 import { PortFirewalls } from '../../votes/firewall/port-firewalls.ts';
-import { explainDrop, explainPossibleDrop } from '../../votes/firewall/rules/port-firewall.ts';
+import { findDrop, possibleDrop } from '../../votes/firewall/rules/port-firewall.ts';
 import { testPort } from '../../votes/firewall/test-port.ts';
 import { TraceFirewall, type TracedPort } from '../../votes/firewall/trace-firewall.ts';
 import type { Destination, PlanRequest } from '../job-kind.ts';
@@ -86,6 +86,10 @@ export class CheckArbiterPort {
     if (trace.result === 'passed') return portClosed(attempt, 'timed-out');
     const firewall = await this.firewalls.of(instance);
     const nodes = [{ name: attempt.name ?? attempt.subject, trace }];
-    return portFirewalled(attempt, explainDrop(firewall, nodes) ?? explainPossibleDrop(firewall, nodes));
+    const drop = findDrop(firewall, nodes);
+    const cause = drop
+      ? error('firewall_drops_node', attempt.subject, drop)
+      : error('firewall_may_drop_node', attempt.subject, possibleDrop(firewall, nodes));
+    return portFirewalled(attempt, cause);
   }
 }

@@ -13,7 +13,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { PortFirewalls } from '../../votes/firewall/port-firewalls.ts';
-import { explainTranslation } from '../../votes/firewall/rules/port-firewall.ts';
+import { findTranslation } from '../../votes/firewall/rules/port-firewall.ts';
 import { NewestViews } from '../../votes/newest-views.ts';
 import { needsOf } from '../former-hosts/rules/needs.ts';
 import { customerOption } from '../instance-of-job.ts';
@@ -83,8 +83,8 @@ export class Firewall implements JobKind<Options> {
     connected: FirewallSituation['connected'],
   ): Promise<Finding[]> {
     const firewall = await this.firewalls.of({ ...instance, admit });
-    const risk = explainTranslation(firewall, await this.firewalls.nodesOf(served, connected));
-    return risk ? [warning('firewall_behind_nat', arbiter.name, risk.message, risk.params)] : [];
+    const translation = findTranslation(firewall, await this.firewalls.nodesOf(served, connected));
+    return translation ? [warning('firewall_behind_nat', arbiter.name, translation)] : [];
   }
 
   async decide(
@@ -140,8 +140,7 @@ const stepsToDrop = (
     [recordFirewall(arbiter.name, { instanceId: instance.id, firewalled: false })],
   );
 
-export const notPrepared = (name: string): Finding =>
-  error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared: run "umpire prepare" first.`);
+export const notPrepared = (name: string): Finding => error('arbiter_not_prepared', name, { reason: 'no-qnetd' });
 
 const listFull = ({ arbiter, instance }: JobTarget): Finding =>
   error('firewall_list_full', arbiter.name, { most: MAX_NAMED, port: instance.port });

@@ -45,7 +45,7 @@ export class PlanNewHost {
     const session = this.database.read;
     const siblings = await this.arbiters.instancesOf(session, EVERYTHING, arbiter.id);
     const needs = needsOfOthers(await this.dependencies.needsAt(session, arbiter), siblings);
-    if (needs.length > 0) return fail(...stillNeeded('instance_in_use', arbiter.name, 'qnetd on this host', needs));
+    if (needs.length > 0) return fail(...stillNeeded('instance_in_use', arbiter.name, 'this-host', needs));
     const old = instance.formerHosts.findLast(({ kind }) => kind === 'taken-over');
     if (!old?.stopAt || !awaitsNewHost(instance)) return succeed({ stage: [] });
     const host = { ...old.stopAt, id: instance.id, hostKeyId: arbiter.hostKeyId };

@@ -51,8 +51,7 @@ export const sendOrder = async (
   if (number !== null) return { kind: 'superseded', number };
   if (order.kind !== 'claim') return { kind: 'done' };
   const status = readDeviceStatus(printed);
-  if (!status)
-    throw new HostRefusal(error('command_failed', node.subject, `umpire-device on ${node.subject} printed no status.`));
+  if (!status) throw new HostRefusal(error('command_failed', node.subject, { reason: 'no-status' }));
   return { kind: 'done', side: sideOf(status, sides, node.stage) };
 };
 

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { warning, type Finding } from '../../kernel/finding.ts';
+import type { Finding } from '../../kernel/finding.ts';
 import { notPrepared } from '../firewall/firewall.ts';
 import { customerOption } from '../instance-of-job.ts';
 import type { JobKind, PlanRequest } from '../job-kind.ts';
@@ -45,7 +45,7 @@ export class RenewSettings implements Step<Settings> {
 
   /** The proof needs no SSH. */
   ifItFails(cause: Finding): Finding {
-    return warning(cause.code, cause.subject, cause.message);
+    return { ...cause, severity: 'warning', params: {} };
   }
 
   async do({ host, qnetd, input }: StepWork<Settings>): Promise<void> {

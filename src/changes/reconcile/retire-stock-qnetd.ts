@@ -24,19 +24,13 @@ export class RetireStockQnetd implements Step<object, PassedOn> {
   ) {}
 
   ifItFails({ subject, message }: Finding): Finding {
-    return warning(
-      'stock_qnetd_kept',
-      subject,
-      `The stock qnetd and the key of its CA stay on the arbiter. ${message}`,
-    );
+    return warning('stock_qnetd_kept', subject, { reason: 'failed', detail: message });
   }
 
   async do({ job, host, subject }: StepWork<object, PassedOn>): Promise<PassedOn> {
     const adopted = await this.clusters.settledNames(this.database.read, EVERYTHING, job.id);
     const payload = { PAYLOAD_ADOPTED: adopted.join('\n') };
     if ((await host().change(SCRIPTS.retireStockQnetd, { payload })).trim() === '0') return {};
-    const message =
-      'The stock qnetd has other clients, or has certified clusters that are not adopted yet. It is stopped when its last cluster is adopted.';
-    return passedOn(info('stock_qnetd_kept', subject, message));
+    return passedOn(info('stock_qnetd_kept', subject, { reason: 'in-use' }));
   }
 }

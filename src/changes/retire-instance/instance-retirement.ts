@@ -104,7 +104,5 @@ export class DeleteInstance implements Step<Nothing, PassedOn> {
   }
 }
 
-const kept = (subject: string, database: string, cause: Finding): Finding => {
-  const message = `${database} on ${subject} could not be deleted. It contains the key of a qnetd instance that no longer runs. ${cause.message}`;
-  return warning('instance_kept', subject, message, { cause: cause.code });
-};
+const kept = (subject: string, database: string, cause: Finding): Finding =>
+  warning('instance_kept', subject, { database, cause: cause.code, detail: cause.message });

@@ -45,7 +45,7 @@ export class RetireInstance implements JobKind<Options> {
     if (inUse) return refusal([inUse]);
     const needs = needsOf(await this.dependencies.needs(this.database.read), instance.id);
     if (needs.length > 0 && !asked.arbiterGone)
-      return refusal(stillNeeded('instance_in_use', arbiter.name, 'this qnetd instance', needs));
+      return refusal(stillNeeded('instance_in_use', arbiter.name, 'instance', needs));
     const found = await probeArbiter(arbiter, instance, openHost, this.clock);
     const { id, name } = arbiter;
     const recorded = [recordRetirement(name, { instanceId: instance.id })];

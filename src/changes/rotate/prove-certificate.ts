@@ -71,14 +71,8 @@ const demandAccepted = async (work: StepWork<Input>): Promise<void> => {
     const { alert } = trial;
     throw new StepFailure(error('certificate_not_accepted', subject, { alert, database: qnetd.database }));
   }
-  if (trial.verdict === 'unclear') {
-    // A proof by restart is no way around this: the device would most likely fail in the same way, and lose its vote.
-    const advice = trial.why.includes('SEC_ERROR_EXPIRED_CERTIFICATE')
-      ? 'The certificate of qnetd has expired, so restart nothing. Rotate the arbiter first. If that is refused, move its clusters to another qnetd with "umpire move".'
-      : 'Fix this, then try again.';
-    const message = `Testing the new certificate of ${subject} against qnetd did not finish: ${trial.why}. ${advice}`;
-    throw new StepFailure(error('certificate_not_proven', subject, message));
-  }
+  if (trial.verdict === 'unclear')
+    throw new StepFailure(error('certificate_not_proven', subject, { detail: trial.why }));
 };
 
 const restart = async ({ host, input: { votes, stage } }: StepWork<Input>): Promise<void> => {

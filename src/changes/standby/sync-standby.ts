@@ -112,6 +112,5 @@ export const noStandby = (arbiter: string): Finding => error('no_standby', arbit
 /** These are not on record, for example because a corosync.conf was edited by hand. */
 const hasClients = ({ status }: ArbiterFacts, standby: string): Finding[] => {
   if (status.kind !== 'known' || status.value.connectedClients === 0) return [];
-  const message = `Clusters still get their vote from the standby "${standby}". Run "umpire reconcile" for each of them.`;
-  return [error('standby_in_use', standby, message)];
+  return [error('standby_in_use', standby, { reason: 'connected' })];
 };

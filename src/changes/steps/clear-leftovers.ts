@@ -81,7 +81,5 @@ const clear = async (session: HostSession, { leftovers, config }: Input): Promis
     await session.change(SCRIPTS.purgePackages, { args: leftovers.packages, timeoutMs: PURGE_MS });
 };
 
-const kept = (subject: string, cause: Finding): Finding => {
-  const message = `Not everything could be removed from ${subject} (see its leftovers): ${cause.message} Fix this, then run "umpire offboard" again.`;
-  return warning('leftovers_kept', subject, message, { cause: cause.code });
-};
+const kept = (subject: string, cause: Finding): Finding =>
+  warning('leftovers_kept', subject, { cause: cause.code, detail: cause.message });

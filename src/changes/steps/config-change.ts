@@ -62,12 +62,9 @@ const MASTER = '/etc/pve/corosync.conf';
 export const configPathOf = (change: ConfigChange): string => (change.master ? MASTER : LOCAL);
 
 export const configUnreadable = (change: ConfigChange, { subject }: ConfigNode): Finding =>
-  error('config_unreadable', subject, `${configPathOf(change)} on ${subject} cannot be read.`);
+  error('config_unreadable', subject, { reason: 'file', path: configPathOf(change) });
 
-export const changedByHand = ({ subject }: ConfigNode): Finding => {
-  const message = `Someone else edited corosync.conf on ${subject} during this change. Umpire does not overwrite the edit, so a retry fails until it is reverted. To keep it, give this job up, then reconcile the cluster.`;
-  return error('config_changed', subject, message);
-};
+export const changedByHand = ({ subject }: ConfigNode): Finding => error('config_changed', subject);
 
 /** An option of every job that changes corosync.conf. */
 export const restoreAfterSeconds = z

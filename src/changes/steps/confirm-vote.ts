@@ -51,12 +51,12 @@ export class ConfirmVote implements Step<Input> {
 }
 
 const notConfirmed = (subject: string, state: string, findings: readonly Finding[]): Finding =>
-  error(
-    'vote_not_confirmed',
-    subject,
-    `The vote of "${subject}" is "${state}", not "ok": ${findings
+  error('vote_not_confirmed', subject, {
+    reason: 'not-ok',
+    state,
+    codes: findings.map(({ code }) => code),
+    detail: findings
       .slice(0, 3)
-      .map((finding) => finding.message)
-      .join(' ')}`,
-    { state, codes: findings.map((finding) => finding.code) },
-  );
+      .map(({ message }) => message)
+      .join(' '),
+  });

@@ -47,7 +47,5 @@ export class DeleteOldDatabases implements Step<Input, PassedOn> {
   }
 }
 
-const kept = (subject: string, cause: Finding): Finding => {
-  const message = `The old NSS database on ${subject} and its key could not be deleted. The next rotation will try again. ${cause.message}`;
-  return warning('old_database_kept', subject, message, { cause: cause.code });
-};
+const kept = (subject: string, cause: Finding): Finding =>
+  warning('old_database_kept', subject, { cause: cause.code, detail: cause.message });

@@ -127,9 +127,8 @@ const wordsOf = (trial: Trial | null): string =>
   trial === null || trial.verdict === 'accepted' ? '' : trial.verdict === 'refused' ? trial.alert : trial.why;
 
 const notProven = (subject: string, control: Trial | null, trial: Trial) =>
-  warning(
-    'refusal_not_proven',
-    subject,
-    `The arbiter’s database no longer trusts the certificate of ${subject}, but a test could not confirm that qnetd refuses it. Result before: ${control?.verdict ?? 'not tried'}; after: ${trial.verdict}. ${wordsOf(trial) || wordsOf(control)}`.trim(),
-    { before: control?.verdict ?? 'not tried', after: trial.verdict },
-  );
+  warning('refusal_not_proven', subject, {
+    before: control?.verdict ?? 'not tried',
+    after: trial.verdict,
+    detail: wordsOf(trial) || wordsOf(control),
+  });

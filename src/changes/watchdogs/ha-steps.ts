@@ -56,7 +56,6 @@ export class ArmHa implements Step<Input> {
 
   /** An undo of the job would only keep HA disarmed for longer. */
   ifItFails({ subject, message }: Finding): Finding {
-    const advice = 'The nodes will try again by themselves. To arm HA now, run "ha-manager crm-command arm-ha".';
-    return warning('ha_not_armed', subject, `${message} ${advice}`);
+    return warning('ha_not_armed', subject, { detail: message });
   }
 }

@@ -71,25 +71,21 @@ const othersVerdict = ({ name, probe: { qnetds, mainPids } }: ArbiterSeen): Verd
 export const ARBITER_CHECKS: readonly Check<ArbiterSeen>[] = [
   {
     code: 'no_customer_key',
-    title: 'No customer’s key can log in to the arbiter',
     // An attacker who takes over one node would otherwise control the arbiter of all customers.
     check: keysVerdict,
   },
   {
     code: 'no_other_qnetd',
-    title: 'No other qnetd runs on the arbiter',
     // The one that Debian starts when its package is installed serves any client without TLS.
     check: othersVerdict,
   },
   {
     code: 'qnetd_version',
-    title: 'corosync-qnetd is 3.0.1 or newer',
     // Older versions were never tested with this service.
     check: ({ name, probe }) => versionVerdict(name, 'corosync-qnetd', probe.packages.get('corosync-qnetd')),
   },
   {
     code: 'clock_right',
-    title: 'The clock is right',
     // TLS checks the validity of certificates by the host’s own clock.
     check: ({ name, probe }) => clockVerdict(name, probe.clockOffsetMs),
   },

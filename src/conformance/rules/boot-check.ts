@@ -47,14 +47,12 @@ interface Probed {
 
 export const QNETD_STARTS_AT_BOOT: Check<{ facts: Probed; place: { unit: string }; repair: Action }> = {
   code: 'qnetd_starts_at_boot',
-  title: 'qnetd would start after a reboot',
   check: ({ facts, place: { unit }, repair }) =>
     bootVerdict(facts.bootObstacles, { unit, packageName: 'corosync-qnetd', repair }),
 };
 
 export const DEVICE_STARTS_AT_BOOT: Check<{ probe: Probed; repair: Action }> = {
   code: 'device_starts_at_boot',
-  title: 'The device would start after a reboot',
   check: ({ probe, repair }) =>
     bootVerdict(probe.bootObstacles, { unit: 'corosync-qdevice.service', packageName: 'corosync-qdevice', repair }),
 };

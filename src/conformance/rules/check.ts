@@ -1,6 +1,7 @@
 import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
+import { CONFORMANCE, type CheckCode } from '../../kernel/findings/conformance.ts';
 import type { Fix } from './fixes.ts';
 
 /** `unknown`: the host could not be read, or its output was not understood. That never counts as `met` (invariant 21). */
@@ -25,9 +26,8 @@ export const metIf = (holds: boolean, fix: Fix, evidence: Evidence): Verdict =>
 
 /** A rule that hosts must meet. */
 export interface Check<Seen> {
-  /** Stable. Describes what is true if the check is met. */
-  readonly code: FindingCode;
-  readonly title: string;
+  /** Its title is in the catalogue. */
+  readonly code: CheckCode;
   readonly check: (seen: Seen) => Verdict;
 }
 
@@ -57,7 +57,8 @@ export const runChecks = <Seen>(
   subject: string,
   probed: Probed<Seen>,
 ): readonly CheckedNow[] =>
-  checks.map(({ code, title, check }) => {
+  checks.map(({ code, check }) => {
+    const { title } = CONFORMANCE[code];
     const verdict = 'seen' in probed ? check(probed.seen) : unreached(probed.unreachable);
     const mend = verdict.result === 'failed' ? clipped(verdict.mend, MAX_FIX_LENGTH) : null;
     const action = verdict.result === 'failed' ? (verdict.action ?? null) : null;

@@ -1,8 +1,5 @@
-import {
-  explainTranslation,
-  type ConnectingNode,
-  type PortFirewall,
-} from '../../votes/firewall/rules/port-firewall.ts';
+import { describeTranslation } from '../../kernel/findings/closed-ports.ts';
+import { findTranslation, type ConnectingNode, type PortFirewall } from '../../votes/firewall/rules/port-firewall.ts';
 import { failed, met, type Verdict } from './check.ts';
 
 /** The firewall of a qnetd's port, if it has one, and the nodes of its onboarded clusters. */
@@ -11,7 +8,9 @@ export interface FirewallSeen extends PortFirewall {
 }
 
 export const fixedAddressesVerdict = (firewall: FirewallSeen): Verdict => {
-  const risk = explainTranslation(firewall, firewall.nodes);
+  const translation = findTranslation(firewall, firewall.nodes);
   const { port, admit } = firewall;
-  return risk ? failed(risk.message, { port, admit, translated: risk.addresses }) : met({ port, admit });
+  return translation
+    ? failed(describeTranslation(translation), { port, admit, translated: translation.addresses })
+    : met({ port, admit });
 };

@@ -156,13 +156,11 @@ const steadyVerdict = (seen: InstanceSeen): Verdict => {
 const FIREWALL_CHECKS: readonly Check<InstanceSeen>[] = [
   {
     code: 'port_open_to_nodes_only',
-    title: 'Only the nodes can reach the port',
     // Other hosts can then neither flood qnetd nor exploit a flaw in it.
     check: reachVerdict,
   },
   {
     code: 'firewall_addresses_fixed',
-    title: 'The firewall depends on no outside address that may change',
     // Many lines get a new address every night, and the nodes behind them would lose their vote for good.
     check: ({ firewall }) => fixedAddressesVerdict(firewall),
   },
@@ -172,69 +170,58 @@ const FIREWALL_CHECKS: readonly Check<InstanceSeen>[] = [
 export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
   {
     code: 'tls_demanded',
-    title: 'The running qnetd refuses clients without TLS',
     // By default, qnetd gives its vote to any client. The running process is checked, because it may be older than its configuration file.
     check: tlsVerdict,
   },
   {
     code: 'client_certificates_demanded',
-    title: 'qnetd requires a certificate from each client',
     // Without one, the connection is encrypted, but any client can claim to be any cluster.
     check: clientCertificateVerdict,
   },
   {
     code: 'process_unprivileged',
-    title: 'qnetd runs without privileges',
     // It processes data from unauthenticated clients, so an attacker who takes it over must not gain any privileges.
     check: privilegeVerdict,
   },
   {
     code: 'trust_restorable',
-    title: 'qnetd accepts a certificate again after its trust is restored',
     // Since NSS 3.102, qnetd keeps refusing a certificate that was distrusted once, unless it was started with NSS_DISABLE_PKIX_VERIFY.
     // Nodes would then have no vote after an off-boarding or revocation is undone.
     check: trustVerdict,
   },
   {
     code: 'clients_verified',
-    title: 'Each connected client has authenticated with a certificate',
     // Existing connections stay open when stricter options are set.
     check: verifiedVerdict,
   },
   {
     code: 'clients_known',
-    title: 'Each connected client is a registered node and uses its own address',
     // A client that poses as a node can take the vote of its cluster.
     check: knownVerdict,
   },
   {
     code: 'database_ours',
-    title: 'qnetd’s NSS database contains no foreign certificates',
     // qnetd accepts every certificate signed by a CA in this database.
     check: ({ database }) => noForeign(database),
   },
   {
     code: 'no_stock_certificate',
-    title: 'qnetd’s NSS database contains no certificates from the vendor’s tools',
     // They are valid for a hundred years, the key of their CA is stored next to them, and this service cannot revoke them.
     check: ({ database }) => noStock(database),
   },
   {
     code: 'server_certificate_valid',
-    title: 'qnetd’s own certificate was issued by Umpire and is valid',
     // qdevice accepts an expired server certificate and only logs a warning.
     check: ({ database, rotation, now }) => ownCertificate(database, Nickname.qnetdCert, byRunning(rotation), now),
   },
   ...FIREWALL_CHECKS,
   {
     code: 'room_left',
-    title: 'qnetd has room for more nodes',
     // A full one cannot take back a node that reconnects.
     check: roomVerdict,
   },
   {
     code: 'runs_steadily',
-    title: 'qnetd does not keep crashing',
     // Each restart costs its clusters their vote for seconds, which may be too short for any other alert.
     check: steadyVerdict,
   },

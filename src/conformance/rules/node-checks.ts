@@ -3,6 +3,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import { arbiterAmong } from '../../corosync/facts/guests.ts';
 import { pveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { Nickname } from '../../corosync/qnetd/nss.ts';
+import { describeGuestArbiter } from '../../kernel/findings/qnetd-obstacles.ts';
 import { deviceFor } from '../../votes/rules/arithmetic.ts';
 import { plainAddress } from '../../votes/rules/addresses.ts';
 import { sbdTimeouts } from '../../corosync/sbd/outlasts-device.ts';
@@ -106,8 +107,8 @@ const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): Verd
 
 const isNotTheArbiter = ({ address, probe, arbiter, instance }: NodeSeen): Verdict => {
   if ('unreachable' in arbiter) return unreached(arbiter.unreachable);
-  const inside = arbiterAmong(probe.guests ?? [], arbiter.hardwareIds);
-  if (inside) return failed(inside.message, { guest: inside.guest });
+  const guest = arbiterAmong(probe.guests ?? [], arbiter.hardwareIds);
+  if (guest !== null) return failed(describeGuestArbiter(guest), { guest });
   if (arbiter.machineId === null || probe.machineId === null || probe.addresses.length === 0)
     return unknown({ why: 'the machine id or the addresses of the node or the arbiter could not be read' });
   const own = new Set([instance.host, ...arbiter.addresses].map(plainAddress));
@@ -138,68 +139,57 @@ const sbdOutlasts = ({ address, probe: { config, sbd } }: NodeSeen): Verdict => 
 export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
   {
     code: 'tls_in_config',
-    title: 'corosync.conf requires TLS for the device',
     // With any other value, the device continues without TLS if qnetd does not offer it.
     check: tlsInFile,
   },
   {
     code: 'tls_in_corosync',
-    title: 'The running corosync requires TLS for the device',
     // The file may have been changed without a reload.
     check: tlsRunning,
   },
   {
     code: 'device_points_at_instance',
-    title: 'The device uses the cluster’s own qnetd',
     // This service does not watch the vote of any other qnetd.
     check: pointsAtInstance,
   },
   {
     code: 'client_certificate_valid',
-    title: 'The node’s certificate was issued by Umpire and is valid',
     // qnetd only notices an invalid certificate at the next connection.
     check: ({ database, rotation, now }) => ownCertificate(database, Nickname.clusterCert, byRunning(rotation), now),
   },
   {
     code: 'key_file_private',
-    title: 'Only owner and group can read the private key',
     // With the key, any machine can pose as the node.
     check: keyIsPrivate,
   },
   {
     code: 'no_foreign_ca',
-    title: 'The node’s NSS database contains no other CA',
     // The owner of such a CA could pose as the arbiter.
     check: ({ database }) => noForeignCa(database),
   },
   DEVICE_STARTS_AT_BOOT,
   {
     code: 'device_as_counted',
-    title: 'Algorithm and votes of the device match the number of nodes',
     // A device with other values is worse than none.
     check: isAsCounted,
   },
   {
     code: 'qdevice_version',
-    title: 'corosync-qdevice is 3.0.1 or newer',
     // Older versions were never tested with this service.
     check: ({ address, probe }) => versionVerdict(address, 'corosync-qdevice', probe.packages.get('corosync-qdevice')),
   },
   {
     code: 'clock_right',
-    title: 'The clock is right',
     // TLS checks the validity of certificates by the host’s own clock.
     check: ({ address, probe }) => clockVerdict(address, probe.clockOffsetMs),
   },
   {
     code: 'arbiter_apart',
-    title: 'The arbiter is neither a node nor a guest of the cluster',
     // Otherwise both fail together.
     check: isNotTheArbiter,
   },
   {
     code: 'sbd_outlasts_device',
-    title: 'sbd’s watchdog timeout is not shorter than the device’s sync_timeout',
     // Otherwise sbd does not trust a quorum that includes the device, and resets the node.
     check: sbdOutlasts,
   },
@@ -219,7 +209,6 @@ const UPGRADE =
 export const CLUSTER_CHECKS: readonly Check<ClusterSeen>[] = [
   {
     code: 'qdevice_versions_alike',
-    title: 'All nodes have the same version of corosync-qdevice',
     // Different versions may behave differently in a failure.
     check: ({ versions, unreachable }) => {
       const listed = [...versions].map(([address, version]) => `${address} ${version ?? 'unknown'}`);

@@ -15,7 +15,6 @@ export interface OldHostsSeen {
 
 export const OLD_HOST_CHECK: Check<OldHostsSeen> = {
   code: 'old_hosts_harmless',
-  title: 'No former host with the same address could vote again',
   check: ({ certificates, clusters, rollover, now }) => {
     const [first] = certificates.toSorted((one, other) => one.notAfter - other.notAfter);
     // After a rollover, the old host refuses the nodes.

@@ -9,12 +9,10 @@ const verdictOf = ({ at, jobId, finding }: TestResult): Verdict =>
 export const TEST_CHECKS: Readonly<Record<TestKind, Check<TestResult>>> = {
   'prove-arbiter': {
     code: 'split_decided',
-    title: 'qnetd has voted for exactly one half of a split stand-in cluster',
     check: verdictOf,
   },
   'sync-standby': {
     code: 'standby_ready',
-    title: 'The standby can take over this instance',
     check: verdictOf,
   },
 };

@@ -32,14 +32,8 @@ export const guestsOf = (sections: Sections): readonly Guest[] | null => {
   }));
 };
 
-/** The guest that has a MAC address or the UUID of the arbiter, and what to do about it; null if there is none. */
-export const arbiterAmong = (
-  guests: readonly Guest[],
-  arbiterIds: readonly string[],
-): { readonly guest: string; readonly message: string } | null => {
+/** The name of the guest that has a MAC address or the UUID of the arbiter; null if there is none. */
+export const arbiterAmong = (guests: readonly Guest[], arbiterIds: readonly string[]): string | null => {
   const own = new Set(arbiterIds);
-  const guest = guests.find(({ hardwareIds }) => hardwareIds.some((id) => own.has(id)))?.name;
-  if (guest === undefined) return null;
-  const message = `The arbiter has the MAC address or UUID of ${guest}, a guest of this cluster, so it fails together with that node. Run "umpire move" with --to and an arbiter outside the cluster. If that guest is only an old copy of the arbiter, delete it or give it new MAC addresses and a new UUID.`;
-  return { guest, message };
+  return guests.find(({ hardwareIds }) => hardwareIds.some((id) => own.has(id)))?.name ?? null;
 };

@@ -4,9 +4,4 @@ import { section, type Sections } from './sections.ts';
 /** Whether the node runs Proxmox VE, and its cluster file system is not there (proxmox.sh). */
 export const isPveClusterStopped = (sections: Sections): boolean => section(sections, 'pveStopped').exitCode === 0;
 
-export const pveClusterStopped = (address: string): Finding =>
-  error(
-    'pve_cluster_stopped',
-    address,
-    `pve-cluster is not running on ${address}, so /etc/pve is empty. Run "systemctl start pve-cluster" there.`,
-  );
+export const pveClusterStopped = (address: string): Finding => error('pve_cluster_stopped', address);

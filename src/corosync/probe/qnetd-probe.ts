@@ -77,7 +77,9 @@ const converse = async (socket: Socket): Promise<Result<QnetdProbe>> => {
   if (reply.value.tls === 'off') return succeed({ ...reply.value, certificate: null });
   socket.write(startTlsMessage(2));
   const certificate = await fetchCertificate(socket);
-  return certificate ? succeed({ ...reply.value, certificate }) : fail(tlsFailed('qnetd sent no certificate.'));
+  return certificate
+    ? succeed({ ...reply.value, certificate })
+    : fail(error('qnetd_tls_failed', 'qnetd', { reason: 'no-certificate' }));
 };
 
 /** Does not verify the certificate; the caller does. */
@@ -99,8 +101,6 @@ const timedOut = ({ host, port }: ProbeTarget, deadlineMs: number): Finding =>
     deadlineMs,
   });
 
-const tlsFailed = (why: string): Finding => error('qnetd_tls_failed', 'qnetd', `The TLS handshake failed. ${why}`);
-
 const transportFailure = (thrown: unknown, { host, port }: ProbeTarget): Finding => {
   const cause = codeOf(thrown);
   if (cause === 'ECONNREFUSED') {
@@ -112,7 +112,7 @@ const transportFailure = (thrown: unknown, { host, port }: ProbeTarget): Finding
     return error('qnetd_closed', host, { port });
   }
   return cause.startsWith('ERR_SSL') || cause.startsWith('ERR_TLS')
-    ? tlsFailed(`OpenSSL reports ${cause}.`)
+    ? error('qnetd_tls_failed', 'qnetd', { reason: 'openssl', detail: cause })
     : error('qnetd_unreachable', host, {
         port,
         cause,

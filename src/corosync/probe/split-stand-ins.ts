@@ -34,10 +34,7 @@ const WHOLE: Ring = { number: 1, nodeIds: [1, 2] };
  */
 export const splitStandIns = (target: ProbeTarget, cluster: StandInCluster): Promise<Result<number>> =>
   talkTo(target, { deadlineMs: DEADLINE_MS }, async (connect) => {
-    const failed = (what: string) => {
-      const message = `qnetd on port ${target.port} ${what}. Check its journal, and run a prove-arbiter job once it is fixed.`;
-      return fail(error('proof_failed', target.host, message));
-    };
+    const failed = (what: string) => fail(error('proof_failed', target.host, { port: target.port, detail: what }));
     try {
       const devices = await Promise.all(WHOLE.nodeIds.map((nodeId) => StandIn.join(connect(), cluster, nodeId)));
       const together = await Promise.all(devices.map((device) => device.voteIn(WHOLE)));

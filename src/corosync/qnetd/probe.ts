@@ -87,8 +87,7 @@ const parseMessage = (received: Uint8Array, sequenceNumber: number): Result<Mess
   return succeed({ type, options });
 };
 
-const notQnetd = (why: string) =>
-  fail(error('not_qnetd', 'qnetd', `The program on this port is not qnetd: ${why}. Check the address and the port.`));
+const notQnetd = (why: string) => fail(error('not_qnetd', 'qnetd', { detail: why }));
 
 const serverError = (read: Message) =>
   fail(

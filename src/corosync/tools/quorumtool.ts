@@ -1,3 +1,4 @@
+import type { KnownCause } from '../../kernel/findings/tool-failures.ts';
 import type { NodeId } from '../../kernel/names.ts';
 import { refuseWhole, type LineReader } from './line-reader.ts';
 import { decimalRingId, oneOf, positiveInt, printableText, ringId, yesOrNo, type Printed } from './printed-values.ts';
@@ -123,13 +124,10 @@ export const readQuorumStatus = (lines: LineReader, exitCode: number): QuorumSta
 export const corosyncIsDown = ({ exitCode, stderr }: ToolOutput): boolean =>
   exitCode === 1 && stderr.split('\n').some((line) => CANNOT_CONNECT.includes(line));
 
-const causeOf = ({ stdout, stderr }: ToolOutput): string | null => {
+const causeOf = ({ stdout, stderr }: ToolOutput): KnownCause | null => {
   // Up to 2.3, the ring id is a bare number.
-  if (/^Ring ID: {10}\d+\n/m.test(stdout) && stdout.includes('corosync_votequorum'))
-    return 'corosync on this node is older than 2.4, so it cannot have a quorum device. Upgrade corosync.';
-  return stdout === '' && stderr.includes('CS_ERR_BAD_HANDLE')
-    ? 'corosync on this node was started without a quorum provider, so it counts no votes. Set quorum.provider to corosync_votequorum and restart corosync; a reload is not enough.'
-    : null;
+  if (/^Ring ID: {10}\d+\n/m.test(stdout) && stdout.includes('corosync_votequorum')) return 'corosync-too-old';
+  return stdout === '' && stderr.includes('CS_ERR_BAD_HANDLE') ? 'no-quorum-provider' : null;
 };
 
 /**

@@ -1,9 +1,9 @@
-import { error, type Finding, type Params } from '../../kernel/finding.ts';
-import type { FindingCode } from '../../kernel/findings/catalogue.ts';
+import { error, type Finding } from '../../kernel/finding.ts';
+import type { KnownCause } from '../../kernel/findings/tool-failures.ts';
 import { excerpt } from './escaped-text.ts';
 import { LineReader, Unreadable } from './line-reader.ts';
 import { wasKilled, type Tool } from './tool.ts';
-import { type ToolOutput } from '../../kernel/tool-output.ts';
+import type { ToolOutput } from '../../kernel/tool-output.ts';
 
 /** The longest output that is parsed. */
 export interface OutputLimit {
@@ -22,11 +22,11 @@ interface StrictTool<T> {
   /** The name of the daemon, for messages. */
   readonly daemon: string;
   /** The code of the finding for a hanging daemon. */
-  readonly hungCode: FindingCode;
+  readonly hungCode: `${'corosync' | 'qdevice' | 'qnetd'}_hung`;
   /** True only if the tool explicitly reports that the daemon does not run. */
   saysDown(output: ToolOutput): boolean;
   /** Explains an output that cannot be parsed, if its cause is a known one. */
-  causeOf?(output: ToolOutput): string | null;
+  causeOf?(output: ToolOutput): KnownCause | null;
   /** The exit codes of a valid output. */
   readonly exitCodes: readonly number[];
   /** `MOST` when left out. */
@@ -43,7 +43,7 @@ export const strictTool = <T>(tool: StrictTool<T>): Tool<T> => ({
   command: tool.command,
   parse: (output, subject) => {
     if (tool.saysDown(output)) return { kind: 'down', finding: down(tool, output, subject) };
-    if (wasKilled(output)) return { kind: 'unknown', finding: hung(tool, subject) };
+    if (wasKilled(output)) return { kind: 'unknown', finding: error(tool.hungCode, subject, { detail: tool }) };
     try {
       return { kind: 'known', value: readAll(tool, output) };
     } catch (fault) {
@@ -69,35 +69,19 @@ const readAll = <T>(tool: StrictTool<T>, { exitCode, stdout }: ToolOutput): T =>
 
 const firstLine = (text: string): string => excerpt(text.slice(0, 1000).trim().split('\n', 1)[0] ?? '');
 
-const down = <T>(tool: StrictTool<T>, output: ToolOutput, subject: string): Finding =>
-  error(
-    `${tool.code}_down`,
-    subject,
-    `${tool.command[0]} cannot connect to ${tool.daemon}. Check whether its unit is running, whether the SSH user has permission to query it, and what its journal contains.`,
-    { exitCode: output.exitCode, stderr: firstLine(output.stderr) },
-  );
-
-const hung = <T>(tool: StrictTool<T>, subject: string): Finding =>
-  error(
-    tool.hungCode,
-    subject,
-    `${tool.daemon} hangs: it did not answer ${tool.command[0]} in time. Check its journal, and whether the machine is out of memory or disk space.`,
-  );
+const down = <T>(tool: StrictTool<T>, { exitCode, stderr }: ToolOutput, subject: string): Finding =>
+  error(`${tool.code}_down`, subject, { exitCode, stderr: firstLine(stderr), detail: tool });
 
 const unreadable = <T>(tool: StrictTool<T>, output: ToolOutput, fault: Unreadable, subject: string): Finding => {
-  const where = fault.lineNumber === null ? '' : ` in line ${fault.lineNumber}`;
-  const seen = fault.seen === null ? '' : ` but saw "${fault.seen}"`;
   const stderr = firstLine(output.stderr);
-  const params: Params = {
+  const reason = tool.causeOf?.(output);
+  return error(`${tool.code}_unreadable`, subject, {
     exitCode: output.exitCode,
     expected: fault.expected,
     ...(fault.lineNumber === null ? {} : { line: fault.lineNumber }),
     ...(fault.seen === null ? {} : { seen: fault.seen }),
     ...(stderr === '' ? {} : { stderr }),
-  };
-  const message =
-    `The output of "${tool.command.join(' ')}" could not be parsed: expected ${fault.expected}${where}${seen}.` +
-    (stderr === '' ? '' : ` It printed this error: "${stderr}".`) +
-    ' The output is ignored. Check the version and the state of the program.';
-  return error(`${tool.code}_unreadable`, subject, tool.causeOf?.(output) ?? message, params);
+    ...(reason ? { reason } : {}),
+    detail: tool,
+  });
 };

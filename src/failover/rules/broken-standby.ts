@@ -24,10 +24,8 @@ export const brokenStandby = ({ arbiter, standby, instances, tests, ignore }: St
     .flatMap(({ id, customerId, port }) => {
       const test = tests.find(({ instanceId, kind }) => instanceId === id && kind === 'sync-standby');
       if (!test?.finding || !isAboutStandby(test, standby.id) || NOT_TESTED.includes(test.finding.code)) return [];
-      const problem = `The standby "${standby.name}" failed its last test on port ${port}: ${test.finding.message}`;
-      const params = { port, cause: test.finding.code, jobId: test.jobId ?? '' };
-      if (ignore) return [warning('standby_test_failed', standby.name, problem, params)];
-      const advice = `Repair that, and run "umpire test-standby ${qnetdArguments(arbiter, customerId)}", which does not need the arbiter. To promote it as it is, choose to ignore the failed tests.`;
-      return [error('standby_test_failed', standby.name, `${problem} ${advice}`, params)];
+      const params = { port, cause: test.finding.code, jobId: test.jobId ?? '', detail: test.finding.message };
+      if (ignore) return [warning('standby_test_failed', standby.name, params)];
+      return [error('standby_test_failed', standby.name, { ...params, qnetd: qnetdArguments(arbiter, customerId) })];
     })
     .slice(0, MAX_FINDINGS);

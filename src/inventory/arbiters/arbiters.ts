@@ -164,5 +164,5 @@ const explainTakenName =
   (name: string) =>
   (thrown: unknown): never => {
     if (!isUniqueViolation(thrown)) throw thrown;
-    throw conflict('name_taken', `An arbiter named "${name}" already exists.`);
+    throw conflict('name_taken', { name });
   };

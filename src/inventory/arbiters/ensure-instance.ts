@@ -69,7 +69,4 @@ export class EnsureInstance {
 export const isStandby = (name: string) => conflict('arbiter_is_standby', { name });
 
 const noPortLeft = (arbiter: string, [first, last]: readonly [number, number]) =>
-  conflict(
-    'no_port_left',
-    `All ports from ${first} to ${last} on "${arbiter}" are in use. Extend UMPIRE_QNETD_PORTS, or use another arbiter.`,
-  );
+  conflict('no_port_left', { arbiter, first, last });

@@ -150,6 +150,5 @@ const explainTakenName =
   (name: string) =>
   (thrown: unknown): never => {
     if (!isUniqueViolation(thrown)) throw thrown;
-    const message = `A cluster named "${name}" (ignoring upper and lower case) already uses this arbiter, and qnetd would treat both as one cluster. Rename one, or use another arbiter.`;
-    throw conflict('name_taken', message, [error('name_taken', 'name', message)]);
+    throw conflict(error('name_taken', 'name', { reason: 'registered', name }));
   };

@@ -95,7 +95,6 @@ const ask = async <Host extends Claimant>(
 };
 
 const notTested = (address: string, stderr: string): Finding => {
-  const reason = stderr.trim().split('\n')[0]?.slice(0, 200) ?? '';
-  const message = `${address} cannot test whether it is in one cluster with the other nodes (${reason}). It needs the package perl-base, and root must be allowed to open raw sockets.`;
-  return error('membership_not_tested', address, message);
+  const detail = stderr.trim().split('\n')[0]?.slice(0, 200) ?? '';
+  return error('membership_not_tested', address, { reason: 'cannot-run', detail });
 };

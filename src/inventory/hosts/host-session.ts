@@ -1,7 +1,5 @@
-import { error, type Finding } from '../../kernel/finding.ts';
+import { error, scriptError, type Finding } from '../../kernel/finding.ts';
 import { readSections, type Sections } from '../../corosync/facts/sections.ts';
-import { isFindingCode } from '../../kernel/findings/catalogue.ts';
-import { fromScript } from '../../kernel/findings/sentences.ts';
 import { randomNonceText } from '../../platform/crypto/random.ts';
 import type { HostConnections } from '../../platform/ssh/host-connections.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
@@ -105,16 +103,18 @@ export class HostSession {
 
   private unexpectedExit({ exitCode, stderr }: FinishedCommand, script: Script): Finding {
     const lastLine = stderr.trim().split('\n').at(-1)?.slice(0, 300) ?? '';
-    return error('command_failed', this.subject, `${script.name} ended with exit code ${exitCode}: ${lastLine}`, {
+    return error('command_failed', this.subject, {
+      reason: 'exit-code',
       script: script.name,
       exitCode,
+      detail: lastLine,
     });
   }
 }
 
 const refusalOf = ({ exitCode, stderr }: FinishedCommand, subject: string): Finding | null => {
-  const [, code = '', detail = ''] = (exitCode === REFUSED && REFUSAL.exec(stderr)) || [];
-  return isFindingCode(code) ? error(code, subject, fromScript(subject, { detail })) : null;
+  const [, code = '', said = ''] = (exitCode === REFUSED && REFUSAL.exec(stderr)) || [];
+  return scriptError(code, subject, said);
 };
 
 /** The finding of work on a host that failed. Anything else is thrown again. */

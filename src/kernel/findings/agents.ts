@@ -1,5 +1,5 @@
 import { each, type Declarations } from './declaration.ts';
-import { fromScript } from './sentences.ts';
+import { quoteScript } from './sentences.ts';
 
 export const AGENTS = {
   invalid_report_target: {
@@ -25,20 +25,20 @@ export const AGENTS = {
     remedy: 'Remove the agents first. A new agent gets new tokens.',
   },
   curl_missing: {
-    message: fromScript,
+    script: quoteScript,
     remedy: 'curl was there when the job was planned, and is now missing. Try again.',
   },
   agent_not_written: {
-    message: fromScript,
+    script: quoteScript,
     remedy:
       "The agent's files could not be written on that node: check free space and mounts. Nothing of it remains there.",
   },
   agent_not_started: {
-    message: fromScript,
+    script: quoteScript,
     remedy: '`systemctl status umpire-agent` while it is tried, or `journalctl -u umpire-agent` after.',
   },
   agent_not_heard: {
-    message: fromScript,
+    script: quoteScript,
     remedy:
       'The service received no report from that node. The message has what curl said there: `(6)` the name does not resolve, `(7)` or `(28)` no connection, `(60)` the node does not trust the certificate, 404 or 502 a proxy.',
   },
@@ -49,7 +49,7 @@ export const AGENTS = {
       "Something other than this service answered the node's report. Check where its address for reports leads from that node.",
   },
   ...each(['agent_not_stopped', 'agent_not_removed'], {
-    message: fromScript,
+    script: quoteScript,
     remedy: '`systemctl status umpire-agent`, `mount` on that node; then remove the agents again.',
   }),
   agent_left_behind: {

@@ -1,5 +1,9 @@
 import { SECOND_MS } from '../time.ts';
+import { portClosed } from './closed-ports.ts';
 import { type Declarations } from './declaration.ts';
+import { arbiterInUse, arbiterNotPrepared, describeGuestArbiter, instanceInUse, nameTaken } from './qnetd-obstacles.ts';
+import { messageByReason, quoteScript, type Caused, type Detail } from './sentences.ts';
+import { describeDaemonHung, type FromTool } from './tool-failures.ts';
 
 const REQUIRE_TLS = {
   remedy:
@@ -13,12 +17,18 @@ const REMOVE_BEFORE_ERASURE = {
 };
 
 export const ARBITER = {
-  arbiter_not_prepared: { remedy: 'Run `umpire prepare` first.' },
+  arbiter_not_prepared: {
+    message: arbiterNotPrepared,
+    refusal: ({ name }: { name: string }) =>
+      `"${name}" is not prepared, so it has no CA to replace. Prepare the arbiter first.`,
+    remedy: 'Run `umpire prepare` first.',
+  },
   already_prepared: {
     message: (subject: string) => `"${subject}" is already prepared, so there is nothing to do.`,
     remedy: 'Nothing to do: it has a certificate from Umpire and demands TLS.',
   },
   arbiter_is_a_guest: {
+    message: (_subject: string, { guest }: { guest: string }) => describeGuestArbiter(guest),
     remedy:
       'The arbiter is a guest of the cluster. Use an arbiter outside it. If that guest is only an old copy, delete it or change its MAC addresses and UUID.',
     see: ['onboarding.md#an-arbiter-inside-its-cluster'],
@@ -31,6 +41,7 @@ export const ARBITER = {
     remedy: 'The arbiter runs corosync, or is a node of this cluster. Use a separate host.',
   },
   arbiter_in_use: {
+    message: arbiterInUse,
     remedy:
       "Its qnetd has clients with certificates of another CA, and preparing it would lock them out. Prepare a qnetd for each customer instead (`umpire prepare --customer`), and adopt their clusters with `umpire reconcile --option to=own`. If it is a customer's qnetd already, it belongs to another installation: use other ports. If it is this installation's, the records are out of date: `umpire api POST restore`.",
     see: ['backups.md#if-the-key-file-is-lost'],
@@ -65,6 +76,8 @@ export const ARBITER = {
       "Another certificate answers on qnetd's port than the one that was installed. `ss -ltnp` on the arbiter shows what listens there.",
   },
   name_taken: {
+    message: nameTaken,
+    refusal: ({ name }: { name: string }) => `An arbiter named "${name}" already exists.`,
     remedy:
       'This name, in any letter case, is already used on this arbiter. Rename one cluster, or use another arbiter. For an arbiter: choose another name.',
   },
@@ -77,20 +90,33 @@ export const ARBITER = {
       'qnetd crashed or was restarted a moment ago. See `journalctl -u corosync-qnetd -t corosync-qnetd`, and try again after it has run for a minute.',
   },
   qnetd_hung: {
+    script: quoteScript,
+    message: (subject: string, { detail }: Partial<FromTool> = {}) =>
+      detail
+        ? describeDaemonHung(detail)
+        : `qnetd on "${subject}" runs but does not answer. Check its journal. Restart it only while all nodes of all its clusters are online (see "umpire restart-safe").`,
     remedy:
       'qnetd runs but does not answer. See its journal. A restart takes the vote from every cluster for seconds, so check first.',
     see: ['risk.md#may-qnetd-be-stopped'],
   },
   qnetd_in_use: {
+    script: quoteScript,
     remedy:
       'Clients connected in the meantime, or qnetd does not say whether it has any. So it was not restarted, and the job was undone. `corosync-qnetd-tool -l` shows who they are.',
   },
   options_not_written: {
+    script: quoteScript,
     remedy:
       '`/etc/default/corosync-qnetd` could not be saved or written, and is unchanged. Usually the disk is full: free some space, then try again.',
   },
-  qnetd_not_started: { remedy: 'See `journalctl -t corosync-qnetd` on the arbiter. The reason is only in syslog.' },
-  qnetd_privileged: { remedy: "qnetd runs as root. Restore Debian's unit, which has `User=coroqnetd`." },
+  qnetd_not_started: {
+    script: quoteScript,
+    remedy: 'See `journalctl -t corosync-qnetd` on the arbiter. The reason is only in syslog.',
+  },
+  qnetd_privileged: {
+    script: quoteScript,
+    remedy: "qnetd runs as root. Restore Debian's unit, which has `User=coroqnetd`.",
+  },
   qnetd_timeout: {
     message: (_subject: string, _params: { port: number; deadlineMs: number }) =>
       'qnetd did not answer in time. Check that all firewalls between this service and the arbiter allow the port.',
@@ -118,11 +144,20 @@ export const ARBITER = {
     remedy: 'qnetd refused the test. See its journal and its version; Umpire is tested with 3.0.3.',
   },
   qnetd_tls_failed: {
+    message: messageByReason({
+      'no-certificate': 'The TLS handshake failed. qnetd sent no certificate.',
+      openssl: (_subject, { detail }: Detail) => `The TLS handshake failed. OpenSSL reports ${detail}.`,
+    }),
     remedy:
       'The TLS handshake with qnetd failed. Check what listens on its port (`ss -ltnp`), and its certificate: `certutil -L -d /etc/corosync/qnetd/nssdb`.',
   },
-  not_qnetd: { remedy: "Something else listens on qnetd's port." },
+  not_qnetd: {
+    message: (_subject: string, { detail }: Detail) =>
+      `The program on this port is not qnetd: ${detail}. Check the address and the port.`,
+    remedy: "Something else listens on qnetd's port.",
+  },
   arbiter_port_closed: {
+    message: portClosed,
     remedy:
       "A node cannot connect to the qnetd that the job needs. The message has the port and the reason. If it names Umpire's own firewall, run its command. Otherwise open that port between the nodes and the arbiter: each customer's qnetd has its own. `corosync.conf` was not changed.",
   },
@@ -145,6 +180,8 @@ export const ARBITER = {
       "Nothing to do now. If that host ever comes back, delete qnetd's NSS database there before it is on the network.",
   },
   instance_not_named: {
+    message: (_subject: string, { arbiter }: { kind: string; arbiter: string }) =>
+      `"${arbiter}" has no shared qnetd instance, only one for each customer. Select one with --customer.`,
     remedy: 'This arbiter has a qnetd for each customer. Name one with `--customer`.',
   },
   instance_not_there: {
@@ -155,7 +192,10 @@ export const ARBITER = {
     remedy:
       'Run `umpire prepare --customer` for this customer first. With `--to shared`: this arbiter has no shared qnetd.',
   },
-  name_not_confirmed: { remedy: 'To erase a customer, give its name exactly as `umpire customers` shows it.' },
+  name_not_confirmed: {
+    message: () => 'This is not the name of the customer. Nothing was erased.',
+    remedy: 'To erase a customer, give its name exactly as `umpire customers` shows it.',
+  },
   cluster_still_there: {
     message: (subject: string) =>
       `Off-board the cluster "${subject}", then delete it. If it no longer exists, forget it.`,
@@ -174,14 +214,18 @@ export const ARBITER = {
     ...REMOVE_BEFORE_ERASURE,
   },
   instance_in_use: {
+    message: instanceInUse,
     remedy:
       'Off-board and delete its clusters, or move them. `umpire restart-safe` names the clusters that are connected. If the message names clusters that still depend on the qnetd or its host, run `umpire reconcile` for each.',
   },
   database_not_deleted: {
+    script: quoteScript,
     remedy:
       'The directory still holds a private key. Check whether the file system on that host is read-only, and what is mounted there.',
   },
   instance_kept: {
+    message: (subject: string, { database, detail }: Caused & { database: string }) =>
+      `${database} on ${subject} could not be deleted. It contains the key of a qnetd instance that no longer runs. ${detail}`,
     remedy:
       'The job is done, but the directory still exists. Delete it by hand: it holds the key of a qnetd that no longer runs.',
   },
@@ -189,9 +233,17 @@ export const ARBITER = {
     message: (subject: string) => `"${subject}" is already served by this qnetd instance, so there is nothing to do.`,
     remedy: 'Nothing to do: that qnetd already serves the cluster.',
   },
-  no_port_left: { remedy: 'Widen `UMPIRE_QNETD_PORTS` and restart the service, or use another arbiter.' },
-  unit_not_written: { remedy: "Check the arbiter's disk: `df /etc /var`." },
+  no_port_left: {
+    refusal: ({ arbiter, first, last }: { arbiter: string; first: number; last: number }) =>
+      `All ports from ${first} to ${last} on "${arbiter}" are in use. Extend UMPIRE_QNETD_PORTS, or use another arbiter.`,
+    remedy: 'Widen `UMPIRE_QNETD_PORTS` and restart the service, or use another arbiter.',
+  },
+  unit_not_written: {
+    script: quoteScript,
+    remedy: "Check the arbiter's disk: `df /etc /var`.",
+  },
   qnetd_not_stopped: {
+    script: quoteScript,
     remedy: '`systemctl status` of the unit on the arbiter says why. Try again when it has stopped.',
   },
 } satisfies Declarations;

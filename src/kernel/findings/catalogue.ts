@@ -10,7 +10,7 @@ import { CERTIFICATES } from './certificates.ts';
 import { CHANGED_CLUSTER } from './changed-cluster.ts';
 import { CONFORMANCE } from './conformance.ts';
 import { COROSYNC_CONF } from './corosync-conf.ts';
-import type { Declaration } from './declaration.ts';
+import type { Declaration, Sentences } from './declaration.ts';
 import { FAILOVER } from './failover.ts';
 import { HOSTS } from './hosts.ts';
 import { ISSUING } from './issuing.ts';
@@ -73,14 +73,14 @@ type Declared<Code, Subject = (typeof SUBJECTS)[keyof typeof SUBJECTS]> = Subjec
   ? Subject[Code & keyof Subject]
   : never;
 
-type CodesWith<Sentence extends keyof Declaration> = {
+type CodesWith<Sentence extends keyof Sentences> = {
   [Code in FindingCode]: Declared<Code> extends Record<Sentence, unknown> ? Code : never;
 }[FindingCode];
 
-/** The codes whose sentence as a finding is in the catalogue. */
+/** The codes that the service can raise as a finding. */
 export type WordedCode = CodesWith<'message'>;
 
-/** The codes whose sentence as a refusal is in the catalogue. */
+/** The codes with which a request can be refused without a finding. */
 export type RefusalCode = CodesWith<'refusal'>;
 
 /** What the sentence of a code takes after its subject: its parameters, or nothing. */
@@ -90,16 +90,6 @@ export type ParamsOf<Code extends WordedCode> =
 /** What the sentence of a refusal takes: its values, or nothing. */
 export type ValuesOf<Code extends RefusalCode> =
   Declared<Code> extends { refusal: (...values: infer Values) => string } ? Values : never;
-
-/**
- * A sentence that does not come from the catalogue. There is none for a literal code that is `Worded` there. A variable that can hold
- * several codes may come with any text, so that findings can be passed on.
- */
-export type FreeText<Code, Worded, Whole = Code> = Code extends Worded
-  ? [Whole] extends [Code]
-    ? never
-    : string
-  : string;
 
 const DECLARATIONS: ReadonlyMap<string, Declaration> = new Map(
   Object.values(SUBJECTS).flatMap((subject) => Object.entries<Declaration>(subject)),
@@ -112,6 +102,10 @@ export const messageFor = (code: WordedCode, subject: string, params: object): s
 
 export const refusalFor = (code: RefusalCode, values?: unknown): string =>
   DECLARATIONS.get(code)?.refusal?.(values as never) ?? '';
+
+/** null for a code that no script may refuse with. */
+export const scriptMessageFor = (code: FindingCode, host: string, said: string): string | null =>
+  DECLARATIONS.get(code)?.script?.(host, said) ?? null;
 
 /** What to do about a finding or a refusal. null only for a code that an older version stored. */
 export const remedyFor = (code: string): string | null => {

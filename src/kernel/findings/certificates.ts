@@ -1,6 +1,6 @@
 import { command } from './actions.ts';
 import { each, sharing, type Declarations } from './declaration.ts';
-import { fromScript, type Detail } from './sentences.ts';
+import { quoteScript, type Detail } from './sentences.ts';
 
 const WILL_BE_REFUSED = 'qnetd will refuse it at the next handshake.';
 
@@ -59,12 +59,12 @@ export const CERTIFICATES = {
       'The hosts named still show certificates of this CA. Rotate them; a campaign does that in its phase `clients`.',
   },
   ...each(['ca_not_trusted', 'ca_still_trusted', 'ca_still_there'], {
-    message: fromScript,
+    script: quoteScript,
     remedy:
       "`certutil` failed on that host's live database. The transcript has its output. Is the file system full or read-only?",
   }),
   ca_nickname_taken: {
-    message: fromScript,
+    script: quoteScript,
     remedy: "Somebody added another certificate under this CA's nickname (`certutil -L`). Delete it there, then retry.",
   },
   handshake_failed: {

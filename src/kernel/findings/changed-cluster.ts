@@ -1,7 +1,9 @@
 import { type Declarations } from './declaration.ts';
+import { changePlanned } from './planned-changes.ts';
+import { messageByReason, quoteScript, type Detail } from './sentences.ts';
 
 /** The `config_version` of a node whose corosync has exited, and that of the members. */
-interface Versions {
+export interface Versions {
   readonly own: string;
   readonly members: string;
 }
@@ -36,7 +38,10 @@ interface Rename {
 }
 
 export const CHANGED_CLUSTER = {
-  change_planned: { remedy: ONLY_THE_PLAN },
+  change_planned: {
+    message: changePlanned,
+    remedy: ONLY_THE_PLAN,
+  },
   nothing_to_do: {
     message: (subject: string) => `"${subject}" has the device that it should have, and its records are right.`,
     remedy: ONLY_THE_PLAN,
@@ -59,6 +64,8 @@ export const CHANGED_CLUSTER = {
     remedy: 'The job only brings that node back. Run another one if the vote is not `ok` afterwards.',
   },
   node_cannot_rejoin: {
+    message: (subject: string, params: Versions & Detail) =>
+      `${describeVersionExit(subject, params)} Umpire does not repair that, because ${params.detail}. If the node belongs to this cluster, copy /etc/corosync/corosync.conf to it from a member, and run "systemctl reset-failed; systemctl restart corosync" there.`,
     remedy:
       'Umpire cannot prove that the repair is safe; the message says why. Copy `/etc/corosync/corosync.conf` from a member, then run `systemctl reset-failed; systemctl restart corosync` on the node. Start `corosync-qdevice` if the cluster has a device.',
   },
@@ -125,7 +132,10 @@ export const CHANGED_CLUSTER = {
     remedy: 'Someone is finishing the hand-over by hand. Let them finish, then try again.',
     see: ['hand-over.md#if-the-service-never-returns'],
   },
-  hand_over_not_stored: { remedy: 'Free some space in `/etc` and `/usr/local` on that node, then try again.' },
+  hand_over_not_stored: {
+    script: quoteScript,
+    remedy: 'Free some space in `/etc` and `/usr/local` on that node, then try again.',
+  },
   previous_qnetd_away: {
     message: (subject: string, { host, port }: { host: string; port: number }) =>
       `The previous qnetd (${host}, port ${port}) does not answer, so "${subject}" stays with the new one. Start the previous one again, or give this job up and run: umpire reconcile ${subject}.`,
@@ -144,6 +154,11 @@ export const CHANGED_CLUSTER = {
     remedy: 'Remove `quorum.device.timeout`, reload, and restart corosync-qdevice on one node after the other.',
   },
   stock_qnetd_kept: {
+    message: messageByReason({
+      'in-use':
+        'The stock qnetd has other clients, or has certified clusters that are not adopted yet. It is stopped when its last cluster is adopted.',
+      failed: (_subject, { detail }: Detail) => `The stock qnetd and the key of its CA stay on the arbiter. ${detail}`,
+    }),
     remedy:
       'Adopt its other clusters: `ls /etc/corosync/qnetd/nssdb/cluster-*.crt` on the arbiter lists all that it has certified. If none of the others exists any more, run `systemctl disable --now corosync-qnetd` and delete `/etc/corosync/qnetd/nssdb`.',
   },

@@ -1,15 +1,20 @@
 import type { ActionMaker } from './actions.ts';
 
-/** The types of the parameters are what raising the code requires. Without a sentence, the place that raises the code words it. */
-interface Sentences {
+/** One sentence for each way in which a code is raised. The types of its parameters are what raising the code requires. */
+export interface Sentences {
   /** What was found. The finding shows its parameters as `params`, except for `detail`, which is only for the sentence. */
-  readonly message?: (subject: string, params: never) => string;
+  readonly message: (subject: string, params: never) => string;
   /** Why a request was refused with this code. */
-  readonly refusal?: (values: never) => string;
+  readonly refusal: (values: never) => string;
+  /** Why a shell script ended with `refuse code 'said'`. */
+  readonly script: (host: string, said: string) => string;
+  /** What is true if the conformance check with this code is met. */
+  readonly title: string;
 }
 
-/** What the catalogue knows about a code. */
-export interface Declaration extends Sentences {
+type AtLeastOne<Of> = { [Key in keyof Of]: Pick<Of, Key> & Partial<Of> }[keyof Of];
+
+interface Advice {
   /** What to do about it. It must be understandable alone, at a terminal and on a page. Backticks mark what is typed. */
   readonly remedy: string;
   /** The remedy with its real values. Only for a remedy that needs no decision of the user. */
@@ -19,6 +24,9 @@ export interface Declaration extends Sentences {
   /** The HTTP status of a refusal, for the reference page. */
   readonly status?: number;
 }
+
+/** What the catalogue knows about a code. */
+export type Declaration = AtLeastOne<Sentences> & Advice;
 
 /** By code. A code is `snake_case`, and never changes its meaning, because programs switch on it. */
 export type Declarations = Readonly<Record<string, Declaration>>;
@@ -30,11 +38,13 @@ export const each = <Code extends string, Shared extends Declaration>(
 ): Record<NoInfer<Code>, NoInfer<Shared>> =>
   Object.fromEntries(codes.map((code) => [code, declaration])) as Record<Code, Shared>;
 
-type WithRemedy<Own> = { [Code in keyof Own]: Own[Code] & Pick<Declaration, 'remedy'> };
+type WithRemedy<Own> = { [Code in keyof Own]: Own[Code] & Pick<Advice, 'remedy'> };
 
 /** Declares several codes that have the same remedy, but their own sentences. */
-export const sharing = <Own extends Readonly<Record<string, Sentences>>>(
-  advice: Omit<Declaration, keyof Sentences>,
+export const sharing = <Own extends Readonly<Record<string, AtLeastOne<Sentences>>>>(
+  advice: Advice,
   sentences: Own,
 ): NoInfer<WithRemedy<Own>> =>
-  Object.fromEntries(Object.entries(sentences).map(([code, own]) => [code, { ...advice, ...own }])) as WithRemedy<Own>;
+  Object.fromEntries<object>(
+    Object.entries(sentences).map(([code, own]) => [code, { ...advice, ...own }]),
+  ) as WithRemedy<Own>;

@@ -1,11 +1,22 @@
 import { quoted } from '../shell-word.ts';
 import { type Declarations } from './declaration.ts';
+import { standbyInUse } from './qnetd-obstacles.ts';
+import { quoteScript, type Caused, type Detail } from './sentences.ts';
 
 const cannotBeRefused = (host: string, validUntil: string): string =>
   `The certificate of qnetd on ${host} is valid only until ${validUntil}, and nodes cannot refuse an expired one.`;
 
+interface FailedTest extends Caused {
+  readonly port: number;
+  readonly jobId: string;
+  /** How commands name the qnetd. Missing if the user has chosen to ignore the test. */
+  readonly qnetd?: string;
+}
+
 export const FAILOVER = {
   old_host_unconfirmed: {
+    message: (_subject: string, { detail }: Detail) =>
+      `Umpire cannot make sure that the old host is not voting (${detail}). Switch it off, keep it off, and repeat the request with the confirmation that it is off. If SSH still reaches it at another address, give that address instead.`,
     remedy:
       'The new host takes the address of the old one, which must not vote any more. Switch it off, keep it off, and repeat the request with the confirmation that it is off (`--old-host-is-off`). If SSH still reaches it at another address, give that address instead.',
   },
@@ -63,19 +74,30 @@ export const FAILOVER = {
       'Open the port of the standby for the nodes in every firewall between them. Then run `umpire test-standby`.',
   },
   standby_test_failed: {
+    message: (subject: string, { port, detail, qnetd }: FailedTest) => {
+      const problem = `The standby "${subject}" failed its last test on port ${port}: ${detail}`;
+      return qnetd === undefined
+        ? problem
+        : `${problem} Repair that, and run "umpire test-standby ${qnetd}", which does not need the arbiter. To promote it as it is, choose to ignore the failed tests.`;
+    },
     remedy:
       'The message says why the standby failed its last test. Repair that, and run `umpire test-standby`, which works while the arbiter is dead. To promote it as it is, choose to ignore the failed tests.',
   },
   standby_in_use: {
+    script: quoteScript,
+    message: standbyInUse,
     remedy:
       'The named clusters have not left the host that is now the standby. Keep it running. Run `umpire reconcile` for each when all its nodes are online.',
     see: ['failover.md#a-cluster-that-was-left-behind'],
   },
   standby_has_address: {
+    script: quoteScript,
     remedy:
       "The arbiter's address leads to the standby, so its copy is not started for a test. Promote the standby, or take the address away.",
   },
   proof_failed: {
+    message: (_subject: string, { port, detail }: Detail & { port: number }) =>
+      `qnetd on port ${port} ${detail}. Check its journal, and run a prove-arbiter job once it is fixed.`,
     remedy:
       'qnetd accepted the stand-in cluster, but did not give the vote to exactly one side. See its journal, restart it, and test it again.',
     see: ['arbiter.md#restarting-it'],

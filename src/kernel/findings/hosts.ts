@@ -1,8 +1,10 @@
 import { onNode } from './actions.ts';
 import { type Declarations } from './declaration.ts';
+import { quoteScript } from './sentences.ts';
 
 export const HOSTS = {
   missing_rights: {
+    script: quoteScript,
     message: (subject: string) =>
       `The login on ${subject} cannot become root. Log in as root, or allow the user NOPASSWD sudo.`,
     remedy: 'The login cannot become root. Log in as root, or give the user sudo without a password.',
@@ -44,6 +46,7 @@ export const HOSTS = {
     remedy: '`pvecm`, `pcs`, `crm` or a certificate script of corosync is running. Wait until it has finished.',
   },
   other_umpire: {
+    script: quoteScript,
     message: (subject: string, { ageS }: { ageS: number; about: string }) =>
       `Another installation of this service changed ${subject} ${ageS} s ago. Wait until its job has ended, or for two minutes, then try again.`,
     remedy:

@@ -1,6 +1,17 @@
+import { capitalised } from '../capitalised.ts';
 import { onCluster, onNode, reconcile } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 import { describeInFile, type InFile } from './in-file.ts';
+import {
+  configNotRunning,
+  configUnreadable,
+  corosyncDown,
+  foreignDatabase,
+  membershipNotTested,
+  notOnboarded,
+} from './node-obstacles.ts';
+import { quoteScript } from './sentences.ts';
+import { describeDaemonHung, type FromTool } from './tool-failures.ts';
 
 export const NODES = {
   already_onboarded: {
@@ -10,14 +21,21 @@ export const NODES = {
       'Nothing to do: the cluster has its device. `umpire verify` checks its vote, and `umpire reconcile` repairs it.',
   },
   not_onboarded: {
+    message: notOnboarded,
     remedy: 'This needs a cluster that is onboarded. Run `umpire onboard` first.',
     action: onCluster('onboard'),
   },
   corosync_down: {
+    message: corosyncDown,
     remedy:
       'Start corosync on that node and wait until all nodes are back. If the cluster has a device, start `corosync-qdevice` afterwards: starting corosync does not start it.',
   },
   corosync_hung: {
+    script: quoteScript,
+    message: (subject: string, { detail }: Partial<FromTool> = {}) =>
+      detail
+        ? describeDaemonHung(detail)
+        : `corosync on ${subject} runs but does not answer. Check its journal. Restart it only if the other nodes are quorate without it: run "systemctl kill -s KILL corosync; systemctl restart corosync" there.`,
     remedy:
       'corosync runs but does not answer, and the other nodes have given it up. See `journalctl -u corosync`. Restart it only if the other nodes are quorate without it: `systemctl kill -s KILL corosync; systemctl restart corosync`. A plain restart waits for the hung daemon.',
     action: onNode('journalctl -u corosync'),
@@ -32,11 +50,20 @@ export const NODES = {
     remedy: 'After a full stop, corosync waits until it has seen every node once. Start the missing nodes.',
   },
   qdevice_hung: {
+    message: (subject: string, { detail }: Partial<FromTool> = {}) =>
+      detail
+        ? describeDaemonHung(detail)
+        : `corosync-qdevice on ${subject} runs but does not answer. Run "umpire reconcile", which restarts it.`,
     remedy:
       'corosync-qdevice runs but does not answer. See `journalctl -u corosync-qdevice`, and run `systemctl restart corosync-qdevice` while all nodes are online.',
     action: onNode('systemctl restart corosync-qdevice'),
   },
   membership_differs: {
+    script: quoteScript,
+    message: (subject: string, { members, registered }: { members: number; registered: number }) =>
+      members < registered
+        ? `${subject} sees ${members} of ${registered} nodes. Bring all nodes online first. If one has left or is permanently dead, run "umpire reconcile".`
+        : `${subject} sees ${members} nodes, but ${registered} are registered. Run "umpire reconcile", which takes the nodes from the cluster.`,
     remedy: 'Bring all nodes online. If nodes have joined, left or died, run `umpire reconcile`.',
     see: ['reconcile.md'],
   },
@@ -48,6 +75,7 @@ export const NODES = {
     see: ['safety.md#one-running-cluster'],
   },
   membership_not_tested: {
+    message: membershipNotTested,
     remedy:
       'Install `perl-base` on the node. In a container, give it the capability `CAP_NET_RAW`. If corosync did not list its members, see `journalctl -u corosync`.',
   },
@@ -71,31 +99,48 @@ export const NODES = {
       'The nodes run different versions of the configuration. Compare `corosync-cmapctl -g totem.config_version` on each, fix it, then try again.',
   },
   config_not_running: {
+    script: quoteScript,
+    message: configNotRunning,
     remedy:
       'corosync runs another version, name or node address than its file has. Apply the edit as the message says, or undo it. In a job: corosync did not load the new version in time, and the job undoes it.',
   },
   config_unreadable: {
+    script: quoteScript,
+    message: configUnreadable,
     remedy:
       '`/etc/corosync/corosync.conf`, or the version that corosync runs, cannot be read. Check that the file exists. For `/etc/pve/corosync.conf`, check that `pve-cluster` runs.',
   },
   config_being_edited: {
+    script: quoteScript,
+    message: (subject: string, { path }: { path: string }) => {
+      const advice = path.startsWith('/etc/pve/priv/lock/')
+        ? 'Try again when it is gone or two minutes old.'
+        : 'Finish or remove it first.';
+      return `Someone seems to be editing corosync.conf on ${subject}: ${path} exists. ${advice}`;
+    },
     remedy:
       "Somebody has the file open, left a `.new` or swap file, or Proxmox VE's tools have locked it (`/etc/pve/priv/lock/file-corosync_conf`). Finish the edit or remove that file.",
   },
   config_changed: {
+    script: quoteScript,
+    message: (subject: string) =>
+      `Someone else edited corosync.conf on ${subject} during this change. Umpire does not overwrite the edit, so a retry fails until it is reverted. To keep it, give this job up, then reconcile the cluster.`,
     remedy: 'Somebody edited `corosync.conf` during the job, and their edit stays. Talk to them, then try again.',
     see: ['jobs.md#frozen'],
   },
   config_restored: {
+    script: quoteScript,
     remedy:
       "The node took the change back by itself, because it was not confirmed in time (the nodes' own way back). The job undoes the rest. Find out why it was so slow, then try again.",
     see: ['onboarding.md#the-nodes-own-way-back'],
   },
   restore_due: {
+    script: quoteScript,
     remedy:
       'The job reached the reload so late that the nodes were about to take the change back. It undoes itself. Try again, with a higher `--option restoreAfterSeconds` if the hosts are that slow.',
   },
   restore_not_armed: {
+    script: quoteScript,
     remedy:
       'The node could not set the timer that would take the change back. Check `systemctl status` and free disk space there. Nothing was reloaded.',
   },
@@ -114,6 +159,8 @@ export const NODES = {
     action: reconcile,
   },
   foreign_nss_database: {
+    script: quoteScript,
+    message: foreignDatabase,
     remedy: 'Umpire did not create `/etc/corosync/qdevice/net/nssdb`. Run `umpire reconcile`, which replaces it.',
     action: reconcile,
   },
@@ -129,6 +176,10 @@ export const NODES = {
     remedy: 'Two nodes report the same node id. Correct `nodelist`, or the registration.',
   },
   pve_cluster_stopped: {
+    message: (subject: string, { inVoteState }: { inVoteState?: true } = {}) =>
+      inVoteState
+        ? `${capitalised(subject)} has no /etc/pve, because pve-cluster is not running. Run "systemctl start pve-cluster" there.`
+        : `pve-cluster is not running on ${subject}, so /etc/pve is empty. Run "systemctl start pve-cluster" there.`,
     remedy:
       '`pve-cluster` is not running on that node, so `/etc/pve` is empty. Run `systemctl start pve-cluster` there. If it fails, `journalctl -u pve-cluster` says why.',
     action: onNode('systemctl start pve-cluster'),

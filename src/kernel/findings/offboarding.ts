@@ -1,5 +1,6 @@
 import { onCluster, onNode, reconcile } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
+import { quoteScript, type Caused, type Detail } from './sentences.ts';
 
 /** The algorithm of a running device. */
 interface OtherAlgorithm {
@@ -42,6 +43,8 @@ export const OFFBOARDING = {
       'The dead node still has its device, key and certificate. Keep corosync stopped on it. When it is back, run `umpire offboard` again.',
   },
   leftovers_kept: {
+    message: (subject: string, { detail }: Caused) =>
+      `Not everything could be removed from ${subject} (see its leftovers): ${detail} Fix this, then run "umpire offboard" again.`,
     remedy:
       'The cluster is off-boarded, but something remains on this node. Fix what the message names, then run `umpire offboard` again.',
     action: onCluster('offboard'),
@@ -83,6 +86,7 @@ export const OFFBOARDING = {
     see: ['risk.md#may-qnetd-be-stopped', 'arbiter.md#trusting-a-certificate-again'],
   },
   ...each(['certificate_not_distrusted', 'certificate_still_distrusted'], {
+    script: quoteScript,
     remedy:
       "`certutil` failed on the arbiter's database. The transcript has its output. Is `/etc/corosync/qnetd` full or read-only?",
   }),
@@ -94,6 +98,13 @@ export const OFFBOARDING = {
     see: ['rotation.md#the-proof'],
   },
   certificate_not_proven: {
+    message: (subject: string, { detail }: Detail) => {
+      // A proof by restart is no way around this: the device would most likely fail in the same way, and lose its vote.
+      const advice = detail.includes('SEC_ERROR_EXPIRED_CERTIFICATE')
+        ? 'The certificate of qnetd has expired, so restart nothing. Rotate the arbiter first. If that is refused, move its clusters to another qnetd with "umpire move".'
+        : 'Fix this, then try again.';
+      return `Testing the new certificate of ${subject} against qnetd did not finish: ${detail}. ${advice}`;
+    },
     remedy:
       'Testing the new certificate against qnetd did not finish (no connection, or qnetd hangs), and the job was undone. Fix this, then try again. Do not restart the device meanwhile, because it may not get its vote back.',
   },
@@ -112,22 +123,28 @@ export const OFFBOARDING = {
       'The node lacks `tstclnt` or Perl for the handshake. Install them, or do not ask for this kind of proof. For an arbiter, only a restart proves its certificate.',
   },
   nss_database_changed: {
+    script: quoteScript,
     remedy:
       'A revocation or a person changed the live NSS database while its copy was being prepared. The job was undone. Try again.',
   },
   database_not_copied: {
+    script: quoteScript,
     remedy:
       'The NSS database could not be copied, or the copy lacks an entry. The transcript says which. If somebody changed the database during the job, try again. Otherwise check the disk.',
   },
   database_not_swapped: {
+    script: quoteScript,
     remedy:
       'A link beside the NSS database could not be created, or the saved copy could not be written back. Is the file system full or read-only? Then retry.',
   },
   old_database_kept: {
+    message: (subject: string, { detail }: Caused) =>
+      `The old NSS database on ${subject} and its key could not be deleted. The next rotation will try again. ${detail}`,
     remedy:
       'A warning: the host did not let the old NSS database be deleted. The next rotation deletes it. Or `rm -r` the directories that the live link does not point to.',
   },
   clients_changed: {
+    script: quoteScript,
     remedy:
       'Between the check of all clusters and the restart of qnetd, a client connected, disconnected or lost sight of a node. Try again when it is quiet: `corosync-qnetd-tool -l -v`.',
   },
@@ -159,14 +176,18 @@ export const OFFBOARDING = {
       'After the restart of qnetd, not everybody is back with the vote they had; the message names them. The job restores the old certificate. See `journalctl -t corosync-qnetd`, and those nodes.',
   },
   refusal_not_proven: {
+    message: (subject: string, { before, after, detail }: Detail & { before: string; after: string }) =>
+      `The arbiter’s database no longer trusts the certificate of ${subject}, but a test could not confirm that qnetd refuses it. Result before: ${before}; after: ${after}. ${detail}`.trim(),
     remedy:
       'The certificate is distrusted, but the test proved nothing: the node did not reach the arbiter, or was refused before. Check with `certutil -L` on the arbiter.',
   },
   qdevice_not_held: {
+    script: quoteScript,
     remedy:
       'systemd did not accept a drop-in for corosync-qdevice. Run `systemctl daemon-reload` on that node to see why. If `systemctl cat corosync-qdevice` shows a drop-in that sets `Restart=`, remove that.',
   },
   packages_needed: {
+    script: quoteScript,
     remedy:
       'Purging would also remove packages that were installed later. Remove those first, or leave the packages: they do no harm.',
   },

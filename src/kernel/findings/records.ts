@@ -1,5 +1,5 @@
 import { sharing, type Declarations } from './declaration.ts';
-import { fromScript } from './sentences.ts';
+import { quoteScript } from './sentences.ts';
 
 /** `has-vote` has no cluster if the caller may not know whose it is. */
 type OtherCluster =
@@ -174,7 +174,7 @@ export const RECORDS = {
     },
   ),
   authorized_keys_not_written: {
-    message: fromScript,
+    script: quoteScript,
     remedy: 'Make the file and its directory writable. On Proxmox VE, the node needs quorum.',
   },
   ...sharing(
@@ -183,7 +183,7 @@ export const RECORDS = {
         "sshd gets keys from elsewhere, such as `AuthorizedKeysCommand`. Add or remove the credential's new public key there.",
     },
     {
-      authorized_key_not_found: { message: fromScript },
+      authorized_key_not_found: { script: quoteScript },
       old_key_still_accepted: {
         message: (subject: string) =>
           `${subject} still accepts the key, although it is not in authorized_keys. Remove it wherever else sshd gets its keys.`,

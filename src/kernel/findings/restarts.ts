@@ -1,4 +1,5 @@
 import { type Declarations } from './declaration.ts';
+import { messageByReason, type Detail } from './sentences.ts';
 
 /** The votes that the nodes have without the device, and those that they need. */
 interface OwnVotes {
@@ -18,6 +19,12 @@ export const RESTARTS = {
     see: ['risk.md#may-qnetd-be-stopped'],
   },
   restart_impact_unknown: {
+    message: messageByReason({
+      'not-onboarded': (subject) =>
+        `"${subject}" is connected but was not onboarded by this service, so it is unknown whether it would stay quorate without qnetd. Onboard it, or have its owner disconnect it.`,
+      'not-predicted': (_subject, { detail }: Detail) =>
+        `It is unknown whether this cluster would stay quorate without qnetd: ${detail} Assume that it would lose quorum.`,
+    }),
     remedy:
       'Treat it like a cluster that would lose quorum. Make the missing view available, or find out who owns the unregistered cluster.',
   },

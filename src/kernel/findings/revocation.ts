@@ -1,5 +1,5 @@
 import { each, sharing, type Declarations } from './declaration.ts';
-import { fromScript, type Detail } from './sentences.ts';
+import { quoteScript, type Detail } from './sentences.ts';
 
 /** Why a certificate cannot be revoked. */
 type Obstacle =
@@ -76,6 +76,7 @@ export const REVOCATION = {
       'qdevice was restarted, but qnetd still lists its connection. Check `corosync-qnetd-tool -l` on the arbiter: qnetd may hang.',
   },
   crl_not_read: {
+    script: quoteScript,
     message: (subject: string) => `The revocation list on ${subject} cannot be read.`,
     remedy:
       "`crlutil` could not read the arbiter's list of revoked certificates. The transcript has its output. Nothing was changed. Is `libnss3-tools` installed? Can `certutil -L` read the database?",
@@ -87,12 +88,12 @@ export const REVOCATION = {
       "The arbiter has a list with a higher number than Umpire's, and Umpire's CA did not sign it. Nothing was changed. Find out who put it there, delete it with `crlutil -D`, and revoke again.",
   },
   crl_overtaken: {
-    message: fromScript,
+    script: quoteScript,
     remedy:
       "Other jobs changed the arbiter's list of revoked certificates five times in a row. Try again. If it persists, a second copy of this service is working there.",
   },
   ...each(['crl_not_published', 'crl_not_withdrawn'], {
-    message: fromScript,
+    script: quoteScript,
     remedy:
       "`crlutil` failed on the arbiter's database. The transcript has its output. Is `libnss3-tools` installed? Is the file system full or read-only?",
   }),

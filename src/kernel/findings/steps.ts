@@ -1,55 +1,90 @@
+import { capitalised } from '../capitalised.ts';
 import { onJob, onNode } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
+import { changeInProgress, jobFrozen, voteNotConfirmed, votesMissing } from './job-obstacles.ts';
+import { messageByReason, quoteScript, type Detail } from './sentences.ts';
 
 const ONLY_WHO_IS_ADMITTED = 'Nothing to do: this says whom the port will admit, or that it admits everybody already.';
 
 export const STEPS = {
   job_frozen: {
+    message: jobFrozen,
     remedy: 'Fix the cause, then continue the job. Give it up only if the cause cannot be fixed.',
     action: onJob('retry'),
     see: ['jobs.md#frozen'],
   },
   votes_missing: {
+    script: quoteScript,
+    message: votesMissing,
     remedy: "Just before the change, the node did not see enough votes without the device's. Bring all nodes online.",
   },
-  run_not_written: { remedy: '`df /run` on that host: it is full or read-only. Nothing was changed.' },
+  run_not_written: {
+    script: quoteScript,
+    remedy: '`df /run` on that host: it is full or read-only. Nothing was changed.',
+  },
   fenced: {
+    script: quoteScript,
     remedy:
       "Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, the service's clock is behind. Correct it, then run `umpire retry`.",
   },
   change_in_progress: {
+    script: quoteScript,
+    message: changeInProgress,
+    refusal: () => 'The standby has just changed. Try again.',
     remedy:
       'Another job is using the cluster, its arbiter or the host. Wait for it. The message says how it can be ended, which a frozen job needs.',
   },
   packages_unavailable: {
+    script: quoteScript,
     remedy: 'apt failed. Try `apt-get update && apt-get install corosync-qdevice libnss3-tools` on the host.',
   },
-  stage_not_writable: { remedy: '`/etc/corosync` cannot be written. Is the file system read-only?' },
-  stage_missing: { remedy: 'Somebody deleted the prepared NSS database. Try again.' },
-  key_not_made: { remedy: '`certutil` failed. The transcript has its output.' },
+  stage_not_writable: {
+    script: quoteScript,
+    remedy: '`/etc/corosync` cannot be written. Is the file system read-only?',
+  },
+  stage_missing: {
+    script: quoteScript,
+    remedy: 'Somebody deleted the prepared NSS database. Try again.',
+  },
+  key_not_made: {
+    script: quoteScript,
+    remedy: '`certutil` failed. The transcript has its output.',
+  },
   ...each(['certificate_not_installed', 'certificate_not_valid'], {
+    script: quoteScript,
     remedy: "NSS does not accept the certificate. Check the host's clock, then the transcript.",
   }),
   config_not_written: {
+    script: quoteScript,
     remedy: 'The file could not be replaced. Check disk space and permissions, and whether `/etc/pve` has quorum.',
   },
   reload_failed: {
+    script: quoteScript,
     remedy: 'corosync did not load the new file. `journalctl -u corosync` on that node may say why.',
     action: onNode('journalctl -u corosync'),
   },
   qdevice_not_started: {
+    script: quoteScript,
     remedy:
       'See `journalctl -u corosync-qdevice` on that node. If the service could not be enabled, check `df -i /etc`.',
     action: onNode('journalctl -u corosync-qdevice'),
   },
   qdevice_not_stopped: {
+    script: quoteScript,
     remedy: '`systemctl stop corosync-qdevice` failed during an undo. Stop it by hand only if all nodes are online.',
   },
   vote_not_cast: {
+    script: quoteScript,
+    message: (
+      subject: string,
+      { totalVotes, expectedDeviceVotes }: Record<'totalVotes' | 'deviceVotes' | 'expectedDeviceVotes', number>,
+    ) =>
+      `${capitalised(subject)} does not count the votes of the quorum device (${expectedDeviceVotes}); its total is ${totalVotes}. The device may be alive (A) without voting (V). Check the arbiter, the network to it and the certificates.`,
     remedy:
       "The device started, but did not cast its vote within 40 s. On the node, try `nc -vz` with the arbiter's address and port from `corosync.conf`. Then see qnetd's journal: only there is it said whether the certificate was refused.",
   },
   vote_not_confirmed: {
+    message: voteNotConfirmed,
     remedy:
       'Within 40 s, nodes and arbiter did not both report `ok` twice in a row. The message says what was found, and `umpire vote` how it is now.',
     see: ['reference/findings.md#vote-states'],
@@ -73,6 +108,9 @@ export const STEPS = {
     remedy: ONLY_WHO_IS_ADMITTED,
   },
   firewall_shuts_out: {
+    script: quoteScript,
+    message: (_subject: string, { detail }: Detail & { strangers: readonly string[] }) =>
+      `An unexpected client is connected and would be shut out. Deal with it first: ${detail}`,
     remedy:
       'The firewall would shut out somebody who is connected. The message says who. Register them, revoke their certificate, or, if it is one of your nodes behind an address translation (`client_from_elsewhere`), add its address with `--admit`.',
     see: ['arbiter.md#a-firewall-for-its-port'],
@@ -89,10 +127,21 @@ export const STEPS = {
       "Replace the list with `--admit-only`, using ranges. If a site's address keeps changing, switch the firewall off.",
   },
   ...each(['nft_missing', 'firewall_not_put', 'firewall_not_dropped'], {
+    script: quoteScript,
     remedy: 'The message has the output of nft or systemd. The port is unchanged: `nft list ruleset` on the arbiter.',
   }),
-  qnetd_silent: { remedy: 'qnetd says how many clients it has, but not which. Try again.' },
-  command_failed: { remedy: 'A script ended with an unexpected exit code. The transcript has all of its output.' },
+  qnetd_silent: {
+    script: quoteScript,
+    remedy: 'qnetd says how many clients it has, but not which. Try again.',
+  },
+  command_failed: {
+    message: messageByReason({
+      'exit-code': (_subject, { script, exitCode, detail }: Detail & { script: string; exitCode: number }) =>
+        `${script} ended with exit code ${exitCode}: ${detail}`,
+      'no-status': (subject) => `umpire-device on ${subject} printed no status.`,
+    }),
+    remedy: 'A script ended with an unexpected exit code. The transcript has all of its output.',
+  },
   step_crashed: {
     message: (_subject: string, { step }: { step: string }) =>
       `The step "${step}" failed because of an internal error. See the service’s log for details.`,
@@ -104,10 +153,18 @@ export const STEPS = {
     remedy: 'A bug in the service. Report it.',
   },
   unit_not_enabled: {
+    script: quoteScript,
     remedy:
       'The unit is still not enabled after it was unmasked and linked. Check `systemctl cat` for it on the host, reinstall its package if the file is missing, and request the job again.',
   },
   job_target_gone: {
+    message: (_subject: string, { steps, jobId }: { steps: readonly string[]; jobId: string }) => {
+      const changed =
+        steps.length === 0
+          ? 'The job has changed nothing.'
+          : `"umpire log ${jobId}" shows what it did on hosts. Remove by hand what is left there.`;
+      return `The target of this job is no longer registered. ${changed}`;
+    },
     remedy:
       'The cluster or qnetd that the job is about was deleted. Nothing is undone automatically. Remove by hand what the job has left on hosts, and give it up.',
     action: onJob('abandon'),

@@ -1,14 +1,18 @@
-import { each, type Declarations } from './declaration.ts';
+import { sharing, type Declarations } from './declaration.ts';
+import { describeDaemonDown, describeUnparsed, type ToolExit, type UnparsedOutput } from './tool-failures.ts';
 
 type Counts = Record<'connectedClusters' | 'connectedClients' | 'listedClusters' | 'listedClients', number>;
 
-/** The sentences of `…_unreadable` and `…_down` quote the tool, and are the same for all tools: `corosync/tools/strict-tool.ts` words them. */
+const UNREADABLE = { message: (_subject: string, output: UnparsedOutput) => describeUnparsed(output) };
+const DOWN = { message: (_subject: string, { detail }: ToolExit) => describeDaemonDown(detail) };
+
 export const TOOLS = {
-  ...each(['quorumtool_unreadable', 'quorumtool_down'], {
-    remedy: 'Run `corosync-quorumtool -s` as root on the node.',
-  }),
-  qnetd_unreadable: { remedy: 'Run `corosync-qnetd-tool -s -v` and `-l -v` on the arbiter.' },
-  ...each(['pvecm_unreadable', 'pvecm_down'], { remedy: 'Run `pvecm status` there.' }),
+  ...sharing(
+    { remedy: 'Run `corosync-quorumtool -s` as root on the node.' },
+    { quorumtool_unreadable: UNREADABLE, quorumtool_down: DOWN },
+  ),
+  qnetd_unreadable: { ...UNREADABLE, remedy: 'Run `corosync-qnetd-tool -s -v` and `-l -v` on the arbiter.' },
+  ...sharing({ remedy: 'Run `pvecm status` there.' }, { pvecm_unreadable: UNREADABLE, pvecm_down: DOWN }),
   corosync_out_of_reach: {
     message: () =>
       'corosync-quorumtool cannot reach corosync. Check that corosync runs, and that the SSH user has permission to query it.',

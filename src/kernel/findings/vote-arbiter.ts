@@ -3,7 +3,17 @@ import { inOrder } from '../in-order.ts';
 import { quoted } from '../shell-word.ts';
 import { SECOND_MS } from '../time.ts';
 import { onNode, reconcile } from './actions.ts';
+import { clientAppearsTwice, clientFromElsewhere, clientOfUnknownCluster, unexpectedClient } from './clients.ts';
+import {
+  describeDrop,
+  describePossibleDrop,
+  describeTranslation,
+  type Drop,
+  type PossibleDrop,
+  type Translation,
+} from './closed-ports.ts';
 import { type Declarations } from './declaration.ts';
+import { describeDaemonDown, type ToolExit } from './tool-failures.ts';
 
 const NO_SSH_TO_ARBITER =
   'The service cannot reach the arbiter over SSH. The votes themselves may be fine: if nothing else is wrong, the state is `unknown` and not `at-risk`.';
@@ -48,14 +58,23 @@ export const VOTE_ARBITER = {
       'The arbiter was not reached, or its answer cannot be used. If qnetd did not answer within 3 s, see its journal. If the host did not answer within 5 s, check its power and network.',
   },
   qnetd_down: {
+    message: (_subject: string, params: ToolExit | { reason: string }) =>
+      'exitCode' in params
+        ? describeDaemonDown(params.detail)
+        : 'corosync-qnetd is not running on the arbiter, so no cluster gets its vote. Start it; the nodes need no restart.',
     remedy:
       'qnetd does not run: no cluster gets its vote. Run the command in the message on the arbiter. No node needs a restart.',
   },
-  firewall_drops_node: { remedy: 'Run a command from the message. Umpire never admits an address by itself.' },
+  firewall_drops_node: {
+    message: (_subject: string, drop: Drop) => describeDrop(drop),
+    remedy: 'Run a command from the message. Umpire never admits an address by itself.',
+  },
   firewall_may_drop_node: {
+    message: (_subject: string, drop: PossibleDrop) => describePossibleDrop(drop),
     remedy: 'Look again in half a minute, or switch the firewall off with the command in the message.',
   },
   firewall_behind_nat: {
+    message: (_subject: string, translation: Translation) => describeTranslation(translation),
     remedy: "Switch the firewall off, unless the site's address is fixed. The message has both commands.",
   },
   cluster_absent_at_arbiter: {
@@ -82,21 +101,27 @@ export const VOTE_ARBITER = {
     remedy: 'Somebody changed the algorithm in `corosync.conf`. Run `umpire reconcile`.',
     action: reconcile,
   },
-  unexpected_client: { remedy: NOT_REGISTERED },
+  unexpected_client: {
+    message: unexpectedClient,
+    remedy: NOT_REGISTERED,
+  },
   unexpected_member: {
     message: (_subject: string, { nodeIds }: { nodeIds: readonly number[] }) =>
       `Nodes have joined the cluster that are not registered here (${inOrder(nodeIds)}). Run "umpire reconcile", which registers them and gives them the device. Until then the figures for this cluster are wrong.`,
     remedy: NOT_REGISTERED,
   },
   client_from_elsewhere: {
+    message: clientFromElsewhere,
     remedy:
       "A client connects from an address that its node does not have. If packets are translated on the way (VPN, NAT), all clients of the cluster come from one address, and this is only an info. Otherwise somebody has the node's certificate: find out who is at that address. Bring all nodes back first, because a cluster with one node left needs this vote. Then rotate the cluster, and revoke the old certificate. Until a node was checked over SSH, only its registered address is known.",
   },
   client_of_unknown_cluster: {
+    message: clientOfUnknownCluster,
     remedy:
       'On an arbiter: a cluster is connected that is not registered on this instance. Register it, or revoke its certificate.',
   },
   client_appears_twice: {
+    message: clientAppearsTwice,
     remedy:
       "On an arbiter: somebody connects from a node's address as another node or cluster, or two clients use one node id. Find out what runs on those hosts.",
   },

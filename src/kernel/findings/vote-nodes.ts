@@ -1,9 +1,13 @@
 import { capitalised } from '../capitalised.ts';
 import { SECOND_MS } from '../time.ts';
 import { onNode, reconcile } from './actions.ts';
+import { clientNotVerified } from './clients.ts';
 import { type Declarations } from './declaration.ts';
+import type { Detail } from './sentences.ts';
+import { describeDaemonDown, describeUnparsed, type ToolExit, type UnparsedOutput } from './tool-failures.ts';
+import { repairAdvice, type Repair } from './votes.ts';
 
-export const START_DEVICE =
+const START_DEVICE =
   'Run "systemctl start corosync-qdevice" there. If it stops again, run "umpire reconcile": a new or reinstalled node has no certificate, and an edited device may have wrong settings.';
 
 const NO_FRESH_VIEW = 'The service has no fresh view of the node.';
@@ -15,6 +19,11 @@ const DEVICE_STOPPED = {
 };
 
 const REQUIRE_TLS = 'qnetd must run with `-s req`. Then `umpire reconcile` sets `quorum.device.net.tls: required`.';
+
+/** The code and the message of the finding that says why. */
+interface NotRead extends Detail {
+  readonly reason: string;
+}
 
 export const VOTE_NODES = {
   node_not_read: {
@@ -28,11 +37,15 @@ export const VOTE_NODES = {
     remedy: NO_FRESH_VIEW,
   },
   node_unreachable: {
+    message: (subject: string, { detail }: NotRead) =>
+      `${capitalised(subject)} cannot be reached: ${detail} Check the node and the network to it. If it was reinstalled or has a new address, run "umpire reconcile".`,
     remedy:
       'The service cannot log in on the node, and the message says why. If it was reinstalled or has a new address, run `umpire reconcile`.',
     see: ['reference/findings.md#ssh'],
   },
   node_unreadable: {
+    message: (subject: string, { detail }: NotRead) =>
+      `${capitalised(subject)} was reached, but its quorum state could not be read, so it is unknown: ${detail}`,
     remedy: "The node's answer was not understood, or did not come within 3 s. Run `corosync-quorumtool -s` there.",
     action: onNode('corosync-quorumtool -s'),
     see: ['reference/findings.md#tools-that-were-not-understood'],
@@ -66,6 +79,11 @@ export const VOTE_NODES = {
       'Bring the node, its corosync or its network back. If it is gone for good, run `umpire reconcile` with its address in `--dead`.',
   },
   node_inquorate: {
+    message: (
+      subject: string,
+      { totalVotes, quorum, quorateNodeId }: Record<'totalVotes' | 'quorum' | 'quorateNodeId', number>,
+    ) =>
+      `${capitalised(subject)} is not quorate (${totalVotes} of ${quorum} votes) while node ${quorateNodeId} is. It is cut off, or does not have the vote of the quorum device. Check the network between the nodes first.`,
     remedy: 'The node is cut off. Check the network between the nodes first.',
     action: onNode('corosync-cfgtool -s'),
   },
@@ -83,6 +101,12 @@ export const VOTE_NODES = {
       'An option is set that does not work together with a device. corosync will not start with this file again. Remove the option, unless the file has no `quorum.device` section.',
   },
   device_held: {
+    message: (subject: string, params: Repair & { isStopped: boolean }) => {
+      const effect = params.isStopped
+        ? 'the node gets no vote from the arbiter'
+        : 'it will not start again once it stops';
+      return `The quorum device on ${subject} is still held by a hand-over that did not finish, so ${effect}. Starting it with systemctl does nothing. ${repairAdvice(params)}`;
+    },
     remedy:
       'A hand-over to another qnetd did not finish, and `systemctl start` does nothing on a held node. Run `umpire retry` if a job is frozen, otherwise `umpire reconcile`. Do not delete the hold by hand.',
   },
@@ -101,7 +125,15 @@ export const VOTE_NODES = {
     message: (subject: string) => `No quorum device is registered on ${subject} (NR). ${START_DEVICE}`,
     ...DEVICE_STOPPED,
   },
-  qdevice_down: DEVICE_STOPPED,
+  qdevice_down: {
+    message: (subject: string, params: ToolExit | { reason?: string } = {}) => {
+      if ('exitCode' in params) return describeDaemonDown(params.detail);
+      return params.reason
+        ? `corosync-qdevice is not running on ${subject}, so the node gets no vote from the arbiter. ${START_DEVICE}`
+        : `corosync-qdevice does not run on ${subject}. Run "umpire reconcile", which starts it and gives it a certificate if it has none.`;
+    },
+    ...DEVICE_STOPPED,
+  },
   device_not_alive: {
     message: (subject: string) =>
       `corosync-qdevice on ${subject} is registered but does not answer in time (NA). It hangs or was killed. While all nodes are online, run "systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice" there.`,
@@ -109,6 +141,10 @@ export const VOTE_NODES = {
       'The device hangs or was killed. While all nodes are online: `systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice`.',
   },
   qdevice_unreadable: {
+    message: (subject: string, params: UnparsedOutput | NotRead) =>
+      'exitCode' in params
+        ? describeUnparsed(params)
+        : `The output of corosync-qdevice-tool on ${subject} could not be read, so the state of the device is unknown: ${params.detail}`,
     remedy: 'Run `corosync-qdevice-tool -sv` on that node, and look at what it prints.',
     action: onNode('corosync-qdevice-tool -sv'),
   },
@@ -126,5 +162,8 @@ export const VOTE_NODES = {
       `corosync-qdevice on ${subject} is connected to the arbiter without TLS or without a certificate. Run "umpire reconcile", which sets quorum.device.net.tls to required.`,
     remedy: REQUIRE_TLS,
   },
-  client_not_verified: { remedy: REQUIRE_TLS },
+  client_not_verified: {
+    message: clientNotVerified,
+    remedy: REQUIRE_TLS,
+  },
 } satisfies Declarations;

@@ -17,7 +17,7 @@ interface Sides {
   readonly command: string;
 }
 
-interface Repair {
+export interface Repair {
   readonly repairCommand: string;
   readonly hasJob: boolean;
 }
@@ -27,6 +27,21 @@ export const repairAdvice = ({ repairCommand, hasJob }: Repair): string =>
   hasJob
     ? `A job on this cluster has not ended. If it is frozen, run "${repairCommand}".`
     : `Run "${repairCommand}", which connects all nodes to the cluster's qnetd.`;
+
+const SPLIT_SIGNS = {
+  'two-partitions': 'Two nodes that do not see each other both report that they are quorate.',
+  'two-qnetds': 'The nodes report different addresses of their qnetd.',
+};
+
+type SplitSign = keyof typeof SPLIT_SIGNS;
+
+/** The nodes, and perhaps the arbiter, of which the cluster cannot lose one. */
+interface FatalFailures {
+  readonly failures: readonly string[];
+  readonly online: number;
+  readonly quorum: number;
+  readonly detail: { readonly names: readonly string[]; readonly stopsAll: boolean };
+}
 
 const READ_ON_REQUEST =
   'It is not onboarded, so it is read only on request: ask again in a few seconds. If this lasts, check';
@@ -47,6 +62,8 @@ export const VOTES = {
       'A cut between the nodes would make both sides quorate. Run `umpire reconcile`, or `umpire retry` if a job is frozen. If that has to wait, stop the quorum device on the nodes that the message names.',
   },
   split_brain_suspected: {
+    message: (_subject: string, { reason }: { reason: SplitSign }) =>
+      `${SPLIT_SIGNS[reason]} The nodes were read at different moments, so this may never have been true of both. Wait for the second reading.`,
     remedy:
       'One reading suggests a split brain, or two qnetds. Nodes are read at different moments, so this can appear during any change. Umpire reads them again at once: wait for the result.',
   },
@@ -70,6 +87,8 @@ export const VOTES = {
     see: ['votes.md#before-onboarding'],
   },
   one_failure_from_loss: {
+    message: (_subject: string, { detail: { names, stopsAll } }: FatalFailures) =>
+      `The cluster is quorate, but the failure of ${names.join(' or ')} alone would stop ${stopsAll ? 'it' : 'some or all of its other nodes'}. Repair the cluster before any maintenance, including maintenance of the arbiter.`,
     remedy: 'One more failure stops the cluster. Repair this before any maintenance, also on the arbiter.',
   },
   no_device: {

@@ -1,7 +1,8 @@
 import { onNode } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
+import { quoteScript, type Detail } from './sentences.ts';
 
-export const ADJUST_SBD = 'Run "umpire onboard" or "umpire reconcile" with --adjust-sbd';
+const ADJUST_SBD = 'Run "umpire onboard" or "umpire reconcile" with --adjust-sbd';
 
 const RESTARTS =
   'sbd and Pacemaker restart on one node at a time, in maintenance mode: resources keep running, but are not recovered meanwhile.';
@@ -14,18 +15,28 @@ const ABOUT_HA = {
   see: ['watchdogs.md#ha-on-proxmox-ve'],
 };
 
+interface Timeouts {
+  readonly watchdogSeconds: number;
+  readonly syncSeconds: number;
+}
+
 export const WATCHDOGS = {
   sbd_timeout_too_short: {
+    script: quoteScript,
+    message: (subject: string, { watchdogSeconds, syncSeconds, setting }: Timeouts & { setting: string }) =>
+      `The watchdog timeout of sbd on ${subject} is ${watchdogSeconds} s, shorter than the device's sync_timeout of ${syncSeconds} s. With a device, sbd would reset the node within seconds. ${ADJUST_SBD}: it sets ${setting} on every node while resources keep running.`,
     remedy:
       "With a device, sbd resets every node whose watchdog timeout is shorter than the device's `sync_timeout` (30 s by default). Run `umpire onboard` or `umpire reconcile` with `--adjust-sbd`.",
     see: ['watchdogs.md'],
   },
   sbd_settings_not_applied: {
-    message: (subject: string, { syncSeconds }: { watchdogSeconds: number; syncSeconds: number }) =>
+    message: (subject: string, { syncSeconds }: Timeouts) =>
       `/etc/default/sbd on ${subject} was changed after sbd started, so sbd may still use a watchdog timeout that is shorter than the device's sync_timeout of ${syncSeconds} s. ${ADJUST_SBD}: it restarts sbd while resources keep running.`,
     remedy: 'sbd started before its settings were last changed. `--adjust-sbd` restarts it safely.',
   },
   sbd_not_adjustable: {
+    message: (_subject: string, { seconds, detail }: Detail & { seconds: number }) =>
+      `The watchdog timeout of sbd cannot be raised to ${seconds} s: ${detail}. Fix this, or set the timeout by hand as docs/watchdogs.md describes.`,
     remedy: 'Remove the obstacle that the message names, or set the timeouts by hand.',
     see: ['watchdogs.md#by-hand'],
   },
@@ -39,7 +50,11 @@ export const WATCHDOGS = {
       `Once the device is gone, the job changes ${changes.join(', ')}. ${RESTARTS}`,
     remedy: ABOUT_TIMEOUTS,
   },
-  sbd_timeout_kept: { remedy: ABOUT_TIMEOUTS },
+  sbd_timeout_kept: {
+    message: (_subject: string, { detail }: Detail) =>
+      `The timeouts of sbd and Pacemaker that were raised for the device stay as they are: ${detail}. Comments in /etc/default/sbd have the previous values.`,
+    remedy: ABOUT_TIMEOUTS,
+  },
   sbd_needs_both_nodes: {
     message: (subject: string) =>
       `Without the device, two_node applies again, and sbd would reset ${subject} because sbd does not run on the other node. Start Pacemaker there first, which starts sbd.`,
@@ -47,10 +62,12 @@ export const WATCHDOGS = {
       'With `two_node`, sbd must run on both nodes. Start Pacemaker on the other one. If its timeout is too short for that, first run `umpire reconcile --adjust-sbd`.',
   },
   sbd_settings_changed: {
+    script: quoteScript,
     remedy:
       'Someone changed `/etc/default/sbd` or a fencing timeout during the job, and their edit stays. Request the job again. If it is frozen, revert the edit and retry.',
   },
   ...each(['sbd_not_restarted', 'pacemaker_not_settled', 'pacemaker_not_changed', 'two_node_not_set'], {
+    script: quoteScript,
     remedy:
       'See `crm_mon -1` and `journalctl -u sbd -u pacemaker -u corosync` on that node. If the job is frozen, Pacemaker may be in maintenance mode until you retry it.',
   }),
@@ -77,10 +94,14 @@ export const WATCHDOGS = {
       "HA's status files in `/etc/pve` cannot be read, so HA may be armed. Check `ha-manager status` and try again, or repeat this with `--option disarmHa=false` to leave HA as it is.",
   },
   ha_not_disarmed: {
+    script: quoteScript,
     remedy:
       'Wait until `ha-manager status` shows no migration or recovery, or repeat this with `--option disarmHa=false`.',
   },
   ha_not_armed: {
+    script: quoteScript,
+    message: (_subject: string, { detail }: Detail) =>
+      `${detail} The nodes will try again by themselves. To arm HA now, run "ha-manager crm-command arm-ha".`,
     remedy: "Run `ha-manager crm-command arm-ha` on a node, or wait for the nodes' timers.",
     action: onNode('ha-manager crm-command arm-ha'),
   },

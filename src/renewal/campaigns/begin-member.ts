@@ -5,7 +5,7 @@ import type { NewJob } from '../../changes/job-requests.schema.ts';
 import { RequestJob } from '../../changes/request-job.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { theServiceAsCaller } from '../../kernel/caller.ts';
-import { error, type Finding } from '../../kernel/finding.ts';
+import type { Finding } from '../../kernel/finding.ts';
 import { Refusal } from '../../kernel/refusal.ts';
 import { MINUTE_MS, plus, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -134,5 +134,5 @@ const afterRefusal = (member: CampaignMember, refusal: Refusal, now: Instant): C
   return { ...over, state: isPassable ? 'refused' : 'failed', finding };
 };
 
-const findingOf = ({ clusterId, arbiterId }: CampaignMember, { code, detail, findings }: Refusal): Finding =>
-  findings.find(({ severity }) => severity === 'error') ?? error(code, clusterId ?? arbiterId, detail);
+const findingOf = ({ clusterId, arbiterId }: CampaignMember, refusal: Refusal): Finding =>
+  refusal.findings.find(({ severity }) => severity === 'error') ?? refusal.asFinding(clusterId ?? arbiterId);

@@ -92,11 +92,7 @@ export class StartRollover {
     const instance = await this.arbiters.instanceFor(session, arbiterId, customerId ?? null);
     if (!instance) throw notFound('qnetd instance');
     const from = await this.certificates.issuerOf(session, instance.id);
-    if (instance.state !== 'prepared' || !from)
-      throw conflict(
-        'arbiter_not_prepared',
-        `"${arbiter.name}" is not prepared, so it has no CA to replace. Prepare the arbiter first.`,
-      );
+    if (instance.state !== 'prepared' || !from) throw conflict('arbiter_not_prepared', { name: arbiter.name });
     const underWay = await this.rollovers.underWay(session, instance.id);
     if (underWay) throw conflict('rollover_under_way', { name: arbiter.name });
     return { instance, from };

@@ -120,10 +120,7 @@ export class EraseCustomer {
   }
 }
 
-const notConfirmed = () => {
-  const message = 'This is not the name of the customer. Nothing was erased.';
-  return invalid('name_not_confirmed', message, [error('name_not_confirmed', 'name', message)]);
-};
+const notConfirmed = () => invalid(error('name_not_confirmed', 'name'));
 
 const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers): Finding[] => {
   const findings = clusters.map((name) => error('cluster_still_there', name));

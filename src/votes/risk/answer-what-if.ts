@@ -29,7 +29,6 @@ export class AnswerWhatIf {
       cluster.state === 'onboarded' ? (await this.judge.judge(cluster)).evidence : await this.watch.onRequest(cluster);
     const result = answerWhatIf(evidence, query.from, failureIn(query));
     if (result.ok) return result.value;
-    const [first] = result.findings;
-    throw invalid(first?.code ?? 'invalid_request', first?.message ?? 'The request is invalid.', result.findings);
+    throw invalid(result.findings);
   }
 }

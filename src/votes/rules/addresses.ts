@@ -22,10 +22,6 @@ export const isVerified = ({ tls }: Pick<QnetdClient, 'tls'>): boolean => tls.ac
 export const shareOneAddress = (clients: readonly QnetdClient[]): boolean =>
   clients.every(isVerified) && new Set(clients.map(({ address }) => plainAddress(address))).size === 1;
 
-/** The advice for a client from an unexpected address. Rotation must come before revocation, because the cluster may depend on its vote. */
-export const UNLESS_TRANSLATED =
-  'Unless there is an address translation between them, another machine has the certificate of this node. Rotate the certificate when all nodes of the cluster are up, and then revoke the old one.';
-
 /** Whether the client comes from one of these addresses; null if none of them can be compared. */
 export const comesFrom = ({ address }: QnetdClient, addresses: readonly string[]): boolean | null => {
   const known = numericAddresses(addresses);

@@ -1,17 +1,8 @@
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
-import { comesFrom, isVerified, shareOneAddress, UNLESS_TRANSLATED } from './addresses.ts';
+import { comesFrom, isVerified, shareOneAddress } from './addresses.ts';
 import { valueOf, type NodeEvidence, type World } from './evidence.ts';
 import { countsDeviceVotes, effectiveVote, isConnected } from './opinion.ts';
-import {
-  about,
-  allIdsAreKnown,
-  called,
-  clientsOf,
-  inventoryIds,
-  ownCluster,
-  type ClusterRule,
-  type NodeRule,
-} from './rule.ts';
+import { about, allIdsAreKnown, clientsOf, inventoryIds, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
 
 /** The arbiter lists this cluster, and lists it once. */
@@ -54,15 +45,10 @@ export const hasNoStrangers: ClusterRule = (world) => {
   const ids = inventoryIds(world);
   const strangers = (ownCluster(world)?.clients ?? []).filter((client) => !ids.includes(client.nodeId));
   if (world.inventory.device === null || strangers.length === 0) return null;
-  return voteError(
-    'unexpected_client',
-    world.inventory.clusterName,
-    'Clients that are not registered nodes are connected to the arbiter as this cluster: a cluster of the same name, a node added by hand, or an unauthorised client. As long as they are connected, qnetd may give its vote to the wrong side. If it is a node of the cluster, run "umpire reconcile". Otherwise disconnect the client.',
-    {
-      nodeIds: strangers.map((client) => client.nodeId).toSorted((a, b) => a - b),
-      addresses: strangers.map((client) => client.address).toSorted(),
-    },
-  );
+  return voteError('unexpected_client', world.inventory.clusterName, {
+    nodeIds: strangers.map((client) => client.nodeId).toSorted((a, b) => a - b),
+    addresses: strangers.map((client) => client.address).toSorted(),
+  });
 };
 
 /** Exactly one client is connected as this node. */
@@ -78,11 +64,7 @@ export const hasOneClient: NodeRule = (world, node) => {
 /** The node has authenticated itself with a certificate. */
 export const clientIsVerified: NodeRule = (world, node) =>
   world.inventory.device !== null && clientsOf(world, node).some((client) => !isVerified(client))
-    ? voteError(
-        'client_not_verified',
-        node.address,
-        `The arbiter has a client connected as ${called(node)} without a certificate, so it could be any machine that reaches the port. Set quorum.device.net.tls to required, and run qnetd with "-s req".`,
-      )
+    ? voteError('client_not_verified', about(node))
     : null;
 
 /** The same for clients that are not registered nodes. */
@@ -91,12 +73,9 @@ export const strangersAreVerified: ClusterRule = (world) => {
   const clients = ownCluster(world)?.clients ?? [];
   const unverified = clients.filter((client) => !ids.includes(client.nodeId) && !isVerified(client));
   if (world.inventory.device === null || unverified.length === 0) return null;
-  return voteError(
-    'client_not_verified',
-    world.inventory.clusterName,
-    'Clients without a certificate are connected to the arbiter as this cluster, so they could be any machine that reaches the port. Run qnetd with "-s req".',
-    { addresses: unverified.map((client) => client.address).toSorted() },
-  );
+  return voteError('client_not_verified', world.inventory.clusterName, {
+    addresses: unverified.map((client) => client.address).toSorted(),
+  });
 };
 
 /**
@@ -116,12 +95,7 @@ export const clientComesFromItsNode: NodeRule = (world, node) => {
   if (world.inventory.device === null || elsewhere.length === 0) return null;
   const finding = isTranslated(world, node) ? voteInfo : voteWarning;
   const addresses = elsewhere.map((client) => client.address).toSorted();
-  return finding(
-    'client_from_elsewhere',
-    node.address,
-    `The client connected to the arbiter as ${called(node)} comes from ${addresses.join(' and ')}, which is not an address of that node. ${UNLESS_TRANSLATED}`,
-    { addresses },
-  );
+  return finding('client_from_elsewhere', about(node), { addresses });
 };
 
 /** The arbiter's current vote for the node is ACK. */

@@ -1,8 +1,7 @@
 import type { QnetdClient, QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import { isStandIn } from '../../corosync/qnetd/voting.ts';
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
-import type { FindingCode } from '../../kernel/findings/catalogue.ts';
-import { comesFrom, isVerified, plainAddress, shareOneAddress, UNLESS_TRANSLATED } from './addresses.ts';
+import { comesFrom, isVerified, plainAddress, shareOneAddress } from './addresses.ts';
 
 /** A registered cluster that may connect to an instance. */
 export interface RegisteredCluster {
@@ -27,44 +26,24 @@ interface Claim {
   readonly sameNode: number;
 }
 
-const identityOf = ({ client, listed }: Claim): string => `node ${client.nodeId} of "${listed.name}"`;
-
-const found = (code: FindingCode, finding: typeof error, { client, listed }: Claim, text: string): Finding =>
-  finding(code, listed.name, `The client at ${client.address}:${client.port} ${text}`, {
-    cluster: listed.name,
-    nodeId: client.nodeId,
-    address: client.address,
-  });
-
 /** @param owner the client to which the address of this one rightly belongs */
 const findingsOf = (claim: Claim, owner: Claim | undefined): Finding[] => {
-  const { client, registered, isAtHome, isTranslated, sameNode } = claim;
+  const { client, listed, registered, isAtHome, isTranslated, sameNode } = claim;
+  const { name } = listed;
+  const params = { cluster: name, nodeId: client.nodeId, address: client.address, detail: { port: client.port } };
   const findings: Finding[] = [];
-  if (!isVerified(client)) {
-    const text = `is connected as ${identityOf(claim)} without a certificate. Run qnetd with "-s req", and find out which machine it is.`;
-    findings.push(found('client_not_verified', error, claim, text));
-  }
-  if (!registered) {
-    const text = `is connected as ${identityOf(claim)}, a cluster that is not registered on this instance. Register the cluster, or find out whose it is and revoke its certificate.`;
-    findings.push(found('client_of_unknown_cluster', error, claim, text));
-  } else if (!registered.nodes.some(({ nodeId }) => nodeId === null || nodeId === client.nodeId)) {
-    const text = `is connected as ${identityOf(claim)}, but no such node is registered. It was added by hand, or the client is not authorised. If it is a node of the cluster, run "umpire reconcile". Otherwise disconnect the client.`;
-    findings.push(found('unexpected_client', error, claim, text));
-  }
+  if (!isVerified(client)) findings.push(error('client_not_verified', name, params));
+  if (!registered) findings.push(error('client_of_unknown_cluster', name, params));
+  else if (!registered.nodes.some(({ nodeId }) => nodeId === null || nodeId === client.nodeId))
+    findings.push(error('unexpected_client', name, params));
   // See `clientComesFromItsNode` for the exception for address translation.
-  if (isAtHome === false) {
-    const text = `is connected as ${identityOf(claim)}, but this is not an address of that node. ${UNLESS_TRANSLATED}`;
-    findings.push(found('client_from_elsewhere', isTranslated ? info : warning, claim, text));
-  }
+  if (isAtHome === false) findings.push((isTranslated ? info : warning)('client_from_elsewhere', name, params));
   if (owner && !isAtHome) {
-    const text = `is connected as ${identityOf(claim)}, but another client from the same address is connected as ${identityOf(owner)}. Find out what runs on that machine.`;
-    findings.push(found('client_appears_twice', error, claim, text));
+    const other = { otherCluster: owner.listed.name, otherNodeId: owner.client.nodeId };
+    findings.push(error('client_appears_twice', name, { ...params, ...other }));
   }
   // qnetd refuses a second client for a node, so if there are two, one of them or the list is forged.
-  if (sameNode > 1) {
-    const text = `is one of ${sameNode} that are connected as ${identityOf(claim)}. Either several machines use the same cluster name and node id, or another machine has the certificate of this node. Find out which client is the right one.`;
-    findings.push(found('client_appears_twice', error, claim, text));
-  }
+  if (sameNode > 1) findings.push(error('client_appears_twice', name, { ...params, clients: sameNode }));
   return findings;
 };
 

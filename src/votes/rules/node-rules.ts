@@ -1,8 +1,7 @@
 import type { QuorumFlag } from '../../corosync/tools/quorumtool.ts';
-import { capitalised } from '../../kernel/capitalised.ts';
 import { valueOf } from './evidence.ts';
 import { countsDeviceVotes, isConnected, opinionOf, ownRow, rowVote } from './opinion.ts';
-import { about, called, expectedQuorum, type NodeRule } from './rule.ts';
+import { about, expectedQuorum, type NodeRule } from './rule.ts';
 import { voteError, voteWarning } from './vote-finding.ts';
 
 /** The three quorum values that a node prints agree. */
@@ -32,12 +31,11 @@ export const sharesTheQuorum: NodeRule = ({ reference }, node) => {
   const status = valueOf(node.quorum);
   const cutOff = status && reference && opinionOf(status) === 'inquorate' && opinionOf(reference) === 'quorate';
   return cutOff
-    ? voteError(
-        'node_inquorate',
-        node.address,
-        `${capitalised(called(node))} is not quorate (${status.totalVotes} of ${status.quorum} votes) while node ${reference.nodeId} is. It is cut off, or does not have the vote of the quorum device. Check the network between the nodes first.`,
-        { totalVotes: status.totalVotes, quorum: status.quorum },
-      )
+    ? voteError('node_inquorate', about(node), {
+        totalVotes: status.totalVotes,
+        quorum: status.quorum,
+        quorateNodeId: reference.nodeId,
+      })
     : null;
 };
 
@@ -64,13 +62,7 @@ export const hasNoIncompatibleOption: NodeRule = ({ inventory }, node) => {
 
 /** Without pve-cluster, the node counts the vote but can start no guest, and root cannot log in. */
 export const pveClusterRuns: NodeRule = (_world, node) =>
-  node.isPveClusterStopped
-    ? voteError(
-        'pve_cluster_stopped',
-        node.address,
-        `${capitalised(called(node))} has no /etc/pve, because pve-cluster is not running. Run "systemctl start pve-cluster" there.`,
-      )
-    : null;
+  node.isPveClusterStopped ? voteError('pve_cluster_stopped', about(node), { inVoteState: true }) : null;
 
 /** The running configuration of the node still contains the device. */
 export const deviceIsConfigured: NodeRule = (_world, node) =>
@@ -89,12 +81,11 @@ export const castsTheVote: NodeRule = ({ inventory: { device } }, node) => {
   }
   return countsDeviceVotes(status, device)
     ? null
-    : voteError(
-        'vote_not_cast',
-        node.address,
-        `${capitalised(called(node))} does not count the votes of the quorum device (${device.votes}); its total is ${status.totalVotes}. The device may be alive (A) without voting (V). Check the arbiter, the network to it and the certificates.`,
-        { totalVotes: status.totalVotes, deviceVotes: status.device?.votes ?? 0, expectedDeviceVotes: device.votes },
-      );
+    : voteError('vote_not_cast', about(node), {
+        totalVotes: status.totalVotes,
+        deviceVotes: status.device?.votes ?? 0,
+        expectedDeviceVotes: device.votes,
+      });
 };
 
 /** The device daemon is connected to qnetd. If qnetd refuses its certificate, it stays "Connecting" forever while its unit is active. */

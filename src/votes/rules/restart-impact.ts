@@ -18,11 +18,7 @@ export interface RestartImpact {
 /** @param why the end of a sentence */
 export const notKnown = (name: string, why: string): RestartImpact => ({
   impact: 'not-known',
-  reason: warning(
-    'restart_impact_unknown',
-    name,
-    `It is unknown whether this cluster would stay quorate without qnetd: ${why} Assume that it would lose quorum.`,
-  ),
+  reason: warning('restart_impact_unknown', name, { reason: 'not-predicted', detail: why }),
 });
 
 /** Whether the nodes' own votes are enough (invariants 4 and 5). */

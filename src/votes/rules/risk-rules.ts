@@ -71,16 +71,12 @@ export const survivesOneMoreFailure: ClusterRule = (world) => {
   const arbiter = fatal.arbiter ? ['the arbiter'] : [];
   if (nodes.length + arbiter.length === 0) return null;
   const names = [...nodes.map(({ name }) => name), ...arbiter];
-  return voteError(
-    'one_failure_from_loss',
-    world.inventory.clusterName,
-    `The cluster is quorate, but the failure of ${names.join(' or ')} alone would stop ${fatal.stopsAll ? 'it' : 'some or all of its other nodes'}. Repair the cluster before any maintenance, including maintenance of the arbiter.`,
-    {
-      failures: [...nodes.map(({ address }) => address).toSorted(), ...arbiter],
-      online: fatal.online,
-      quorum: fatal.quorum,
-    },
-  );
+  return voteError('one_failure_from_loss', world.inventory.clusterName, {
+    failures: [...nodes.map(({ address }) => address).toSorted(), ...arbiter],
+    online: fatal.online,
+    quorum: fatal.quorum,
+    detail: { names, stopsAll: fatal.stopsAll },
+  });
 };
 
 /**

@@ -1,9 +1,6 @@
-import { capitalised } from '../../kernel/capitalised.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import { describeVersionExit } from '../../kernel/findings/changed-cluster.ts';
-import { START_DEVICE } from '../../kernel/findings/vote-nodes.ts';
 import { repairOf } from './repair.ts';
-import { about, called, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
+import { about, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 
 /** These only mean that a view is missing, expired or unreadable. They prove nothing about the cluster. */
@@ -36,6 +33,8 @@ export const withStartAdvice = <Found extends Finding>(finding: Found, unit: str
     ? finding
     : { ...finding, message: `${finding.message} Run "systemctl enable --now ${unit}" on the arbiter.` };
 
+const because = ({ code, message }: Finding) => ({ reason: code, detail: message });
+
 /** There is a fresh, readable view of the arbiter. Only for clusters with a device. */
 export const arbiterIsSeen: ClusterRule = ({ clusters, inventory, formerQnetd }) => {
   if (inventory.device === null || formerQnetd) return null;
@@ -51,15 +50,7 @@ export const arbiterIsSeen: ClusterRule = ({ clusters, inventory, formerQnetd })
     case 'unreadable':
       return arbiterUnreadable(clusters.finding);
     case 'down':
-      return withStartAdvice(
-        voteError(
-          'qnetd_down',
-          ARBITER,
-          'corosync-qnetd is not running on the arbiter, so no cluster gets its vote. Start it; the nodes need no restart.',
-          { reason: clusters.finding.code },
-        ),
-        inventory.unit,
-      );
+      return withStartAdvice(voteError('qnetd_down', ARBITER, { reason: clusters.finding.code }), inventory.unit);
   }
 };
 
@@ -69,12 +60,10 @@ export const arbiterRequiresTls: ClusterRule = (world) =>
 
 /** There is a fresh, readable quorum view of the node, and it comes from the right machine. */
 export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
-  const name = capitalised(called(node));
   // Such a corosync may be running just now, between two exits.
   if (node.versionExit) {
-    const advice = `Run "${repairOf(inventory).command}", which gives the node the current file and starts corosync.`;
-    const message = `${describeVersionExit(called(node), node.versionExit)} ${advice}`;
-    return voteError('corosync_down', node.address, message, { reason: 'config_outdated' });
+    const detail = { ...node.versionExit, command: repairOf(inventory).repairCommand };
+    return voteError('corosync_down', about(node), { reason: 'config_outdated', detail });
   }
   switch (node.quorum.kind) {
     case 'seen':
@@ -84,28 +73,16 @@ export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
     case 'stale':
       return voteWarning('node_view_stale', about(node), { ageMs: node.quorum.ageMs });
     case 'unreachable':
-      return voteWarning(
-        'node_unreachable',
-        node.address,
-        `${name} cannot be reached: ${node.quorum.finding.message} Check the node and the network to it. If it was reinstalled or has a new address, run "umpire reconcile".`,
-        { reason: node.quorum.finding.code },
-      );
+      return voteWarning('node_unreachable', about(node), because(node.quorum.finding));
     case 'unreadable':
-      return voteWarning(
-        'node_unreadable',
-        node.address,
-        `${name} was reached, but its quorum state could not be read, so it is unknown: ${node.quorum.finding.message}`,
-        { reason: node.quorum.finding.code },
-      );
+      return voteWarning('node_unreadable', about(node), because(node.quorum.finding));
     case 'foreign':
       return voteError('node_is_another', about(node), { found: node.quorum.found, cluster: inventory.clusterName });
     case 'down':
-      return voteError(
-        'corosync_down',
-        node.address,
-        `Neither corosync nor corosync-qdevice answers on ${called(node)}. Run "systemctl start corosync${inventory.device ? ' corosync-qdevice' : ''}" there. If the node has left the cluster, run "umpire reconcile" instead.`,
-        { reason: node.quorum.finding.code },
-      );
+      return voteError('corosync_down', about(node), {
+        reason: node.quorum.finding.code,
+        hasDevice: Boolean(inventory.device),
+      });
   }
 };
 
@@ -113,19 +90,9 @@ export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
 export const deviceDaemonIsSeen: NodeRule = ({ inventory }, node) => {
   if (inventory.device === null || node.quorum.kind !== 'seen') return null;
   if (node.device.kind === 'down') {
-    return voteError(
-      'qdevice_down',
-      node.address,
-      `corosync-qdevice is not running on ${called(node)}, so the node gets no vote from the arbiter. ${START_DEVICE}`,
-      { reason: node.device.finding.code },
-    );
+    return voteError('qdevice_down', about(node), { reason: node.device.finding.code });
   }
   return node.device.kind === 'unreadable'
-    ? voteWarning(
-        'qdevice_unreadable',
-        node.address,
-        `The output of corosync-qdevice-tool on ${called(node)} could not be read, so the state of the device is unknown: ${node.device.finding.message}`,
-        { reason: node.device.finding.code },
-      )
+    ? voteWarning('qdevice_unreadable', about(node), because(node.device.finding))
     : null;
 };

@@ -7,7 +7,7 @@ import { opinionOf } from './opinion.ts';
 import { repairOf } from './repair.ts';
 import { clientsOf, type ClusterRule } from './rule.ts';
 import { chooseSide, type Choice, type Side } from './sides.ts';
-import { voteError, voteWarning, type VoteFinding } from './vote-finding.ts';
+import { voteError, voteWarning } from './vote-finding.ts';
 
 /** Without `--force`, the guests would go on writing for minutes while they shut down. */
 const POWER_OFF = 'systemctl poweroff --force';
@@ -21,13 +21,6 @@ const paramsOf = ({ keep, stop, reason }: Choice) => ({ keep: namesOf(keep), sto
 const overlapMs = (periods: readonly (Period | null)[]): number =>
   Math.min(...periods.map((period) => period?.to ?? -Infinity)) -
   Math.max(...periods.map((period) => period?.from ?? 0));
-
-const suspected = ({ inventory }: World, sign: string): VoteFinding =>
-  voteWarning(
-    'split_brain_suspected',
-    inventory.clusterName,
-    `${sign} The nodes were read at different moments, so this may never have been true of both. Wait for the second reading.`,
-  );
 
 const pairsOf = <T>(items: readonly T[]): (readonly [T, T])[] =>
   items.flatMap((one, at) => items.slice(at + 1).map((other) => [one, other] as const));
@@ -54,7 +47,7 @@ const onePartitionIsQuorate: ClusterRule = (world) => {
   if (apart.length === 0) return null;
   const proven = apart.filter(([a, b]) => overlapMs([a.node.unchanged, b.node.unchanged]) > 0);
   if (proven.length === 0)
-    return suspected(world, 'Two nodes that do not see each other both report that they are quorate.');
+    return voteWarning('split_brain_suspected', world.inventory.clusterName, { reason: 'two-partitions' });
 
   // A member that Umpire cannot read belongs to its partition too.
   const sides = [...new Set(proven.flat())].map(({ status }) =>
@@ -113,20 +106,18 @@ const nodesUseOneQnetd: ClusterRule = (world) => {
   const apart = pairsOf(attached).filter(([a, b]) => mayBeApart(a, b));
   if (!apart.some(([a, b]) => isProvenApart(world, a, b)))
     return apart.some(([a, b]) => a.endpoint !== b.endpoint)
-      ? suspected(world, 'The nodes report different addresses of their qnetd.')
+      ? voteWarning('split_brain_suspected', world.inventory.clusterName, { reason: 'two-qnetds' })
       : null;
 
   const groups = [...Map.groupBy(attached, qnetdOf).values()];
   const sideOf = (group: readonly Attached[]): Side => group.map(({ node }) => node);
   const choice = chooseSide(world, groups.map(sideOf));
   const qnetds = groups.map((group) => `${listed(sideOf(group))} at ${group[0]?.endpoint}`);
-  const { command } = repairOf(world.inventory);
   return voteError('nodes_on_two_qnetds', world.inventory.clusterName, {
     ...paramsOf(choice),
     command: STOP_DEVICE,
-    repairCommand: command,
+    ...repairOf(world.inventory),
     qnetds,
-    hasJob: Boolean(world.inventory.hasJob),
   });
 };
 

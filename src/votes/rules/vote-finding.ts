@@ -88,13 +88,12 @@ export interface VoteFinding extends Finding {
 
 type VoteFindingMaker = FindingMaker<VoteFindingCode, VoteFinding>;
 
-const typed = (make: FindingMaker): VoteFindingMaker => {
-  const shortening = (...given: Parameters<FindingMaker>): Finding => {
-    const made = make(...given);
-    return { ...made, params: shortened(made.params) };
+const typed =
+  (make: FindingMaker): VoteFindingMaker =>
+  (code, subject, ...params) => {
+    const made = make(code, subject, ...params);
+    return { ...made, code, params: shortened(made.params) };
   };
-  return shortening as VoteFindingMaker;
-};
 
 /** Votes are missing or may go to the wrong side. The state cannot be `ok`. */
 export const voteError = typed(error);

@@ -14,7 +14,7 @@ import { ConformanceRow } from '../../../src/conformance/conformance.entity.ts';
 import { WatchConformance } from '../../../src/conformance/watch-conformance.ts';
 import { ArbiterTest } from '../../../src/failover/arbiter-test.entity.ts';
 import { TestArbiters } from '../../../src/failover/test-arbiters.ts';
-import { conflict } from '../../../src/kernel/refusal.ts';
+import { Refusal } from '../../../src/kernel/refusal.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import { CampaignMember } from '../../../src/renewal/campaigns/campaign.entity.ts';
 import { Rollover } from '../../../src/renewal/campaigns/rollover.entity.ts';
@@ -197,7 +197,7 @@ it('a rollover goes on after a refusal and after its rest, although both began w
     clock.advance(MINUTE_MS);
     await eventually(isAhead, (isSo) => !isSo);
   };
-  fleet.refusals.set('trust-ca c1', conflict('change_in_progress', 'Another job is changing c1.'));
+  fleet.refusals.set('trust-ca c1', new Refusal('conflict', 'change_in_progress', 'Another job is changing c1.'));
   const id = await fleet.begin({ restMinutes: 60 });
   await aheadForAMinute(id);
   const asked = (): number => fleet.did.filter((what) => what === 'trust-ca c1').length;

@@ -2,13 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { assessCluster } from '../../../src/diagnosis/rules/assess-cluster.ts';
 import { diagnosisOf } from '../../../src/diagnosis/rules/diagnosis.ts';
 import type { Params } from '../../../src/kernel/finding.ts';
-import { voteError, type VoteFinding, type VoteFindingCode } from '../../../src/votes/rules/vote-finding.ts';
+import type { VoteFinding, VoteFindingCode } from '../../../src/votes/rules/vote-finding.ts';
 
 const ONE = '10.77.1.1';
 const TWO = '10.77.1.2';
 
-const found = (code: VoteFindingCode, subject: string, params: Params = {}): VoteFinding =>
-  voteError(code, subject, 'As recorded in the lab.', params);
+const found = (code: VoteFindingCode, subject: string, params: Params = {}): VoteFinding => ({
+  code,
+  severity: 'error',
+  subject,
+  message: 'As recorded in the lab.',
+  params,
+});
 
 const diagnose = (...findings: VoteFinding[]) => {
   const assessment = assessCluster({

@@ -1,6 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { error, fail, hasError, info, succeed, warning, type Finding } from '../../../src/kernel/finding.ts';
+import {
+  error,
+  fail,
+  hasError,
+  info,
+  scriptError,
+  succeed,
+  warning,
+  type Finding,
+} from '../../../src/kernel/finding.ts';
 
 const anyFinding: fc.Arbitrary<Finding> = fc.record({
   code: fc.constantFrom('clock_skew', 'disk_full'),
@@ -49,10 +58,28 @@ describe('a finding', () => {
     expect(params).toEqual({ serial: '01' });
   });
 
-  it('takes another sentence than the catalogue’s only from a finding that is passed on', () => {
-    // @ts-expect-error The catalogue has the sentence of this code.
-    const stored = error('clock_unknown', 's', 'An older sentence.');
-    expect(warning(stored.code, stored.subject, stored.message).message).toBe('An older sentence.');
+  it('chooses among several sentences by its reason', () => {
+    expect(error('config_unreadable', 'n1', { reason: 'empty' }).message).toMatch(/^corosync.conf is empty/);
+    expect(error('config_unreadable', 'n1', { reason: 'file', path: '/f' }).message).toBe('/f on n1 cannot be read.');
+  });
+
+  it('needs the parameters of its sentence', () => {
+    // @ts-expect-error The sentence for this reason needs a path.
+    expect(error('config_unreadable', 'n1', { reason: 'file' }).params).not.toHaveProperty('path');
+  });
+
+  it('quotes a script that refuses with a code for scripts', () => {
+    expect(scriptError('votes_missing', 'n1', 'too few votes')).toEqual({
+      code: 'votes_missing',
+      severity: 'error',
+      subject: 'n1',
+      message: 'n1: too few votes.',
+      params: {},
+    });
+  });
+
+  it.each(['clock_skew', 'undeclared'])('is not made for a script that refuses with %s', (code) => {
+    expect(scriptError(code, 'n1', 'anything')).toBeNull();
   });
 });
 

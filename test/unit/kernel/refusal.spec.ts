@@ -31,9 +31,18 @@ describe('a refusal', () => {
     });
   });
 
-  it('takes another sentence than the catalogue’s only from a refusal that is passed on', () => {
-    // @ts-expect-error The catalogue has the sentence of this code.
-    const { code, detail } = conflict('report_failed', 'An older sentence.');
-    expect(invalid(code, detail).detail).toBe('An older sentence.');
+  it('takes the code and the sentence of the first of several findings', () => {
+    const findings = [finding, error('clock_unknown', 's')];
+    expect(invalid(findings)).toMatchObject({ code: finding.code, detail: finding.message, findings });
+  });
+
+  it('can be stored as a finding', () => {
+    expect(conflict('report_not_ready', { state: 'queued' }).asFinding('weekly')).toEqual({
+      code: 'report_not_ready',
+      severity: 'error',
+      subject: 'weekly',
+      message: 'The report is queued. Try again when it is done.',
+      params: {},
+    });
   });
 });

@@ -50,12 +50,11 @@ export const decideFirewall = (situation: FirewallSituation): FirewallDecision =
 const isSettled = ({ code, severity, params }: Finding, named: readonly string[]): boolean =>
   severity === 'info' || (code === 'client_from_elsewhere' && isWithin(String(params['address']), named));
 
-const shutsOut = (arbiter: string, strangers: readonly Finding[]): Finding => {
-  const message = `An unexpected client is connected and would be shut out. Deal with it first: ${strangers[0]?.message}`;
-  return error('firewall_shuts_out', arbiter, message, {
+const shutsOut = (arbiter: string, strangers: readonly Finding[]): Finding =>
+  error('firewall_shuts_out', arbiter, {
     strangers: strangers.slice(0, 20).map(({ code, message }) => `${code}: ${message}`),
+    detail: strangers[0]?.message ?? '',
   });
-};
 
 /** A packet filter needs addresses, not names. */
 const withoutAddress = ({ name, nodes }: RegisteredCluster): Finding[] =>

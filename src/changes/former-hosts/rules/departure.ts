@@ -32,10 +32,7 @@ const endsSoon = ({ notBefore, notAfter }: ServingHost, now: Instant): boolean =
  * corosync.conf has followed.
  */
 export const departureFindings = ({ cluster, qnetd, from, to, oldHostIsOff, now }: Departure): Finding[] => {
-  if (!to) {
-    const message = `The new host of the arbiter does not serve yet. Run "umpire prepare ${qnetd}" first.`;
-    return [error('arbiter_not_prepared', cluster, message)];
-  }
+  if (!to) return [error('arbiter_not_prepared', cluster, { reason: 'new-host', qnetd })];
   const ending = from.filter((host) => endsSoon(host, now));
   return [
     ...ending.map((host) => oldCertificateEnds(cluster, host, oldHostIsOff)),
@@ -52,8 +49,4 @@ const newCertificateEnds = (qnetd: string, host: ServingHost): Finding =>
   error('new_host_certificate_ends', host.address, { validUntil: endOf(host), qnetd });
 
 export const oldHostUnconfirmed = (address: string, cause: string): Finding =>
-  error(
-    'old_host_unconfirmed',
-    address,
-    `Umpire cannot make sure that the old host is not voting (${cause}). Switch it off, keep it off, and repeat the request with the confirmation that it is off. If SSH still reaches it at another address, give that address instead.`,
-  );
+  error('old_host_unconfirmed', address, { detail: cause });

@@ -1,5 +1,5 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
-import type { FindingCode } from '../../../kernel/findings/catalogue.ts';
+import type { NeededQnetd } from '../../../kernel/findings/qnetd-obstacles.ts';
 import { quoted } from '../../../kernel/shell-word.ts';
 
 /** A cluster that may still ask a qnetd for its vote. */
@@ -21,23 +21,17 @@ export const needsOfOthers = <Need extends NamedNeed>(
 export const needsOf = <Need extends NamedNeed>(needs: readonly Need[], instanceId: string): Need[] =>
   needs.filter(({ dependency }) => dependency.instanceId === instanceId);
 
-const MAX_NAMED = 5;
-
-/** @param qnetd what is needed, as the object of a sentence */
 export const stillNeeded = (
-  code: FindingCode,
+  code: 'instance_in_use' | 'standby_in_use',
   subject: string,
-  qnetd: string,
+  qnetd: NeededQnetd,
   needs: readonly NamedNeed[],
 ): Finding[] => {
   const clusters = [...new Map(needs.map(({ cluster }) => [cluster.id, cluster])).values()];
   if (clusters.length === 0) return [];
-  const names = clusters.slice(0, MAX_NAMED).map(({ name }) => name);
-  const more = clusters.length > MAX_NAMED ? ` and ${clusters.length - MAX_NAMED} more` : '';
-  const commands = names.map((name) => `"umpire reconcile ${quoted(name)}"`).join(', ');
-  const message = `These clusters still depend on ${qnetd}: ${names.join(', ')}${more}. Keep it running. Reconcile each when all its nodes are online: ${commands}.`;
-  return [error(code, subject, message, { clusterIds: clusters.map(({ id }) => id) })];
+  const detail = { qnetd, clusters: clusters.map(({ name }) => name) };
+  return [error(code, subject, { reason: 'needed', clusterIds: clusters.map(({ id }) => id), detail })];
 };
 
 export const standbyInUse = (standby: string, needs: readonly NamedNeed[]): Finding[] =>
-  stillNeeded('standby_in_use', standby, `qnetd on the standby "${standby}"`, needs);
+  stillNeeded('standby_in_use', standby, 'standby', needs);

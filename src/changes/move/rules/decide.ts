@@ -47,9 +47,8 @@ export const decideMove = (situation: MovingSituation): Verdict<MovingDecision> 
 const obstacles = (situation: MovingSituation): Finding[] => {
   const { cluster, to, namesThere } = situation;
   const { name } = cluster;
-  const notOnboarded = `"${name}" is not onboarded, so there is nothing to move. Onboard it instead.`;
   return [
-    ...(cluster.onboarded ? [] : [error('not_onboarded', name, notOnboarded)]),
+    ...(cluster.onboarded ? [] : [error('not_onboarded', name, { reason: 'nothing-to-move' })]),
     ...gateFindings(situation, (node) => [
       ...withoutNulls([nodeObstacle(node)]),
       ...nodeObstacles(node, DatabaseDirectory.qdevice),

@@ -23,9 +23,7 @@ export const OFFBOARDING_RULES: readonly Gate<[situation: OffboardingSituation]>
   {
     because: 'only a device that this service set up can be removed',
     check: ({ cluster: { name, onboarded } }) =>
-      onboarded
-        ? NO_FINDINGS
-        : [error('not_onboarded', name, `"${name}" is not onboarded, so there is no device to remove.`)],
+      onboarded ? NO_FINDINGS : [error('not_onboarded', name, { reason: 'nothing-to-remove' })],
   },
   {
     because: 'the online nodes must have quorum on their own before, during and after the change (invariants 1, 2, 4)',
@@ -34,8 +32,7 @@ export const OFFBOARDING_RULES: readonly Gate<[situation: OffboardingSituation]>
       const { withDevice, without } = votesNeeded(situation);
       const needed = Math.max(withDevice, without);
       if (nodes.length >= needed) return NO_FINDINGS;
-      const message = `Without the device, the ${nodes.length} online nodes have ${nodes.length} votes, but ${needed} are needed throughout. Removing the device now could cost "${cluster.name}" its quorum. Bring ${needed - nodes.length} of the ${absent.length} absent nodes back first. If they are dead for good, run "umpire reconcile" with --dead.`;
-      return [error('votes_missing', cluster.name, message, { votes: nodes.length, needed })];
+      return [error('votes_missing', cluster.name, { votes: nodes.length, needed, absent: absent.length })];
     },
   },
   {

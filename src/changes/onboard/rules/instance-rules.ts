@@ -16,8 +16,8 @@ export const INSTANCE_RULES: readonly Gate<[situation: Pick<OnboardingSituation,
       if (facts === null) return NO_FINDINGS;
       const { name, prepared } = arbiter;
       if (!prepared) {
-        const message = `The arbiter "${name}" is not prepared: run "umpire prepare" first.${ofCustomer(arbiter)}`;
-        return [error('arbiter_not_prepared', name, message)];
+        const reason = arbiter.place.key === STOCK_INSTANCE.key ? 'no-qnetd' : 'no-own-qnetd';
+        return [error('arbiter_not_prepared', name, { reason })];
       }
       if (facts.status.kind !== 'known') return [{ ...facts.status.finding, subject: name }];
       if (facts.status.value.tls === 'required') return NO_FINDINGS;
@@ -46,8 +46,7 @@ export const INSTANCE_RULES: readonly Gate<[situation: Pick<OnboardingSituation,
       const contradiction = listContradictsStatus(clusters.value, status.value, arbiter.name);
       const taken = clusters.value.find((other) => other.name.toLowerCase() === cluster.name.toLowerCase());
       if (!taken) return contradiction ? [contradiction] : NO_FINDINGS;
-      const message = `A cluster named "${taken.name}" is already connected to the arbiter. Names must differ in more than letter case.`;
-      return [error('name_taken', cluster.name, message)];
+      return [error('name_taken', cluster.name, { reason: 'connected', name: taken.name })];
     },
   },
 ];
@@ -57,9 +56,3 @@ const unreadableList = ({ name, place }: ArbiterFound, finding: Finding): Findin
   place.key === STOCK_INSTANCE.key
     ? { ...arbiterUnreadable(finding), severity: 'error', subject: name }
     : { ...finding, subject: name };
-
-/** A customer's own instance has to be selected when preparing the arbiter. */
-const ofCustomer = ({ place }: ArbiterFound): string =>
-  place.key === STOCK_INSTANCE.key
-    ? ''
-    : ' Use --customer, because this customer has a qnetd instance of its own there.';

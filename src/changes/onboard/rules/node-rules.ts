@@ -19,8 +19,7 @@ export const NODE_RULES: readonly Gate<[node: SeenNode], Finding | null>[] = [
     check: ({ address, facts }) => {
       const path = facts.files.find((file) => LIVE_DATABASE.test(file));
       if (path === undefined) return null;
-      const message = `${path} on ${address} was not created by this service. Run "umpire reconcile" to replace it.`;
-      return error('foreign_nss_database', address, message, { path });
+      return error('foreign_nss_database', address, { reason: 'not-created', path });
     },
   },
 ];

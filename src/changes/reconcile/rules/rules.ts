@@ -43,8 +43,7 @@ export const stillConnected = ({ dead, connected }: ReconcilingSituation): Findi
 /** The other cluster may belong to another customer, so the message must not say more about it. */
 export const nameFindings = (name: string, namesThere: readonly string[]): readonly Finding[] => {
   if (!namesThere.some((other) => sameClusterName(other as ClusterName, name as ClusterName))) return NO_FINDINGS;
-  const message = `The target qnetd instance already has a cluster named "${name}", possibly in another letter case. qnetd would merge the two. Rename or delete one of them.`;
-  return [error('name_taken', name, message)];
+  return [error('name_taken', name, { reason: 'at-target' })];
 };
 
 /** The vote of a killed device lasts for half of quorum.device.timeout, and a hand-over counts on five seconds. */

@@ -1,4 +1,5 @@
 import { info, warning, type Finding } from '../../../kernel/finding.ts';
+import type { PlannedChange } from '../../../kernel/findings/planned-changes.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import { nameOf } from './membership.ts';
 import type { DeviceWork, ReconcilingSituation } from './situation.ts';
@@ -9,15 +10,16 @@ export const summaryOf = (
   { device, edit, certify, start }: DeviceWork,
   records: readonly string[],
 ): Finding[] => {
-  const on = (nodes: readonly SeenNode[]): string => nodes.map(({ address }) => address).join(', ');
-  const tasks: readonly (readonly [isNeeded: boolean, sentence: string])[] = [
-    [records.length > 0, `Update the records: ${records.join('; ')}.`],
-    [certify.length > 0, `Issue a certificate for ${on(certify)}.`],
-    [dead.length > 0, `Take ${dead.map(nameOf).join(', ')} out of corosync.conf.`],
-    [edit !== null, `Configure the device for ${device.algorithm} at ${arbiter.address}, port ${arbiter.port}.`],
-    [start.length > 0, `Start a new device on ${on(start)}.`],
+  const addressesOf = (nodes: readonly SeenNode[]): string[] => nodes.map(({ address }) => address);
+  const { address, port } = arbiter;
+  const tasks: readonly (readonly [isNeeded: boolean, change: PlannedChange])[] = [
+    [records.length > 0, { reason: 'update-records', records }],
+    [certify.length > 0, { reason: 'issue-certificates', nodes: addressesOf(certify) }],
+    [dead.length > 0, { reason: 'remove-nodes', nodes: dead.map(nameOf) }],
+    [edit !== null, { reason: 'configure-device', algorithm: device.algorithm, address, port }],
+    [start.length > 0, { reason: 'start-devices', nodes: addressesOf(start) }],
   ];
-  return tasks.flatMap(([isNeeded, sentence]) => (isNeeded ? info('change_planned', cluster.name, sentence) : []));
+  return tasks.flatMap(([isNeeded, change]) => (isNeeded ? info('change_planned', cluster.name, change) : []));
 };
 
 export const nothingToDo = (cluster: string): Finding => info('nothing_to_do', cluster);

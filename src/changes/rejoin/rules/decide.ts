@@ -4,7 +4,6 @@ import { runningVersionOf } from '../../../corosync/facts/node-facts.ts';
 import { answer, base64Answer, section, type Sections } from '../../../corosync/facts/sections.ts';
 import { versionExitIn, type VersionExit } from '../../../corosync/tools/version-exit.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
-import { describeVersionExit } from '../../../kernel/findings/changed-cluster.ts';
 
 export interface RejoinFacts {
   /** corosync.conf in base64. */
@@ -72,7 +71,5 @@ const isListed = ({ ownNames }: RejoinFacts, { nodes }: ConfView): boolean =>
     .flatMap(({ name, addresses }) => [name ?? [], addresses.map(({ address }) => address)].flat())
     .some((name) => ownNames.includes(name.toLowerCase()));
 
-export const cannotRejoin = (node: string, exit: VersionExit, reason: string): Finding => {
-  const message = `${describeVersionExit(node, exit)} Umpire does not repair that, because ${reason}. If the node belongs to this cluster, copy /etc/corosync/corosync.conf to it from a member, and run "systemctl reset-failed; systemctl restart corosync" there.`;
-  return error('node_cannot_rejoin', node, message);
-};
+export const cannotRejoin = (node: string, exit: VersionExit, reason: string): Finding =>
+  error('node_cannot_rejoin', node, { ...exit, detail: reason });

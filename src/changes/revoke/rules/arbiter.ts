@@ -11,6 +11,5 @@ export const arbiterFindings = (arbiter: ArbiterFound): Finding[] => {
 export const databaseFindings = (arbiter: ArbiterFound): Finding[] => {
   const facts = seenArbiter(arbiter);
   if (!facts || facts.database.startsWith('link nssdb.umpire-')) return [];
-  const message = `The NSS database of "${arbiter.name}" was not created by this service: run "umpire prepare" first.`;
-  return [error('arbiter_not_prepared', arbiter.name, message)];
+  return [error('arbiter_not_prepared', arbiter.name, { reason: 'foreign-database' })];
 };

@@ -30,8 +30,7 @@ const startOnly = (subject: string): Finding => error('proof_not_possible', subj
 const ofQnetd = (arbiter: ArbiterFound): Finding[] => {
   const { name } = arbiter;
   const facts = seenArbiter(arbiter);
-  if (!arbiter.prepared)
-    return [error('arbiter_not_prepared', name, `The arbiter "${name}" is not prepared: run "umpire prepare" first.`)];
+  if (!arbiter.prepared) return [error('arbiter_not_prepared', name, { reason: 'no-qnetd' })];
   if (facts === null) return [];
   // Without nodes, only the gates about the arbiter can report anything.
   const gates = CLUSTER_GATES.flatMap((gate) =>

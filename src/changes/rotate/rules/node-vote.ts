@@ -10,9 +10,6 @@ export interface NodeSide {
   readonly device: ToolReading<QdeviceStatus>;
 }
 
-const notConfirmed = (subject: string, why: string): Finding =>
-  error('vote_not_confirmed', subject, `The device's vote of ${subject} is not confirmed: ${why}`);
-
 /**
  * Checks whether one node has the device's vote, according to both the node and qnetd. The other nodes do not matter: if all certificates
  * of a cluster have expired, each node gets its vote back when it is its turn.
@@ -30,14 +27,14 @@ export const nodeVoteFinding = (
   const { nodeId, members, device: row } = quorum.value;
   const own = members.find((member) => member.local)?.device;
   if (!own || own === 'not-registered' || !own.cast || !row || row.votes === 0)
-    return notConfirmed(subject, 'corosync there does not count it.');
+    return error('vote_not_confirmed', subject, { reason: 'not-counted' });
   if (device.value.net.state !== 'connected')
-    return notConfirmed(subject, `the device is ${device.value.net.state}, not connected.`);
+    return error('vote_not_confirmed', subject, { reason: 'not-connected', deviceState: device.value.net.state });
   const client = arbiter.value
     .find(({ name }) => name === cluster)
     ?.clients.find((candidate) => candidate.nodeId === nodeId);
-  if (!client) return notConfirmed(subject, 'qnetd does not know the node.');
-  if (!client.tls.certificateVerified) return notConfirmed(subject, 'qnetd has not verified its certificate.');
+  if (!client) return error('vote_not_confirmed', subject, { reason: 'not-listed' });
+  if (!client.tls.certificateVerified) return error('vote_not_confirmed', subject, { reason: 'not-verified' });
   const acknowledged = client.vote?.sent === 'ack' || client.vote?.stands === 'ack';
-  return acknowledged ? null : notConfirmed(subject, 'qnetd does not acknowledge it.');
+  return acknowledged ? null : error('vote_not_confirmed', subject, { reason: 'not-acknowledged' });
 };

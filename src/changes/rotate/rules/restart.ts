@@ -14,10 +14,7 @@ export interface ConnectedCluster {
 const refusing = ({ impact, reason }: RestartImpact): readonly Finding[] =>
   impact === 'stays-quorate' ? [] : [{ ...reason, severity: 'error' }];
 
-const stranger = (name: string): Finding => {
-  const message = `"${name}" is connected but was not onboarded by this service, so it is unknown whether it would stay quorate without qnetd. Onboard it, or have its owner disconnect it.`;
-  return error('restart_impact_unknown', name, message);
-};
+const stranger = (name: string): Finding => error('restart_impact_unknown', name, { reason: 'not-onboarded' });
 
 const ofNode = (name: string, status: QuorumStatus): readonly Finding[] =>
   refusing(

@@ -11,8 +11,7 @@ export const ROTATION_RULES: readonly Gate<[situation: DatabaseSituation]>[] = [
       'this service replaces only certificates that it issued; a cluster that was set up by hand has those of other tools',
     check: ({ cluster: { name, onboarded } }) => {
       if (onboarded) return NO_FINDINGS;
-      const message = `"${name}" has no certificates of this service. Run "umpire reconcile", which also adopts a device that another tool set up.`;
-      return [error('not_onboarded', name, message)];
+      return [error('not_onboarded', name, { reason: 'nothing-to-rotate' })];
     },
   },
   {
@@ -29,8 +28,12 @@ export const ROTATION_RULES: readonly Gate<[situation: DatabaseSituation]>[] = [
 /** Why a database must not be replaced, or null if this service installed it. */
 export const databaseObstacle = (database: string, directory: string, subject: string): Finding | null => {
   if (/^link nssdb\.umpire-[\w-]+$/.test(database)) return null;
-  const message = `${directory} on ${subject} no longer points to the database of this service (found: ${database}). ${directory === DatabaseDirectory.qdevice ? 'Run "umpire reconcile"' : 'Restore the link'}.`;
-  return error('foreign_nss_database', subject, message, { found: database });
+  return error('foreign_nss_database', subject, {
+    reason: 'link-changed',
+    path: directory,
+    found: database,
+    isOfNode: directory === DatabaseDirectory.qdevice,
+  });
 };
 
 /** Conditions for each node. The device does not have to cast its vote, because a new certificate may be what it needs. */

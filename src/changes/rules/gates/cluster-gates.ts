@@ -97,8 +97,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
     because: 'a qnetd that hangs gives no votes',
     check: ({ arbiter }) => {
       if (!signOf(seenArbiter(arbiter)?.signs ?? null, 'hung')) return NO_FINDINGS;
-      const message = `qnetd on "${arbiter.name}" runs but does not answer. Check its journal. Restart it only while all nodes of all its clusters are online (see "umpire restart-safe").`;
-      return [error('qnetd_hung', arbiter.name, message)];
+      return [error('qnetd_hung', arbiter.name)];
     },
   },
 ];

@@ -43,8 +43,8 @@ export const CONFIG_GATES: readonly ConfigGate[] = [
     because: 'a reload would also apply any other pending change in the file',
     check: (config, { cluster, nodes }) => {
       const [first] = seenNodes(nodes);
-      const message = first && pendingChange(config, first);
-      return message ? [error('config_not_running', cluster.name, message)] : NO_FINDINGS;
+      const pending = first && pendingChange(config, first, cluster.name);
+      return pending ? [pending] : NO_FINDINGS;
     },
   },
   {

@@ -9,16 +9,14 @@ export const DEVICE_GATES: readonly NodeGate[] = [
     check: ({ address, facts }) => {
       const isActive = facts.units.get('corosync-qdevice.service')?.active === 'active';
       if (isActive && facts.device.kind !== 'down') return null;
-      const message = `corosync-qdevice does not run on ${address}. Run "umpire reconcile", which starts it and gives it a certificate if it has none.`;
-      return error('qdevice_down', address, message);
+      return error('qdevice_down', address);
     },
   },
   {
     because: 'a device that hangs casts no vote and cannot be controlled',
     check: ({ address, facts }) => {
       if (!signOf(facts.signs, 'hung', 'qdevice')) return null;
-      const message = `corosync-qdevice on ${address} runs but does not answer. Run "umpire reconcile", which restarts it.`;
-      return error('qdevice_hung', address, message);
+      return error('qdevice_hung', address);
     },
   },
 ];

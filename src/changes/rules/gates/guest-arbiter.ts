@@ -8,10 +8,10 @@ import { seenArbiter, seenNodes, type ClusterSituation } from './situation.ts';
 export const guestArbiterFindings = (situation: ClusterSituation): readonly Finding[] => {
   const { nodes, arbiter } = situation;
   const guests = seenNodes(nodes).flatMap(({ facts }) => facts.guests ?? []);
-  const inside = arbiterAmong(guests, seenArbiter(arbiter)?.hardwareIds ?? []);
-  if (!inside) return NO_FINDINGS;
+  const guest = arbiterAmong(guests, seenArbiter(arbiter)?.hardwareIds ?? []);
+  if (guest === null) return NO_FINDINGS;
   const report = usesArbiter(situation) ? warning : error;
-  return [report('arbiter_is_a_guest', arbiter.name, inside.message, { guest: inside.guest })];
+  return [report('arbiter_is_a_guest', arbiter.name, { guest })];
 };
 
 const usesArbiter = ({ cluster, nodes, arbiter }: ClusterSituation): boolean => {

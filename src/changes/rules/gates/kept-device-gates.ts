@@ -1,6 +1,5 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { sbdTimeouts } from '../../../corosync/sbd/outlasts-device.ts';
-import { ADJUST_SBD } from '../../../kernel/findings/watchdogs.ts';
 import type { ConfigGate, ReadConfig } from './config-gates.ts';
 import { NO_FINDINGS, withoutNulls } from './gate.ts';
 import { seenNodes, type SeenNode } from './situation.ts';
@@ -18,10 +17,7 @@ const sbdFinding = ({ address, facts: { sbd } }: SeenNode, { view }: ReadConfig)
   if (sbd === null) return null;
   const { watchdog, sync, outlasts, setting } = sbdTimeouts(sbd, view.quorum.device);
   const params = { watchdogSeconds: watchdog, syncSeconds: sync };
-  if (!outlasts) {
-    const message = `The watchdog timeout of sbd on ${address} is ${watchdog} s, shorter than the device's sync_timeout of ${sync} s. With a device, sbd would reset the node within seconds. ${ADJUST_SBD}: it sets ${setting} on every node while resources keep running.`;
-    return error('sbd_timeout_too_short', address, message, params);
-  }
+  if (!outlasts) return error('sbd_timeout_too_short', address, { ...params, setting });
   // If there already is a device, the running sbd has proved that it tolerates one.
   if (!sbd.isChangedSinceStart || view.quorum.device !== null) return null;
   return error('sbd_settings_not_applied', address, params);

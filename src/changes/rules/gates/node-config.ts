@@ -17,8 +17,7 @@ export interface ReadConfig {
  */
 export const configOf = ({ facts }: Pick<SeenNode, 'facts'>): Result<ReadConfig> | null => {
   if (facts.config === null) return null;
-  if (facts.config === '')
-    return fail(error('config_unreadable', 'corosync.conf', 'corosync.conf is empty. Restore the file.'));
+  if (facts.config === '') return fail(error('config_unreadable', 'corosync.conf', { reason: 'empty' }));
   // atob returns one character for each byte, which is what `parse` expects.
   const conf = parse(atob(facts.config));
   if (!conf.ok) return conf;

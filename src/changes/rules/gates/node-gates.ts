@@ -54,8 +54,7 @@ export const NODE_GATES: readonly NodeGate[] = [
     check: (node) => {
       const { address, facts } = node;
       if (facts.config !== null && (facts.runningVersion !== null || isHung(node, 'corosync'))) return null;
-      const message = `corosync.conf on ${address}, or the version that corosync runs there, cannot be read. Restore the file, and reload or restart corosync.`;
-      return error('config_unreadable', address, message);
+      return error('config_unreadable', address, { reason: 'file-or-version' });
     },
   },
   {
@@ -83,19 +82,10 @@ export const NODE_GATES: readonly NodeGate[] = [
 ];
 
 /** @param path the file that indicates this; undefined if there is none */
-export const beingEdited = (path: string | undefined, address: string): Finding | null => {
-  if (path === undefined) return null;
-  const advice = path.startsWith('/etc/pve/priv/lock/')
-    ? 'Try again when it is gone or two minutes old.'
-    : 'Finish or remove it first.';
-  const message = `Someone seems to be editing corosync.conf on ${address}: ${path} exists. ${advice}`;
-  return error('config_being_edited', address, message, { path });
-};
+export const beingEdited = (path: string | undefined, address: string): Finding | null =>
+  path === undefined ? null : error('config_being_edited', address, { path });
 
-export const corosyncDown = (address: string): Finding => {
-  const message = `corosync does not run on ${address}. Start it, and wait until all nodes are online.`;
-  return error('corosync_down', address, message);
-};
+export const corosyncDown = (address: string): Finding => error('corosync_down', address);
 
 /** Starting corosync does not help on a node that has missed a change of corosync.conf. */
 export const configOutdated = ({ address, facts: { versionExit } }: SeenNode): Finding | null => {
@@ -103,20 +93,13 @@ export const configOutdated = ({ address, facts: { versionExit } }: SeenNode): F
   return error('config_outdated', address, { ...versionExit });
 };
 
-export const corosyncHung = (address: string): Finding => {
-  const message = `corosync on ${address} runs but does not answer. Check its journal. Restart it only if the other nodes are quorate without it: run "systemctl kill -s KILL corosync; systemctl restart corosync" there.`;
-  return error('corosync_hung', address, message);
-};
+export const corosyncHung = (address: string): Finding => error('corosync_hung', address);
 
 /** Why a node does not see exactly the registered nodes, or null if it does. */
 export const membershipFinding = (status: QuorumStatus, address: string, registered: number): Finding | null => {
   const members = status.members.length;
   if (members === registered) return null;
-  const message =
-    members < registered
-      ? `${address} sees ${members} of ${registered} nodes. Bring all nodes online first. If one has left or is permanently dead, run "umpire reconcile".`
-      : `${address} sees ${members} nodes, but ${registered} are registered. Run "umpire reconcile", which takes the nodes from the cluster.`;
-  return error('membership_differs', address, message, { members, registered });
+  return error('membership_differs', address, { members, registered });
 };
 
 /** Why a node is not quorate, or null if it is. */

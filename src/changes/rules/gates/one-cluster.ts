@@ -9,10 +9,8 @@ export const notOneCluster = ({ member, other }: Conflict<{ readonly address: st
   error('not_one_cluster', other.address, { addresses: [member.address, other.address] });
 
 /** For a job that needs a whole cluster, the absence of a conflict is not enough. */
-export const notProven = ({ address }: { readonly address: string }): Finding => {
-  const message = `${address} could not show that it is in one cluster with the other nodes, because corosync did not list them as members. Check "corosync-cmapctl runtime.members." on each node.`;
-  return error('membership_not_tested', address, message);
-};
+export const notProven = ({ address }: { readonly address: string }): Finding =>
+  error('membership_not_tested', address, { reason: 'not-listed' });
 
 /** @param other null if the caller may not know whose it is */
 export const nodeOfAnother = (

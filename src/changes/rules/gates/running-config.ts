@@ -20,17 +20,21 @@ export const nodeIdFinding = ({ conf, view }: ReadConfig, { address, facts }: Se
   return error('node_id_differs', address, { running, configured, ...(written && { line: written[1].line }) });
 };
 
-/** What corosync does not run yet, and how to apply it; null if nothing is known to differ. */
-export const pendingChange = ({ view }: ReadConfig, { facts }: SeenNode): string | null => {
+/** What corosync does not run yet; null if nothing is known to differ. */
+export const pendingChange = ({ view }: ReadConfig, { facts }: SeenNode, cluster: string): Finding | null => {
   const { runningVersion, runningName, runningNodes } = facts;
   if (runningVersion !== null && runningVersion !== String(view.configVersion))
-    return `corosync runs version ${runningVersion} of its configuration, but the file has version ${view.configVersion}: reload or repair it first.`;
+    return error('config_not_running', cluster, {
+      reason: 'version',
+      running: runningVersion,
+      configured: String(view.configVersion),
+    });
   // Many files have no version that would show an edit. The rest must not keep a cluster from repairing the device that it has.
   if (view.quorum.device !== null) return null;
   if (runningName !== null && runningName !== view.clusterName)
-    return 'corosync still runs under another cluster name than the file has, and a device would use that name. Restart corosync on one node at a time.';
+    return error('config_not_running', cluster, { reason: 'name' });
   const listed = view.nodes.flatMap(({ addresses }) => addresses.filter(({ ring }) => ring === 0));
   return runningNodes.every(({ address }) => listed.some((link) => link.address === address))
     ? null
-    : 'corosync runs with a node address that is no longer in the file. Undo that edit, or apply it first: a reload removes a node, but a new address needs a restart of corosync.';
+    : error('config_not_running', cluster, { reason: 'address' });
 };

@@ -62,8 +62,7 @@ const viewFinding = ({ address, glance: { quorum, signs } }: Glanced): Finding |
 const votesFinding = ({ address, status: { members, quorum } }: Known): Finding | null => {
   const votes = members.reduce((sum, member) => sum + member.votes, 0);
   if (votes >= quorum) return null;
-  const message = `${address} sees ${votes} votes of nodes, but quorum needs ${quorum}. Without the device's vote, quorum would be lost. Bring all nodes online.`;
-  return error('votes_missing', address, message, { votes, quorum });
+  return error('votes_missing', address, { votes, quorum });
 };
 
 export const STEP_GATES: readonly StepGate[] = [

@@ -46,8 +46,8 @@ export const waysOut = (job: JobStatus): string => {
 
 /** Why another change of the same target has to wait. */
 export const jobInTheWay = (job: JobStatus, subject: string): Finding => {
-  const status = job.state === 'frozen' ? `is frozen and blocks ${subject}` : `is changing ${subject}`;
-  return error('change_in_progress', subject, `Another job ${status}. ${waysOut(job)}`, { jobId: job.id });
+  const reason = job.state === 'frozen' ? 'frozen' : 'running';
+  return error('change_in_progress', subject, { reason, jobId: job.id, detail: waysOut(job) });
 };
 
 const PARTICIPLES: Readonly<Record<JobAction, string>> = {

@@ -29,25 +29,16 @@ export const stuckSteps = ({ direction, steps }: ReportedJob): ReportedStep[] =>
  */
 export const stuck = (job: ReportedJob, resumesByItself = false): Finding => {
   const [{ name, subject, finding: cause } = { name: '?', subject: 'job', finding: null }] = stuckSteps(job);
-  const what =
-    job.direction === 'backward'
-      ? `Undoing "${name}" on ${subject} failed.`
-      : `"${name}" on ${subject} failed, and the job can no longer be undone.`;
   const reason = job.finding;
   const kept = reason && { reason: reason.code, reasonSubject: reason.subject, reasonMessage: reason.message };
-  // A step of the whole cluster fails on one of its hosts, which the message of an SSH failure does not name.
-  const host = cause && cause.subject !== subject && !cause.message.includes(cause.subject) ? `${cause.subject}: ` : '';
-  const outlook = resumesByItself
-    ? 'The job is frozen, and continues by itself once all its hosts answer.'
-    : 'The job is frozen until this is fixed.';
-  const message = `${what} ${host}${cause?.message ?? ''} ${outlook}`;
-  return withWaysOut(job, error('job_frozen', subject, message, { step: name, cause: cause?.code ?? '', ...kept }));
+  const detail = { failure: cause, isUndoing: job.direction === 'backward', resumesByItself };
+  return withWaysOut(job, error('job_frozen', subject, { step: name, cause: cause?.code ?? '', ...kept, detail }));
 };
 
 /** Once the undo continues, the advice to retry gives way to the reason for the undo. */
 export const reasonForUndo = ({ params: { reason, reasonSubject, reasonMessage } }: Finding): Finding | null =>
   typeof reason === 'string' && isFindingCode(reason)
-    ? error(reason, String(reasonSubject), String(reasonMessage))
+    ? { code: reason, severity: 'error', subject: String(reasonSubject), message: String(reasonMessage), params: {} }
     : null;
 
 /** The steps that may have had an effect that is still there. */
@@ -57,13 +48,8 @@ export const begunSteps = <Step extends StepProgress>(steps: readonly Step[]): S
 /** The job's cluster, arbiter or qnetd instance was deleted from the inventory. */
 export const targetGone = (job: ReportedJob): Finding => {
   const begun = begunSteps(job.steps);
-  const changed =
-    begun.length === 0
-      ? 'The job has changed nothing.'
-      : `"umpire log ${job.id}" shows what it did on hosts. Remove by hand what is left there.`;
-  const message = `The target of this job is no longer registered. ${changed}`;
   const steps = [...new Set(begun.map(({ name }) => name))];
-  return withWaysOut(job, error('job_target_gone', begun[0]?.subject ?? 'job', message, { steps }));
+  return withWaysOut(job, error('job_target_gone', begun[0]?.subject ?? 'job', { steps, jobId: job.id }));
 };
 
 /** A person froze the service while the job was running. The interrupted steps may or may not have taken effect. */

@@ -66,10 +66,7 @@ export const raiseSbd = (
     .map((node) => fileOf(node, raisedSettings(node.settings, seconds, properties)));
   const overridden = files.find((file) => file.seconds !== seconds)?.node;
   const obstacle = obstacleOf(nodes) ?? (overridden && `on ${overridden.address}, SBD_OPTS overrides it`);
-  if (obstacle) {
-    const message = `The watchdog timeout of sbd cannot be raised to ${seconds} s: ${obstacle}. Fix this, or set the timeout by hand as docs/watchdogs.md describes.`;
-    return fail(error('sbd_not_adjustable', cluster, message, { seconds }));
-  }
+  if (obstacle) return fail(error('sbd_not_adjustable', cluster, { seconds, detail: obstacle }));
   const isReversible = device === null && waitsFor(propertiesOf(nodes), watchdogs);
   const change = { members: membersOf(nodes), files, properties, isReversible };
   return succeed(change, [warning('sbd_timeout_raised', cluster, { seconds, changes: changesOf(change) })]);
@@ -96,10 +93,7 @@ export const lowerSbd = (
     !waitsFor(after, watchdogs) && 'the previous values do not fit all nodes',
   ];
   const reason = reasons.find(Boolean);
-  if (reason) {
-    const message = `The timeouts of sbd and Pacemaker that were raised for the device stay as they are: ${reason}. Comments in /etc/default/sbd have the previous values.`;
-    return { change: null, findings: [warning('sbd_timeout_kept', cluster, message)] };
-  }
+  if (reason) return { change: null, findings: [warning('sbd_timeout_kept', cluster, { detail: reason })] };
   const stale = files.filter(({ node, text }) => text !== node.settings || node.isChangedSinceStart);
   const change = { members: membersOf(nodes), files: stale, properties, isReversible: false };
   return { change, findings: [warning('sbd_timeout_restored', cluster, { changes: changesOf(change) })] };

@@ -55,7 +55,7 @@ export const consequencesOf = (
 };
 
 export const hostInUse = (name: string, needs: readonly NamedNeed[]): Finding[] =>
-  stillNeeded('instance_in_use', name, `qnetd on "${name}"`, needs);
+  stillNeeded('instance_in_use', name, 'arbiter', needs);
 
 export const leftOnNode = ({ state, jobId }: GoneCluster, { address, leftovers }: GoneNode): Finding => {
   const wasChanged = state === 'onboarded' || jobId !== null || leftovers !== null;
@@ -72,8 +72,6 @@ const hasClusters = (name: string, clusters: readonly GoneCluster[]): Finding =>
   error('arbiter_has_clusters', name, { clusters: clusters.map((cluster) => cluster.name) });
 
 const underWay = (name: string, jobId: string): Finding =>
-  error('change_in_progress', name, `A job is under way. Wait for it to end: "umpire watch ${jobId}".`, {
-    jobId,
-  });
+  error('change_in_progress', name, { reason: 'under-way', jobId });
 
 const unusedInstance = (name: string): Finding => info('instance_still_there', name);

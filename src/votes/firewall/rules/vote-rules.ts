@@ -5,7 +5,7 @@ import { isConnected, opinionOf } from '../../rules/opinion.ts';
 import { clientsOf, type ClusterRule } from '../../rules/rule.ts';
 import type { FirewalledNode } from '../../rules/views.ts';
 import { voteError, voteInfo, voteWarning } from '../../rules/vote-finding.ts';
-import { explainDrop, explainPossibleDrop, explainTranslation, translatedAddresses } from './port-firewall.ts';
+import { findDrop, findTranslation, possibleDrop, translatedAddresses } from './port-firewall.ts';
 
 /** A quorate partition does not have the node, and nobody can read it. */
 const isOffline = ({ reference }: World, node: NodeEvidence): boolean =>
@@ -38,13 +38,12 @@ export const firewallDropsNoNode: ClusterRule = (world) => {
     if (!known || !isCutOff(world, node)) return [];
     return [{ ...known, name: node.name, trace: currentTrace(known, firewall.admit) }];
   });
-  const drop = explainDrop(firewall, cutOff);
-  if (drop) return voteError('firewall_drops_node', clusterName, drop.message, drop.params);
+  const drop = findDrop(firewall, cutOff);
+  if (drop) return voteError('firewall_drops_node', clusterName, drop);
   // The alert about the vote opens before a trace can end, and should already point to the likely cause.
   const untraced = cutOff.filter((node) => node.trace.result === 'unknown' && translatedAddresses([node]).length > 0);
   if (untraced.length === 0) return null;
-  const { message, params } = explainPossibleDrop(firewall, untraced);
-  return voteWarning('firewall_may_drop_node', clusterName, message, params);
+  return voteWarning('firewall_may_drop_node', clusterName, possibleDrop(firewall, untraced));
 };
 
 /** The vote does not depend on an outside address that may change. It is present for now, so the conformance check raises the alert. */
@@ -52,6 +51,6 @@ export const firewallAddressesAreFixed: ClusterRule = (world) => {
   const { firewall, clusterName } = world.inventory;
   // The last outside address of a node that is cut off may be the wrong one to confirm.
   if (!firewall || world.nodes.some((node) => isCutOff(world, node))) return null;
-  const risk = explainTranslation(firewall, firewall.nodes);
-  return risk && voteInfo('firewall_behind_nat', clusterName, risk.message, risk.params);
+  const translation = findTranslation(firewall, firewall.nodes);
+  return translation && voteInfo('firewall_behind_nat', clusterName, translation);
 };

@@ -11,7 +11,7 @@ import { DAY_MS, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/ti
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { EVERYTHING } from '../../../../src/kernel/scope.ts';
-import { conflict, notFound, refused } from '../../../../src/kernel/refusal.ts';
+import { notFound, Refusal, refused } from '../../../../src/kernel/refusal.ts';
 import { Renewal } from '../../../../src/renewal/renewal.entity.ts';
 import { VoteTransition } from '../../../../src/votes/vote.entity.ts';
 import { anyError } from '../../../unit/any-finding.ts';
@@ -183,7 +183,7 @@ describe('a campaign', () => {
   });
 
   it('postpones a busy target, reports why and logs its turn once; drops a deleted target', async () => {
-    app.refuse.set(idOf(0), conflict('change_in_progress', 'Another job.'));
+    app.refuse.set(idOf(0), new Refusal('conflict', 'change_in_progress', 'Another job.'));
     app.refuse.set(idOf(3), notFound('cluster'));
     const id = await app.start({ selector: { clusterIds: [0, 3].map(idOf) } });
     const waiting = await eventually(
@@ -194,7 +194,7 @@ describe('a campaign', () => {
     expect(Date.parse(waiting?.notBefore ?? '')).toBe(app.clock.now() + MINUTE_MS);
     await expectAsked(0);
     for (let tries = 0; tries < 2; tries += 1) {
-      app.refuse.set(idOf(0), conflict('change_in_progress', 'Another job.'));
+      app.refuse.set(idOf(0), new Refusal('conflict', 'change_in_progress', 'Another job.'));
       app.clock.advance(MINUTE_MS);
       await expectAsked(...Array.from({ length: tries + 2 }, () => 0));
     }

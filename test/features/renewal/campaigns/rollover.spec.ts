@@ -4,7 +4,7 @@ import { QnetdInstance } from '../../../../src/inventory/arbiters/arbiter.entity
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
 import { HOUR_MS, MINUTE_MS, plus } from '../../../../src/kernel/time.ts';
 import { Job } from '../../../../src/changes/job.entity.ts';
-import { conflict, refused } from '../../../../src/kernel/refusal.ts';
+import { Refusal, refused } from '../../../../src/kernel/refusal.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { anyError } from '../../../unit/any-finding.ts';
@@ -112,7 +112,7 @@ describe('a CA rollover', () => {
   });
 
   it('reports which other job it is waiting for, such as a frozen one', async () => {
-    app.refusals.set('trust-ca c1', conflict('change_in_progress', 'Job 7 is changing c1.'));
+    app.refusals.set('trust-ca c1', new Refusal('conflict', 'change_in_progress', 'Job 7 is changing c1.'));
     const id = await app.begin();
     const { rollover } = await app.settle(id);
     expect(rollover).toMatchObject({ phase: 'trust', waitsFor: [{ code: 'change_in_progress', subject: idOf('c1') }] });

@@ -1,0 +1,54 @@
+import { describeVersionExit, type Versions } from './changed-cluster.ts';
+import { messageByReason, type Detail } from './sentences.ts';
+
+export const notOnboarded = messageByReason({
+  'nothing-to-report': (subject) => `"${subject}" is not onboarded, so there is no vote to report. Onboard it first.`,
+  'nothing-to-move': (subject) => `"${subject}" is not onboarded, so there is nothing to move. Onboard it instead.`,
+  'nothing-to-remove': (subject) => `"${subject}" is not onboarded, so there is no device to remove.`,
+  'nothing-to-rotate': (subject) =>
+    `"${subject}" has no certificates of this service. Run "umpire reconcile", which also adopts a device that another tool set up.`,
+  'nothing-to-verify': 'This cluster has no device of ours yet: onboard it first.',
+  'nothing-to-check': (subject) => `"${subject}" is not onboarded. Onboard it first.`,
+});
+
+/** In a vote state: corosync has exited over its file, or `reason` is the code of what its tool reported. */
+type Stopped =
+  | { readonly reason: 'config_outdated'; readonly detail: Versions & { readonly command: string } }
+  | { readonly reason: string; readonly hasDevice: boolean };
+
+export const corosyncDown = (subject: string, params: Stopped | { readonly reason?: never } = {}): string => {
+  if ('detail' in params)
+    return `${describeVersionExit(subject, params.detail)} Run "${params.detail.command}", which gives the node the current file and starts corosync.`;
+  return 'hasDevice' in params
+    ? `Neither corosync nor corosync-qdevice answers on ${subject}. Run "systemctl start corosync${params.hasDevice ? ' corosync-qdevice' : ''}" there. If the node has left the cluster, run "umpire reconcile" instead.`
+    : `corosync does not run on ${subject}. Start it, and wait until all nodes are online.`;
+};
+
+export const membershipNotTested = messageByReason({
+  'not-listed': (subject) =>
+    `${subject} could not show that it is in one cluster with the other nodes, because corosync did not list them as members. Check "corosync-cmapctl runtime.members." on each node.`,
+  'cannot-run': (subject, { detail }: Detail) =>
+    `${subject} cannot test whether it is in one cluster with the other nodes (${detail}). It needs the package perl-base, and root must be allowed to open raw sockets.`,
+});
+
+export const configNotRunning = messageByReason({
+  version: (_subject, { running, configured }: { running: string; configured: string }) =>
+    `corosync runs version ${running} of its configuration, but the file has version ${configured}: reload or repair it first.`,
+  name: 'corosync still runs under another cluster name than the file has, and a device would use that name. Restart corosync on one node at a time.',
+  address:
+    'corosync runs with a node address that is no longer in the file. Undo that edit, or apply it first: a reload removes a node, but a new address needs a restart of corosync.',
+});
+
+export const configUnreadable = messageByReason({
+  empty: 'corosync.conf is empty. Restore the file.',
+  'file-or-version': (subject) =>
+    `corosync.conf on ${subject}, or the version that corosync runs there, cannot be read. Restore the file, and reload or restart corosync.`,
+  file: (subject, { path }: { path: string }) => `${path} on ${subject} cannot be read.`,
+});
+
+export const foreignDatabase = messageByReason({
+  'not-created': (subject, { path }: { path: string }) =>
+    `${path} on ${subject} was not created by this service. Run "umpire reconcile" to replace it.`,
+  'link-changed': (subject, { path, found, isOfNode }: { path: string; found: string; isOfNode: boolean }) =>
+    `${path} on ${subject} no longer points to the database of this service (found: ${found}). ${isOfNode ? 'Run "umpire reconcile"' : 'Restore the link'}.`,
+});
