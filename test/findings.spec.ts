@@ -2,9 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
+import { ALERT_RULES } from '../src/alerts/rules/rule.ts';
 import { makeProgram } from '../src/cli/program.ts';
+import { withNamesInCommands } from '../src/changes/advice/rules/advice-in-answer.ts';
+import { WORDS } from '../src/diagnosis/rules/diagnosis.ts';
 import { scriptError } from '../src/kernel/finding.ts';
-import { remedyFor, SUBJECTS } from '../src/kernel/findings/catalogue.ts';
+import { actionFor, remedyFor, SUBJECTS } from '../src/kernel/findings/catalogue.ts';
 import { findingsPage } from './reference/findings-page.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -20,9 +23,14 @@ const sourceText = (ending: string, except = /^kernel\/findings\//): string =>
 const SHELL_CODES = sourceText('.sh').match(/(?<=\brefuse )\w+|(?<=umpire: |why=')\w+(?=: )/g) ?? [];
 
 const API_WORDS =
-  /\/v1\b|`(GET|POST|PATCH|DELETE) |\b(params|options|evidence)[.`]\w|"\w+": |`[a-z]+[A-Z]\w*`|\b(CLUSTER|ARBITER|NODE|PORT|PATH)\b|\ban? `?(reconcile|rotate|onboard|offboard|prepare-arbiter)`? job/;
+  /\/v1\b|`(GET|POST|PATCH|DELETE) |\b(params|options|evidence)[.`]\w|"\w+": |`[a-z]+[A-Z]\w*`|\b(CLUSTER|ARBITER|NODE|PORT|PATH)\b|<[\w-]+>|\{\w+\}|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/;
+const JOB_BY_KIND = /\b(an?|another) `?(reconcile|rotate|onboard|offboard|[a-z]+-[a-z]+)`? job|job of the kind/;
+const isForPrograms = (text: string): boolean => API_WORDS.test(text) || JOB_BY_KIND.test(text);
+
 /** Only a program that builds its own requests can cause these. */
 const FOR_PROGRAMS = ['invalid_cursor', 'wrong_target'];
+
+const ID = '01a2b31b-2399-7fac-88bb-690e97a4e8c6';
 
 const isCommand = ([word = '', ...rest]: readonly string[], parent: Command = makeProgram()): boolean => {
   const command = parent.commands.find((one) => one.name() === word);
@@ -49,7 +57,7 @@ describe('the catalogue of findings', () => {
   });
 
   it('has no words of the API and no placeholders in the remedies that people read', () => {
-    expect(CODES.filter((code) => !FOR_PROGRAMS.includes(code) && API_WORDS.test(remedyFor(code) ?? ''))).toEqual([]);
+    expect(CODES.filter((code) => !FOR_PROGRAMS.includes(code) && isForPrograms(remedyFor(code) ?? ''))).toEqual([]);
   });
 
   it.each([
@@ -59,7 +67,21 @@ describe('the catalogue of findings', () => {
     '`deadNodes`',
     '`umpire retry CLUSTER`',
     'a `rotate` job',
-  ])('counts %s as words of the API', (words) => expect(words).toMatch(API_WORDS));
+    'a sync-standby job',
+    'umpire rotate <name>',
+    `umpire rotate ${ID}`,
+  ])('counts %s as words of the API', (words) => expect(isForPrograms(words)).toBe(true));
+
+  it('has actions whose commands exist, and have a name in place of every id', () => {
+    const circumstances = { subject: 'pve-1', clusterId: ID, arbiterId: ID, jobId: ID, isAboutNode: true };
+    const commands = CODES.flatMap((code) => actionFor(code, circumstances)?.command ?? []).map((command) =>
+      withNamesInCommands(command, new Map([[ID, 'Bakery/duo']])),
+    );
+    expect(commands).toContain('umpire reconcile Bakery/duo');
+    expect(commands.filter(isForPrograms)).toEqual([]);
+    const own = commands.filter((command) => command.startsWith('umpire '));
+    expect(own.filter((command) => !isCommand(command.split(' ').slice(1)))).toEqual([]);
+  });
 
   it('advises only commands and flags that exist', () => {
     const typed = CODES.flatMap((code) => remedyFor(code)?.match(/(?<=`umpire )[^`]+/g) ?? []);
@@ -72,6 +94,7 @@ describe('the catalogue of findings', () => {
       .split('\n')
       .filter((line) => !/^\s*(\/?\*|\/\/)|\.describe\(/.test(line));
     expect(messages.filter((line) => /\b(GET|POST|PATCH|DELETE) \/v1|with "[a-z]+[A-Z]\w+": /.test(line))).toEqual([]);
+    expect(messages.filter((line) => JOB_BY_KIND.test(line))).toEqual([]);
   });
 
   it('names the page that says more', () => {
@@ -84,5 +107,23 @@ describe('the catalogue of findings', () => {
 
   it('matches the reference page; `npm run reference` writes it again', async () => {
     await expect(findingsPage()).toMatchFileSnapshot(join(ROOT, 'docs/reference/findings.md'));
+  });
+});
+
+describe('the advice beside the catalogue', () => {
+  it('has no words of the API in the remedies of alert rules, and only commands that exist', () => {
+    const remedies = ALERT_RULES.map(({ remedy }) => remedy);
+    expect(remedies.filter(isForPrograms)).toEqual([]);
+    const typed = remedies.flatMap((remedy) => remedy.match(/(?<="umpire )[^"]+/g) ?? []);
+    expect(typed).toContain('test-arbiter');
+    expect(typed.filter((line) => !isCommand(line.split(' ')))).toEqual([]);
+  });
+
+  it.each(Object.entries(WORDS))('has none in any sentence of a diagnosis in %s', (_language, words) => {
+    const values = { hosts: 'pve-1', isPlural: false, subject: 'duo', detail: '5403' };
+    const ofCauses = Object.values(words.causes).flatMap((say) => Object.values(say(values)));
+    const sentences = [...ofCauses, ...Object.values(words.meanings), words.leaveToProvider];
+    expect(sentences.length).toBeGreaterThan(50);
+    expect(sentences.filter(isForPrograms)).toEqual([]);
   });
 });

@@ -2090,6 +2090,10 @@ export type PlannedStep = {
     undo: string | null;
     subject: string;
     /**
+     * The name of the node, if the subject is its address.
+     */
+    subjectName: string | null;
+    /**
      * Steps of one stage run in parallel.
      */
     stage: number;
@@ -2181,6 +2185,10 @@ export type Step = {
      */
     undo: string | null;
     subject: string;
+    /**
+     * The name of the node, if the subject is its address.
+     */
+    subjectName: string | null;
     /**
      * Steps of one stage run in parallel.
      */

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { ConformanceModule } from '../conformance/conformance.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
@@ -56,6 +57,7 @@ import { TicketsController } from './tickets/tickets.controller.ts';
     ConformanceModule,
     DiagnosisModule,
     NamesModule,
+    AdviceModule,
   ],
   controllers: [AlertsController, IncidentsController, AlertRulesController, TicketsController],
   providers: [

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
+import { UseNames } from '../changes/advice/use-names.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
@@ -8,7 +9,7 @@ import type { Instant } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { EnqueueNotice } from './delivery/enqueue-notice.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { EVERYTHING } from '../kernel/scope.ts';
+import { EVERYTHING, onlyCustomer, type Scope } from '../kernel/scope.ts';
 import type { Alert } from './alert.entity.ts';
 import type { Notice } from './delivery/rules/notice.ts';
 
@@ -21,6 +22,7 @@ export class SendAlertNotice {
     private readonly customers: CustomersStore,
     private readonly clusters: ClustersStore,
     private readonly arbiters: ArbitersStore,
+    private readonly useNames: UseNames,
     private readonly audit: AuditStore,
     private readonly outbox: EnqueueNotice,
   ) {}
@@ -33,13 +35,12 @@ export class SendAlertNotice {
   }
 
   async noticeOf(session: Session, action: AlertAction, alert: Alert, occurredAt: Instant): Promise<Notice> {
-    const { id: alertId, subjectKind: kind, subjectId: id, customerId } = alert;
-    const noticed: NoticeAlert = { ...alert, subject: { kind, id } };
+    const { id: alertId, customerId } = alert;
     const names = await this.namesOf(session, alert);
-    const contentWith = (shown: Names) => ({
-      data: noticeData(action, noticed, shown),
-      ...noticeWords(action, noticed, shown),
-    });
+    const contentWith = async (shown: Names, scope: Scope) => {
+      const noticed = await this.asNoticed(session, scope, alert);
+      return { data: noticeData(action, noticed, shown), ...noticeWords(action, noticed, shown) };
+    };
     return {
       event: EVENTS[action],
       customerId,
@@ -48,9 +49,15 @@ export class SendAlertNotice {
       page: `/alerts/${alertId}`,
       thread: alert.dedupKey,
       isForPeopleToo: action === 'resolve' && alert.predatesIncidents === true,
-      ...contentWith(names),
-      forCustomer: contentWith({ ...names, arbiter: null }),
+      ...(await contentWith(names, EVERYTHING)),
+      forCustomer: await contentWith({ ...names, arbiter: null }, onlyCustomer(customerId ?? '')),
     };
+  }
+
+  /** @param scope of the reader, who must not learn other names from the findings */
+  async asNoticed(session: Session, scope: Scope, alert: Alert): Promise<NoticeAlert> {
+    const findings = await this.useNames.inFindings(session, scope, alert.clusterId, alert.findings);
+    return { ...alert, subject: { kind: alert.subjectKind, id: alert.subjectId }, findings };
   }
 
   async namesOf(

@@ -14,7 +14,7 @@ import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
-import { AdviceInterceptor } from './advice/advice.interceptor.ts';
+import { AdviceInterceptor, NOWHERE } from './advice/advice.interceptor.ts';
 import { SubmitJob } from './submit-job.ts';
 import { evidenceSchema, presentEvidence } from './evidence.schema.ts';
 import { JobControl } from './job-control.ts';
@@ -122,8 +122,8 @@ export class JobsController {
     @Headers('last-event-id') lastEventId: string | undefined,
     @Res() response: Response,
   ) {
-    await this.demand(caller, id);
-    await this.streams.send(caller, response, (signal) => this.eventsOf(caller, id, sequenceOf(lastEventId), signal));
+    const job = await this.demand(caller, id);
+    await this.streams.send(caller, response, (signal) => this.eventsOf(caller, job, sequenceOf(lastEventId), signal));
   }
 
   @Get(':id/transcript')
@@ -211,12 +211,17 @@ export class JobsController {
     return presentJob(job, steps);
   }
 
-  private async *eventsOf(caller: Caller, id: string, after: number, signal: AbortSignal): AsyncGenerator<ServerEvent> {
+  private async *eventsOf(
+    caller: Caller,
+    { id, clusterId }: Job,
+    after: number,
+    signal: AbortSignal,
+  ): AsyncGenerator<ServerEvent> {
     for await (const { sequence, kind, data } of this.stream.of(id, after, signal, () => caller.isStillValid())) {
       // Events that older versions stored lack some fields, and are sent as they are.
       const stored = kind === 'job' ? { actions: [], ...data } : data;
       const complete = jobEventSchema.safeParse({ event: kind, data: stored }).data?.data ?? data;
-      await this.advice.fill(caller.scope, complete);
+      await this.advice.fill(caller.scope, complete, { ...NOWHERE, clusterId });
       yield { id: String(sequence), event: kind, data: await this.names.fill(caller.scope, complete) };
     }
   }

@@ -3,7 +3,7 @@ import type { Plan } from './rules/jobs/plan.ts';
 import { isAllowed } from './rules/jobs/plan.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { findingSchema, outline, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, outline, subjectName, time, uuid } from '../platform/http/schemas.ts';
 import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
 import { kind } from './job-requests.schema.ts';
 import { outlineOf } from './plan-outline.ts';
@@ -35,6 +35,7 @@ const plannedStep = resource('PlannedStep', {
   title: z.string().describe('What the step does.'),
   undo: z.string().nullable().describe('How it is undone; null if there is nothing to undo, or no way to.'),
   subject: z.string(),
+  subjectName,
   stage: z.int().describe('Steps of one stage run in parallel.'),
   lasting: z.boolean().describe('The step cannot be undone: once it has begun, the job can only move forward.'),
 });

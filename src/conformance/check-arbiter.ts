@@ -58,8 +58,10 @@ export class CheckArbiter {
       const checks = instanceChecks(instance);
       checked.push(...runChecks(checks, subject, await this.instanceSeen(arbiter, instance, host, session)));
       checked.push(...(await this.oldHosts.run(arbiter, instance, subject)));
-      for (const test of tests.filter(({ instanceId }) => instanceId === instance.id))
-        checked.push(...runChecks([TEST_CHECKS[test.kind]], subject, { seen: test }));
+      for (const test of tests.filter(({ instanceId }) => instanceId === instance.id)) {
+        const repeat = qnetdJob(test.kind, arbiter.id, instance.customerId);
+        checked.push(...runChecks([TEST_CHECKS[test.kind]], subject, { seen: { ...test, repeat } }));
+      }
     }
     return checked;
   }

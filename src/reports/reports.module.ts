@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AvailabilityModule } from '../votes/availability/availability.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
+import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { ConformanceModule } from '../conformance/conformance.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { NotificationsModule } from '../alerts/delivery/notifications.module.ts';
@@ -27,7 +28,7 @@ import { FindExposed } from './exposure/find-exposed.ts';
 @Module({
   imports: [
     ...[AvailabilityModule, CertificatesModule, ConformanceModule, CustomersModule],
-    ...[NotificationsModule, VotesModule],
+    ...[AdviceModule, NotificationsModule, VotesModule],
   ],
   controllers: [ReportsController, ReportSchedulesController, ExposureController],
   providers: [

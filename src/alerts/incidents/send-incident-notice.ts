@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { diagnosisOf, type Reader } from '../../diagnosis/rules/diagnosis.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
+import { EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
 import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { EnqueueNotice } from '../delivery/enqueue-notice.ts';
@@ -71,7 +72,7 @@ export class SendIncidentNotice {
     const names = await this.alerts.namesOf(session, { ...incident, customerId });
     const affected = summarise(await this.members.affected(session, incident, customerId, now));
     const lead = await this.members.lead(session, id, customerId);
-    const contentFor = (reader: Reader): Pick<Notice, 'data' | 'subject' | 'text'> => {
+    const contentFor = async (reader: Reader): Promise<Pick<Notice, 'data' | 'subject' | 'text'>> => {
       const shown = reader === 'provider' ? names : { ...names, arbiter: null };
       const ticket = partOf === null ? incident.ticket : null;
       const diagnosis = diagnosisOf(assessment, reader);
@@ -86,9 +87,9 @@ export class SendIncidentNotice {
         ticket,
       };
       const { title, whole } = incidentText(news, 'en');
+      const scope = reader === 'provider' ? EVERYTHING : onlyCustomer(customerId ?? '');
       // Templates that were written for alerts keep their values.
-      const ofAlert =
-        lead && noticeData(action, { ...lead, subject: { kind: lead.subjectKind, id: lead.subjectId } }, shown);
+      const ofAlert = lead && noticeData(action, await this.alerts.asNoticed(session, scope, lead), shown);
       const data = {
         rule: 'vote_at_risk',
         findings: [],
@@ -112,8 +113,8 @@ export class SendIncidentNotice {
       page: `/incidents/${id}`,
       thread: key,
       ...(partOf === null
-        ? { ...contentFor('provider'), forCustomer: contentFor('customer') }
-        : { ...contentFor('customer'), isForCustomerOnly: true }),
+        ? { ...(await contentFor('provider')), forCustomer: await contentFor('customer') }
+        : { ...(await contentFor('customer')), isForCustomerOnly: true }),
     };
   }
 }

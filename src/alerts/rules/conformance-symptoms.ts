@@ -1,5 +1,6 @@
 import { isUnreached } from '../../conformance/rules/check.ts';
 import { isNoLongerCheckable, type KeptCheck } from '../../conformance/rules/judge.ts';
+import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
 import { earliestOf } from './judge.ts';
@@ -48,6 +49,12 @@ const hiddenFinding = (check: KeptCheck): Finding =>
     `Was met, but can no longer be checked: ${check.title}. Reason: ${String(check.evidence['why'])}.`,
   );
 
+/** The first action that fixes one of these checks, which the incident offers. */
+const fixOf = (failed: readonly KeptCheck[]): { readonly fix?: Action } => {
+  const fix = failed.find(({ action }) => action)?.action;
+  return fix ? { fix } : {};
+};
+
 const hadFailed = ({ result, known }: KeptCheck): boolean => result === 'unknown' && known?.result === 'failed';
 
 /**
@@ -71,6 +78,7 @@ export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedCon
       findings: [...failed.map(failedFinding), ...hidden.map(hiddenFinding)].slice(0, MAX_FINDINGS),
       details: {
         conformance: { checkedAt: iso(checkedAt), failed: listed(failed), unknown: listed(hidden) },
+        ...fixOf(failed),
       },
     },
   ];
@@ -86,6 +94,6 @@ export const ownRuleSymptom = ({ owner, checks, checkedAt }: JudgedConformance, 
     since: earliestOf(failed.map(({ since }) => since)) ?? checkedAt,
     summary: `${owner}: ${OWN_RULES[rule].problem}.`,
     findings: failed.slice(0, MAX_FINDINGS).map((check) => findingOf(check, 'error', check.mend ?? '')),
-    details: {},
+    details: fixOf(failed),
   };
 };

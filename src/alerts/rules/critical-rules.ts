@@ -75,6 +75,6 @@ export const CRITICAL_RULES = [
     quietInMaintenance: false,
     why: 'qnetd checks certificates only when a client connects. The vote stays until the next reconnect and is lost then.',
     remedy:
-      'Rotate the certificate with a rotate job while the client is still connected. Restart neither qnetd nor qdevice before that.',
+      'Replace the certificate with "umpire rotate" while the client is still connected. Restart neither qnetd nor qdevice before that.',
   },
 ] as const;

@@ -42,7 +42,7 @@ export const ALERT_RULES = [
     resolveAfterSeconds: 0,
     quietInMaintenance: false,
     why: 'A hand-over to another qnetd did not finish. A held device does not start, not even after a reboot, until Umpire releases it.',
-    remedy: 'Retry the frozen job if there is one. Otherwise run a reconcile job. Do not delete the hold by hand.',
+    remedy: 'Run "umpire retry" if a job is frozen, otherwise "umpire reconcile". Do not delete the hold by hand.',
   },
   {
     name: 'next_failure_fatal',
@@ -117,7 +117,7 @@ export const ALERT_RULES = [
     resolveAfterSeconds: 0,
     quietInMaintenance: true,
     why: 'A stand-in cluster could not connect, or its split was not decided. The same may happen to a real cluster when a node dies.',
-    remedy: 'Fix the findings, then run a prove-arbiter job.',
+    remedy: 'Fix the findings, then run "umpire test-arbiter".',
   },
   {
     name: 'vote_at_risk',
@@ -165,7 +165,7 @@ export const ALERT_RULES = [
     resolveAfterSeconds: 0,
     quietInMaintenance: true,
     why: 'If the arbiter failed now, its standby might not bring the votes back. Five minutes allow for a reboot.',
-    remedy: 'Fix the findings, then run a sync-standby job.',
+    remedy: 'Fix the findings, then run "umpire test-standby".',
   },
   {
     name: 'certificate_ends_soon',
@@ -177,7 +177,7 @@ export const ALERT_RULES = [
     resolveAfterSeconds: 0,
     quietInMaintenance: false,
     why: 'At most thirty days, or a quarter of a shorter renewal window, are left. Automatic renewal should have replaced it long ago.',
-    remedy: 'Look up in the list of renewals what blocks it, fix that, and request a rotate job.',
+    remedy: 'Look up in the list of renewals what blocks it, fix that, and run "umpire rotate".',
   },
   {
     name: 'not_conformant',

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
+import { UseNames } from '../../changes/advice/use-names.ts';
+import type { KeptCheck } from '../../conformance/rules/judge.ts';
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import { ConformanceStore } from '../../conformance/conformance.store.ts';
 import { conformanceSymptoms, ownRuleSymptom } from '../rules/conformance-symptoms.ts';
@@ -32,6 +34,7 @@ export class ConformanceSource implements AlertSource {
     private readonly alerts: AlertsStore,
     private readonly clusters: ClustersStore,
     private readonly arbiters: ArbitersStore,
+    private readonly useNames: UseNames,
   ) {
     this.schedule = watched.scheduleOf('conformance_results', 'subject_id');
   }
@@ -47,9 +50,10 @@ export class ConformanceSource implements AlertSource {
     const row = await this.results.find(session, EVERYTHING, id);
     if (!row) return null;
     const { arbiterId } = row;
+    const checks = await this.withNamesInActions(session, row.checks);
     if (kind === 'arbiter') {
       const arbiter = await this.arbiters.find(session, EVERYTHING, id);
-      const judged = { ...row, owner: `Arbiter ${arbiter?.name ?? id}` };
+      const judged = { ...row, checks, owner: `Arbiter ${arbiter?.name ?? id}` };
       const symptoms = [
         ...conformanceSymptoms(judged),
         ownRuleSymptom(judged, 'arbiter_unproven'),
@@ -59,8 +63,16 @@ export class ConformanceSource implements AlertSource {
     }
     const cluster = await this.clusters.find(session, EVERYTHING, id);
     if (cluster?.state !== 'onboarded') return null;
-    const judged = { ...row, owner: `Cluster ${cluster.name}` };
+    const judged = { ...row, checks, owner: `Cluster ${cluster.name}` };
     const symptoms = [...conformanceSymptoms(judged), ownRuleSymptom(judged, 'sbd_resets_nodes')];
     return { customerId: cluster.customerId, clusterId: id, arbiterId, jobId: null, symptoms };
+  }
+
+  private async withNamesInActions(session: Session, checks: readonly KeptCheck[]): Promise<KeptCheck[]> {
+    const commands = checks.flatMap(({ action }) => action?.command ?? []);
+    const named = await this.useNames.inCommands(session, EVERYTHING, commands);
+    return checks.map((check) =>
+      check.action ? { ...check, action: { ...check.action, command: named(check.action.command) } } : check,
+    );
   }
 }

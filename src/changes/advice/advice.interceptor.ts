@@ -6,21 +6,15 @@ import type { Scope } from '../../kernel/scope.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Authenticated } from '../../platform/http/caller.ts';
 import { CommandNamesStore } from './command-names.store.ts';
-import {
-  adviceIn,
-  idsInCommands,
-  placeIn,
-  withNamesInCommands,
-  type Advice,
-  type Place,
-  type PlacedAdvice,
-} from './rules/advice-in-answer.ts';
+import { partsOf, placeIn, type Advice, type Place, type PlacedAdvice } from './rules/advice-in-answer.ts';
+import { nameAt, withNodeNames, type NamedNode } from './rules/node-names.ts';
+import { UseNames } from './use-names.ts';
 
-const NOWHERE: Place = { clusterId: null, arbiterId: null, jobId: null };
+export const NOWHERE: Place = { clusterId: null, arbiterId: null, jobId: null };
 const PATH = /^\/v1\/(?:clusters\/(?<clusterId>[^/?]+)|arbiters\/(?<arbiterId>[^/?]+))/;
 
 /**
- * Puts the real values into the advice of every answer and refusal: the action of each finding, the name of its node, and names instead of
+ * Puts the real values into the advice of every answer and refusal: the action of each finding, the names of nodes, and names instead of
  * ids in commands. This is done last, because stored findings outlive the names.
  */
 @Injectable()
@@ -28,6 +22,7 @@ export class AdviceInterceptor implements NestInterceptor {
   constructor(
     private readonly database: Database,
     private readonly names: CommandNamesStore,
+    private readonly useNames: UseNames,
   ) {}
 
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
@@ -45,12 +40,14 @@ export class AdviceInterceptor implements NestInterceptor {
 
   /** Changes the answer in place, and returns it. */
   async fill<Answer>(scope: Scope, answer: Answer, place: Place = NOWHERE): Promise<Answer> {
-    const found = adviceIn(answer, place);
-    await this.addActions(scope, found);
-    const named = await this.namer(
-      scope,
-      found.flatMap(({ advice }) => textsOf(advice)),
-    );
+    const session = this.database.read;
+    const { advice: found, steps } = partsOf(answer, place);
+    const clusterIds = new Set([...found, ...steps].flatMap(({ clusterId }) => clusterId ?? []));
+    const nodes = await this.names.nodesOf(session, scope, [...clusterIds]);
+    for (const { step, clusterId } of steps) step.subjectName = nameAt(step.subject, nodes.get(clusterId ?? '') ?? []);
+    for (const placed of found) completeFinding(placed, nodes.get(placed.clusterId ?? '') ?? []);
+    const texts = found.flatMap(({ advice }) => textsOf(advice));
+    const named = await this.useNames.inCommands(session, scope, texts);
     for (const { advice } of found) {
       advice.message &&= named(advice.message);
       advice.mend &&= named(advice.mend);
@@ -61,34 +58,23 @@ export class AdviceInterceptor implements NestInterceptor {
 
   private async filledRefusal(scope: Scope, refusal: Refusal, place: Place): Promise<Refusal> {
     const { reason, code, detail, retryAfter } = refusal;
-    const findings = await this.fill(
-      scope,
-      refusal.findings.map((finding) => ({ ...finding })),
-      place,
-    );
-    const named = await this.namer(scope, [detail]);
-    return new Refusal(reason, code, named(detail), findings, retryAfter);
-  }
-
-  private async addActions(scope: Scope, found: readonly PlacedAdvice[]): Promise<void> {
-    const clusterIds = new Set(found.flatMap(({ clusterId }) => clusterId ?? []));
-    const nodes = await this.names.nodesOf(this.database.read, scope, [...clusterIds]);
-    for (const { advice, ...place } of found) {
-      const { code, subject, params } = advice;
-      // A conformance check has no parameters, and brings its own action.
-      if (!params) continue;
-      const atAddress = nodes.get(place.clusterId ?? '')?.filter(({ address }) => address === subject) ?? [];
-      const name = atAddress.length === 1 ? (atAddress[0]?.name ?? null) : null;
-      const isAboutNode = atAddress.length > 0;
-      advice.subjectName = name;
-      advice.action = actionFor(code, { ...place, subject: name ?? subject, isAboutNode });
-    }
-  }
-
-  private async namer(scope: Scope, texts: readonly string[]): Promise<(text: string) => string> {
-    const names = await this.names.of(this.database.read, scope, [...new Set(texts.flatMap(idsInCommands))]);
-    return (text) => withNamesInCommands(text, names);
+    const findings = refusal.findings.map((finding) => ({ ...finding }));
+    // The detail often repeats a message, and must then read the same.
+    const summary = { code, subject: '', message: detail, params: {} };
+    await this.fill(scope, [summary, ...findings], place);
+    return new Refusal(reason, code, summary.message, findings, retryAfter);
   }
 }
+
+const completeFinding = ({ advice, ...place }: PlacedAdvice, nodes: readonly NamedNode[]): void => {
+  const { code, subject, params } = advice;
+  // A conformance check has no parameters, and brings its own action.
+  if (!params) return;
+  const name = nameAt(subject, nodes);
+  const isAboutNode = nodes.some(({ address }) => address === subject);
+  advice.subjectName = name;
+  advice.message &&= withNodeNames(advice.message, nodes);
+  advice.action = actionFor(code, { ...place, subject: name ?? subject, isAboutNode });
+};
 
 const textsOf = ({ message, mend, action }: Advice): string[] => [message ?? '', mend ?? '', action?.command ?? ''];

@@ -140,6 +140,9 @@ export const addChanges = (program: Command): void => {
     .option('--now', 'also end its connection')
     .action(action(revoke));
   ofInstance(job('prepare <arbiter>', 'start a qnetd on an arbiter')).action(simple('prepare-arbiter', 'arbiter'));
+  ofInstance(job('test-arbiter <arbiter>', 'test a qnetd with a stand-in cluster')).action(
+    simple('prove-arbiter', 'arbiter'),
+  );
   ofInstance(job('test-standby <arbiter>', "update and test a qnetd's copy on the arbiter's standby")).action(
     simple('sync-standby', 'arbiter'),
   );

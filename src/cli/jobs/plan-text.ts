@@ -14,13 +14,15 @@ export const effectOf = ({ quorum }: Pick<Plan, 'quorum'>): string => {
   return `${tallies}, survives ${counted(after, 'loss', 'losses')}${after === before ? '' : ` instead of ${before}`}.`;
 };
 
+const hostOf = ({ subject, subjectName }: PlannedStep): string => subjectName ?? subject;
+
 /** A step that runs on several hosts counts once. */
 const distinct = (steps: readonly PlannedStep[]): PlannedStep[] =>
   steps
     .filter(({ name }, at) => steps[at - 1]?.name !== name)
     .map((step) => ({
       ...step,
-      subject: [...new Set(steps.filter(({ name }) => name === step.name).map(({ subject }) => subject))].join(', '),
+      subjectName: [...new Set(steps.filter(({ name }) => name === step.name).map(hostOf))].join(', '),
     }));
 
 /** The plan in one line, and what should make somebody hesitate. */
@@ -39,7 +41,7 @@ export const planSummary = (name: string, plan: Plan): string => {
 
 export const STEP_COLUMNS = {
   step: ({ title }: PlannedStep) => title,
-  on: ({ subject }: PlannedStep) => subject,
+  on: hostOf,
   undo: ({ undo, lasting }: PlannedStep) => (lasting ? 'cannot be undone' : undo),
 };
 

@@ -72,7 +72,7 @@ export const followJob = async ({ umpire, terminal }: Session, job: JobSummary, 
   };
   const onEvent = ({ event, data }: JobEvent): void => {
     if (event === 'step' && !isQuiet && !['pending', 'running', 'undoing'].includes(data.state))
-      terminal.say(`  ${data.state.padEnd(6)}  ${data.title ?? data.name} (${data.subject})`);
+      terminal.say(`  ${data.state.padEnd(6)}  ${data.title ?? data.name} (${data.subjectName ?? data.subject})`);
   };
   let wasLost = false;
   const onConnection = (isOpen: boolean): void => {

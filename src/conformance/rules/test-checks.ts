@@ -1,12 +1,22 @@
 import type { TestKind, TestResult } from '../../failover/rules/test-result.ts';
+import type { Action } from '../../kernel/action.ts';
 import { iso } from '../../kernel/time.ts';
 import { metIf, type Check, type Verdict } from './check.ts';
 
-const verdictOf = ({ at, jobId, finding }: TestResult): Verdict =>
-  metIf(finding === null, finding?.message ?? '', { testedAt: iso(at), jobId, cause: finding?.code ?? null });
+interface TestSeen extends TestResult {
+  /** Runs the test again. */
+  readonly repeat: Action;
+}
+
+const verdictOf = ({ at, jobId, finding, repeat }: TestSeen): Verdict =>
+  metIf(
+    finding === null,
+    { mend: finding?.message ?? '', action: repeat },
+    { testedAt: iso(at), jobId, cause: finding?.code ?? null },
+  );
 
 /** The results of tests as evidence. An instance has each of these checks from its first such test on. */
-export const TEST_CHECKS: Readonly<Record<TestKind, Check<TestResult>>> = {
+export const TEST_CHECKS: Readonly<Record<TestKind, Check<TestSeen>>> = {
   'prove-arbiter': {
     code: 'split_decided',
     check: verdictOf,

@@ -18,7 +18,13 @@ type ClusterJobKind = 'onboard' | 'reconcile' | 'rotate' | 'offboard';
 export const clusterJob = (kind: ClusterJobKind, clusterId: string): Action =>
   umpireCommand([kind, clusterId], jobRequest(kind, { clusterId }));
 
-const QNETD_COMMANDS = { 'prepare-arbiter': 'prepare', rotate: 'rotate', firewall: 'firewall' } as const;
+const QNETD_COMMANDS = {
+  'prepare-arbiter': 'prepare',
+  rotate: 'rotate',
+  firewall: 'firewall',
+  'prove-arbiter': 'test-arbiter',
+  'sync-standby': 'test-standby',
+} as const;
 
 /** @param customerId whose qnetd is meant; null for the shared one */
 export const qnetdJob = (kind: keyof typeof QNETD_COMMANDS, arbiterId: string, customerId: string | null): Action =>

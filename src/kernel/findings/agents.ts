@@ -21,7 +21,7 @@ export const AGENTS = {
   },
   agent_installed: {
     message: (subject: string, { agents }: { agents: number }) =>
-      `${agents} nodes of "${subject}" already have an agent. Run a remove-agent job first.`,
+      `${agents} nodes of "${subject}" already have an agent. Choose "Remove the agent" on the cluster’s page first.`,
     remedy: 'Remove the agents first. A new agent gets new tokens.',
   },
   curl_missing: {
@@ -54,7 +54,7 @@ export const AGENTS = {
   }),
   agent_left_behind: {
     message: (subject: string, { detail }: { cause: string; detail: string }) =>
-      `The agent could not be removed from ${subject}; its token is already revoked. ${detail} Fix this, then run another remove-agent job.`,
+      `The agent could not be removed from ${subject}; its token is already revoked. ${detail} Fix this, then remove the agents again.`,
     remedy:
       'The token is refused, but the files are still on the node. Fix what the message names, then remove the agents again.',
   },

@@ -204,8 +204,8 @@ export const ARBITER = {
   instance_still_there: {
     message: (_subject: string, { instances }: { instances?: number } = {}) =>
       instances === undefined
-        ? 'The customer’s own qnetd keeps running without a cluster. A retire-instance job removes it.'
-        : 'This customer has its own qnetd instance. Remove it with a retire-instance job.',
+        ? 'The customer’s own qnetd keeps running without a cluster. "Retire a qnetd" on the arbiter’s page removes it.'
+        : 'This customer has its own qnetd instance. Remove it with "Retire a qnetd" on the arbiter’s page.',
     ...REMOVE_BEFORE_ERASURE,
   },
   job_still_there: {

@@ -117,9 +117,9 @@ export const CERTIFICATES = {
   },
   ca_trust_taken: {
     message: (subject: string) =>
-      `${subject} is connected, but its CA is no longer trusted in the arbiter's database: ${WILL_BE_REFUSED} Restore the trust with a trust-ca job for the arbiter. Restart neither qnetd nor qdevice before that.`,
+      `${subject} is connected, but its CA is no longer trusted in the arbiter's database: ${WILL_BE_REFUSED} Restore the trust with "Trust a CA" on the arbiter's page. Restart neither qnetd nor qdevice before that.`,
     remedy:
-      "Somebody removed the trust in the CA from the arbiter's NSS database. A job of the kind `trust-ca` restores it without a restart.",
+      "Somebody removed the trust in the CA from the arbiter's NSS database. “Trust a CA” on the arbiter's page restores it without a restart.",
     see: ['rollover.md#the-jobs'],
   },
   rotation_left_it_due: {

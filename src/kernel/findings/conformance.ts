@@ -43,7 +43,7 @@ export const CONFORMANCE = {
   ...sharing(
     {
       remedy:
-        'The latest test failed, and the fix says why. Correct that, then test the arbiter again, or its standby with `umpire test-standby`.',
+        'The latest test failed, and the fix says why. Correct that, then run `umpire test-arbiter`, or `umpire test-standby` for the standby.',
     },
     {
       split_decided: { title: 'qnetd has voted for exactly one half of a split stand-in cluster' },

@@ -97,7 +97,7 @@ export const FAILOVER = {
   },
   proof_failed: {
     message: (_subject: string, { port, detail }: Detail & { port: number }) =>
-      `qnetd on port ${port} ${detail}. Check its journal, and run a prove-arbiter job once it is fixed.`,
+      `qnetd on port ${port} ${detail}. Check its journal, and run "umpire test-arbiter" once it is fixed.`,
     remedy:
       'qnetd accepted the stand-in cluster, but did not give the vote to exactly one side. See its journal, restart it, and test it again.',
     see: ['arbiter.md#restarting-it'],

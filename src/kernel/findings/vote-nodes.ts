@@ -73,8 +73,8 @@ export const VOTE_NODES = {
     remedy: 'The node contradicts itself, as nodes do while the membership changes. Check again in some seconds.',
   },
   node_offline: {
-    message: (subject: string, { seenBy, address }: { seenBy: number; members: readonly number[]; address: string }) =>
-      `${capitalised(subject)} is offline: node ${seenBy} does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "--dead ${address}".`,
+    message: (subject: string, { address }: { seenBy: number; members: readonly number[]; address: string }) =>
+      `${capitalised(subject)} is offline: another node does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "--dead ${address}".`,
     remedy:
       'Bring the node, its corosync or its network back. If it is gone for good, run `umpire reconcile` with its address in `--dead`.',
   },

@@ -41,12 +41,18 @@ export const actionSchema = z
 const remedy = z.string().nullable().default(null).describe('What to do about it.');
 const withRemedy = <T extends { code: string }>(found: T): T => ({ ...found, remedy: remedyFor(found.code) });
 
+export const subjectName = z
+  .string()
+  .nullable()
+  .default(null)
+  .describe('The name of the node, if the subject is its address.');
+
 export const findingSchema = z
   .object({
     code: z.string().describe('Stable. Programs can rely on it.'),
     severity: z.enum(['error', 'warning', 'info']),
     subject: z.string().describe('What it is about: a host, a cluster or a field.'),
-    subjectName: z.string().nullable().default(null).describe('The name of the node, if the subject is its address.'),
+    subjectName,
     message: z.string().describe('What was found.'),
     remedy,
     action: actionSchema.nullable().default(null).describe('null if the remedy is not one thing to run.'),

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../alerts/alert.entity.ts';
+import { UseNames } from '../../changes/advice/use-names.ts';
 import type { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import { ServingQnetd, type CheckedQnetd } from '../../conformance/serving-qnetd.ts';
 import { conformanceState } from '../../conformance/rules/judge.ts';
@@ -13,6 +14,7 @@ export class ConformanceSource implements ReportSource {
   constructor(
     private readonly sources: ReportSourcesStore,
     private readonly serving: ServingQnetd,
+    private readonly useNames: UseNames,
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
@@ -21,7 +23,7 @@ export class ConformanceSource implements ReportSource {
     for await (const subject of this.subjects(question)) {
       // One row for the subject, and one for each check that is listed separately.
       pace.take(1 + subject.checks.filter(({ result }) => result !== 'met').length);
-      subjects.push(subject);
+      subjects.push(await this.withNamesInFixes(question, subject));
     }
     const deviations: DeviationInReport[] = [];
     for await (const alert of this.sources.deviations(question)) {
@@ -29,6 +31,15 @@ export class ConformanceSource implements ReportSource {
       deviations.push(deviation(alert, names));
     }
     return conformanceBody({ subjects, deviations }, frame, words);
+  }
+
+  private async withNamesInFixes(
+    { session, scope }: ReportQuestion,
+    subject: SubjectInReport,
+  ): Promise<SubjectInReport> {
+    const fixes = subject.checks.flatMap(({ mend }) => mend ?? []);
+    const named = await this.useNames.inCommands(session, scope, fixes);
+    return { ...subject, checks: subject.checks.map((check) => ({ ...check, mend: check.mend && named(check.mend) })) };
   }
 
   /**

@@ -60,7 +60,7 @@ export const AGENTS: readonly Chapter[] = [
         name: 'there are agents already',
         cause: succeeds(install),
         follow: succeeds(remove),
-        advice: { agent_installed: /Run a remove-agent job first/ },
+        advice: { agent_installed: /Choose "Remove the agent"/ },
       },
     ],
   },
@@ -84,7 +84,7 @@ export const AGENTS: readonly Chapter[] = [
         ...onNode(unstoppable('umpire-agent')),
         advice: {
           agent_not_stopped: '`systemctl status umpire-agent`',
-          agent_left_behind: /run another remove-agent job/,
+          agent_left_behind: /remove the agents again/,
         },
       },
       { name: '/usr/local is read-only', ...onNode(readOnly('/usr/local')), advice: { agent_not_removed: '`mount`' } },

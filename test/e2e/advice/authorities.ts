@@ -179,7 +179,7 @@ export const AUTHORITIES: readonly Chapter[] = [
     name: 'someone removes the trust in the CA',
     cause: inTurn(onMovedTime, arbiterRuns(`certutil -M -n 'QNet CA 3' -t ,, -d sql:${ARBITER_NSS}`), daysPass(2)),
     ask: theAlerts,
-    advice: { ca_trust_taken: /with a trust-ca job for the arbiter/ },
+    advice: { ca_trust_taken: /with "Trust a CA" on the arbiter's page/ },
     follow: inTurn(succeeds(arbiterJob('trust-ca', generation(3))), rotate),
   },
   {

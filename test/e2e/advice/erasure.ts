@@ -27,7 +27,7 @@ export const ERASURE: Chapter = {
   advice: {
     name_not_confirmed: 'give its name exactly',
     cluster_still_there: /Off-board the cluster "life", then delete it/,
-    instance_still_there: /with a retire-instance job/,
+    instance_still_there: /with "Retire a qnetd"/,
     job_still_there: 'first remove what the finding names',
   },
   follow: inTurn(

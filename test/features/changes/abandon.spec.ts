@@ -139,7 +139,7 @@ describe('a frozen job that is given up', () => {
   it('leaves a certificate valid that a node may be using, until the job that it names has replaced it', async () => {
     await onboard();
     const { finding } = await abandon(await frozenAt(ofCluster('rotate'), 'prove-certificate'));
-    expect(finding?.message).toContain(`Switch to the new certificate (${addressOf(1)})`);
+    expect(finding?.message).toContain(`Switch to the new certificate: ${addressOf(1)}`);
     expect(finding?.message).toContain(`"umpire rotate ${NAME}"`);
     expect(await certificateStates()).toEqual(['installed', 'installed', 'issued', 'issued']);
     expect(app.hosts.cluster.distrusted.size).toBe(0);

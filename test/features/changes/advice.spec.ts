@@ -47,8 +47,20 @@ onEachDatabasePreferringPostgres('the advice in an answer', (start) => {
       expect.objectContaining({
         subject: addressOf(2),
         subjectName: 'pve-2',
+        message: expect.stringContaining(`pve-2 (${addressOf(2)})`) as string,
         action: { command: 'systemctl start corosync-qdevice', hosts: ['pve-2'], request: null },
       }),
     );
+  });
+
+  it('names the node of each step, in a plan, in a job and in its events', async () => {
+    const { id } = await app.ended(await app.onboard());
+    await app.database.write((tx) => tx.manager.update(Node, { address: addressOf(2) }, { name: 'pve-2' }));
+    const onNode = expect.objectContaining({ subject: addressOf(2), subjectName: 'pve-2' }) as object;
+    const request = { kind: 'rotate', clusterId: app.clusterId, dryRun: true };
+    expect((await app.admin.post('/v1/jobs').send(request).expect(200)).body.steps).toContainEqual(onNode);
+    expect((await app.admin.get(`/v1/jobs/${id}`).expect(200)).body.steps).toContainEqual(onNode);
+    const { text } = await app.admin.get(`/v1/jobs/${id}/events`).expect(200);
+    expect(text).toMatch(/event: step\n(id: .*\n)?data: .*"subjectName":"pve-2"/);
   });
 });

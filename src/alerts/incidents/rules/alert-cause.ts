@@ -2,7 +2,7 @@ import { ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-cau
 import { KEYS, type Assessment, type Cause, type CauseCode } from '../../../diagnosis/rules/cause.ts';
 import { pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
-import { umpireCommand, type Action } from '../../../kernel/action.ts';
+import { jobRequest, umpireCommand, type Action } from '../../../kernel/action.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
 import type { AlertRuleName, AlertSeverity } from '../../rules/rule.ts';
@@ -18,6 +18,8 @@ export interface Member {
   readonly clusterId: string | null;
   readonly arbiterId: string | null;
   readonly findings: readonly Finding[];
+  /** `fix` is what repairs a failed conformance check. */
+  readonly details?: { readonly fix?: Action };
   readonly since: Instant;
   readonly openedAt: Instant;
   readonly clearedAt: Instant | null;
@@ -56,9 +58,17 @@ export const ownKeyOf = ({ rule, dedupKey, subjectId, clusterId, arbiterId }: Me
   return rule in OWN_CAUSES ? dedupKey : null;
 };
 
-const actionFor = ({ rule, subjectId }: Member, { id, name, customer }: Subject): Action | null => {
-  if (rule === 'job_frozen') return retry(customer ? pathOf({ name, customer }) : name, subjectId);
-  if (rule !== 'certificate_expired' && rule !== 'certificate_ends_soon') return null;
+const adjustSbd = (path: string, clusterId: string): Action =>
+  umpireCommand(
+    ['reconcile', path, '--adjust-sbd'],
+    jobRequest('reconcile', { clusterId, options: { adjustSbd: true } }),
+  );
+
+const actionFor = ({ rule, subjectId, details }: Member, { id, name, customer }: Subject): Action | null => {
+  const path = customer ? pathOf({ name, customer }) : name;
+  if (rule === 'job_frozen') return retry(path, subjectId);
+  if (rule === 'sbd_resets_nodes') return adjustSbd(path, id);
+  if (rule !== 'certificate_expired' && rule !== 'certificate_ends_soon') return details?.fix ?? null;
   // Only the findings know which qnetd of an arbiter it is.
   return customer ? rotate({ id, name, customer }) : umpireCommand(['certificates', name]);
 };

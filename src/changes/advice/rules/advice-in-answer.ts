@@ -19,8 +19,19 @@ export interface Advice {
   action?: Action | null;
 }
 
+/** A step of a plan or a job. */
+interface Step {
+  readonly subject: string;
+  subjectName: string | null;
+}
+
 export interface PlacedAdvice extends Place {
   readonly advice: Advice;
+}
+
+export interface PartsOfAnswer {
+  readonly advice: PlacedAdvice[];
+  readonly steps: { readonly step: Step; readonly clusterId: string | null }[];
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -30,6 +41,8 @@ const isFields = (value: unknown): value is Fields =>
 
 const isAdvice = (value: Fields): value is Fields & Advice =>
   typeof value['code'] === 'string' && typeof value['subject'] === 'string' && ('message' in value || 'mend' in value);
+
+const isStep = (value: Fields): value is Fields & Step => 'stage' in value && 'subjectName' in value;
 
 const ID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/.source;
 const ONLY_ID = new RegExp(`^${ID}$`);
@@ -45,15 +58,20 @@ export const placeIn = (fields: unknown, outer: Place): Place => {
   return { clusterId: idOf('clusterId'), arbiterId: idOf('arbiterId'), jobId: idOf('jobId', isJob ? 'id' : 'jobId') };
 };
 
-export const adviceIn = (value: unknown, outer: Place, found: PlacedAdvice[] = []): PlacedAdvice[] => {
-  if (Array.isArray(value)) for (const item of value) adviceIn(item, outer, found);
+export const partsOf = (
+  value: unknown,
+  outer: Place,
+  found: PartsOfAnswer = { advice: [], steps: [] },
+): PartsOfAnswer => {
+  if (Array.isArray(value)) for (const item of value) partsOf(item, outer, found);
   if (!isFields(value)) return found;
   if (isAdvice(value)) {
-    found.push({ advice: value, ...placeIn(value.params, outer) });
+    found.advice.push({ advice: value, ...placeIn(value.params, outer) });
     return found;
   }
+  if (isStep(value)) found.steps.push({ step: value, clusterId: outer.clusterId });
   const place = placeIn(value, outer);
-  for (const inner of Object.values(value)) adviceIn(inner, place, found);
+  for (const inner of Object.values(value)) partsOf(inner, place, found);
   return found;
 };
 

@@ -69,7 +69,7 @@ const PACEMAKER_PAUSED =
 const changesOf = (steps: readonly ReportedStep[]): string[] => {
   const changing = begunSteps(steps).filter(({ name, lasting }) => lasting === true || wordsFor(name).undo !== null);
   return [...Map.groupBy(changing, ({ name }) => name)].map(
-    ([name, same]) => `${wordsFor(name).title} (${[...new Set(same.map(({ subject }) => subject))].join(', ')})`,
+    ([name, same]) => `${wordsFor(name).title}: ${[...new Set(same.map(({ subject }) => subject))].join(', ')}`,
   );
 };
 

@@ -162,11 +162,11 @@ export const DE: Words = {
     }),
     sbd_resets_nodes: ({ subject }) => ({
       what: `${subject} hat ein so kurzes sbd-Timeout, dass sbd seine Knoten zurücksetzen wird.`,
-      next: 'Erhöhen Sie SBD_WATCHDOG_TIMEOUT auf jedem Knoten, wie es in den Befunden steht.',
+      next: 'Lassen Sie Umpire es erhöhen. Hat sbd die Knoten schon zurückgesetzt, nehmen Sie dem Cluster stattdessen die Stimme.',
     }),
     arbiter_failed_test: ({ subject }) => ({
       what: `${subject} hat einen qnetd, der den Test mit einem Ersatz-Cluster nicht bestanden hat.`,
-      next: 'Beheben Sie die Befunde. Dasselbe kann einem echten Cluster passieren, wenn ein Knoten ausfällt.',
+      next: 'Beheben Sie die Befunde, und testen Sie ihn dann erneut. Dasselbe kann einem echten Cluster passieren, wenn ein Knoten ausfällt.',
     }),
     standby_not_ready: ({ subject }) => ({
       what: `${subject} hat einen Standby, der nicht übernehmen könnte.`,
@@ -174,7 +174,7 @@ export const DE: Words = {
     }),
     not_conformant: ({ subject }) => ({
       what: `${subject} ist nicht mehr so konfiguriert wie nötig.`,
-      next: 'Jeder Befund sagt, wie seine Prüfung zu beheben ist.',
+      next: 'Beheben Sie die fehlgeschlagenen Prüfungen nacheinander. Jeder Befund sagt, wie.',
     }),
   },
   meanings: {

@@ -162,11 +162,11 @@ export const EN: Words = {
     }),
     sbd_resets_nodes: ({ subject }) => ({
       what: `${subject} has an sbd timeout so short that sbd will reset its nodes.`,
-      next: 'Raise SBD_WATCHDOG_TIMEOUT on every node as the findings say.',
+      next: 'Let Umpire raise it. If sbd has already reset the nodes, off-board the cluster instead.',
     }),
     arbiter_failed_test: ({ subject }) => ({
       what: `${subject} has a qnetd that failed its test with a stand-in cluster.`,
-      next: 'Fix the findings. The same may happen to a real cluster when a node dies.',
+      next: 'Fix the findings, then test it again. The same may happen to a real cluster when a node dies.',
     }),
     standby_not_ready: ({ subject }) => ({
       what: `${subject} has a standby that could not take over.`,
@@ -174,7 +174,7 @@ export const EN: Words = {
     }),
     not_conformant: ({ subject }) => ({
       what: `${subject} is no longer configured as it must be.`,
-      next: 'Each finding says how to fix its check.',
+      next: 'Fix the failed checks, one after another. Each finding says how.',
     }),
   },
   meanings: {

@@ -162,11 +162,11 @@ export const FR: Words = {
     }),
     sbd_resets_nodes: ({ subject }) => ({
       what: `${subject} a un délai sbd si court que sbd réinitialisera ses nœuds.`,
-      next: 'Augmentez SBD_WATCHDOG_TIMEOUT sur chaque nœud comme l’indiquent les constats.',
+      next: 'Laissez Umpire l’augmenter. Si sbd a déjà réinitialisé les nœuds, retirez plutôt le vote du cluster.',
     }),
     arbiter_failed_test: ({ subject }) => ({
       what: `${subject} a un qnetd qui a échoué au test avec un cluster fictif.`,
-      next: 'Corrigez les constats. La même chose peut arriver à un vrai cluster quand un nœud tombe.',
+      next: 'Corrigez les constats, puis testez-le de nouveau. La même chose peut arriver à un vrai cluster quand un nœud tombe.',
     }),
     standby_not_ready: ({ subject }) => ({
       what: `${subject} a un hôte de secours qui ne pourrait pas prendre le relais.`,
@@ -174,7 +174,7 @@ export const FR: Words = {
     }),
     not_conformant: ({ subject }) => ({
       what: `${subject} n’est plus configuré comme il le faut.`,
-      next: 'Chaque constat indique comment corriger son contrôle.',
+      next: 'Corrigez les contrôles en échec, l’un après l’autre. Chaque constat indique comment.',
     }),
   },
   meanings: {

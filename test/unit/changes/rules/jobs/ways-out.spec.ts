@@ -116,7 +116,7 @@ describe('in the random lives of jobs of every kind', () => {
       const needsRepair = hasBegun && one.kind !== 'verify' && one.finding?.code !== 'job_target_gone';
       const { params, message } = givenUp(one);
       expect(JOB_KINDS.some((kind) => kind === params['repair'])).toBe(needsRepair);
-      expect(message.includes('Install the certificate (pve1)')).toBe(hasBegun);
+      expect(message.includes('Install the certificate: pve1')).toBe(hasBegun);
     }
   });
 
