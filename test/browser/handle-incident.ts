@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { Client } from '../e2e/client.ts';
+import type { LabHost } from '../lab/host.ts';
 import type { Visitor } from './browser.ts';
 
 /** "Now" shows the dead node once, as an incident that takes a note and that the link of its alert leads to. */
@@ -26,4 +27,23 @@ export const seeIncidentEnd = async (admin: Visitor): Promise<void> => {
   await admin.page.getByRole('row', { name: /^(over|resolved) .*taken by night shift/ }).waitFor();
   await admin.open('/');
   await admin.page.locator('.incident').waitFor({ state: 'detached' });
+};
+
+/** A device that would not start after a reboot is an incident, and the button on its card leads to the job that repairs it. */
+export const repairByButton = async (admin: Visitor, clusterPath: string, node: LabHost): Promise<void> => {
+  await node.run('systemctl disable corosync-qdevice');
+  await admin.open(clusterPath);
+  const checked = admin.page.waitForResponse(
+    (response) => response.request().method() === 'POST' && response.url().endsWith('/conformance'),
+  );
+  await admin.click('Check now');
+  await checked;
+  await admin.open('/');
+  const card = admin.page.locator('.incident', {
+    hasText: 'Cluster hansen-pve is no longer configured as it must be.',
+  });
+  await card.getByRole('link', { name: 'Follow changed nodes, or repair' }).click();
+  await admin.click('Follow changed nodes, or repair: hansen-pve');
+  await admin.heading('done');
+  expect((await node.run('systemctl is-enabled corosync-qdevice')).stdout.trim()).toBe('enabled');
 };

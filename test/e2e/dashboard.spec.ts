@@ -8,7 +8,7 @@ import { launchBrowser, LOOKS, SCREENSHOTS, Visitor } from '../browser/browser.t
 import { changeSettings } from '../browser/change-settings.ts';
 import { everyPage } from '../browser/every-page.ts';
 import { filterClusters, pointAtList, writeNotes } from '../browser/find-clusters.ts';
-import { handleIncident, seeIncidentEnd } from '../browser/handle-incident.ts';
+import { handleIncident, repairByButton, seeIncidentEnd } from '../browser/handle-incident.ts';
 import { makeReport } from '../browser/make-report.ts';
 import { openMenus } from '../browser/open-menus.ts';
 import { readAudit } from '../browser/read-audit.ts';
@@ -393,12 +393,16 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await rehearseChanges(admin, { cluster: paths.cluster, arbiter: `/arbiters/${arbiterId}` });
   });
 
-  it('takes a vote away only when a second person approves', async () => {
+  it('shows the end of an incident, and repairs the next one by its button', async () => {
     if ((await lab.host('hansen-pve-2').pid()) === null) await lab.host('hansen-pve-2').powerOn();
     await admin.open(paths.cluster);
     await admin.heading('ok');
     await seeIncidentEnd(admin);
     await inspect('now-over');
+    await repairByButton(admin, paths.cluster, lab.host('hansen-pve-1'));
+  });
+
+  it('takes a vote away only when a second person approves', async () => {
     await admin.open(paths.cluster);
     await admin.click('Plan a change…');
     await admin.click('Take the vote away');
