@@ -19,6 +19,7 @@ export interface Tally {
 }
 
 const AT_ONCE = 500;
+const STOPPED = `SELECT cluster_id FROM alerts WHERE state = 'open' AND rule = 'vote_lost'`;
 
 const rank = (column: string, values: readonly string[]): string =>
   `CASE ${column} ${values.map((value, at) => `WHEN '${value}' THEN ${at}`).join(' ')} END`;
@@ -47,6 +48,10 @@ export class MembersStore {
     return lead ?? null;
   }
 
+  hasHealthyAlert(session: Session, incidentId: string): Promise<boolean> {
+    return session.manager.existsBy(Alert, { incidentId, resolution: 'healthy' });
+  }
+
   async lastResolved(session: Session, incidentId: string): Promise<Alert | null> {
     const [last] = await rowsWhere(
       session,
@@ -71,8 +76,9 @@ export class MembersStore {
     const isAboutQnetds = key === `arbiter:${arbiterId}` && state === 'open' && clearedAt === null;
     const onFailedQnetds = `UNION SELECT c.id FROM clusters c JOIN instance_states i ON i.instance_id = c.instance_id
       WHERE i.arbiter_id = ? AND i.state <> 'ok' AND c.state = 'onboarded'`;
-    const sql = `SELECT c.id, c.name, c.customer_id, o.name AS customer, v.state,
-        CASE WHEN v.fresh_until >= ? THEN v.${isAboutQnetds ? 'losses_without_arbiter' : 'losses_with_arbiter'} END AS losses
+    const sql = `SELECT c.id, c.name, c.customer_id, o.name AS customer,
+        CASE WHEN v.state = 'lost' OR c.id IN (${STOPPED}) THEN 0
+          WHEN v.fresh_until >= ? THEN v.${isAboutQnetds ? 'losses_without_arbiter' : 'losses_with_arbiter'} END AS losses
       FROM clusters c JOIN customers o ON o.id = c.customer_id LEFT JOIN vote_states v ON v.cluster_id = c.id
       WHERE c.id IN (SELECT cluster_id FROM alerts WHERE incident_id = ? ${isAboutQnetds ? onFailedQnetds : ''})
       ${customerId === null ? '' : 'AND c.customer_id = ?'}`;
@@ -82,16 +88,13 @@ export class MembersStore {
       ...(isAboutQnetds ? [arbiterId] : []),
       ...(customerId === null ? [] : [customerId]),
     ];
-    type Row = Record<'id' | 'name' | 'customer_id' | 'customer', string> & {
-      state: string | null;
-      losses: number | string | null;
-    };
+    type Row = Record<'id' | 'name' | 'customer_id' | 'customer', string> & { losses: number | string | null };
     return (await plainRows<Row>(session, sql, values)).map((row) => ({
       customerId: row.customer_id,
       customerName: row.customer,
       clusterId: row.id,
       clusterName: row.name,
-      survivesAnotherFailure: row.state === 'lost' ? false : row.losses === null ? null : Number(row.losses) > 0,
+      survivesAnotherFailure: row.losses === null ? null : Number(row.losses) > 0,
     }));
   }
 

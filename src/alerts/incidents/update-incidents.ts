@@ -114,7 +114,7 @@ export class UpdateIncidents {
 
   private async resolved(session: Session, before: Incident, round: Round): Promise<Change> {
     const resolution = await this.resolutionOf(session, before, round);
-    // It ends with the words that people know, not with what a booting node seemed to suffer from last.
+    // Its alerts may have ended before any round saw that its cause is over.
     const assessment = before.notified?.assessment ?? before.assessment;
     const after: Incident = {
       ...before,
@@ -129,11 +129,13 @@ export class UpdateIncidents {
 
   private async resolutionOf(
     session: Session,
-    { id, clearedAt }: Incident,
+    { id, clusterId, clearedAt }: Incident,
     { moves }: Round,
   ): Promise<IncidentResolution> {
     const hasLostAlerts = moves.some(({ alerts }) => alerts.some(({ incidentId }) => incidentId === id));
     if (hasLostAlerts) return clearedAt === null ? 'merged' : 'healthy';
+    // One of many clusters may have been off-boarded meanwhile.
+    if (clusterId === null && clearedAt !== null && (await this.members.hasHealthyAlert(session, id))) return 'healthy';
     return (await this.members.lastResolved(session, id))?.resolution ?? 'gone';
   }
 }

@@ -1,6 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
-import { hasStopped } from '../../votes/rules/split-brain.ts';
+import { hasProbablyStopped, hasStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
@@ -32,6 +32,12 @@ const nextFailureVerdict = (vote: JudgedVote): Verdict =>
   isVoteAbsent(vote)
     ? 'unclear'
     : verdictFrom(withCodes(vote.findings, ['one_failure_from_loss']), vote.lossesWithArbiter === null);
+
+const lossVerdict = (vote: JudgedVote): Verdict =>
+  vote.state === 'unknown' && !hasProbablyStopped(vote) ? 'unclear' : bad(hasStopped(vote) || hasProbablyStopped(vote));
+
+const lossSummary = (vote: JudgedVote): string =>
+  `Cluster ${vote.clusterName} has ${hasProbablyStopped(vote) ? 'probably ' : ''}lost its quorum.`;
 
 /** A cluster whose state got worse or unknown is still at risk. */
 const riskVerdict = ({ state }: JudgedVote): Verdict =>
@@ -70,7 +76,6 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   const differing = withCodes(findings, MEMBERSHIP_CODES);
   const isKnown = state !== 'lost' && state !== 'unknown';
   const arbiterUnseen = state === 'unknown' || withCodes(findings, ARBITER_UNSEEN_CODES).length > 0;
-  const lost = state === 'unknown' ? 'unclear' : bad(hasStopped(vote));
   const fatal = isKnown ? nextFailureVerdict(vote) : 'unclear';
   // These alerts stay open when the cluster stops or goes silent, and must then no longer say what it survives.
   const absent = isKnown
@@ -79,7 +84,7 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   const atRisk = isKnown ? `Cluster ${name} is at risk. ${survives(vote)}` : `Cluster ${name} is at risk.`;
   return [
     ...twoVoteSymptoms(vote, details),
-    symptom(lost, 'vote_lost', since, `Cluster ${name} has lost its quorum.`),
+    symptom(lossVerdict(vote), 'vote_lost', since, lossSummary(vote)),
     { ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent), hasFigures: true },
     symptom(fatal, 'next_failure_fatal', judgedAt, `One more failure would stop cluster ${name}.`),
     { ...symptom(riskVerdict(vote), 'vote_at_risk', since, atRisk), hasFigures: true },

@@ -33,6 +33,10 @@ interface Selection {
   readonly timeout: number;
 }
 
+/** A cluster that has probably stopped is as urgent as one that is proven to. */
+const urgencyOf = ({ state, diagnosis }: { state: VoteState; diagnosis?: { key: string } | null }): VoteState =>
+  diagnosis?.key.startsWith('quorum:') ? 'lost' : state;
+
 const ofCluster = async (session: Session, name: string): Promise<Checked> => {
   const cluster = await findCluster(session, name);
   const vote = await session.umpire.votes.get(cluster);
@@ -42,12 +46,13 @@ const ofCluster = async (session: Session, name: string): Promise<Checked> => {
     `arbiter_votes=${qdevice ?? 'U'};;;0`,
     `losses_survived=${vote.lossesSurvived.withArbiter ?? 'U'};;;0`,
   ];
-  const { state, diagnosis, findings } = vote;
+  const { diagnosis, findings } = vote;
   // A cluster that is not onboarded has no diagnosis.
   const [reason = '', ...details] = diagnosis
     ? diagnosisText(diagnosis).split('\n')
     : findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message);
-  return { state, summary: `${fullName(cluster)}: ${countOf(vote)}. ${reason}`, figures, details, json: vote };
+  const summary = `${fullName(cluster)}: ${countOf(vote)}. ${reason}`;
+  return { state: urgencyOf(vote), summary, figures, details, json: vote };
 };
 
 const ofMany = async (session: Session, { arbiter, customer }: Selection): Promise<Checked> => {
@@ -60,7 +65,7 @@ const ofMany = async (session: Session, { arbiter, customer }: Selection): Promi
   const count = (state: VoteState): number => items.filter(({ vote }) => vote?.state === state).length;
   const found = WORST_FIRST.filter((state) => count(state) > 0);
   return {
-    state: found[0] ?? 'ok',
+    state: WORST_FIRST.find((state) => items.some(({ vote }) => vote && urgencyOf(vote) === state)) ?? 'ok',
     summary:
       found.length === 0
         ? `${counted(total, 'cluster')} ok`

@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import { hasProbablyStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import { unseenHosts } from './access-causes.ts';
 import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
@@ -55,6 +56,7 @@ const meaningOf = (facts: ClusterFacts): Meaning => {
   if (has(facts, 'two_quorate_partitions')) return 'runs_twice';
   if (has(facts, 'nodes_on_two_qnetds')) return 'may_run_twice';
   if (state === 'lost') return 'stopped';
+  if (hasProbablyStopped(facts.vote)) return 'probably_stopped';
   if (state === 'unknown')
     return findings.length === 0 || isUnproven(findings.map(({ code }) => code)) ? 'unknown' : 'vote_unconfirmed';
   if (has(facts, 'one_failure_from_loss')) return 'next_failure_stops_it';
@@ -68,7 +70,7 @@ export const assessCluster = (facts: ClusterFacts): Assessment | null => {
   if (facts.isUmpireCutOff && state === 'unknown') return CUT_OFF;
   const [first = remainingCause(facts), ...others] = causesIn(facts);
   if (first === null) return BEHIND_WITH_CHECKS;
-  const key = state === 'lost' ? KEYS.quorum(facts.id) : first.key;
+  const key = state === 'lost' || hasProbablyStopped(facts.vote) ? KEYS.quorum(facts.id) : first.key;
   return { key, causes: [first, ...others], meaning: meaningOf(facts) };
 };
 

@@ -74,6 +74,7 @@ export type Meaning =
   | 'runs_twice'
   | 'may_run_twice'
   | 'stopped'
+  | 'probably_stopped'
   | 'next_failure_stops_it'
   | 'vote_missing'
   | 'still_quorate'

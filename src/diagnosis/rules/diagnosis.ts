@@ -1,7 +1,7 @@
 import type { Action } from '../../kernel/action.ts';
 import type { Language } from '../../kernel/language.ts';
 import { isAboutUmpire } from './access.ts';
-import { narrowTo, type Assessment, type Cause, type CauseCode } from './cause.ts';
+import { narrowTo, type Assessment, type Cause, type CauseCode, type Meaning } from './cause.ts';
 import { DE } from './words/de.ts';
 import { EN } from './words/en.ts';
 import { FR } from './words/fr.ts';
@@ -50,6 +50,12 @@ const valuesOf = (cause: Cause, reader: Reader, language: Language): Values => {
 const asSentence = (text: string, { culprits }: Cause): string =>
   culprits.some((name) => text.startsWith(name)) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 
+/** The advice for a dead node is to touch nothing else, which is wrong once the cluster has stopped. */
+const mostHelpful = (cause: Cause, meaning: Meaning): Cause =>
+  cause.code === 'node_down' && (meaning === 'stopped' || meaning === 'probably_stopped')
+    ? { ...cause, code: 'too_few_votes' }
+    : cause;
+
 const sentencesOf = (
   [first, ...others]: readonly [Cause, ...Cause[]],
   { meaning }: Assessment,
@@ -64,7 +70,7 @@ const sentencesOf = (
     next:
       isHidden(first, reader) || (reader === 'customer' && isAboutUmpire(first.key))
         ? words.leaveToProvider
-        : say(first).next,
+        : say(mostHelpful(first, meaning)).next,
   };
 };
 

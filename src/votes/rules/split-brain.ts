@@ -20,6 +20,13 @@ const mayUseAnotherHost = (vote: Found): boolean =>
 export const needsSecondReading = (vote: Found): boolean =>
   isSplitSuspected(vote) || (mayUseAnotherHost(vote) && !hasTwoVotes(vote));
 
+/**
+ * No node that answers is quorate, and both another node and the arbiter are silent. Those two could still have a quorum together, so the
+ * state is `unknown`, but they have far more likely failed.
+ */
+export const hasProbablyStopped = (vote: Found): boolean =>
+  has(vote, 'quorum_unproven') && has(vote, 'node_offline') && has(vote, 'arbiter_unreadable');
+
 /** The state `lost` also stands for two votes, and such a cluster is still running. */
 export const hasStopped = (vote: Found & { readonly state: State }): boolean =>
   vote.state === 'lost' && (has(vote, 'quorum_lost') || !hasTwoVotes(vote));

@@ -72,6 +72,16 @@ export const WIDE_FAULTS: readonly Fault[] = [
     isPhysical: true,
   },
   {
+    name: 'the arbiter and a node have no power',
+    inject: inTurn(powerOff('arbiter'), powerOff('two')),
+    restore: inTurn(powerOn('arbiter'), powerOn('two')),
+    cause: 'node_down',
+    culprits: ['two'],
+    incidents: ['quorum', 'arbiter'],
+    peers: ['arbiter'],
+    isPhysical: true,
+  },
+  {
     name: 'sshd is stopped on the arbiter',
     ...stoppedSshd('arbiter'),
     incidents: ['arbiter'],

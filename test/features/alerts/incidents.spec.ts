@@ -5,7 +5,7 @@ import { WatchedStore } from '../../../src/alerts/watched.store.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import type { Finding, Params } from '../../../src/kernel/finding.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
-import type { VoteStateRow } from '../../../src/votes/vote.entity.ts';
+import { VoteStateRow } from '../../../src/votes/vote.entity.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
@@ -28,11 +28,12 @@ const absent = (...findings: Finding[]): Vote => ({
 const withoutArbiter = (name: string): Vote => absent(ARBITER_AWAY, ...onBoth(name, 'device_not_connected'));
 const reconnecting = (name: string): Vote =>
   absent(found('cluster_absent_at_arbiter', name), ...onBoth(name, 'device_not_connected'));
+const failure = (name: string): Finding[] => [found('one_failure_from_loss', name)];
 const nodeDown = (name: string): Vote => ({
   state: 'at-risk',
   presence: 'degraded',
   lossesWithArbiter: 0,
-  findings: [found('one_failure_from_loss', name), found('node_offline', `${name}-2.example`)],
+  findings: [...failure(name), found('node_offline', `${name}-2.example`)],
 });
 const stopped = (name: string, ...more: Finding[]): Vote => ({
   state: 'lost',
@@ -157,6 +158,54 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
       '[error] Continued in another incident: pair-2.example is down. (Bakery/pair)',
       '[error] pair-2.example is down. (Bakery/pair)',
     ]);
+  });
+
+  it('a cluster that loses a node while the arbiter is off pages at once, although nothing can prove its stop', async () => {
+    await arbiterAway();
+    await all(withoutArbiter);
+    await app.pass();
+    const [, ...withoutNode] = stopped('pair', ARBITER_AWAY).findings ?? [];
+    const findings = [found('quorum_unproven', 'pair'), ...withoutNode];
+    await vote('pair', { state: 'unknown', presence: 'unknown', findings });
+    await app.pass();
+    const [own, ofArbiter] = await open();
+    expect(own).toMatchObject({ key: `quorum:${ids['pair']}`, severity: 'critical' });
+    expect(own?.diagnosis).toMatchObject({
+      what: 'pair-2.example is down. The arbiter north does not answer.',
+      meaning: 'No node that answers has a quorum, so the cluster has probably stopped.',
+      next: expect.stringContaining('Bring back whatever is quickest'),
+    });
+    expect(ofArbiter?.affected.first).toContainEqual(
+      expect.objectContaining({ clusterName: 'pair', survivesAnotherFailure: false }),
+    );
+  });
+
+  it('a mute does not hide the failure of another node, and what is over keeps the cause that people know', async () => {
+    await vote('duo', { ...nodeDown('duo'), findings: [...failure('duo'), found('qdevice_down', 'duo-1.example')] });
+    await app.pass();
+    const [incident] = await open();
+    await change(incident?.id ?? '', { mutedUntil: iso(plus(app.clock.now(), DAY_MS)) }).expect(200);
+    await vote('duo', nodeDown('duo'));
+    await minutes(1);
+    expect(toProvider().at(-1)).toContain('Update: duo-2.example is down.');
+    await vote('duo', { ...nodeDown('duo'), findings: [...failure('duo'), found('corosync_down', 'duo-2.example')] });
+    await app.pass();
+    await vote('duo', {});
+    await app.pass();
+    expect(await open()).toMatchObject([{ clearedAt: expect.any(String), diagnosis: { cause: 'node_down' } }]);
+  });
+
+  it('the incident of an arbiter that is back ends as over, even if a cluster is off-boarded meanwhile', async () => {
+    await arbiterAway();
+    await all(withoutArbiter);
+    await app.pass();
+    await app.instance({});
+    await all((name) => (name === 'pair' ? reconnecting(name) : {}));
+    await minutes(2.5);
+    await app.database.write((tx) => tx.manager.update(Cluster, { id: ids['pair'] }, { state: 'registered' }));
+    await app.database.write((tx) => tx.manager.delete(VoteStateRow, { clusterId: ids['pair'] }));
+    await minutes(2);
+    expect((await app.admin.get('/v1/incidents')).body.items).toMatchObject([{ resolution: 'healthy' }]);
   });
 
   it('a cluster that does not return with the others gets an incident of its own', async () => {

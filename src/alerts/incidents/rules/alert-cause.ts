@@ -1,5 +1,5 @@
 import { ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-causes.ts';
-import { KEYS, type Assessment, type Cause, type CauseCode } from '../../../diagnosis/rules/cause.ts';
+import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from '../../../diagnosis/rules/cause.ts';
 import { pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
 import { jobRequest, umpireCommand, type Action } from '../../../kernel/action.ts';
@@ -46,6 +46,21 @@ const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
   not_conformant: 'not_conformant',
 };
 
+/** What an alert says by itself, if the readings have changed before it got its incident. */
+const PLAINEST_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
+  imposter: 'unknown_client',
+  vote_lost: 'too_few_votes',
+  two_qnetds: 'two_qnetds',
+};
+const MEANINGS: Partial<Record<AlertRuleName, Meaning>> = {
+  vote_lost: 'stopped',
+  split_brain: 'runs_twice',
+  two_qnetds: 'may_run_twice',
+  vote_absent: 'vote_missing',
+  next_failure_fatal: 'next_failure_stops_it',
+  vote_unknown: 'unknown',
+};
+
 export const isQuorumRule = (rule: AlertRuleName): boolean =>
   rule === 'vote_lost' || rule === 'split_brain' || rule === 'two_qnetds';
 
@@ -74,7 +89,7 @@ const actionFor = ({ rule, subjectId, details }: Member, { id, name, customer }:
 };
 
 const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
-  const code = alert.rule === 'imposter' ? 'unknown_client' : (OWN_CAUSES[alert.rule] ?? 'views_differ');
+  const code = OWN_CAUSES[alert.rule] ?? PLAINEST_CAUSES[alert.rule] ?? 'views_differ';
   const action = actionFor(alert, subject);
   if (subject.customer === null) {
     if (code === 'unknown_client') return unknownClientAt(subject);
@@ -90,5 +105,5 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
 export const assessAlert = (alert: Member, subject: Subject, key: string): Assessment => ({
   key,
   causes: [causeOf(alert, subject, key)],
-  meaning: 'no_effect_yet',
+  meaning: MEANINGS[alert.rule] ?? 'no_effect_yet',
 });

@@ -34,6 +34,12 @@ const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
 const causesIn = ({ causes }: Assessment): string =>
   JSON.stringify(causes.map(({ code, culprits, action }) => [code, culprits, action?.command]));
 
+const culpritsIn = ({ causes }: Assessment): string[] => causes.flatMap(({ culprits }) => culprits);
+
+/** Whoever muted the incident knew nothing of this host. */
+const hasNewCulprit = (assessment: Assessment, known: Assessment): boolean =>
+  culpritsIn(assessment).some((name) => !culpritsIn(known).includes(name));
+
 const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   const { severity, assessment, notified, changedAt, updateSentAt, mutedUntil } = incident;
   if (notified === null) return false;
@@ -45,11 +51,16 @@ const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   if (isWorse(severity, notified.severity)) return isStable || !wasDark;
   const isNews = severity !== notified.severity || causesIn(assessment) !== causesIn(notified.assessment);
   const isPaced = updateSentAt === null || now - updateSentAt >= UPDATE_EVERY_MS;
-  return isNews && isStable && isPaced && now >= (mutedUntil ?? now);
+  const isMuted = now < (mutedUntil ?? now) && !hasNewCulprit(assessment, notified.assessment);
+  return isNews && isStable && isPaced && !isMuted;
 };
 
 const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severity: AlertSeverity, now: Instant): T => {
-  if (status === 'over') return { ...incident, clearedAt: incident.clearedAt ?? now };
+  if (status === 'over') {
+    // It ends with the words that people know, not with what a booting node seemed to suffer from last.
+    const assessment = incident.notified?.assessment ?? incident.assessment;
+    return { ...incident, assessment, clearedAt: incident.clearedAt ?? now };
+  }
   if (status === 'unknown')
     return isWorse(severity, incident.severity) ? { ...incident, severity, changedAt: now } : incident;
   const hasChanged = severity !== incident.severity || causesIn(status) !== causesIn(incident.assessment);

@@ -1,4 +1,4 @@
-import type { Assessment } from '../../../diagnosis/rules/cause.ts';
+import type { Assessment, CauseCode } from '../../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import { ownKeyOf, type Member } from './alert-cause.ts';
 
@@ -10,6 +10,9 @@ const NODE_CHECKS_MS = MINUTE_MS;
 /** While a node fails or a device reconnects, their tools give no answer for up to the device's `sync_timeout`. */
 const SYNC_MS = 30 * SECOND_MS;
 
+/** What a cluster seems to suffer from meanwhile. None of these explains a missing vote. */
+const PASSING: readonly (CauseCode | undefined)[] = ['node_unreachable', 'node_unreadable', 'views_differ'];
+
 export interface Outlook {
   /** Of the alert's cluster or arbiter. */
   readonly assessment: Assessment | undefined;
@@ -18,9 +21,11 @@ export interface Outlook {
   readonly now: Instant;
 }
 
+const hasFinding = ({ findings }: Member, wanted: string): boolean => findings.some(({ code }) => code === wanted);
+
 /** A device says that it has lost the arbiter, whose last reading still lists it. */
-const contradictsArbiter = ({ findings }: Member): boolean =>
-  ['device_not_connected', 'views_disagree'].every((wanted) => findings.some(({ code }) => code === wanted));
+const contradictsArbiter = (alert: Member): boolean =>
+  hasFinding(alert, 'device_not_connected') && hasFinding(alert, 'views_disagree');
 
 /** Whether a new alert waits for its incident, because the checks that are under way may show another cause. */
 export const isTooEarly = (alert: Member, { assessment, isFallingSilent, now }: Outlook): boolean => {
@@ -28,9 +33,8 @@ export const isTooEarly = (alert: Member, { assessment, isFallingSilent, now }: 
   const ageMs = now - alert.openedAt;
   if (alert.rule === 'arbiter_unreachable') return isFallingSilent && ageMs < NODE_CHECKS_MS;
   const cause = assessment?.causes[0]?.code;
-  // Neither can cost a vote, so what has is still to be seen.
-  if (cause === 'node_unreachable' || cause === 'node_unreadable') return now - alert.since < SYNC_MS;
-  return (
-    (cause === 'port_blocked' || cause === 'views_differ') && contradictsArbiter(alert) && ageMs < ARBITER_CHECK_MS
-  );
+  if (cause === 'port_blocked' && contradictsArbiter(alert)) return ageMs < ARBITER_CHECK_MS;
+  // The last reading of a node that has just died still says that it is connected.
+  const isUnconfirmed = cause === 'port_blocked' && !hasFinding(alert, 'device_not_connected');
+  return (isUnconfirmed || PASSING.includes(cause)) && now - alert.since < SYNC_MS;
 };

@@ -14,7 +14,7 @@ export const DE: Words = {
     }),
     node_down: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'sind' : 'ist'} ausgefallen.`,
-      next: `Prüfen Sie Strom und Netz von ${hosts}. Starten Sie bis dahin weder einen anderen Knoten noch den Arbiter neu.`,
+      next: `Prüfen Sie Strom und Netz von ${hosts}. Starten Sie weder einen anderen Knoten noch den Arbiter neu, solange der Ausfall dauert.`,
     }),
     link_cut: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'laufen, sind' : 'läuft, ist'} aber vom Rest des Clusters getrennt.`,
@@ -54,7 +54,7 @@ export const DE: Words = {
     }),
     arbiter_down: ({ hosts }) => ({
       what: `${hosts} antwortet nicht.`,
-      next: 'Prüfen Sie seinen Strom und sein Netz. Starten Sie bis dahin keinen Knoten neu.',
+      next: 'Prüfen Sie seinen Strom und sein Netz. Starten Sie keinen Knoten neu, bis er wieder läuft.',
     }),
     qnetd_stopped: ({ hosts }) => ({
       what: `${hosts} hat einen qnetd, der nicht läuft.`,
@@ -181,13 +181,15 @@ export const DE: Words = {
     runs_twice: 'Beide Seiten können dieselben Gäste ausführen und auf denselben Speicher schreiben.',
     may_run_twice: 'Eine unterbrochene Verbindung zwischen ihnen führt zu einem Split Brain.',
     stopped: 'Der Cluster hat sein Quorum verloren und steht still.',
+    probably_stopped: 'Kein Knoten, der antwortet, hat ein Quorum. Der Cluster steht also wahrscheinlich still.',
     next_failure_stops_it: 'Der Cluster läuft, aber ein weiterer Ausfall kann ihn anhalten.',
     vote_missing: 'Der Cluster läuft ohne die Stimme des Arbiters.',
     still_quorate: 'Der Cluster hat noch sein Quorum.',
     vote_unconfirmed:
       'Der Cluster hat sein Quorum, aber Umpire kann nicht bestätigen, dass er einen Ausfall überstehen würde.',
     unknown: 'Es ist unbekannt, ob der Cluster läuft.',
-    votes_missing: 'Clustern fehlt seine Stimme. Einer mit zwei Knoten hält an, wenn ein Knoten ausfällt.',
+    votes_missing:
+      'Seine Cluster laufen ohne seine Stimme. Ein Cluster mit zwei Knoten hält an, wenn ein Knoten ausfällt.',
     votes_unknown: 'Die Cluster haben ihre Stimmen vielleicht noch, aber Umpire kann das nicht bestätigen.',
     no_effect_yet: 'Das kann später eine Stimme kosten.',
   },

@@ -89,7 +89,7 @@ export const EN: Words = {
       next: 'Replace the certificates. Restart neither a node nor qnetd before that.',
     }),
     port_blocked: ({ hosts, detail }) => ({
-      what: `${hosts} cannot connect to qnetd, although it is running.`,
+      what: `${hosts} cannot connect to qnetd, which is running.`,
       next: `Check the site’s line, and that every firewall on the way lets TCP port ${detail} pass. If both are fine, reconcile the cluster.`,
     }),
     umpire_cut_off: () => ({
@@ -181,6 +181,7 @@ export const EN: Words = {
     runs_twice: 'Both sides may run the same guests and write to the same storage.',
     may_run_twice: 'One broken link between them causes a split brain.',
     stopped: 'The cluster has lost its quorum, and has stopped.',
+    probably_stopped: 'No node that answers has a quorum, so the cluster has probably stopped.',
     next_failure_stops_it: 'The cluster is running, but one more failure can stop it.',
     vote_missing: 'The cluster is running without the arbiter’s vote.',
     still_quorate: 'The cluster still has its quorum.',

@@ -181,6 +181,7 @@ export const FR: Words = {
     runs_twice: 'Les deux côtés peuvent exécuter les mêmes invités et écrire sur le même stockage.',
     may_run_twice: 'Une seule liaison coupée entre eux provoque un split-brain.',
     stopped: 'Le cluster a perdu son quorum et s’est arrêté.',
+    probably_stopped: 'Aucun des nœuds qui répondent n’a le quorum : le cluster s’est donc sans doute arrêté.',
     next_failure_stops_it: 'Le cluster fonctionne, mais une panne de plus peut l’arrêter.',
     vote_missing: 'Le cluster fonctionne sans la voix de l’arbitre.',
     still_quorate: 'Le cluster a toujours son quorum.',

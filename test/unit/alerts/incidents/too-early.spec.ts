@@ -39,10 +39,13 @@ describe('an alert about a device that the arbiter still lists', () => {
 });
 
 describe('an alert about a vote', () => {
-  it.each(['node_unreachable', 'node_unreadable'] as const)('waits up to 30 s for a better cause than %s', (cause) => {
-    expect([29, 30].map((seconds) => waits(alertOf('next_failure_fatal'), cause, seconds))).toEqual([true, false]);
-    expect(waits(alertOf('vote_lost'), cause, 0)).toBe(false);
-  });
+  it.each(['node_unreachable', 'node_unreadable', 'views_differ', 'port_blocked'] as const)(
+    'waits up to 30 s for a better cause than %s',
+    (cause) => {
+      expect([29, 30].map((seconds) => waits(alertOf('next_failure_fatal'), cause, seconds))).toEqual([true, false]);
+      expect(waits(alertOf('vote_lost'), cause, 0)).toBe(false);
+    },
+  );
 });
 
 describe('an alert about an unreachable arbiter', () => {
