@@ -65,6 +65,15 @@ export class WatchRegistered implements OnModuleInit {
     return evidence;
   }
 
+  /** Reads some nodes of a cluster once, and waits for them. */
+  async readNow(clusterId: string, nodeIds: readonly string[]): Promise<void> {
+    const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
+    if (!cluster) return;
+    const nodes = cluster.nodes.filter(({ id }) => nodeIds.includes(id));
+    await this.votes.ofNodes(cluster, nodes);
+    await this.sessions.release(nodes);
+  }
+
   /** The ids of the clusters that were read since the last call. */
   takeNewlyRead(): string[] {
     const ids = [...this.newlyRead];

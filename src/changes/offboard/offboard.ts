@@ -154,6 +154,7 @@ const stepsFor = (
         certificateIds: certificates.map(({ id }) => id),
         unrecordedIds: unrecorded.map(({ id }) => id),
         nodes: left,
+        presentIds: present.map(({ id }) => id),
       }),
     ],
     // There is no way back from here.

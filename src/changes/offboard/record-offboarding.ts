@@ -13,6 +13,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { KeepStates } from '../../votes/keep-states.ts';
+import { WatchRegistered } from '../../votes/watch-registered.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 import { NO_DEVICE, recordDevice } from '../steps/record-device.ts';
 
@@ -26,6 +27,8 @@ interface Input {
   readonly unrecordedIds?: readonly string[];
   /** What still has to be removed from each node. `clear-leftovers` removes it from those that are online. */
   readonly nodes: readonly { readonly id: string; readonly leftovers: Leftovers }[];
+  /** The nodes that are online. Missing in old jobs. */
+  readonly presentIds?: readonly string[];
 }
 
 export const recordOffboarding = (subject: string, input: Input) => planned('record-offboarding', subject, null, input);
@@ -41,6 +44,7 @@ export class RecordOffboarding implements Step<Input> {
     private readonly certificates: CertificatesStore,
     private readonly audit: AuditStore,
     private readonly votes: KeepStates,
+    private readonly registered: WatchRegistered,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -57,6 +61,8 @@ export class RecordOffboarding implements Step<Input> {
         data: { clusterId: changed.id, name: changed.name },
       });
     });
+    // Earlier readings no longer count, so its votes would be unknown until the next ones.
+    await this.registered.readNow(input.clusterId, input.presentIds ?? []);
   }
 
   async undo({ job, input }: StepWork<Input>): Promise<void> {

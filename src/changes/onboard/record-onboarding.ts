@@ -10,6 +10,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
+import { KeepReadings } from '../../votes/keep-readings.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 import { NO_DEVICE, recordDevice } from '../steps/record-device.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
@@ -35,6 +36,7 @@ export class RecordOnboarding implements Step<Input> {
     private readonly clusters: ClustersStore,
     private readonly certificates: CertificatesStore,
     private readonly audit: AuditStore,
+    private readonly readings: KeepReadings,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -55,6 +57,8 @@ export class RecordOnboarding implements Step<Input> {
         data: { clusterId: changed.id, name: changed.name, algorithm: input.device.algorithm },
       });
     });
+    // The readings that confirmed the vote become its first state. Otherwise it would be unknown until the next ones.
+    await this.readings.rejudge([clusterId]);
   }
 
   async undo({ job, input }: StepWork<Input>): Promise<void> {
