@@ -62,7 +62,7 @@ describeWorld('A cluster whose operator follows the findings', { env }, (world) 
       arbiter_in_use: /Give each customer a qnetd of its own .* "umpire reconcile" and --option to=own/,
     });
     await untilAdvised(() => operator.refusal('reconcile', { to: 'own' }), {
-      instance_not_there: /run "umpire prepare"/,
+      instance_not_there: /run: umpire prepare .+ --customer ./,
     });
     expect(await inventory.prepareArbiter('per-customer')).toMatchObject({ state: 'done' });
     await operator.reconcile({ to: 'own' });

@@ -64,7 +64,7 @@ export class Move implements JobKind<Options> {
     const cluster = clusterOf(target);
     const owner = asked.to === 'own' ? cluster.customerId : null;
     const to = await this.arbiters.instanceFor(this.database.read, target.arbiter.id, owner);
-    if (!to) return refusal([noInstance(target.arbiter.name, owner)]);
+    if (!to) return refusal([noInstance(target.arbiter, cluster, owner === null)]);
     if (to.id === cluster.instanceId && cluster.state === 'onboarded')
       return { steps: [], findings: [alreadyThere(cluster.name)], quorum: null };
     const [situation, next] = await Promise.all([

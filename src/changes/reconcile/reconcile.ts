@@ -86,7 +86,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
       this.arbiters.instanceFor(this.database.read, arbiter.id, customerId);
     const owner = to === 'shared' ? null : clusterOf(target).customerId;
     const instance = (await instanceOf(owner)) ?? (to === undefined ? await instanceOf(null) : null);
-    return instance ? succeed({ arbiter, instance }) : fail(noInstance(arbiter.name, owner));
+    return instance ? succeed({ arbiter, instance }) : fail(noInstance(arbiter, clusterOf(target), owner === null));
   }
 }
 

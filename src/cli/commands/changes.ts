@@ -112,7 +112,7 @@ export const addChanges = (program: Command): void => {
   const job = (usage: string, description: string): Command =>
     withJobFlags(program.command(usage).description(description));
   const ofInstance = (command: Command): Command =>
-    command.option('--customer <name>', 'whose qnetd is meant; without it, the shared one');
+    command.option('--customer <name>', 'whose qnetd is meant; required unless the arbiter has a shared one');
   job('reconcile <cluster>', 'catch up with a cluster that has changed, or take over its device')
     .option('--dead <nodes>', 'nodes that are switched off for good', several)
     .option('--address <addresses>', 'SSH addresses of nodes that Umpire cannot guess', several)

@@ -26,6 +26,10 @@ const QNETD_COMMANDS = {
   'sync-standby': 'test-standby',
 } as const;
 
+/** @returns undefined if this kind of job has no command about a qnetd */
+export const qnetdCommandOf = (kind: string): string | undefined =>
+  Object.entries(QNETD_COMMANDS).find(([one]) => one === kind)?.[1];
+
 /** @param customerId whose qnetd is meant; null for the shared one */
 export const qnetdJob = (kind: keyof typeof QNETD_COMMANDS, arbiterId: string, customerId: string | null): Action =>
   customerId === null

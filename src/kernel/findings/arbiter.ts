@@ -1,6 +1,7 @@
 import { SECOND_MS } from '../time.ts';
 import { portClosed } from './closed-ports.ts';
 import { type Declarations } from './declaration.ts';
+import { MISSING_INSTANCES } from './missing-instances.ts';
 import { arbiterInUse, arbiterNotPrepared, describeGuestArbiter, instanceInUse, nameTaken } from './qnetd-obstacles.ts';
 import { messageByReason, quoteScript, type Caused, type Detail } from './sentences.ts';
 import { describeDaemonHung, type FromTool } from './tool-failures.ts';
@@ -179,19 +180,7 @@ export const ARBITER = {
     remedy:
       "Nothing to do now. If that host ever comes back, delete qnetd's NSS database there before it is on the network.",
   },
-  instance_not_named: {
-    message: (_subject: string, { arbiter }: { kind: string; arbiter: string }) =>
-      `"${arbiter}" has no shared qnetd instance, only one for each customer. Select one with --customer.`,
-    remedy: 'This arbiter has a qnetd for each customer. Name one with `--customer`.',
-  },
-  instance_not_there: {
-    message: (subject: string, { isShared }: { isShared: boolean }) =>
-      isShared
-        ? `"${subject}" has no shared qnetd instance.`
-        : `This customer has no qnetd instance of its own on "${subject}". First run "umpire prepare" with --customer.`,
-    remedy:
-      'Run `umpire prepare --customer` for this customer first. With `--to shared`: this arbiter has no shared qnetd.',
-  },
+  ...MISSING_INSTANCES,
   name_not_confirmed: {
     message: () => 'This is not the name of the customer. Nothing was erased.',
     remedy: 'To erase a customer, give its name exactly as `umpire customers` shows it.',

@@ -94,6 +94,11 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     expect((await user.run('onboard', DUO, '--yes')).out).toContain('already onboarded');
   });
 
+  it('prints the whole command that prepares the qnetd which a move needs', async () => {
+    const { out, err } = await user.run('move', DUO, '--to', 'own', '--yes');
+    expect(`${out}${err}`.replaceAll(/\s+/g, ' ')).toContain("umpire prepare north --customer 'The customer'");
+  });
+
   it('waits for a second person, who sees the plan', async () => {
     await app.admin
       .patch(`/v1/customers/${app.customerId}`)

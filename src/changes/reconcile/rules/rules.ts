@@ -55,6 +55,8 @@ export const handOverObstacles = (nodes: readonly SeenNode[]): Finding[] =>
     return error('device_timeout_too_short', address, { timeoutMs: device.value.heartbeatMs });
   });
 
-/** @param customerId null for the shared instance */
-export const noInstance = (arbiter: string, customerId: string | null): Finding =>
-  error('instance_not_there', arbiter, { isShared: customerId === null });
+export const noInstance = (
+  arbiter: { readonly id: string; readonly name: string },
+  { id: clusterId, customerId }: { readonly id: string; readonly customerId: string },
+  isShared: boolean,
+): Finding => error('instance_not_there', arbiter.name, { isShared, clusterId, arbiterId: arbiter.id, customerId });

@@ -96,7 +96,13 @@ onEachDatabase('the qnetd instances of an arbiter', (start) => {
     const unnamed = await prepare(arbiterId, {}).expect(400);
     expect(unnamed.body).toMatchObject({
       code: 'instance_not_named',
-      findings: [{ code: 'instance_not_named', subject: 'options.customerId' }],
+      findings: [
+        {
+          code: 'instance_not_named',
+          subject: 'options.customerId',
+          message: expect.stringMatching(/: umpire prepare .+ --customer NAME$/),
+        },
+      ],
     });
     const absent = '01900000-0000-7000-8000-000000000000';
     await prepare(arbiterId, { options: { customerId: absent } }).expect(404);
