@@ -96,7 +96,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.ChangedArbiter>('PATCH', '/v1/arbiters/{id}', { ...options, refs: [id], body }),
   },
   audit: {
-    /** List what people did. The audit events of tokens and users, without what jobs, campaigns and the service did by themselves. Needs the scope `read`. */
+    /** List what people did. The audit events of tokens and users, without what jobs, campaigns and the service did by themselves. Taking, muting or linking an incident with its alerts is listed once. Needs the scope `read`. */
     activity: (query?: T.AuditActivityData['query'], options?: CallOptions) =>
       connection.json<T.ActivityPage>('GET', '/v1/audit/activity', { ...options, query }),
     /** The items of all pages of `activity`. */

@@ -4401,7 +4401,7 @@ export type Activity = {
         [key: string]: unknown;
     };
     /**
-     * The cluster that the event or its job is about.
+     * The cluster that the event or its job, alert or incident is about.
      */
     clusterId: string | null;
     /**
@@ -4409,7 +4409,7 @@ export type Activity = {
      */
     clusterName: string | null;
     /**
-     * The arbiter that the event or its job is about.
+     * The arbiter that the event or its job, alert or incident is about.
      */
     arbiterId: string | null;
     /**
@@ -5365,6 +5365,10 @@ export type AuditActivityData = {
         tokenId?: string;
         from?: string;
         to?: string;
+        /**
+         * all: also what jobs, campaigns and the service did.
+         */
+        by?: 'people' | 'all';
     };
     url: '/v1/audit/activity';
 };

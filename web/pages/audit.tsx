@@ -12,7 +12,7 @@ import { Chips, When } from '../parts/section.tsx';
 import { List } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
 import { umpire, type Activity, type AuditEvent, type AuditListData } from '../service/umpire.ts';
-import { exactClock, nameOf } from '../words/format.ts';
+import { dayAndTime, exactClock, nameOf } from '../words/format.ts';
 import { say } from '../words/service/say.ts';
 import { ALERT_TITLES, CHANGE_KINDS, STATES, type Tone } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
@@ -54,16 +54,18 @@ const DETAILS: Readonly<Record<string, ReadonlyMap<string, string>>> = {
   step: namesOf(STEP_WORDS, ([title]) => title),
 };
 
-const detailsOf = (data: AuditEvent['data']): string => {
+const muteOf = (kind: AuditEvent['kind'], { until }: AuditEvent['data']): string =>
+  kind.endsWith('.muted') && typeof until === 'string' ? t('muted until {time}', { time: dayAndTime(until) }) : '';
+
+const detailsOf = (kind: AuditEvent['kind'], data: AuditEvent['data']): string => {
   const words = Object.entries(DETAILS).map(([field, names]) => say(names.get(String(data[field])) ?? ''));
-  return [data['name'], ...words, data['subject'], data['address']]
-    .filter((text) => typeof text === 'string' && text !== '')
-    .join(', ');
+  const texts = [data['name'], ...words, data['subject'], data['address'], data['ticket'], muteOf(kind, data)];
+  return [...new Set(texts)].filter((text) => typeof text === 'string' && text !== '').join(', ');
 };
 
 const Summary = ({ event: { kind, data } }: { event: AuditEvent }) => (
   <summary>
-    <Said text={EVENT_WORDS[kind]} code={kind} /> <span class="soft">{detailsOf(data)}</span>
+    <Said text={EVENT_WORDS[kind]} code={kind} /> <span class="soft">{detailsOf(kind, data)}</span>
   </summary>
 );
 
@@ -107,6 +109,13 @@ const ActivityDetails = ({ event }: { event: Activity }) => {
   );
 };
 
+/** An incident without a cluster or an arbiter is about a customer's site, or about Umpire itself. */
+const Where = ({ event }: { event: Activity }) => {
+  if (event.clusterId ?? event.arbiterId) return <SubjectLink of={event} />;
+  if (!event.kind.startsWith('incident.')) return null;
+  return event.customerId ? <CustomerLink of={event} /> : <>Umpire</>;
+};
+
 const People = ({ filter }: { filter: AuditFilter }) => (
   <List
     read={(page) => umpire.audit.activity({ ...filter, ...page })}
@@ -116,7 +125,7 @@ const People = ({ filter }: { filter: AuditFilter }) => (
       [t('When'), ({ at }) => <When at={at} />],
       [t('Who'), ({ actor }) => nameOf(actor)],
       [t('Event'), (event) => <ActivityDetails event={event} />],
-      [t('Where'), (event) => (event.clusterId ?? event.arbiterId) && <SubjectLink of={event} />],
+      [t('Where'), (event) => <Where event={event} />],
       [t('Customer'), (event) => <CustomerLink of={event} />, 'wide'],
     ]}
   />

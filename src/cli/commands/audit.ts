@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { Actor, AuditEvent, AuditListData } from '../../../client/umpire.ts';
+import type { Activity, Actor, AuditEvent, AuditListData } from '../../../client/umpire.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { idOf } from '../find.ts';
@@ -28,6 +28,34 @@ const COLUMNS = {
   customer: ({ customerName }: AuditEvent) => customerName,
   details: detailsOf,
 };
+
+const valueText = (value: unknown): string => {
+  if (Array.isArray(value)) return value.map(valueText).join(', ');
+  return typeof value === 'string' ? value : JSON.stringify(value);
+};
+
+/** null means something only here. */
+const WHEN_REMOVED: Readonly<Record<string, string>> = { 'muted.until': 'off', 'ticket-changed.ticket': 'none' };
+
+const readableDetailsOf = ({ kind, data }: AuditEvent): string =>
+  Object.entries(data)
+    .filter(([field]) => !/Ids?$|[sS]ha256|[dD]igest|Key$|evidence/.test(field))
+    .filter(([field, value]) => field !== 'address' || value !== data['name'])
+    .map(([field, value]) => [field, valueText(value ?? WHEN_REMOVED[`${kind.split('.')[1]}.${field}`] ?? '')] as const)
+    .filter(([, text]) => text !== '')
+    .map(([field, text]) => `${field.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`)}: ${text}`)
+    .join('; ');
+
+const TEXT_COLUMNS = {
+  time: COLUMNS.time,
+  who: COLUMNS.who,
+  what: COLUMNS.what,
+  where: ({ clusterName, arbiterName }: Activity) => clusterName ?? arbiterName,
+  customer: COLUMNS.customer,
+  details: readableDetailsOf,
+};
+
+const FOLLOWED_COLUMNS = { ...COLUMNS, details: readableDetailsOf };
 
 interface AuditFlags extends Pick<NonNullable<AuditListData['query']>, 'kind'> {
   readonly customer?: string;
@@ -69,6 +97,13 @@ const show = async (session: Session, { kind, customer, by, since, follow }: Aud
       ? (await umpire.audit.list(query)).items
       : await collect(umpire.audit.all(query))
     ).toReversed();
+  if (!follow && terminal.format === 'text') {
+    const ofAll = { ...query, by: 'all' } as const;
+    const newestFirst =
+      since === undefined ? (await umpire.audit.activity(ofAll)).items : await collect(umpire.audit.allActivity(ofAll));
+    const rows = newestFirst.toReversed();
+    return terminal.show({ json: { items: rows }, rows, columns: TEXT_COLUMNS });
+  }
   if (!follow) return past().then((items) => terminal.show({ json: { items }, rows: items, columns: COLUMNS }));
   let last = -1;
   for await (const { event, data } of umpire.events.follow({ types: 'audit' })) {
@@ -87,7 +122,7 @@ const show = async (session: Session, { kind, customer, by, since, follow }: Aud
       else
         terminal.print(
           oneLine(
-            Object.values(COLUMNS)
+            Object.values(FOLLOWED_COLUMNS)
               .map((cell) => cell(entry) ?? '-')
               .join('  '),
           ),

@@ -1,5 +1,5 @@
 import { Controller, Get, Query } from '@nestjs/common';
-import type { z } from 'zod';
+import { z } from 'zod';
 import { auditEventSchema, auditQuery, timeBound } from '../../audit/audit.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
@@ -10,13 +10,15 @@ import { resource } from '../../platform/http/resource.ts';
 import { uuid } from '../../platform/http/schemas.ts';
 import { ListActivity } from './list-activity.ts';
 
-const activityQuery = auditQuery.omit({ jobId: true });
+const activityQuery = auditQuery.omit({ jobId: true }).extend({
+  by: z.enum(['people', 'all']).default('people').describe('all: also what jobs, campaigns and the service did.'),
+});
 
 const activityPageSchema = pageOf(
   resource('Activity', {
     ...auditEventSchema.shape,
-    clusterId: uuid.nullable().describe('The cluster that the event or its job is about.'),
-    arbiterId: uuid.nullable().describe('The arbiter that the event or its job is about.'),
+    clusterId: uuid.nullable().describe('The cluster that the event or its job, alert or incident is about.'),
+    arbiterId: uuid.nullable().describe('The arbiter that the event or its job, alert or incident is about.'),
     jobId: uuid.nullable().describe('The job that was requested or told something. `audit.list` has its steps.'),
   }),
 );
@@ -29,12 +31,17 @@ export class ActivityController {
   @Operation(
     'audit.activity',
     'List what people did',
-    'The audit events of tokens and users, without what jobs, campaigns and the service did by themselves.',
+    'The audit events of tokens and users, without what jobs, campaigns and the service did by themselves. Taking, muting or linking an incident with its alerts is listed once.',
   )
   @Requires('read')
   @Answers(200, 'The events, newest first, each with what it is about.', activityPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: activityQuery }) query: z.output<typeof activityQuery>) {
-    const filter = { ...query, from: timeBound(query.from), to: timeBound(query.to) };
+    const filter = {
+      ...query,
+      onlyPeople: query.by === 'people',
+      from: timeBound(query.from),
+      to: timeBound(query.to),
+    };
     return presentPage(await this.activity.page(scope, filter, pageRequest(query)));
   }
 }

@@ -165,7 +165,7 @@ describe('the umpire command on a small fleet', () => {
     const following = user.start('audit', '--follow');
     await following.says(/token\.created/);
     expect((await user.run('freeze', 'network', 'work')).out).toMatch(/^Frozen: network work/);
-    await following.says(/freeze\.set .*reason=network work/);
+    await following.says(/freeze\.set .*reason: network work/);
     await following.stop();
     expect((await user.run('unfreeze')).exitCode).toBe(0);
     expect((await user.run('audit', '--kind', 'freeze.released', '--since', '1h')).out.trim().split('\n')).toHaveLength(
