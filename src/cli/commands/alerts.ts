@@ -2,10 +2,10 @@ import type { Command } from 'commander';
 import type { Alert, AlertChange, Incident } from '../../../client/umpire.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
-import { find, fullName, subjectOf } from '../find.ts';
+import { find, fullName, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
-import { handlingOf } from '../terminal/incidents.ts';
+import { handlingOf, subjectText } from '../terminal/incidents.ts';
 import { age, counted, duration } from '../terminal/text.ts';
 
 const SEVERITIES: readonly Alert['severity'][] = ['critical', 'error', 'warning', 'info'];
@@ -42,8 +42,29 @@ const findSubject = (session: Session, name: string): ReturnType<typeof find> =>
 const subjectIdOf = ({ clusterId, arbiterId, customerId }: Incident): string | null =>
   clusterId ?? arbiterId ?? customerId;
 
+/** What a command does to an incident. */
+interface Change {
+  readonly body: AlertChange;
+  readonly done: string;
+  /** The command as it was typed, without the name. */
+  readonly typed: readonly [verb: string, ...rest: string[]];
+}
+
+/** About an incident that affects a cluster, but has its cause elsewhere. */
+const widerIncidentText = (incident: Incident, [verb, ...rest]: Change['typed']): string => {
+  const { arbiterId, arbiterName, diagnosis } = incident;
+  // A customer sees no name of an arbiter, and cannot change its incident.
+  if (arbiterId !== null && arbiterName === null) return `It is part of an incident of the provider: ${diagnosis.what}`;
+  const name = subjectText(incident);
+  return [
+    `It is part of the incident of ${name}, which was not changed: ${diagnosis.what}`,
+    'To do the same for that incident, run:',
+    `  umpire ${[verb, name, ...rest].map(quoted).join(' ')}`,
+  ].join('\n');
+};
+
 /** Changes the open incidents of a cluster, of an arbiter itself, of a customer's site, or of Umpire, together with their alerts. */
-const change = async (session: Session, name: string, body: AlertChange, done: string): Promise<void> => {
+const change = async (session: Session, name: string, { body, done, typed }: Change): Promise<void> => {
   const { alerts, incidents } = session.umpire;
   const open = await collect(incidents.all({ state: 'open', limit: 500 }));
   const isUmpire = name.toLowerCase() === 'umpire' && open.some((one) => subjectIdOf(one) === null);
@@ -56,28 +77,42 @@ const change = async (session: Session, name: string, body: AlertChange, done: s
         )
       : [];
   const subject = hit ? fullName(hit) : 'Umpire';
-  if (own.length + ownAlerts.length === 0) throw new Stop(EXIT.no, 'no_alert', `${subject} has no open alert.`);
+  const affecting = hit?.type === 'cluster' ? await collect(incidents.all({ state: 'open', clusterId: hit.id })) : [];
+  const wider = affecting.filter(({ clusterId }) => clusterId === null).map((one) => widerIncidentText(one, typed));
+  if (own.length + ownAlerts.length === 0)
+    throw new Stop(EXIT.no, 'no_alert', [`${subject} has no open alert.`, ...wider].join('\n'));
   // The service changes what is open all the time, and none of those changes conflicts with this one.
   const items: Alert[] = [];
   for (const alert of ownAlerts) items.push(await alerts.update(alert, body, { ifMatch: '*' }));
   const changed = await Promise.all(own.map((incident) => incidents.update(incident, body, { ifMatch: '*' })));
   const what = changed.length > 0 ? counted(changed.length, 'incident') : counted(items.length, 'alert');
-  session.terminal.done(`${subject}: ${what} ${done}.`, { items, incidents: changed });
+  session.terminal.done([`${subject}: ${what} ${done}.`, ...wider].join('\n'), { items, incidents: changed });
 };
 
 const noteOf = (words: readonly string[]): string | undefined => words.join(' ') || undefined;
 
 const mute = (session: Session, name: string, time: string, words: string[]): Promise<void> => {
-  if (time === 'off') return change(session, name, { mutedUntil: null }, 'no longer muted');
+  const typed = ['mute', time, ...words] as const;
+  if (time === 'off') return change(session, name, { body: { mutedUntil: null }, done: 'no longer muted', typed });
   if (!/^\d/.test(time)) throw wrongUsage('Give a duration such as 2h, or "off".');
   const ms = milliseconds(time);
-  return change(
-    session,
-    name,
-    { mutedUntil: new Date(Date.now() + ms).toISOString(), note: noteOf(words) },
-    `muted for ${duration(ms)}`,
-  );
+  const body = { mutedUntil: new Date(Date.now() + ms).toISOString(), note: noteOf(words) };
+  return change(session, name, { body, done: `muted for ${duration(ms)}`, typed });
 };
+
+const take = (session: Session, name: string, words: string[], { giveBack }: { giveBack?: boolean }): Promise<void> =>
+  change(session, name, {
+    body: { taken: !giveBack, note: noteOf(words) },
+    done: giveBack ? 'given back' : 'taken',
+    typed: ['take', ...words, ...(giveBack ? ['--give-back'] : [])],
+  });
+
+const linkTicket = (session: Session, name: string, ticket: string): Promise<void> =>
+  change(session, name, {
+    body: { ticket: referenceIn(ticket) },
+    done: `linked to ${ticket}`,
+    typed: ['ticket', ticket],
+  });
 
 export const addAlerts = (program: Command): void => {
   program
@@ -89,19 +124,8 @@ export const addAlerts = (program: Command): void => {
     .command('take <name> [note...]')
     .description('say that you are working on its incident')
     .option('--give-back', 'say that you no longer are')
-    .action(
-      action((session, name: string, words: string[], { giveBack }: { giveBack?: boolean }) =>
-        change(session, name, { taken: !giveBack, note: noteOf(words) }, giveBack ? 'given back' : 'taken'),
-      ),
-    );
-  program
-    .command('ticket <name> <system:id>')
-    .description('link its incident to a ticket')
-    .action(
-      action((session, name: string, ticket: string) =>
-        change(session, name, { ticket: referenceIn(ticket) }, `linked to ${ticket}`),
-      ),
-    );
+    .action(action(take));
+  program.command('ticket <name> <system:id>').description('link its incident to a ticket').action(action(linkTicket));
   program
     .command('mute <name> <duration> [reason...]')
     .description('send no updates about its incident for a while, or "off"')

@@ -24,13 +24,15 @@ const NODE_COLUMNS = {
 };
 
 export const countOf = ({
+  state,
   votes: { total, expected, quorum },
   lossesSurvived: { withArbiter },
-}: Pick<Vote, 'votes' | 'lossesSurvived'>): string => {
+}: Pick<Vote, 'state' | 'votes' | 'lossesSurvived'>): string => {
   if (total === null || quorum === null) return 'the votes are not known';
   const count = `${total} of ${counted(expected ?? 0, 'vote')}, ${quorum} needed`;
   if (total < quorum) return count;
-  return `${count}, ${withArbiter === null ? 'unknown what it survives' : `survives ${counted(withArbiter, 'loss', 'losses')}`}`;
+  if (state === 'unknown' || withArbiter === null) return `${count}, unknown what it survives`;
+  return `${count}, survives ${counted(withArbiter, 'loss', 'losses')}`;
 };
 
 interface VoteFlags {

@@ -27,11 +27,15 @@ const affectedText = ({ clusterId, affected: { customers, clusters, first } }: I
   return [`Affects ${counted(clusters, 'cluster')} of ${counted(customers, 'customer')}: ${listed(names, clusters)}`];
 };
 
+/** What an incident is about. */
+export const subjectText = ({ clusterName, customerName, arbiterName }: Incident): string =>
+  clusterName ? pathOf({ customerName, name: clusterName }) : (arbiterName ?? customerName ?? 'Umpire');
+
 export const incidentText = (incident: Incident): string => {
-  const { severity, diagnosis, clusterName, customerName, arbiterName, since, clearedAt, note } = incident;
-  const subject = clusterName ? pathOf({ customerName, name: clusterName }) : (arbiterName ?? customerName ?? 'Umpire');
+  const { severity, diagnosis, takenBy, since, clearedAt, note } = incident;
+  const subject = subjectText(incident);
   if (clearedAt !== null) return `over  ${subject}  for ${age(clearedAt)}. It was: ${diagnosis.what}`;
-  const handling = handlingOf(incident);
+  const handling = `${takenBy?.kind === 'token' ? 'taken by ' : ''}${handlingOf(incident)}`;
   const body = [diagnosisText(diagnosis), ...affectedText(incident), ...(note ? [`Note: ${note}`] : [])];
   return `${severity}  ${subject}  for ${age(since)}${handling && `  (${handling})`}\n${indented(body.join('\n'))}`;
 };
@@ -41,5 +45,6 @@ export const troubleText = (clusters: readonly ClusterWithVote[]): string => {
   const vote = clusters[0]?.vote;
   if (!vote?.diagnosis) return '';
   const names = listed(clusters.map(pathOf), clusters.length);
-  return `${stateLabel(vote.state)}  ${names}  for ${age(vote.since)}\n${indented(diagnosisText(vote.diagnosis))}`;
+  const lasting = vote.since ? `  for ${age(vote.since)}` : '';
+  return `${stateLabel(vote.state)}  ${names}${lasting}\n${indented(diagnosisText(vote.diagnosis))}`;
 };

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { User } from '../../cli/user.ts';
-import { LOST, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { ABSENT, found, LOST, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 
 let app: AlertsApp;
 let user: User;
@@ -28,11 +28,38 @@ it('the umpire command takes an alert, links its ticket and mutes it', async () 
     exitCode: 1,
     out: expect.stringMatching(/^critical +duo +Bakery .* of a test, T-2042, muted /m),
   });
-  expect((await user.run('status')).out).toContain('of a test, T-2042');
+  expect((await user.run('status')).out).toMatch(/\(taken by .*of a test, T-2042, muted\)/);
   expect((await user.run('mute', 'duo', '2')).exitCode).toBe(2);
   expect(await user.json('mute', 'duo', 'off')).toMatchObject({
     items: expect.arrayContaining([expect.objectContaining({ mutedUntil: null, note: 'on my way' })]),
   });
+});
+
+it('the audit log shows each of these once, with its cluster and its value', async () => {
+  const { out } = await user.run('audit');
+  expect(out.split('\n').filter((line) => /(alert|incident)\.(taken|ticket|note|muted)/.test(line))).toEqual([
+    expect.stringMatching(/incident\.taken +duo +Bakery/),
+    expect.stringMatching(/incident\.ticket-changed +duo +Bakery +ticket: psa T-2042$/),
+    expect.stringMatching(/incident\.muted +duo +Bakery +until: \d{4}-/),
+    expect.stringMatching(/incident\.muted +duo +Bakery +until: off$/),
+  ]);
+  expect(out).not.toMatch(/=|\[\]/);
+  expect((await user.run('audit', '--csv')).out).toMatch(/^time,who,what,customer,details\n[^]*alert\.taken/);
+});
+
+it('taking a cluster that is part of its arbiter’s incident says how to take that one', async () => {
+  await app.instance({ state: 'unreachable', findings: found('ssh_connect_timeout') });
+  await app.vote(
+    { ...ABSENT, findings: found('arbiter_unreadable', 'device_not_connected') },
+    await app.cluster('beta'),
+  );
+  await app.pass(60);
+  await app.pass(60);
+  expect((await user.run('take', 'beta', 'on it')).out).toMatch(
+    /alerts? taken\.\nIt is part of the incident of north, which was not changed: .*\n.*\n +umpire take north 'on it'\n$/,
+  );
+  expect((await user.run('mute', 'beta', '2h')).out).toContain('umpire mute north 2h');
+  expect((await user.run('take', 'north', 'on it')).out).toBe('north: 1 incident taken.\n');
 });
 
 it('the monitoring plugin prints a name as text, not as HTML, a state or performance data', async () => {

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import type { ClusterWithVote, Vote } from '../../../client/umpire.ts';
+import { countOf } from '../../../src/cli/commands/vote.ts';
+import { troubleText } from '../../../src/cli/terminal/incidents.ts';
+
+it('says for how long a cluster has been in its state only if that is known', () => {
+  const diagnosis = { what: 'What.', meaning: 'Meaning.', next: 'Next.', action: null };
+  const cluster = { name: 'duo', customerName: 'ACME', vote: { state: 'unknown', since: null, diagnosis } };
+  expect(troubleText([cluster as ClusterWithVote])).toMatch(/unknown {2}ACME\/duo\n/);
+});
+
+it('promises no loss that a cluster survives while its vote is unknown', () => {
+  const votes = { total: 3, expected: 3, quorum: 2, qdevice: 1 };
+  const vote = { state: 'unknown', votes, lossesSurvived: { withArbiter: 1, withoutArbiter: 0 } } as Vote;
+  expect(countOf(vote)).toBe('3 of 3 votes, 2 needed, unknown what it survives');
+});
