@@ -46,8 +46,8 @@ const measure = async (): Promise<void> => {
     const qnetd = (verb: string) => () => lab.host('arbiter').run(`systemctl ${verb} corosync-qnetd`);
     const [voteMs, deathMs]: [number[], number[]] = [[], []];
     for (let round = 0; round < ROUNDS; round += 1) {
-      voteMs.push(await timeTo(phone, '[critical] Arbiter’s vote is missing', qnetd('stop')));
-      await timeTo(phone, 'Resolved: Arbiter’s vote is missing', qnetd('start'));
+      voteMs.push(await timeTo(phone, 'has a qnetd that is not running', qnetd('stop')));
+      await timeTo(phone, 'Resolved: ', qnetd('start'));
       deathMs.push(await timeTo(phone, '"status":"resolved"', () => service.kill()));
       await timeTo(phone, '"status":"firing"', () => service.restart(env));
       // Each round begins at another moment between two checks.

@@ -19,6 +19,7 @@ import { PacesStore } from './paces.store.ts';
 import { earliestAttempt } from './rules/pace.ts';
 import type { Notice } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
+import { TEST_WORDS } from './rules/test-words.ts';
 import { auditOwnerOf, type WebhookWithUrl } from './webhook.entity.ts';
 import { auditedWebhook, Webhooks } from './webhooks.ts';
 
@@ -109,9 +110,9 @@ export class Deliveries {
   }
 
   private testNotice(customerId: string | null): Notice {
-    const text = 'This is a test of Umpire’s notifications. No action is needed.';
+    const { subject, text } = TEST_WORDS.en;
     const occurredAt = this.clock.now();
-    return { event: 'test', customerId, occurredAt, data: { message: text }, subject: 'Umpire: test message', text };
+    return { event: 'test', customerId, occurredAt, data: { message: text }, subject, text };
   }
 
   /** Also moves `dueAt` to when the pace of the receiver allows an attempt. */

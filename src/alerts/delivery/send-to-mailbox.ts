@@ -13,6 +13,7 @@ import { MailLimits } from './mail-limits.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { chargedCustomer } from './rules/mail-limits.ts';
 import { isBusyReply } from './rules/mail-server.ts';
+import { TEST_WORDS } from './rules/test-words.ts';
 
 /** Makes one attempt to mail a notice. Every mail passes here, so this is where a customer's limit applies. */
 @Injectable()
@@ -60,11 +61,12 @@ export class SendToMailbox {
   }
 }
 
-/** A stored notice is in English, but one about an incident has all that it takes to say it in another language. */
+/** A stored notice is in English, but a test and one about an incident can be said in another language. */
 const wordsOf = (
-  { subject, text, data }: NoticeRow,
+  { event, subject, text, data }: NoticeRow,
   language: Language | null,
 ): Pick<NoticeRow, 'subject' | 'text'> => {
+  if (event === 'test' && language !== null) return TEST_WORDS[language];
   const page = (data['links'] as { page?: string } | undefined)?.page;
   if (language === null || !isIncidentNews(data)) return { subject, text };
   const { title, whole } = incidentText(data, language);

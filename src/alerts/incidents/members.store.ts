@@ -63,7 +63,7 @@ export class MembersStore {
   }
 
   /**
-   * The clusters of its alerts. If its cause is an arbiter, also those on the failed qnetds, whose alerts may not have opened yet.
+   * Its own cluster, and those of its alerts. If its cause is an arbiter, also those on the failed qnetds, whose alerts may not have opened yet.
    * @param customerId only of this customer
    */
   async affected(
@@ -72,7 +72,7 @@ export class MembersStore {
     customerId: string | null,
     now: Instant,
   ): Promise<AffectedCluster[]> {
-    const { id, key, arbiterId, clearedAt, state } = incident;
+    const { id, key, clusterId, arbiterId, clearedAt, state } = incident;
     const isAboutQnetds = key === `arbiter:${arbiterId}` && state === 'open' && clearedAt === null;
     const onFailedQnetds = `UNION SELECT c.id FROM clusters c JOIN instance_states i ON i.instance_id = c.instance_id
       WHERE i.arbiter_id = ? AND i.state <> 'ok' AND c.state = 'onboarded'`;
@@ -80,10 +80,12 @@ export class MembersStore {
         CASE WHEN v.state = 'lost' OR c.id IN (${STOPPED}) THEN 0
           WHEN v.fresh_until >= ? THEN v.${isAboutQnetds ? 'losses_without_arbiter' : 'losses_with_arbiter'} END AS losses
       FROM clusters c JOIN customers o ON o.id = c.customer_id LEFT JOIN vote_states v ON v.cluster_id = c.id
-      WHERE c.id IN (SELECT cluster_id FROM alerts WHERE incident_id = ? ${isAboutQnetds ? onFailedQnetds : ''})
+      WHERE c.id IN (SELECT id FROM clusters WHERE id = ?
+        UNION SELECT cluster_id FROM alerts WHERE incident_id = ? ${isAboutQnetds ? onFailedQnetds : ''})
       ${customerId === null ? '' : 'AND c.customer_id = ?'}`;
     const values = [
       countsSince(now),
+      clusterId,
       id,
       ...(isAboutQnetds ? [arbiterId] : []),
       ...(customerId === null ? [] : [customerId]),

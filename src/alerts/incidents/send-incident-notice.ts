@@ -83,6 +83,7 @@ export class SendIncidentNotice {
         diagnosis,
         affected,
         since: iso(incident.since),
+        clearedAt: isoOrNull(incident.clearedAt ?? incident.resolvedAt),
         resolution,
         ticket,
       };

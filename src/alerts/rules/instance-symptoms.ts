@@ -5,6 +5,8 @@ import { bad, verdictFrom, type Symptom } from './symptom.ts';
 
 export interface JudgedInstance {
   readonly arbiterName: string;
+  /** The port of a customer's own qnetd, which tells it from the others on its arbiter. Missing or null for the shared one. */
+  readonly ownPort?: number | null;
   readonly condition: 'ok' | 'degraded' | 'unreachable';
   readonly since: Instant;
   readonly findings: readonly Finding[];
@@ -14,7 +16,8 @@ export interface JudgedInstance {
 }
 
 export const instanceSymptoms = (instance: JudgedInstance): readonly Symptom[] => {
-  const { arbiterName: name, condition, since, findings, clients, judgedAt } = instance;
+  const { arbiterName, ownPort, condition, since, findings, clients, judgedAt } = instance;
+  const name = ownPort ? `${arbiterName} (qnetd on port ${ownPort})` : arbiterName;
   const unreachable = condition === 'unreachable';
   const unauthorised = unauthorisedClientsIn(findings);
   const wrong = findings.filter((finding) => finding.severity !== 'info' && !unauthorised.includes(finding));

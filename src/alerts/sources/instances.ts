@@ -35,7 +35,12 @@ export class InstancesSource implements AlertSource {
     const instance = row && (await this.arbiters.findInstance(session, id));
     if (!row || instance?.state !== 'prepared') return null;
     const arbiter = await this.arbiters.find(session, EVERYTHING, row.arbiterId);
-    const symptoms = instanceSymptoms({ ...row, condition: row.state, arbiterName: arbiter?.name ?? row.arbiterId });
+    const symptoms = instanceSymptoms({
+      ...row,
+      condition: row.state,
+      arbiterName: arbiter?.name ?? row.arbiterId,
+      ownPort: instance.customerId === null ? null : instance.port,
+    });
     return { customerId: null, clusterId: null, arbiterId: row.arbiterId, jobId: null, symptoms };
   }
 }

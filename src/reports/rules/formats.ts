@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, plus, utcTime, type Instant, type Period } from '../../kernel/time.ts';
+import { plus, utcTime, type Instant, type Period } from '../../kernel/time.ts';
 import type { Cell, CellKind } from './document.ts';
 import type { ReportLanguage } from './report-kind.ts';
 
@@ -75,20 +75,6 @@ export const writtenDuration = (ms: number, language: ReportLanguage): string =>
   const clock = [(seconds / 3600) % 24, (seconds / 60) % 60, seconds % 60].map((part) => two(Math.floor(part)));
   const time = clock.join(':');
   return days === 0 ? time : `${writtenCount(days, language)}${NO_BREAK}${CONVENTIONS[language].day}${NO_BREAK}${time}`;
-};
-
-const UNITS = [
-  ['day', DAY_MS],
-  ['hour', HOUR_MS],
-  ['minute', MINUTE_MS],
-] as const;
-
-/** `12 minutes`, `3 Stunden`, for sentences. */
-export const writtenSpan = (ms: number, language: ReportLanguage): string => {
-  const [unit, length] = UNITS.find(([, one]) => ms >= 2 * one) ?? ['second', SECOND_MS];
-  return new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long' }).format(
-    Math.max(1, Math.round(ms / length)),
-  );
 };
 
 /** `5 Nov 2026`, `5 nov. 2026`, in UTC. */

@@ -115,8 +115,11 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     expect(toProvider()).toEqual([
       '[error] The arbiter north does not answer.',
       '[critical] Update: The arbiter north does not answer.',
-      '[critical] Resolved: The arbiter north does not answer.',
+      'Resolved: The arbiter north does not answer.',
     ]);
+    expect(app.incidentNotices.at(-1)?.text).toMatch(
+      /^The problem is over\. It ended at [\d :-]+ UTC, after \d+ minutes\./,
+    );
   });
 
   it('a customer gets only their part, in their language, without the arbiter or the notes of the provider', async () => {
@@ -153,11 +156,13 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
       `quorum:${ids['pair']}`,
     ]);
     expect(toProvider().toSorted()).toEqual([
+      'Continued in another incident: pair-2.example is down. (Bakery/pair)',
       '[critical] The arbiter north does not answer.',
       '[critical] pair-2.example is down. The arbiter north does not answer. The cluster has lost its quorum, and has stopped. (Bakery/pair)',
-      '[error] Continued in another incident: pair-2.example is down. (Bakery/pair)',
       '[error] pair-2.example is down. (Bakery/pair)',
     ]);
+    const { body } = await app.admin.get(`/v1/incidents?state=resolved&clusterId=${ids['pair']}`).expect(200);
+    expect(body.items).toMatchObject([{ id, resolution: 'merged', affected: { first: [{ clusterName: 'pair' }] } }]);
   });
 
   it('a cluster that loses a node while the arbiter is off pages at once, although nothing can prove its stop', async () => {
@@ -247,7 +252,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     await minutes(2);
     expect(toProvider()).toEqual([
       '[error] Umpire is behind with its checks.',
-      '[error] Resolved: Umpire is behind with its checks.',
+      'Resolved: Umpire is behind with its checks.',
     ]);
   });
 

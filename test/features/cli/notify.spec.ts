@@ -81,7 +81,9 @@ describe('umpire notify', () => {
       receiver: { customerId: app.customerId, language: 'de' },
       delivery: { state: 'delivered' },
     });
-    expect(mail.seen).toMatchObject([{ to: ['it@bakery.example'] }]);
+    expect(mail.seen).toMatchObject([
+      { to: ['it@bakery.example'], source: expect.stringContaining('Subject: Umpire: Testnachricht') },
+    ]);
     mail.refuse = { code: 550, words: 'no such mailbox' };
     expect(await user.run('notify', 'test', 'it@bakery.example')).toMatchObject({
       exitCode: 1,

@@ -1,6 +1,7 @@
 import { KEYS } from '../../../diagnosis/rules/cause.ts';
 import type { Diagnosis, Sentences } from '../../../diagnosis/rules/diagnosis.ts';
 import type { Language } from '../../../kernel/language.ts';
+import { writtenSpan } from '../../../kernel/written-span.ts';
 import type { AlertAction, Names, Ticket } from '../../rules/notice.ts';
 import type { AlertSeverity } from '../../rules/rule.ts';
 import type { Affected } from './affected.ts';
@@ -14,6 +15,8 @@ export interface IncidentNews extends Names {
   readonly diagnosis: Diagnosis;
   readonly affected: Affected;
   readonly since: string;
+  /** When its cause went away. Missing in notices that an earlier version stored. */
+  readonly clearedAt?: string | null;
   readonly resolution: IncidentResolution | null;
   readonly ticket: Ticket | null;
 }
@@ -49,14 +52,22 @@ const remedyOf = ({ action }: Diagnosis, { next }: Sentences, language: Language
   return `${next} ${where}${words.colon}\n${action.command}`;
 };
 
-const prefixOf = ({ action, resolution }: IncidentNews, words: NoticeWords): string => {
-  if (action === 'open') return '';
-  const word = action === 'update' ? words.update : resolution === 'merged' ? words.merged : words.resolved;
-  return `${word}${words.colon} `;
+/** The last message has no severity, so that it does not look like one more alarm. */
+const prefixOf = ({ action, severity, resolution }: IncidentNews, words: NoticeWords): string => {
+  if (action === 'resolve') return `${resolution === 'merged' ? words.merged : words.resolved}${words.colon} `;
+  return `[${words.severities[severity]}] ${action === 'update' ? `${words.update}${words.colon} ` : ''}`;
+};
+
+const timeText = (at: string): string => `${at.slice(0, 10)} ${at.slice(11, 19)} UTC`;
+
+const endOf = ({ resolution, since, clearedAt }: IncidentNews, language: Language): string[] => {
+  if (resolution !== 'healthy' || !clearedAt) return [];
+  const span = writtenSpan(Date.parse(clearedAt) - Date.parse(since), language);
+  return [NOTICE_WORDS[language].ended(timeText(clearedAt), span)];
 };
 
 export const incidentText = (news: IncidentNews, language: Language): IncidentText => {
-  const { severity, diagnosis, affected, customer, cluster, since, resolution, ticket } = news;
+  const { diagnosis, affected, customer, cluster, since, resolution, ticket } = news;
   const words = NOTICE_WORDS[language];
   const sentences = language === 'en' ? diagnosis : diagnosis.translations[language];
   const labelled = (label: keyof NoticeWords['labels'], value: string | null | undefined): string[] =>
@@ -73,17 +84,17 @@ export const incidentText = (news: IncidentNews, language: Language): IncidentTe
   const problem =
     resolution === null
       ? [`${sentences.what} ${sentences.meaning}`, ...(cluster ? [] : affectedLines(affected, words))].join('\n')
-      : [words.resolutions[resolution], ...labelled('was', sentences.what)].join(' ');
+      : [words.resolutions[resolution], ...endOf(news, language), ...labelled('was', sentences.what)].join(' ');
   const remedy = resolution === null ? remedyOf(diagnosis, sentences, language) : null;
   const facts = [
     ...labelled('customer', customer?.name),
     ...labelled('cluster', cluster?.name),
-    ...labelled('since', `${since.slice(0, 10)} ${since.slice(11, 19)} UTC`),
+    ...labelled('since', timeText(since)),
     ...labelled('ticket', ticket && `${ticket.system} ${ticket.id}`),
   ];
   return {
     headline,
-    title: `[${words.severities[severity]}] ${prefixOf(news, words)}${headline}`,
+    title: `${prefixOf(news, words)}${headline}`,
     problem,
     remedy,
     whole: [problem, ...labelled('whatToDo', remedy), facts.join('\n')].join('\n\n'),

@@ -11,6 +11,7 @@ export interface NoticeWords {
   /** These are followed by a colon and a value. */
   readonly labels: Readonly<Record<'was' | 'whatToDo' | 'run' | 'customer' | 'cluster' | 'since' | 'ticket', string>>;
   readonly colon: string;
+  ended(time: string, span: string): string;
   runOn(hosts: string): string;
   affected(clusters: number, customers: number): string;
   more(clusters: number): string;
@@ -39,6 +40,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
       ticket: 'Ticket',
     },
     colon: ':',
+    ended: (time, span) => `It ended at ${time}, after ${span}.`,
     runOn: (hosts) => `Run as root on ${hosts}`,
     affected: (clusters, customers) =>
       `Affects ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}${customers > 1 ? ` of ${customers} customers` : ''}`,
@@ -66,6 +68,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
       ticket: 'Ticket',
     },
     colon: ':',
+    ended: (time, span) => `Ende: ${time}. Dauer: ${span}.`,
     runOn: (hosts) => `Als root auf ${hosts} ausführen`,
     affected: (clusters, customers) => `Betrifft ${clusters} Cluster${customers > 1 ? ` von ${customers} Kunden` : ''}`,
     more: (clusters) => `und ${clusters} weitere`,
@@ -92,6 +95,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
       ticket: 'Ticket',
     },
     colon: '\u00a0:',
+    ended: (time, span) => `Il a pris fin le ${time}, après ${span}.`,
     runOn: (hosts) => `Exécutez en tant que root sur ${hosts}`,
     affected: (clusters, customers) =>
       `Concerne ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}${customers > 1 ? ` de ${customers} clients` : ''}`,

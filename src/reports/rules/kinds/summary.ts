@@ -1,7 +1,8 @@
 import { hasStopped } from '../../../votes/rules/split-brain.ts';
 import type { Fix } from '../../exposure/rules/exposure.ts';
 import type { Body, Brief, ReportFrame } from '../document.ts';
-import { writtenCount, writtenDay, writtenShare, writtenSpan } from '../formats.ts';
+import { writtenSpan } from '../../../kernel/written-span.ts';
+import { writtenCount, writtenDay, writtenShare } from '../formats.ts';
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { availabilityBody, measuredSince, type AvailabilityData } from './availability.ts';

@@ -69,6 +69,13 @@ describe('symptoms of a qnetd instance', () => {
     expect(verdicts(instanceSymptoms(instance(change)))).toEqual(expected);
   });
 
+  it('tell the qnetds of one arbiter apart', () => {
+    const summaries = [null, 5404, 5405].flatMap((ownPort) =>
+      instanceSymptoms(instance({ ownPort })).map(({ summary }) => summary),
+    );
+    expect(new Set(summaries).size).toBe(9);
+  });
+
   it('include only their own findings', () => {
     const symptoms = instanceSymptoms(instance({ condition: 'degraded', findings: [plaintext, strangers] }));
     expect(the(symptoms, 'imposter').findings).toEqual([strangers]);
