@@ -47,6 +47,7 @@ import { Incidents1764000051000 } from './1764000051000-incidents.ts';
 import { PacesAndLabels1764000054000 } from './1764000054000-paces-and-labels.ts';
 import { AuditByActor1764000057000 } from './1764000057000-audit-by-actor.ts';
 import { ChangedHostKeys1764000059000 } from './1764000059000-changed-host-keys.ts';
+import { Routes1764000060000 } from './1764000060000-routes.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -99,4 +100,5 @@ export const MIGRATIONS = [
   PacesAndLabels1764000054000,
   AuditByActor1764000057000,
   ChangedHostKeys1764000059000,
+  Routes1764000060000,
 ];

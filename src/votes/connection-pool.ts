@@ -25,8 +25,8 @@ interface Pooled {
 }
 
 /** A host whose record was corrected gets a new connection. */
-const keyOf = ({ id, address, sshPort, credentialId, hostKeyId }: HostRef): string =>
-  [id, address, sshPort, credentialId, hostKeyId].join(' ');
+const keyOf = ({ id, via, address, sshPort, credentialId, hostKeyId }: HostRef): string =>
+  [id, via, address, sshPort, credentialId, hostKeyId].join(' ');
 
 /** Keeps SSH connections open between regular checks. */
 export class ConnectionPool {

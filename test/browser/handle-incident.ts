@@ -24,7 +24,9 @@ export const handleIncident = async (admin: Visitor, client: Client): Promise<vo
 /** Once the node is back, the history has the incident as ended, and "Now" has no card for it. */
 export const seeIncidentEnd = async (admin: Visitor): Promise<void> => {
   await admin.open('/incidents');
-  await admin.page.getByRole('row', { name: /^(over|resolved) .*hansen-pve-2 is down\..*taken by night shift/ }).waitFor();
+  await admin.page
+    .getByRole('row', { name: /^(over|resolved) .*hansen-pve-2 is down\..*taken by night shift/ })
+    .waitFor();
   await admin.open('/');
   await admin.page.locator('.incident').waitFor({ state: 'detached' });
 };

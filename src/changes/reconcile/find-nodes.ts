@@ -167,7 +167,7 @@ export class FindNodes {
     const [refusal] = owner ? [] : (await this.hostKeys.trust(request.scope, seen, credentialId)).findings;
     if (refusal) return refusal;
     const ids = { id: randomUUIDv7(), hostKeyId: randomUUIDv7(), credentialId: owner?.credentialId ?? credentialId };
-    const host = { ...ids, address, sshPort, confirmedKey: key };
+    const host = { ...ids, address, sshPort, via: null, confirmedKey: key };
     return this.visit(host, request.openOther(host));
   }
 
@@ -223,7 +223,7 @@ export const recordOf = (
 ): FoundNode => {
   const own = quorum.kind === 'known' ? quorum.value.members.find((member) => member.local) : undefined;
   const { nodeId = null, name = null } = own ?? {};
-  return { id, address, sshPort, credentialId, hostKeyId, confirmedKey, nodeId, name, machineId };
+  return { id, address, sshPort, via, credentialId, hostKeyId, confirmedKey, nodeId, name, machineId };
 };
 
 const whyNoWitness = (node: SeenNode): readonly Finding[] => {

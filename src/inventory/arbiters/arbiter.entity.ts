@@ -20,6 +20,10 @@ export class Arbiter {
   @Column(count({ name: 'ssh_port' }))
   sshPort!: number;
 
+  /** The id of the jump host or tunnel through which it is reached; null for a direct connection. */
+  @Column(id({ nullable: true }))
+  via!: string | null;
+
   @Column(id({ name: 'credential_id' }))
   credentialId!: string;
 

@@ -51,6 +51,7 @@ export class Arbiters {
       name,
       address: address.toLowerCase(),
       sshPort,
+      via: null,
       credentialId,
       hostKeyId: hostKey.id,
       isolation,

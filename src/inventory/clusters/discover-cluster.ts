@@ -66,7 +66,15 @@ export class DiscoverCluster {
     const hosts: HostRef[] = [];
     await using connections = this.reach.connections(hosts);
     const open: Open = ({ id, address: at, port, fingerprint }) => {
-      hosts.push({ id, hostKeyId: id, address: at, sshPort: port, credentialId, confirmedKey: fingerprint ?? '' });
+      hosts.push({
+        id,
+        hostKeyId: id,
+        address: at,
+        sshPort: port,
+        via: null,
+        credentialId,
+        confirmedKey: fingerprint ?? '',
+      });
       return new HostSession(id, at, connections, null, new AbortController().signal);
     };
     const { cluster, named } = await readNamed(first, others, open);

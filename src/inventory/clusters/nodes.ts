@@ -142,6 +142,7 @@ export const nodeRow = (
   customerId,
   position,
   ...draft,
+  via: hostKey.via,
   hostKeyId: hostKey.id,
   machineId: null,
   brought: null,

@@ -21,6 +21,10 @@ export class HostKey {
   @Column(count())
   port!: number;
 
+  /** The id of the jump host or tunnel through which it is reached; null for a direct connection. */
+  @Column(id({ nullable: true }))
+  via!: string | null;
+
   @Index()
   @Column(word())
   status!: 'unconfirmed' | 'confirmed';

@@ -19,6 +19,7 @@ import type { OfferedHostKey } from '../../platform/ssh/host-key.ts';
 interface HostToRegister {
   readonly address: string;
   readonly sshPort: number;
+  readonly via?: string | null;
   readonly credentialId: string;
   /** Given by the user who registers the host, and so trusted. Without it, a user must confirm the key that the host presents. */
   readonly hostKeyFingerprint?: string;
@@ -48,6 +49,7 @@ export class HostKeys {
       customerId,
       address,
       port,
+      via: host.via ?? null,
       fingerprint,
       changedTo: null,
       status: 'unconfirmed',

@@ -8,12 +8,13 @@ import { ReachHosts } from './reach-hosts.ts';
 import { ReadHostKeys } from './read-host-keys.ts';
 import { HostKeys } from './host-keys.ts';
 import { SshCredentialsController } from './ssh-credentials.controller.ts';
+import { Routes } from './routes.ts';
 import { ReadHosts } from './read-hosts.ts';
 
 @Module({
   imports: [CustomersModule],
   controllers: [SshCredentialsController, HostKeysController],
-  providers: [HostsStore, Installation, SshCredentials, HostKeys, ReadHostKeys, ReachHosts, ReadHosts],
-  exports: [HostsStore, SshCredentials, Installation, HostKeys, ReachHosts, ReadHostKeys, ReadHosts],
+  providers: [HostsStore, Installation, SshCredentials, HostKeys, ReadHostKeys, ReachHosts, ReadHosts, Routes],
+  exports: [HostsStore, SshCredentials, Installation, HostKeys, ReachHosts, ReadHostKeys, ReadHosts, Routes],
 })
 export class HostsModule {}

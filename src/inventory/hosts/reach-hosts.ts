@@ -14,12 +14,14 @@ import type { CommandObserver, CommandRecord } from '../../platform/ssh/transcri
 import type { HostKey } from './host-key.entity.ts';
 import { HostRefusal } from './host-session.ts';
 import { HostsStore } from './hosts.store.ts';
+import { Routes, type RoutedHost } from './routes.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
 
 /** How to reach a registered host. Both nodes and arbiters have this shape. */
-export interface HostRef {
+export interface HostRef extends RoutedHost {
   readonly id: string;
-  readonly address: string;
+  /** Only arbiters have none. */
+  readonly customerId?: string;
   readonly sshPort: number;
   readonly credentialId: string;
   readonly hostKeyId: string;
@@ -47,6 +49,7 @@ export class ReachHosts {
     private readonly database: Database,
     private readonly hosts: HostsStore,
     private readonly keyring: Keyring,
+    private readonly routes: Routes,
     @Inject(SSH) private readonly ssh: Ssh,
   ) {}
 
@@ -85,6 +88,7 @@ export class ReachHosts {
     const target = {
       address: host.address as HostAddress,
       port: host.sshPort,
+      route: await this.routes.to(host, host.customerId ?? null),
       user: credential.user as UserName,
       privateKey: this.privateKey(credential, host.withOtherKey),
       hostKey: hostKey as HostKeyFingerprint,

@@ -78,6 +78,10 @@ export const SSH = {
     remedy: "The host's SSH credential no longer exists. Give the host another one.",
     see: ['records.md#correct'],
   },
+  route_missing: {
+    message: (subject: string) => `The jump host or tunnel that leads to ${subject} no longer exists.`,
+    remedy: 'Give the host another route. Umpire never connects directly instead.',
+  },
   ssh_turned_away: {
     message: () =>
       'sshd turned the connection away, because logins from this address have failed or too many are under way. Wait half a minute, then try again.',

@@ -1,10 +1,11 @@
-import { connect } from 'node:net';
+import type { Duplex } from 'node:stream';
 import ssh2, { type Client as Ssh2Client, type ConnectConfig, type ServerHostKeyAlgorithm } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import { algorithms } from './algorithms.ts';
 import { within, type Limits } from './deadline.ts';
 import { offeredHostKey, type OfferedHostKey } from './host-key.ts';
 import { excerpt } from './quoting.ts';
+import { DIRECT, type Route } from './route.ts';
 import { SshFailure, type SshFailureCode } from './ssh-failure.ts';
 
 /** A dead peer is found after `KEEPALIVE_MS` × (`KEEPALIVE_MISSES` + 1), and earlier by the command's own deadline. */
@@ -50,6 +51,7 @@ const failureOf = (host: HostAddress, cause: Ssh2Error): SshFailure =>
 export interface Dial {
   readonly address: HostAddress;
   readonly port: number;
+  readonly route?: Route | undefined;
   readonly hostKeys: readonly ServerHostKeyAlgorithm[];
   readonly authentication: Pick<ConnectConfig, 'username' | 'authHandler'>;
   /** Decides on the offered key, again at every new key exchange. Only true lets the handshake go on. */
@@ -65,10 +67,14 @@ export const handshake = async (dial: Dial, limits: Limits): Promise<Ssh2Client>
   const client = new ssh2.Client();
   // Never without a listener: an `error` nobody listens to would end the process.
   client.on('error', () => undefined);
+  const failed = new AbortController();
   try {
-    await within(limits, dialEndings(dial.address), () => untilReady(client, dial));
+    await within(limits, dialEndings(dial.address), async () =>
+      untilReady(client, await openStream(dial, failed.signal), dial),
+    );
     return client;
   } catch (cause) {
+    failed.abort();
     client.destroy();
     throw cause;
   }
@@ -79,10 +85,15 @@ const dialEndings = (host: HostAddress) => ({
   aborted: () => new SshFailure('ssh_aborted', host),
 });
 
-const untilReady = (client: Ssh2Client, dial: Dial): Promise<void> =>
+const openStream = async ({ address, port, route = DIRECT }: Dial, signal: AbortSignal): Promise<Duplex> => {
+  const stream = await route.open(address, port, signal);
+  if (!signal.aborted) return stream;
+  stream.destroy();
+  throw new SshFailure('ssh_aborted', address);
+};
+
+const untilReady = (client: Ssh2Client, sock: Duplex, dial: Dial): Promise<void> =>
   new Promise((resolve, reject) => {
-    // Without noDelay, Nagle's algorithm holds small packets back for an acknowledgement that comes 40 ms later.
-    const sock = connect({ host: dial.address, port: dial.port, noDelay: true });
     sock.once('data', (first: Buffer) => {
       if (TURNED_AWAY.test(first.toString('latin1'))) reject(new SshFailure('ssh_turned_away', dial.address));
     });

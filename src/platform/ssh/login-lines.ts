@@ -1,4 +1,5 @@
 import { within, type Limits } from './deadline.ts';
+import { DIRECT } from './route.ts';
 import { SshFailure, type SshFailureCode } from './ssh-failure.ts';
 import type { SshTarget } from './ssh.ts';
 
@@ -22,11 +23,11 @@ export class LoginLines {
 
   /** @throws SshFailure */
   async inTurn<T>(
-    { address, port }: Pick<SshTarget, 'address' | 'port'>,
+    { address, port, route = DIRECT }: Pick<SshTarget, 'address' | 'port' | 'route'>,
     signal: Limits['signal'],
     logIn: () => Promise<T>,
   ): Promise<T> {
-    const key = `${address} ${port}`;
+    const key = `${route.id} ${address} ${port}`;
     const line = this.lines.get(key) ?? { underWay: 0, waiting: new Set() };
     this.lines.set(key, line);
     const turn = Promise.withResolvers<void>();

@@ -7,9 +7,9 @@ import type { Script } from './script.ts';
 import { SshFailure } from './ssh-failure.ts';
 import type {
   ConnectOptions,
-  DialOptions,
   FinishedCommand,
   RunOptions,
+  ScanOptions,
   ScriptOptions,
   Ssh,
   SshConnection,
@@ -70,7 +70,7 @@ export class MeasuredSsh implements Ssh {
     );
   }
 
-  readHostKey(address: HostAddress, port: number, options: DialOptions): Promise<OfferedHostKey> {
+  readHostKey(address: HostAddress, port: number, options: ScanOptions): Promise<OfferedHostKey> {
     return this.ssh.readHostKey(address, port, options);
   }
 

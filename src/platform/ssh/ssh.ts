@@ -4,6 +4,7 @@ import type { Instant } from '../../kernel/time.ts';
 import type { Secret } from '../crypto/secret.ts';
 import type { Command } from './command.ts';
 import type { OfferedHostKey } from './host-key.ts';
+import type { Route } from './route.ts';
 import type { Payload, Script } from './script.ts';
 import type { CommandObserver } from './transcript.ts';
 
@@ -11,6 +12,8 @@ import type { CommandObserver } from './transcript.ts';
 export interface SshTarget {
   readonly address: HostAddress;
   readonly port: number;
+  /** Direct by default. */
+  readonly route?: Route | undefined;
   readonly user: UserName;
   /** In OpenSSH's or a PEM form, without a passphrase. */
   readonly privateKey: Secret;
@@ -22,6 +25,8 @@ export interface DialOptions {
   readonly deadlineMs: number;
   readonly signal?: AbortSignal | undefined;
 }
+
+export interface ScanOptions extends DialOptions, Pick<SshTarget, 'route'> {}
 
 export interface ConnectOptions extends DialOptions {
   readonly onCommand?: CommandObserver | undefined;
@@ -89,7 +94,7 @@ export interface Ssh {
    * The key that the host offers, for a person to confirm. Hangs up before any authentication.
    * @throws SshFailure
    */
-  readHostKey(address: HostAddress, port: number, options: DialOptions): Promise<OfferedHostKey>;
+  readHostKey(address: HostAddress, port: number, options: ScanOptions): Promise<OfferedHostKey>;
 }
 
 /** Injection token: `@Inject(SSH) ssh: Ssh`. */

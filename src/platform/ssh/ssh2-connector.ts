@@ -8,7 +8,7 @@ import type { OfferedHostKey } from './host-key.ts';
 import { LoginLines } from './login-lines.ts';
 import { Ssh2Connection } from './ssh2-connection.ts';
 import { SshFailure } from './ssh-failure.ts';
-import type { ConnectOptions, DialOptions, Ssh, SshConnection, SshTarget } from './ssh.ts';
+import type { ConnectOptions, DialOptions, ScanOptions, Ssh, SshConnection, SshTarget } from './ssh.ts';
 import { parsedPrivateKey } from './user-key.ts';
 
 /** SSH with the ssh2 library. It accepts any host key by default, so we always pass a verifier. */
@@ -27,13 +27,14 @@ export class Ssh2Connector implements Ssh {
     });
   }
 
-  async readHostKey(address: HostAddress, port: number, options: DialOptions): Promise<OfferedHostKey> {
+  async readHostKey(address: HostAddress, port: number, options: ScanOptions): Promise<OfferedHostKey> {
     let seen: OfferedHostKey | undefined;
     const accepts = (offered: OfferedHostKey): boolean => {
       seen = offered;
       return false;
     };
-    const dial = { address, port, hostKeys: ALL_HOST_KEYS, authentication: NO_AUTHENTICATION, accepts };
+    const { route } = options;
+    const dial = { address, port, route, hostKeys: ALL_HOST_KEYS, authentication: NO_AUTHENTICATION, accepts };
     const failure = await this.lines
       .inTurn(dial, options.signal, () => handshake(dial, limitsOf(options)))
       .then(hangUp, (cause: unknown) => cause);
@@ -95,7 +96,8 @@ const attempt = async (
     unpinned = offered;
     return false;
   };
-  const dial = { address: target.address, port: target.port, hostKeys, authentication: byPublicKey(target), accepts };
+  const { address, port, route } = target;
+  const dial = { address, port, route, hostKeys, authentication: byPublicKey(target), accepts };
   try {
     return await handshake(dial, limits);
   } catch (cause) {

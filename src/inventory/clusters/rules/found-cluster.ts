@@ -4,6 +4,7 @@ export interface FoundNode {
   readonly id: string;
   readonly address: string;
   readonly sshPort: number;
+  readonly via: string | null;
   readonly credentialId: string;
   readonly hostKeyId: string;
   /** Its SSH host key, if `hostKeyId` is still to be created. */

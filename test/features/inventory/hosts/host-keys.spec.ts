@@ -94,7 +94,7 @@ describe('SSH host keys', () => {
     const hostKeyId = await register('changed.example', SHOWN);
     const credential = await app.admin.post('/v1/ssh-credentials').send({ name: 'own', user: 'root', generate: true });
     const credentialId = (credential.body as { id: string }).id;
-    const host = { id: 'host', address: 'changed.example', sshPort: 22, credentialId, hostKeyId };
+    const host = { id: 'host', address: 'changed.example', via: null, sshPort: 22, credentialId, hostKeyId };
     const logInAt = async (offered: string): Promise<void> => {
       app.ssh.shown.set(host.address, offered);
       app.ssh.answer = ({ address, hostKey }) =>

@@ -1,0 +1,20 @@
+import { connect } from 'node:net';
+import type { Duplex } from 'node:stream';
+import type { HostAddress } from '../../kernel/names.ts';
+
+/** A way to hosts. It grants reach, never trust: the login inside its stream checks the pinned host key as on any other. */
+export interface Route {
+  /** An address means something only together with this. */
+  readonly id: string;
+  /**
+   * @param signal aborts when the caller has stopped waiting
+   * @throws SshFailure
+   */
+  open(address: HostAddress, port: number, signal: AbortSignal): Promise<Duplex>;
+}
+
+export const DIRECT: Route = {
+  id: 'direct',
+  // Without noDelay, Nagle's algorithm holds small packets back for an acknowledgement that comes 40 ms later.
+  open: (host, port) => Promise.resolve(connect({ host, port, noDelay: true })),
+};
