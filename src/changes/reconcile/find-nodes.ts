@@ -218,7 +218,7 @@ const withRecords = (members: readonly Reached[], nodes: readonly Node[], keys: 
 };
 
 export const recordOf = (
-  { id, address, sshPort, credentialId, hostKeyId, confirmedKey }: HostRef,
+  { id, address, sshPort, via, credentialId, hostKeyId, confirmedKey }: HostRef,
   { quorum, machineId }: NodeFacts,
 ): FoundNode => {
   const own = quorum.kind === 'known' ? quorum.value.members.find((member) => member.local) : undefined;
