@@ -5,6 +5,16 @@ export interface Login {
   readonly user?: string;
   readonly address: string;
   readonly sshPort: number;
+  /** The jump host that the user's own `ssh` goes through. */
+  readonly via?: JumpLogin;
+}
+
+export interface JumpLogin {
+  readonly user: string;
+  readonly address: string;
+  readonly sshPort: number;
+  /** The only host key to accept. Without it, the user's `known_hosts` decides. */
+  readonly publicKey?: string;
 }
 
 /** `[ssh://][user@]host[:port]`, or the URL of a node's web interface. @returns null for anything else */

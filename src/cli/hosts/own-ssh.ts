@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { hostLabel, type Login } from './login.ts';
+import { hostLabel, type JumpLogin, type Login } from './login.ts';
 
 /* The user's own `ssh`, with their keys and their configuration. It only adds the service's key to a host, or takes it back. */
 
@@ -46,6 +46,18 @@ const optionsFor = (knownHosts: string, mayAsk: boolean): string[] => [
   ],
 ];
 
+/** Unlike `ProxyJump`, this passes the user's key and our options on to the jump host. */
+const proxyCommand = (via: JumpLogin, knownHosts: string, identity: string | undefined, mayAsk: boolean): string => {
+  const pin = [`UserKnownHostsFile="${knownHosts}"`, 'HostKeyAlias=jump', 'StrictHostKeyChecking=yes'];
+  const options = [...(via.publicKey ? pin : []), `BatchMode=${mayAsk ? 'no' : 'yes'}`, 'ConnectTimeout=10'];
+  const words = [
+    ...options.flatMap((option) => ['-o', option]),
+    ...(identity ? ['-i', identity] : []),
+    ...['-p', String(via.sshPort), '-l', via.user, '--', via.address],
+  ].map((word) => `'${word.replaceAll("'", String.raw`'\''`).replaceAll('%', '%%')}'`);
+  return `ProxyCommand=ssh -W '[%h]:%p' ${words.join(' ')}`;
+};
+
 /** @returns the output; null if the login or the script failed */
 const run = async (
   host: PinnedHost,
@@ -57,8 +69,10 @@ const run = async (
   if (ssh === false) return null;
   const directory = await mkdtemp(join(tmpdir(), 'umpire-'));
   try {
-    await writeFile(join(directory, 'known_hosts'), `pinned ${host.publicKey}\n`);
-    const options = optionsFor(join(directory, 'known_hosts'), mayAsk).flatMap((option) => ['-o', option]);
+    const [knownHosts, { via }] = [join(directory, 'known_hosts'), host];
+    await writeFile(knownHosts, `pinned ${host.publicKey}\n${via?.publicKey ? `jump ${via.publicKey}\n` : ''}`);
+    const jump = via ? [proxyCommand(via, knownHosts, identity, mayAsk)] : [];
+    const options = [...optionsFor(knownHosts, mayAsk), ...jump].flatMap((option) => ['-o', option]);
     const login = [
       ...(identity ? ['-i', identity] : []),
       '-p',
