@@ -39,7 +39,7 @@ program
   .description('boot the arbiter and the clusters, and wait until these have formed')
   .option(
     '--clusters <specs...>',
-    'name:nodes[:pve][:bare][:trixie] or name:nodes:sbd, separated by commas or spaces',
+    'name:nodes[:pve][:bare][:trixie][:nat|:443|:bastion] or name:nodes:sbd, separated by commas or spaces',
     DEFAULT_CLUSTERS,
   )
   .option('--arbiter <kind>', 'bare, fresh or stock; fresh:trixie runs Debian 13', 'fresh')
@@ -78,7 +78,7 @@ program
 
 program
   .command('heal [host...]')
-  .description('undo every cut, partition, black hole and refusal (of these hosts: cuts and refusals)')
+  .description('undo every cut, partition, black hole and refusal (of these hosts or sites: cuts and refusals)')
   .action(async (names: string[]) => (await Lab.attach()).heal(names.length > 0 ? names : undefined));
 
 program
@@ -101,6 +101,16 @@ program
   .command('partition <hosts> <hosts>')
   .description('separate two comma separated groups of hosts; "controller" is where "run" runs')
   .action(async (one: string, other: string) => (await Lab.attach()).partition(one.split(','), other.split(',')));
+
+program
+  .command('cut-management <site>')
+  .description("drop all traffic between a site and the controller, such as tunnels; the site's votes go on")
+  .action(async (name: string) => (await Lab.attach()).site(name).cutManagement());
+
+program
+  .command('readdress <site>')
+  .description("give a site's router a new outside address, and print it")
+  .action(async (name: string) => console.log(await (await Lab.attach()).site(name).changeAddress()));
 
 program
   .command('reset <name>')

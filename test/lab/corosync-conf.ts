@@ -1,5 +1,5 @@
 import type { PlannedCluster } from './plan.ts';
-import { hostsOf } from './plan.ts';
+import { hostsOf, SITE_CLUSTER_NAME } from './plan.ts';
 
 /**
  * The corosync.conf of a cluster without a device, in the layout in which Proxmox VE writes it (sections sorted, two-space indent).
@@ -31,7 +31,7 @@ quorum {
 ${twoNode}}
 
 totem {
-  cluster_name: ${cluster.name}
+  cluster_name: ${cluster.site ? SITE_CLUSTER_NAME : cluster.name}
   config_version: ${cluster.nodes}
   interface {
     linknumber: 0

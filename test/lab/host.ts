@@ -34,6 +34,8 @@ export class LabHost {
   readonly address: string;
   readonly cluster: string | undefined;
   readonly nodeId: number | undefined;
+  /** The cluster in whose site it stands. Its address means something only there. */
+  readonly site: string | undefined;
   /** Whether it is shaped like Proxmox VE. */
   readonly pve: boolean;
   readonly fingerprint: string;
@@ -45,6 +47,7 @@ export class LabHost {
     this.address = planned.address;
     this.cluster = planned.cluster?.name;
     this.nodeId = planned.nodeId;
+    this.site = planned.site;
     this.pve = planned.cluster?.pve ?? false;
     this.fingerprint = wiring.fingerprint;
     this.planned = planned;

@@ -8,13 +8,23 @@ import { claimMachine, labObstacle } from './machine.ts';
 import { Network } from './network.ts';
 import { defaultLabName, LabPaths } from './paths.ts';
 import type { ArbiterKind, ClusterSpec, Layer, PlannedCluster, PlannedHost } from './plan.ts';
-import { CONTROLLER_ADDRESS, DEFAULT_CLUSTERS, hostsOf, layersOf, parseClusterSpec, placeClusters } from './plan.ts';
+import {
+  bastionName,
+  CONTROLLER_ADDRESS,
+  DEFAULT_CLUSTERS,
+  hostsOf,
+  hostsWithBastion,
+  layersOf,
+  parseClusterSpec,
+  placeClusters,
+} from './plan.ts';
 import { Power } from './power.ts';
 import type { Progress } from './progress.ts';
 import { silentProgress } from './progress.ts';
 import { startRepository } from './repository.ts';
 import { Sampler } from './sampler.ts';
 import { emptyHost, fingerprintOf, makeLabKey, seedCluster, seedHost } from './seed.ts';
+import { Site } from './site.ts';
 import { writeSshFiles } from './ssh-files.ts';
 import type { LabState } from './state.ts';
 import { allHosts, arbitersOf, readState, writeState } from './state.ts';
@@ -132,6 +142,22 @@ export class Lab {
     return this.state.clusters.map(({ name }) => this.cluster(name));
   }
 
+  /** @throws Error if that cluster is not in a site */
+  site(name: string): Site {
+    const site = this.sites.find((candidate) => candidate.name === name);
+    if (site === undefined) throw new Error(`there is no site ${name}`);
+    return site;
+  }
+
+  get sites(): Site[] {
+    return this.sitesOf(this.state.clusters);
+  }
+
+  /** @throws Error if that site has none */
+  bastion(site: string): LabHost {
+    return this.host(bastionName(site));
+  }
+
   /** All hosts, the arbiter first. */
   get allHosts(): LabHost[] {
     return [...this.hosts.values()];
@@ -168,9 +194,10 @@ export class Lab {
     await this.network.refuse(name, port);
   }
 
-  /** Undoes every cut, partition, black hole and refusal; with names, the cuts and refusals of those hosts only. */
+  /** Undoes every cut, partition, black hole and refusal; with names, the cuts and refusals of those hosts and sites only. */
   async heal(names?: readonly string[]): Promise<void> {
     if (names === undefined) await this.network.flush();
+    for (const site of this.sites) if (names?.includes(site.name) ?? true) await site.restoreManagement();
     for (const [port] of await this.network.ports()) {
       if (names !== undefined && !names.includes(port)) continue;
       await this.network.setPort(port, 'up');
@@ -199,8 +226,8 @@ export class Lab {
     const [cluster] = placeClusters([asSpec(spec)], this.state.clusters);
     if (cluster === undefined) throw new Error('no cluster given');
     this.state = { ...this.state, clusters: [...this.state.clusters, cluster] };
-    await this.prepare([cluster], hostsOf(cluster));
-    await this.boot(hostsOf(cluster));
+    await this.prepare([cluster], hostsWithBastion(cluster));
+    await this.boot(hostsWithBastion(cluster));
     await untilFormed(this.cluster(cluster.name).nodes);
     await writeState(this.paths, this.state);
     return this.cluster(cluster.name);
@@ -208,9 +235,10 @@ export class Lab {
 
   /** Cuts the power of a cluster's nodes and forgets them. */
   async removeCluster(name: string): Promise<void> {
-    const planned = hostsOf(this.planned(name));
+    const planned = hostsWithBastion(this.planned(name));
     await eachOf(planned, HOSTS_AT_ONCE, (host) => this.host(host.name).powerOff());
     for (const host of planned) await rm(this.paths.host(host.name), { recursive: true });
+    for (const site of this.sitesOf([this.planned(name)])) await site.remove();
     this.state = { ...this.state, clusters: this.state.clusters.filter((cluster) => cluster.name !== name) };
     await writeState(this.paths, this.state);
     await this.makeHosts();
@@ -238,6 +266,7 @@ export class Lab {
   private async prepare(clusters: readonly PlannedCluster[], hosts: readonly PlannedHost[]): Promise<void> {
     for (const host of hosts) await makeLayers(this.paths, this.layers(host));
     for (const cluster of clusters) await seedCluster(this.paths, cluster);
+    for (const site of this.sitesOf(clusters)) await site.create();
     await eachOf(hosts, HOSTS_AT_ONCE, (host) => seedHost(this.paths, host));
     await this.makeHosts();
     await writeSshFiles(this.paths, allHosts(this.state));
@@ -267,8 +296,15 @@ export class Lab {
     return cluster;
   }
 
+  private sitesOf(clusters: readonly PlannedCluster[]): Site[] {
+    return clusters.filter(({ site }) => site !== undefined).map((cluster) => new Site(cluster, this.network));
+  }
+
   private address(name: string): string {
-    return name === 'controller' ? CONTROLLER_ADDRESS : this.host(name).address;
+    if (name === 'controller') return CONTROLLER_ADDRESS;
+    const { address, site } = this.host(name);
+    if (site !== undefined) throw new Error(`${name} shares its address with hosts of other sites; cut it instead`);
+    return address;
   }
 }
 

@@ -2,11 +2,12 @@ import { readdir } from 'node:fs/promises';
 
 import { command } from './command.ts';
 import type { LabPaths } from './paths.ts';
-import { CONTROLLER_ADDRESS, hardwareAddress, REPOSITORY_ADDRESS } from './plan.ts';
+import type { PlannedHost } from './plan.ts';
+import { CONTROLLER_ADDRESS, hardwareAddress, REPOSITORY_ADDRESS, SITE_GATEWAY } from './plan.ts';
 
 export const NETWORK_NAMESPACES = '/run/netns';
 const SWITCH = 'sw';
-const CONTROLLER = 'ctl';
+export const CONTROLLER = 'ctl';
 
 /** Drops IP only: neighbours still resolve, as behind a broken router. */
 const SWITCH_RULES = `
@@ -21,6 +22,15 @@ table bridge lab {
   }
 }
 `;
+
+/** A cable from a port of the switch to an interface of a host or router. */
+interface Cable {
+  port: string;
+  device: string;
+  address: string;
+  /** The site whose network it belongs to; the lab's own otherwise. */
+  site?: string | undefined;
+}
 
 export type PortState = 'up' | 'cut';
 
@@ -40,14 +50,28 @@ export class Network {
     await command(['ip', 'netns', 'add', controller]);
     await this.ip(SWITCH, ['link set lo up', 'link add br0 type bridge forward_delay 0', 'link set br0 up']);
     await this.nft(SWITCH, SWITCH_RULES);
-    await this.connect(CONTROLLER, CONTROLLER_ADDRESS);
+    await this.connect(CONTROLLER, { port: CONTROLLER, device: 'eth0', address: CONTROLLER_ADDRESS });
     await this.ip(CONTROLLER, [`addr add ${REPOSITORY_ADDRESS}/16 dev eth0`]);
   }
 
   /** Gives a host a namespace with loopback and an eth0 connected to the switch port of its name. */
-  async addHost(name: string, address: string): Promise<void> {
+  async addHost({ name, address, site }: Pick<PlannedHost, 'name' | 'address' | 'site'>): Promise<void> {
     await command(['ip', 'netns', 'add', this.namespace(name)]);
-    await this.connect(name, address);
+    await this.connect(name, { port: name, device: 'eth0', address, site });
+    if (site !== undefined) await this.ip(name, [`route add default via ${SITE_GATEWAY}`]);
+  }
+
+  /** Gives a site a bridge of its own, and a router between that (lan0) and the lab's network (eth0). */
+  async addSite(site: string, router: string, outsideAddress: string): Promise<void> {
+    await this.ip(SWITCH, [`link add ${bridgeOf(site)} type bridge forward_delay 0`, `link set ${bridgeOf(site)} up`]);
+    await this.addHost({ name: router, address: outsideAddress });
+    await this.connect(router, { port: `${site}-lan`, device: 'lan0', address: SITE_GATEWAY, site });
+    await command(this.inside(router, ['sysctl', '-qw', 'net.ipv4.ip_forward=1']));
+  }
+
+  async removeSite(site: string, router: string): Promise<void> {
+    await this.ip(SWITCH, [`link del ${site}-lan`, `link del ${bridgeOf(site)}`]);
+    await this.removeHost(router);
   }
 
   /** Removes a host's namespace, and with it every socket in it: no FIN is sent, as in a power cut. */
@@ -105,7 +129,12 @@ export class Network {
 
   /** The command line that runs `argv` in the controller's network. */
   inController(argv: readonly string[]): string[] {
-    return ['nsenter', `--net=${this.file(CONTROLLER)}`, '--', ...argv];
+    return this.inside(CONTROLLER, argv);
+  }
+
+  /** The command line that runs `argv` in the network of a host or router. */
+  inside(name: string, argv: readonly string[]): string[] {
+    return ['nsenter', `--net=${this.file(name)}`, '--', ...argv];
   }
 
   /** The file that represents a host's network namespace. */
@@ -127,29 +156,32 @@ export class Network {
     }
   }
 
-  private async connect(name: string, address: string): Promise<void> {
-    const namespace = this.namespace(name);
-    const hardware = hardwareAddress(address);
-    await this.ip(SWITCH, [
-      `link add ${name} type veth peer name eth0 address ${hardware} netns ${namespace}`,
-      `link set ${name} master br0`,
-      `link set ${name} up`,
-    ]);
-    await this.ip(name, ['link set lo up', `addr add ${address}/16 dev eth0`, 'link set eth0 up']);
-  }
-
-  private async ip(name: string, lines: readonly string[]): Promise<void> {
+  async ip(name: string, lines: readonly string[]): Promise<void> {
     await command(['ip', '-netns', this.namespace(name), '-batch', '-'], { input: lines.join('\n') });
   }
 
-  private async nft(name: string, rules: string): Promise<void> {
-    await command(['nsenter', `--net=${this.file(name)}`, '--', 'nft', '-f', '-'], { input: rules });
+  async nft(name: string, rules: string): Promise<void> {
+    await command(this.inside(name, ['nft', '-f', '-']), { input: rules });
+  }
+
+  private async connect(name: string, { port, device, address, site }: Cable): Promise<void> {
+    const namespace = this.namespace(name);
+    const hardware = hardwareAddress(address);
+    const [bridge, prefix] = site === undefined ? ['br0', 16] : [bridgeOf(site), 24];
+    await this.ip(SWITCH, [
+      `link add ${port} type veth peer name ${device} address ${hardware} netns ${namespace}`,
+      `link set ${port} master ${bridge}`,
+      `link set ${port} up`,
+    ]);
+    await this.ip(name, ['link set lo up', `addr add ${address}/${prefix} dev ${device}`, `link set ${device} up`]);
   }
 
   private namespace(name: string): string {
     return this.paths.networkNamespace(name);
   }
 }
+
+const bridgeOf = (site: string): string => `${site}-br`;
 
 const pairsOf = (one: readonly string[], other: readonly string[]): string =>
   one.flatMap((a) => other.flatMap((b) => [`${a} . ${b}`, `${b} . ${a}`])).join(', ');

@@ -28,6 +28,7 @@ describe('a cluster of the lab is described by name, size and options', () => {
     ['x:3:bare', { ...plain('x', 3), bare: true }],
     ['x:2:sbd', { ...plain('x', 2), sbd: true }],
     ['my-pve:4:bare:pve', { ...plain('my-pve', 4), pve: true, bare: true }],
+    ['x:2:pve:443', { ...plain('x', 2), pve: true, site: '443' }],
     ['abcdefghijkl:99', plain('abcdefghijkl', 99)],
   ])('%s', (text, spec) => {
     expect(parseClusterSpec(text)).toEqual(spec);
@@ -68,6 +69,11 @@ describe('a cluster of the lab is described by name, size and options', () => {
     expect(parseClusterSpec('new:2:pve:trixie')).toEqual({ ...plain('new', 2), pve: true, release: 'trixie' });
     expect(() => parseClusterSpec('new:2:bare:trixie')).toThrow("the machine's own release");
     expect(() => parseClusterSpec('new:2:sarge')).toThrow('"sarge"');
+  });
+
+  it('refuses two kinds of site, and a site whose ports could not be named', () => {
+    expect(() => parseClusterSpec('x:2:nat:bastion')).toThrow('one of nat, 443, bastion');
+    expect(() => parseClusterSpec('abcdefghijk:2:nat')).toThrow('at most 10');
   });
 
   it('has sound defaults: eleven hosts in four clusters', () => {

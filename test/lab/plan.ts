@@ -10,7 +10,13 @@ export interface ClusterSpec {
   sbd: boolean;
   /** The Debian release of its nodes, if it is not the machine's own. */
   release?: Release;
+  /** The kind of its own network, if it is not on the lab's. */
+  site?: SiteKind;
 }
+
+/** A network behind a router that lets nothing in. `443` lets only that port out; `bastion` forwards one port to a jump host. */
+const SITE_KINDS = ['nat', '443', 'bastion'] as const;
+export type SiteKind = (typeof SITE_KINDS)[number];
 
 /** Debian releases that a host can run besides the machine's own; each has a root file system made for it once (`releases.ts`). */
 export const RELEASES = ['trixie'] as const;
@@ -22,7 +28,7 @@ export type Release = (typeof RELEASES)[number];
  */
 export type ArbiterKind = 'bare' | 'fresh' | 'stock' | `${'fresh' | 'stock'}:${Release}`;
 
-/** A cluster with its place in the address plan: node j of cluster `index` is 10.77.`index`.j. */
+/** A cluster with its place in the address plan: node j of cluster `index` is 10.77.`index`.j, or its router has that range. */
 export interface PlannedCluster extends ClusterSpec {
   index: number;
 }
@@ -34,22 +40,32 @@ export interface PlannedHost {
   cluster?: PlannedCluster;
   /** Corosync's node id, from 1; absent for the arbiter. */
   nodeId?: number;
+  /** The cluster in whose site it stands; absent on the lab's own network. */
+  site?: string;
 }
 
 export const CONTROLLER_ADDRESS = '10.77.0.1';
 export const ARBITER_ADDRESS = '10.77.0.2';
 export const REPOSITORY_ADDRESS = '10.77.0.3';
 export const SPARE_ARBITER_ADDRESS = '10.77.0.4';
+/** All sites have the same private addresses and the same `cluster_name`, as real customers do. Node j is 192.168.1.(10 + j). */
+export const SITE_NETWORK = '192.168.1.0/24';
+export const SITE_GATEWAY = '192.168.1.1';
+export const BASTION_ADDRESS = '192.168.1.2';
+export const SITE_CLUSTER_NAME = 'office';
 export const DEFAULT_CLUSTERS = ['duo:2', 'quad:4', 'trio:3', 'pve:2:pve'];
 
 /** A switch port is named after its host and Linux allows 15 characters (IFNAMSIZ), of which the node number takes three. */
 const CLUSTER_NAME = /^[a-z][a-z0-9-]{0,10}[a-z0-9]$|^[a-z]$/;
+/** The longest port name of a site ends in `-jump`. */
+const LONGEST_SITE_NAME = 10;
 const RESERVED_NAMES = ['arbiter', 'spare', 'controller'];
 
 const isRelease = (text: string): text is Release => (RELEASES as readonly string[]).includes(text);
+const isSiteKind = (text: string): text is SiteKind => (SITE_KINDS as readonly string[]).includes(text);
 
 /**
- * Reads `name:nodes[:pve][:bare][:release]` or `name:nodes:sbd`, such as `duo:2`, `pve:2:pve:bare` or `new:2:trixie`.
+ * Reads `name:nodes[:pve][:bare][:release][:site]` or `name:nodes:sbd`, such as `duo:2`, `pve:2:pve:bare` or `new:2:trixie`.
  * @throws Error that says what is wrong
  */
 export function parseClusterSpec(text: string): ClusterSpec {
@@ -59,9 +75,9 @@ export function parseClusterSpec(text: string): ClusterSpec {
   }
   const nodes = Number(count);
   if (!/^\d+$/.test(count) || nodes < 1 || nodes > 99) throw new Error(`"${text}": 1 to 99 nodes, as in duo:2`);
-  const unknown = options.find((option) => !['pve', 'bare', 'sbd'].includes(option) && !isRelease(option));
-  if (unknown !== undefined)
-    throw new Error(`"${text}": unknown option "${unknown}", there are pve, bare, sbd and ${RELEASES.join(', ')}`);
+  const known = ['pve', 'bare', 'sbd', ...RELEASES, ...SITE_KINDS];
+  const unknown = options.find((option) => !known.includes(option));
+  if (unknown !== undefined) throw new Error(`"${text}": unknown option "${unknown}", there are ${known.join(', ')}`);
   const [pve, bare, sbd] = ['pve', 'bare', 'sbd'].map((option) => options.includes(option)) as [
     boolean,
     boolean,
@@ -70,7 +86,11 @@ export function parseClusterSpec(text: string): ClusterSpec {
   if (sbd && options.length > 1) throw new Error(`"${text}": sbd cannot be combined with other options`);
   const release = options.find(isRelease);
   if (bare && release !== undefined) throw new Error(`"${text}": bare nodes run the machine's own release only`);
-  return { name, nodes, pve, bare, sbd, ...(release === undefined ? {} : { release }) };
+  const [site, secondSite] = options.filter(isSiteKind);
+  if (secondSite) throw new Error(`"${text}": a site is one of ${SITE_KINDS.join(', ')}`);
+  if (site && name.length > LONGEST_SITE_NAME)
+    throw new Error(`"${text}": the name of a site has at most ${LONGEST_SITE_NAME} characters`);
+  return { name, nodes, pve, bare, sbd, ...(release && { release }), ...(site && { site }) };
 }
 
 /** @throws Error if `text` is not a kind of arbiter */
@@ -108,8 +128,19 @@ export function placeClusters(specs: readonly ClusterSpec[], placed: readonly Pl
 export function hostsOf(cluster: PlannedCluster): PlannedHost[] {
   return Array.from({ length: cluster.nodes }, (_, position) => {
     const nodeId = position + 1;
-    return { name: `${cluster.name}-${nodeId}`, address: `10.77.${cluster.index}.${nodeId}`, cluster, nodeId };
+    const place = cluster.site
+      ? { address: `192.168.1.${10 + nodeId}`, site: cluster.name }
+      : { address: `10.77.${cluster.index}.${nodeId}` };
+    return { name: `${cluster.name}-${nodeId}`, ...place, cluster, nodeId };
   });
+}
+
+export const bastionName = (site: string): string => `${site}-jump`;
+
+/** The nodes of a cluster, and its bastion if it has one. A bastion has the arbiter's packages, which saves making a layer. */
+export function hostsWithBastion(cluster: PlannedCluster): PlannedHost[] {
+  const bastion = { name: bastionName(cluster.name), address: BASTION_ADDRESS, site: cluster.name };
+  return cluster.site === 'bastion' ? [...hostsOf(cluster), bastion] : hostsOf(cluster);
 }
 
 export function arbiterHost(): PlannedHost {

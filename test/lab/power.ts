@@ -31,7 +31,7 @@ export class Power {
   async on(host: PlannedHost, layers: readonly Layer[]): Promise<void> {
     if ((await this.pid(host.name)) !== null) return;
     await this.network.removeHost(host.name);
-    await this.network.addHost(host.name, host.address);
+    await this.network.addHost(host);
     const cgroup = join(this.paths.cgroup, host.name);
     await mkdir(cgroup, { recursive: true });
     this.boot(host, layers, cgroup);

@@ -6,7 +6,8 @@ import type { PlannedHost } from './plan.ts';
 import { publicHostKey } from './seed.ts';
 
 /** Writes the lab's known_hosts and ssh_config, so that `ssh -F <run>/ssh_config duo-1` works in the controller's network. */
-export async function writeSshFiles(paths: LabPaths, hosts: readonly PlannedHost[]): Promise<void> {
+export async function writeSshFiles(paths: LabPaths, all: readonly PlannedHost[]): Promise<void> {
+  const hosts = all.filter(({ site }) => site === undefined);
   const known = await Promise.all(
     hosts.map(async ({ name, address }) => `${name},${address} ${await publicHostKey(paths, name)}\n`),
   );

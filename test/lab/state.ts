@@ -3,7 +3,7 @@ import { rename, writeFile } from 'node:fs/promises';
 
 import { LabPaths } from './paths.ts';
 import type { ArbiterKind, PlannedCluster, PlannedHost } from './plan.ts';
-import { arbiterHost, hostsOf, spareArbiterHost } from './plan.ts';
+import { arbiterHost, hostsWithBastion, spareArbiterHost } from './plan.ts';
 
 /** What a lab is made of, as written to its run directory. Volatile state (pids, ports) is looked up instead. */
 export interface LabState {
@@ -33,5 +33,5 @@ export function arbitersOf({ hasSpareArbiter }: Pick<LabState, 'hasSpareArbiter'
 
 /** Every host of a lab, the arbiter first. */
 export function allHosts(state: LabState): PlannedHost[] {
-  return [...arbitersOf(state), ...state.clusters.flatMap(hostsOf)];
+  return [...arbitersOf(state), ...state.clusters.flatMap(hostsWithBastion)];
 }

@@ -1,0 +1,102 @@
+import { command } from './command.ts';
+import type { Network } from './network.ts';
+import { CONTROLLER } from './network.ts';
+import type { PlannedCluster } from './plan.ts';
+import { BASTION_ADDRESS, CONTROLLER_ADDRESS, SITE_NETWORK } from './plan.ts';
+
+/** The port of a router's outside address that leads to the bastion's sshd. */
+export const BASTION_PORT = 2222;
+
+/** A broken line drops packets silently; a firewall may answer with a reset instead. */
+const VERDICTS = { drop: 'drop', reset: 'meta l4proto tcp reject with tcp reset' };
+
+const routerRules = ({ site }: PlannedCluster): string => `
+table ip site {
+  chain inbound {
+    type nat hook prerouting priority -100;
+    ${site === 'bastion' ? `iifname eth0 tcp dport ${BASTION_PORT} dnat to ${BASTION_ADDRESS}:22` : ''}
+  }
+  chain outbound { type nat hook postrouting priority 100; oifname eth0 masquerade; }
+  chain input { type filter hook input priority 0; iifname eth0 drop; }
+  chain management { }
+  chain forward {
+    type filter hook forward priority 0; policy drop;
+    ip saddr ${CONTROLLER_ADDRESS} jump management
+    ip daddr ${CONTROLLER_ADDRESS} jump management
+    ct state established,related accept
+    ct status dnat accept
+    iifname lan0 ${site === '443' ? 'tcp dport 443' : ''} accept
+  }
+}
+`;
+
+/** In a provider's network a private address may belong to anybody, so the controller counts and refuses what is sent to one. */
+const CONTROLLER_RULES = `
+add table ip sites
+add counter ip sites direct
+add chain ip sites output { type filter hook output priority 0; }
+flush chain ip sites output
+add rule ip sites output ip daddr ${SITE_NETWORK} counter name direct reject
+`;
+
+/** The router in front of a cluster that has its own private network. */
+export class Site {
+  readonly name: string;
+  private readonly cluster: PlannedCluster;
+  private readonly network: Network;
+  private readonly router: string;
+
+  constructor(cluster: PlannedCluster, network: Network) {
+    this.name = cluster.name;
+    this.cluster = cluster;
+    this.network = network;
+    this.router = `${cluster.name}-gw`;
+  }
+
+  async create(): Promise<void> {
+    await this.network.addSite(this.name, this.router, this.addressNumber(1));
+    await this.network.nft(this.router, routerRules(this.cluster));
+    await this.network.ip(CONTROLLER, [`route replace ${SITE_NETWORK} dev eth0`]);
+    await this.network.nft(CONTROLLER, CONTROLLER_RULES);
+  }
+
+  remove(): Promise<void> {
+    return this.network.removeSite(this.name, this.router);
+  }
+
+  /** Where the arbiter and the controller see the site's connections come from. */
+  async outsideAddress(): Promise<string> {
+    const { stdout } = await command(this.network.inside(this.router, ['ip', '-4', '-brief', 'addr', 'show', 'eth0']));
+    return /([\d.]+)\/16/.exec(stdout)?.[1] ?? '';
+  }
+
+  /**
+   * Replaces the outside address, as an internet provider does. The router forgets its connections, and tells neither end.
+   * @returns the new address
+   */
+  async changeAddress(): Promise<string> {
+    const old = await this.outsideAddress();
+    const next = this.addressNumber((Number(old.split('.').at(-1)) % 254) + 1);
+    await this.network.ip(this.router, [`addr del ${old}/16 dev eth0`, `addr add ${next}/16 dev eth0`]);
+    return next;
+  }
+
+  /** Blocks everything between the site and the controller, which cuts tunnels and the way to the bastion, but no vote. */
+  async cutManagement(how: keyof typeof VERDICTS = 'drop'): Promise<void> {
+    await this.network.nft(this.router, `flush chain ip site management\nadd rule ip site management ${VERDICTS[how]}`);
+  }
+
+  async restoreManagement(): Promise<void> {
+    await this.network.nft(this.router, 'flush chain ip site management');
+  }
+
+  private addressNumber(number: number): string {
+    return `10.77.${this.cluster.index}.${number}`;
+  }
+}
+
+/** How many packets the controller has tried to send straight to a private address of the sites. */
+export async function packetsSentDirectly(network: Network): Promise<number> {
+  const { stdout } = await command(network.inController(['nft', 'list', 'counter', 'ip', 'sites', 'direct']));
+  return Number(/packets (\d+)/.exec(stdout)?.[1]);
+}
