@@ -245,6 +245,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Add an SSH credential. Let the service generate the key, and add its public key to `authorized_keys` on your hosts. Needs the scope `admin`. */
     create: (body: T.NewCredential, options?: CallOptions) =>
       connection.json<T.Credential>('POST', '/v1/ssh-credentials', { ...options, body }),
+    /** Get the SSH credential for a customer’s new nodes. Generates a key for this customer alone, unless it has one, its nodes use one of yours, or you have added one for all hosts. Needs the scope `operate`. */
+    defaultFor: (body: T.DefaultCredential, options?: CallOptions) =>
+      connection.json<T.Credential>('POST', '/v1/ssh-credentials/default', { ...options, body }),
     /** Delete an SSH credential. Refused while a host uses it. Needs the scope `admin`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/ssh-credentials/{id}', { ...options, refs: [id] }),

@@ -565,6 +565,14 @@ export type KeyRotation = {
     nextAttemptAt: string;
 };
 
+export type DefaultCredential = {
+    customerId: string;
+    /**
+     * The login name on the nodes. Without it, any user, but root first.
+     */
+    user?: string;
+};
+
 export type CredentialPage = {
     items: Array<Credential>;
     /**

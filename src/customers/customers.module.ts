@@ -6,6 +6,6 @@ import { Customers } from './customers.ts';
 @Module({
   controllers: [CustomersController],
   providers: [CustomersStore, Customers],
-  exports: [CustomersStore],
+  exports: [CustomersStore, Customers],
 })
 export class CustomersModule {}

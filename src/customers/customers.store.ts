@@ -3,7 +3,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { rowsWhere, rowWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
-import { insertRows } from '../platform/database/rows.ts';
+import { insertRows, lockIfShared } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { Customer, CustomerRef } from './customer.entity.ts';
@@ -22,6 +22,11 @@ export class CustomersStore {
     if (!covers(scope, id)) return null;
     const customer = await rowWhere(session, Customer, { id });
     return customer ? ((await this.withRefs(session, [customer]))[0] ?? null) : null;
+  }
+
+  /** Locks the customer until this transaction ends. @returns whether it exists */
+  async hold(tx: Transaction, id: string): Promise<boolean> {
+    return (await tx.manager.findOne(Customer, { where: { id }, ...lockIfShared(tx) })) !== null;
   }
 
   async findByRef(session: Session, scope: Scope, ref: ExternalRef): Promise<CustomerWithRefs | null> {

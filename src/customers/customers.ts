@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
+import type { Actor } from '../kernel/actor.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../kernel/finding.ts';
@@ -15,8 +16,12 @@ import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './custo
 import { demandApprovalsWaived } from './requires-approval.ts';
 import { isMistakable } from './rules/mistakable-name.ts';
 
+type CleanUp = (tx: Transaction, actor: Actor, customerId: string) => Promise<void>;
+
 @Injectable()
 export class Customers {
+  private readonly cleanUps: CleanUp[] = [];
+
   constructor(
     private readonly database: Database,
     private readonly customers: CustomersStore,
@@ -71,14 +76,20 @@ export class Customers {
     return changing.catch(explainTakenRef);
   }
 
+  /** Lets another room delete its rows together with their customer. Rooms that come later, whose rows may refer to those, go first. */
+  beforeDelete(cleanUp: CleanUp): void {
+    this.cleanUps.unshift(cleanUp);
+  }
+
   /** Deletes a customer who has nothing left here, which the foreign keys check. The history stays until it is erased. */
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
-    const deleting = this.database.write(async (tx) => {
+    const deleting = this.database.shred(async (tx) => {
       const customer = await this.customers.find(tx, caller.scope, id);
       if (!customer) throw notFound('customer');
       demandMatch(ifMatch, customer.version);
       // Afterwards, nothing would record that erasing the history needs a second person.
       demandApprovalsWaived(customer);
+      for (const cleanUp of this.cleanUps) await cleanUp(tx, caller.actor, id);
       demandWritten(await this.customers.delete(tx, id, customer.version));
       const data = { customerId: id, name: customer.name };
       await this.audit.record(tx, caller.actor, id, { kind: 'customer.deleted', data });

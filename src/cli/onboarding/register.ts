@@ -172,7 +172,9 @@ export class Registrar {
   }
 
   private async credential(customerId: string | null, user: string, name?: string): Promise<Credential> {
-    const create = () => this.session.umpire.credentials.create({ name: `umpire (${user})`, user, generate: true });
+    const { credentials } = this.session.umpire;
+    if (customerId !== null && name === undefined) return credentials.defaultFor({ customerId, user });
+    const create = () => credentials.create({ name: `umpire (${user})`, user, generate: true });
     return this.records.credentialFor(customerId, user, name) ?? this.once(`credential ${user}`, create);
   }
 

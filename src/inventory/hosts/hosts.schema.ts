@@ -67,6 +67,14 @@ export const newCredential = z
   .meta({ id: 'NewCredential' });
 export type NewCredential = z.output<typeof newCredential>;
 
+export const defaultCredential = z
+  .strictObject({
+    customerId: uuid,
+    user: named(userName, 'The login name on the nodes. Without it, any user, but root first.').optional(),
+  })
+  .meta({ id: 'DefaultCredential' });
+export type DefaultCredential = z.output<typeof defaultCredential>;
+
 export const credentialChange = z
   .strictObject({ name: label, user: newCredential.shape.user, privateKey: newCredential.shape.privateKey })
   .partial()

@@ -45,6 +45,11 @@ export class HostsStore {
       : [];
   }
 
+  async credentialIdsOfNodes(session: Session, customerId: string): Promise<string[]> {
+    const sql = 'SELECT DISTINCT credential_id AS id FROM nodes WHERE customer_id = ?';
+    return (await plainRows<{ id: string }>(session, sql, [customerId])).map(({ id }) => id);
+  }
+
   credentialsInRotation(session: Session): Promise<SshCredential[]> {
     return session.manager.findBy(SshCredential, { sealedOtherKey: Not(IsNull()) });
   }

@@ -16,9 +16,11 @@ import {
   credentialChange,
   credentialPageSchema,
   credentialSchema,
+  defaultCredential,
   newCredential,
   presentCredential,
   type CredentialChange,
+  type DefaultCredential,
 } from './hosts.schema.ts';
 import type { NewCredential } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
@@ -47,6 +49,21 @@ export class SshCredentialsController {
     const credential = await this.credentials.create(caller, body);
     response.setHeader('Location', `/v1/ssh-credentials/${credential.id}`);
     return withEtag(response, presentCredential(credential));
+  }
+
+  @Post('default')
+  @Operation(
+    'credentials.defaultFor',
+    'Get the SSH credential for a customer’s new nodes',
+    'Generates a key for this customer alone, unless it has one, its nodes use one of yours, or you have added one for all hosts.',
+  )
+  @Requires('operate')
+  @Answers(200, 'The credential. Add its public key to `authorized_keys` on the nodes.', credentialSchema)
+  async defaultFor(
+    @TheCaller() caller: Caller,
+    @Body({ schema: defaultCredential }) { customerId, user }: DefaultCredential,
+  ) {
+    return presentCredential(await this.credentials.defaultFor(caller, customerId, user));
   }
 
   @Get()

@@ -1,6 +1,7 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
+import { Customers } from '../../customers/customers.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { demandMatch } from '../../kernel/expected-version.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -11,27 +12,36 @@ import { seal } from '../../platform/crypto/sealing.ts';
 import { Secret } from '../../platform/crypto/secret.ts';
 import { generateSshKey, readSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { isForeignKeyViolation } from '../../platform/database/constraint.ts';
-import { Database, type Transaction } from '../../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { ownerFor, type Caller } from '../../kernel/caller.ts';
 import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
 import type { CredentialChange, NewCredential } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
 import { otherKeyPlace, sealedKeyPlace } from './reach-hosts.ts';
+import { automaticName, commentFor, isAutomatic, isGenerated, preferred } from './rules/default-credential.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
 
+type Asker = Pick<Caller, 'scope' | 'actor'>;
+type Wanted = Pick<SshCredential, 'name' | 'customerId' | 'user'> & Pick<NewCredential, 'privateKey'>;
 type Happening = 'changed' | 'deleted' | 'rotation-begun' | 'rotation-cancelled' | 'key-switched' | 'rotation-ended';
 
 /** The SSH logins for hosts. Nothing here touches a host. */
 @Injectable()
-export class SshCredentials {
+export class SshCredentials implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly hosts: HostsStore,
     private readonly customers: CustomersStore,
+    private readonly entries: Customers,
     private readonly audit: AuditStore,
     private readonly keyring: Keyring,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  onModuleInit(): void {
+    this.entries.beforeDelete((tx, actor, customerId) => this.deleteAutomatic(tx, actor, customerId));
+  }
 
   /**
    * Stores the private key sealed. The API only ever returns the public key and its fingerprint.
@@ -39,27 +49,48 @@ export class SshCredentials {
    */
   async create(caller: Caller, asked: NewCredential): Promise<SshCredential> {
     const customerId = ownerFor(caller, asked.customerId);
-    const id = randomUUIDv7();
-    const pair = asked.privateKey === undefined ? await generateSshKey(`umpire-${id}`) : given(asked.privateKey);
-    const credential: SshCredential = {
-      id,
-      name: asked.name,
-      customerId,
-      user: asked.user,
-      ...this.keyColumns(id, pair),
-      rotation: null,
-      sealedOtherKey: null,
-      version: 1,
-      createdAt: this.clock.now(),
-    };
+    const credential = await this.draft({ ...asked, customerId });
     await this.database.write(async (tx) => {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
-      await this.hosts.insertCredential(tx, credential);
-      const { name, user, fingerprint } = credential;
-      const data = { credentialId: id, name, user, fingerprint, generated: asked.privateKey === undefined };
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'ssh-credential.created', data });
+      await this.insert(tx, caller.actor, credential);
     });
     return credential;
+  }
+
+  /**
+   * The customer's own credential for this user. It is generated if there is none.
+   * @throws a problem: 404 for a customer outside the caller's scope
+   */
+  async ofCustomer({ scope, actor }: Asker, customerId: string, user = 'root'): Promise<SshCredential> {
+    const find = async (session: Session) =>
+      preferred(await this.hosts.credentialsOf(session, scope, customerId), user);
+    const known = await find(this.database.read);
+    if (known) return known;
+    const customer = await this.customers.find(this.database.read, scope, customerId);
+    if (!customer) throw notFound('customer');
+    const credential = await this.draft({ name: automaticName(user, customer.name), customerId, user });
+    return this.database.write(async (tx) => {
+      // Two requests at once must get the same key.
+      if (!(await this.customers.hold(tx, customerId))) throw notFound('customer');
+      return (await find(tx)) ?? this.insert(tx, actor, credential);
+    });
+  }
+
+  /**
+   * The credential for a customer's new nodes if none is named: its own, or else the provider's that its nodes already use, or else one
+   * that the provider has added for all hosts. Any other customer gets a key of its own, so that it opens nobody else's hosts.
+   * @param user without it, any user, but root first
+   */
+  async defaultFor(asker: Asker, customerId: string, user?: string): Promise<SshCredential> {
+    const { read } = this.database;
+    if (!(await this.customers.find(read, asker.scope, customerId))) throw notFound('customer');
+    const own = await this.hosts.credentialsOf(read, asker.scope, customerId);
+    const shared = await this.hosts.credentialsOf(read, asker.scope, null);
+    const usedIds = await this.hosts.credentialIdsOfNodes(read, customerId);
+    const inUse = shared.filter(({ id }) => usedIds.includes(id));
+    const added = shared.filter((credential) => !isAutomatic(credential));
+    const found = preferred(own, user) ?? preferred(inUse, user) ?? preferred(added, user);
+    return found ?? this.ofCustomer(asker, customerId, user);
   }
 
   async change(
@@ -111,6 +142,38 @@ export class SshCredentials {
     const { id: credentialId, customerId, name, user, fingerprint, rotation } = credential;
     const data = { credentialId, name, user, fingerprint, otherFingerprint: rotation?.fingerprint ?? null };
     await this.audit.record(tx, actor, customerId, { kind: `ssh-credential.${what}`, data });
+  }
+
+  private async draft({ name, customerId, user, privateKey }: Wanted): Promise<SshCredential> {
+    const id = randomUUIDv7();
+    const pair = privateKey === undefined ? await generateSshKey(commentFor(id)) : given(privateKey);
+    return {
+      id,
+      name,
+      customerId,
+      user,
+      ...this.keyColumns(id, pair),
+      rotation: null,
+      sealedOtherKey: null,
+      version: 1,
+      createdAt: this.clock.now(),
+    };
+  }
+
+  private async insert(tx: Transaction, actor: Actor, credential: SshCredential): Promise<SshCredential> {
+    await this.hosts.insertCredential(tx, credential);
+    const { id: credentialId, customerId, name, user, fingerprint } = credential;
+    const data = { credentialId, name, user, fingerprint, generated: isGenerated(credential) };
+    await this.audit.record(tx, actor, customerId, { kind: 'ssh-credential.created', data });
+    return credential;
+  }
+
+  /** Nobody has asked for these, so they must not keep their customer from being deleted. */
+  private async deleteAutomatic(tx: Transaction, actor: Actor, customerId: string): Promise<void> {
+    for (const credential of (await this.hosts.credentialsOf(tx, EVERYTHING, customerId)).filter(isAutomatic)) {
+      await this.hosts.deleteCredential(tx, credential.id);
+      await this.record(tx, actor, 'deleted', credential);
+    }
   }
 }
 

@@ -10,6 +10,7 @@ import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
 import { refusedByFreeze } from '../../changes/freeze/service-frozen.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
 import { ReachHosts } from '../../inventory/hosts/reach-hosts.ts';
+import { commentFor } from '../../inventory/hosts/rules/default-credential.ts';
 import type { KeyRotation, SshCredential } from '../../inventory/hosts/ssh-credential.entity.ts';
 import { SshCredentials } from '../../inventory/hosts/ssh-credentials.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
@@ -72,7 +73,7 @@ export class KeyRotations implements OnApplicationBootstrap, BeforeApplicationSh
 
   /** Begins a rotation, or has the one that is under way try again now. */
   async begin(caller: Caller, id: string): Promise<SshCredential> {
-    const pair = await generateSshKey(`umpire-${id}`);
+    const pair = await generateSshKey(commentFor(id));
     const credential = await this.database.write(async (tx) => {
       const before = await this.credentials.hold(tx, caller, id);
       const freeze = await this.freezes.find(tx);

@@ -8,6 +8,10 @@ const dryRun = () => ({ dryRun: true });
 
 /** The rows of `route-table.ts` for correcting and removing records. */
 export const RECORD_ROUTES: Readonly<Record<string, Row>> = {
+  'post /v1/ssh-credentials/default': operate('/v1/ssh-credentials/default', {
+    body: ({ customerId }) => ({ customerId }),
+    naming: (_, { customerId }) => [{ customerId }],
+  }),
   'patch /v1/ssh-credentials/{id}': admin(credentialPath, { body: () => ({ name: 'renamed' }) }),
   'delete /v1/ssh-credentials/{id}': admin(credentialPath, { own: 409 }),
   'post /v1/ssh-credentials/{id}/rotation': admin((things) => `${credentialPath(things)}/rotation`, { own: 202 }),

@@ -9,14 +9,12 @@ import type { Verdict } from './fingerprints.ts';
 
 let creating: Promise<Credential> | undefined;
 
-/** The customer's own key comes before one for all customers, and root before other users. The first one is created here. */
+/** For an arbiter, root comes before other users, and the first key is created here. */
 export const credentialFor = async (customerId: string | null): Promise<Credential> => {
+  if (customerId !== null) return umpire.credentials.defaultFor({ customerId });
   const { items } = await firstOf(Infinity, umpire.credentials.list);
-  const rank = (one: Credential): number => 2 * Number(one.customerId === null) + Number(one.user !== 'root');
-  const [best] = items
-    .filter((one) => one.customerId === null || one.customerId === customerId)
-    .toReversed()
-    .toSorted((a, b) => rank(a) - rank(b));
+  const shared = items.filter((one) => one.customerId === null).toReversed();
+  const best = shared.find(({ user }) => user === 'root') ?? shared[0];
   if (best) return best;
   if (!may('admin')) throw new Error(t('Umpire has no SSH key yet. Ask an administrator to add one under Settings.'));
   return (creating ??= umpire.credentials

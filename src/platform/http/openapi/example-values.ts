@@ -29,6 +29,7 @@ export const REQUESTS: Readonly<Record<string, object>> = {
   ClusterChange: { name: 'hansen-pve' },
   CredentialChange: { name: 'all hosts' },
   CustomerChange: { requiresApproval: true },
+  DefaultCredential: { customerId },
   ForgetArbiter: { dryRun: true, withClusters: true },
   ForgetCluster: { dryRun: true },
   HostChange: { address: '192.0.2.21' },
