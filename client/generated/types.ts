@@ -610,6 +610,10 @@ export type HostKey = {
     customerName: string | null;
     address: string;
     port: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via: string | null;
     status: 'unconfirmed' | 'confirmed';
     /**
      * null until the host was first reached.
@@ -631,6 +635,10 @@ export type NewScan = {
      */
     address: string;
     sshPort?: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via?: string | null;
 };
 
 export type Scan = {
@@ -642,6 +650,10 @@ export type Scan = {
      * The type and the key, as in `known_hosts`.
      */
     publicKey: string | null;
+    /**
+     * Why no key could be read.
+     */
+    finding: Finding | null;
 };
 
 export type HostKeyConfirmation = {
@@ -658,6 +670,10 @@ export type NewArbiter = {
      */
     address: string;
     sshPort?: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via?: string | null;
     credentialId: string;
     /**
      * Without it, no command runs on the host until somebody confirms its key.
@@ -678,6 +694,10 @@ export type Arbiter = {
     name: string;
     address: string;
     sshPort: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via: string | null;
     credentialId: string;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -739,6 +759,10 @@ export type ArbiterChange = {
      */
     address?: string;
     sshPort?: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via?: string | null;
     credentialId?: string;
     /**
      * Confirms this key. Without it, the host must present the same key as before.
@@ -752,6 +776,10 @@ export type ChangedArbiter = {
     name: string;
     address: string;
     sshPort: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via: string | null;
     credentialId: string;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -784,7 +812,11 @@ export type NewCluster = {
      */
     sshPort?: number;
     /**
-     * Nodes that the first one cannot vouch for, or that have addresses or ports which it does not know. Their keys must be confirmed, and they must prove to be in its cluster.
+     * The jump host or tunnel that leads to that node. A jump host also serves the other nodes, unless they have a `via` of their own.
+     */
+    via?: string | null;
+    /**
+     * Nodes that the first one cannot vouch for, or that have addresses, ports or tunnels which it does not know. Their keys must be confirmed, and they must prove to be in its cluster.
      */
     otherNodes?: Array<{
         /**
@@ -792,6 +824,10 @@ export type NewCluster = {
          */
         address: string;
         sshPort?: number;
+        /**
+         * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+         */
+        via?: string | null;
     }>;
     /**
      * Can be left out if only one credential fits.
@@ -816,6 +852,10 @@ export type NewNode = {
      */
     address: string;
     sshPort?: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via?: string | null;
     /**
      * Can be left out if only one credential fits.
      */
@@ -863,6 +903,10 @@ export type Node = {
     id: string;
     address: string;
     sshPort: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via: string | null;
     credentialId: string;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -919,7 +963,11 @@ export type NewDiscovery = {
      */
     sshPort?: number;
     /**
-     * Nodes that the first one cannot vouch for, or that have addresses or ports which it does not know. Their keys must be confirmed, and they must prove to be in its cluster.
+     * The jump host or tunnel that leads to that node. A jump host also serves the other nodes, unless they have a `via` of their own.
+     */
+    via?: string | null;
+    /**
+     * Nodes that the first one cannot vouch for, or that have addresses, ports or tunnels which it does not know. Their keys must be confirmed, and they must prove to be in its cluster.
      */
     otherNodes?: Array<{
         /**
@@ -927,6 +975,10 @@ export type NewDiscovery = {
          */
         address: string;
         sshPort?: number;
+        /**
+         * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+         */
+        via?: string | null;
     }>;
     /**
      * Can be left out if only one credential fits.
@@ -949,6 +1001,10 @@ export type Discovery = {
         name: string | null;
         address: string;
         sshPort: number;
+        /**
+         * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+         */
+        via: string | null;
         credentialId: string;
         hostKey: {
             /**
@@ -967,6 +1023,10 @@ export type HostChange = {
      */
     address?: string;
     sshPort?: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via?: string | null;
     credentialId?: string;
     /**
      * Confirms this key. Without it, the host must present the same key as before.
@@ -1803,6 +1863,20 @@ export type ReconcileJob = {
          * SSH addresses of nodes, where these are not on record and the other nodes cannot vouch for them.
          */
         addresses?: Array<string>;
+        /**
+         * The same for nodes that have an SSH port or a route of their own.
+         */
+        otherNodes?: Array<{
+            /**
+             * Where the service reaches the node by SSH.
+             */
+            address: string;
+            sshPort?: number;
+            /**
+             * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+             */
+            via?: string | null;
+        }>;
         /**
          * The SSH host keys of new or reinstalled nodes, which you have compared on these nodes.
          */
@@ -2889,6 +2963,10 @@ export type Rebuild = {
      */
     address?: string;
     sshPort?: number;
+    /**
+     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     */
+    via?: string | null;
     credentialId?: string;
     /**
      * Confirms this key. Without it, the host must present the same key as before.

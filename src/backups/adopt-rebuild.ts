@@ -41,7 +41,7 @@ export class AdoptRebuild {
     const hasOtherKey = read.findings[0]?.code === 'host_key_mismatch';
     const address = (await this.unknownAddress(host, standby, clusters)) ?? (hasOtherKey ? host.address : null);
     if (address === null) return null;
-    const key = await this.hostKeys.read({ address, port: host.sshPort });
+    const key = await this.hostKeys.read({ customerId: null, address, port: host.sshPort, via: host.via });
     if (!standby || key === null || key !== (await this.reach.confirmedKeyOf(standby)) || address !== host.address)
       return unknownHost(host, address, key);
     const promote = `umpire api POST arbiters/${host.id}/promote-standby oldHostIsOff:=true`;

@@ -114,7 +114,7 @@ export class JobContext {
     if (!arbiter || !instance || (job.clusterId !== null && !cluster)) return null;
     const { toArbiterId, otherHost } = job.plan;
     const nextArbiter =
-      (otherHost && { ...otherHost, via: null }) ??
+      (otherHost && { via: null, ...otherHost }) ??
       (toArbiterId ? await this.arbiters.find(session, EVERYTHING, toArbiterId) : null);
     return { arbiter, nextArbiter, instance, cluster, served: await this.servedBy(cluster, instance) };
   }

@@ -113,7 +113,7 @@ export class PlanReplacement {
 }
 
 const accessTo = (
-  { sshPort, credentialId }: Arbiter,
+  { sshPort, via, credentialId }: Arbiter,
   confirmedKey: string,
   { oldHostAddress: address }: Promotion,
-): SshAccess | undefined => (address === undefined ? undefined : { address, sshPort, credentialId, confirmedKey });
+): SshAccess | undefined => (address === undefined ? undefined : { address, sshPort, via, credentialId, confirmedKey });

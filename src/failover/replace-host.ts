@@ -69,7 +69,12 @@ export class ReplaceHost {
     return this.run(caller, id, asked, async (arbiter) => {
       const standby = await this.store.standbyOf(this.database.read, id);
       if (!standby) throw refused([noStandby(arbiter.name)]);
-      const keyThere = await this.hostKeys.read({ address: arbiter.address, port: standby.sshPort });
+      const keyThere = await this.hostKeys.read({
+        customerId: null,
+        address: arbiter.address,
+        port: standby.sshPort,
+        via: standby.via,
+      });
       const takesAddress = keyThere === (await this.hostOf(standby)).hostKeyFingerprint;
       return this.asSuccessor(caller, arbiter, standby, takesAddress);
     });
@@ -172,11 +177,11 @@ export class ReplaceHost {
     if (freeze.frozen) throw refusedByFreeze(freeze);
   }
 
-  private async hostOf({ address, sshPort, credentialId, hostKeyId }: Arbiter): Promise<Required<HostChange>> {
+  private async hostOf({ address, sshPort, via, credentialId, hostKeyId }: Arbiter): Promise<Required<HostChange>> {
     const key = await this.keys.findHostKey(this.database.read, EVERYTHING, hostKeyId);
     const hostKeyFingerprint = key?.status === 'confirmed' ? key.fingerprint : null;
     if (hostKeyFingerprint === null) throw conflict('host_key_unconfirmed', { address });
-    return { address, sshPort, credentialId, hostKeyFingerprint };
+    return { address, sshPort, via, credentialId, hostKeyFingerprint };
   }
 
   /** The old host has no known address any more, so it cannot become the standby. */

@@ -1,5 +1,6 @@
 import type { HostAddress, HostKeyFingerprint } from '../../src/kernel/names.ts';
 import type { OfferedHostKey } from '../../src/platform/ssh/host-key.ts';
+import { SshFailure } from '../../src/platform/ssh/ssh-failure.ts';
 import type { ConnectOptions, Ssh, SshConnection, SshTarget } from '../../src/platform/ssh/ssh.ts';
 
 /** Hosts that exist in this process only. Any host not listed here is unreachable. */
@@ -19,7 +20,7 @@ export class FakeSsh implements Ssh {
   readHostKey(address: HostAddress): Promise<OfferedHostKey> {
     this.looks.push(address);
     const fingerprint = this.shown.get(address);
-    if (fingerprint === undefined) return Promise.reject(new Error(`${address} cannot be reached`));
+    if (fingerprint === undefined) return Promise.reject(new SshFailure('ssh_unreachable', address));
     return Promise.resolve({ fingerprint: fingerprint as HostKeyFingerprint, keyType: 'ssh-ed25519' });
   }
 }

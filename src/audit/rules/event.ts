@@ -70,12 +70,14 @@ const EVENTS = [
     nodeId: string;
     address: string;
     sshPort: number;
+    via?: string;
     credentialId: string;
   }>(),
   events('host-key.seen', 'host-key.confirmed').with<{
     hostKeyId: string;
     address: string;
     port: number;
+    via?: string;
     fingerprint: string;
     byCustomer?: true;
   }>(),

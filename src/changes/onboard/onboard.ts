@@ -13,7 +13,7 @@ import { probeCluster } from '../probe-hosts.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../job-kind.ts';
 import { recordOnboarding } from './record-onboarding.ts';
 import { deviceStages } from '../reconcile/device-stages.ts';
-import { recordOf } from '../reconcile/find-nodes.ts';
+import { recordOf } from '../reconcile/node-records.ts';
 import { acceptOddNodeRisk } from '../reconcile/reconcile-options.ts';
 import { recordNodes } from '../reconcile/record-nodes.ts';
 import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../watchdogs/watchdogs.ts';

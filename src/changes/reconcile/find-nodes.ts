@@ -1,19 +1,20 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { ConfNode } from '../../corosync/conf/read-nodes.ts';
-import { nodeFacts, type NodeFacts } from '../../corosync/facts/node-facts.ts';
+import { nodeFacts } from '../../corosync/facts/node-facts.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { proveOneCluster } from '../../inventory/clusters/prove-one-cluster.ts';
 import { readCluster } from '../../inventory/clusters/read-cluster.ts';
 import type { ListedNode } from '../../inventory/clusters/rules/discovery.ts';
-import type { FoundNode } from '../../inventory/clusters/rules/found-cluster.ts';
-import { notVouched, standingOf, strangerAt } from '../../inventory/clusters/rules/vouching.ts';
+import { notCalledIn, notVouched, standingOf, strangerAt } from '../../inventory/clusters/rules/vouching.ts';
 import type { HostKey } from '../../inventory/hosts/host-key.entity.ts';
 import { HostKeys } from '../../inventory/hosts/host-keys.ts';
 import type { HostSession } from '../../inventory/hosts/host-session.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
 import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
+import { Routes } from '../../inventory/hosts/routes.ts';
+import { placeKey } from '../../inventory/hosts/rules/place.ts';
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -27,25 +28,14 @@ import { configOf } from '../rules/gates/node-config.ts';
 import { configOutdated, corosyncDown } from '../rules/gates/node-gates.ts';
 import { notOneCluster, notProven } from '../rules/gates/one-cluster.ts';
 import type { SeenNode } from '../rules/gates/situation.ts';
+import { withRecords, type KeysByNode, type Member, type Reached } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { isNamed, membershipFindings, membershipOf, namesOf, type Membership } from './rules/membership.ts';
-
-/** A node that was reached, with what its record should say. */
-export interface Member extends SeenNode {
-  readonly record: FoundNode;
-  /** Opens it for further reading. */
-  readonly session: HostSession;
-}
 
 export interface Census {
   readonly config: ReadConfig;
   readonly members: readonly Member[];
   readonly dead: readonly ConfNode[];
-}
-
-interface Reached extends SeenNode {
-  readonly host: HostRef;
-  readonly session: HostSession;
 }
 
 type Visit = Reached | Finding;
@@ -64,6 +54,7 @@ export class FindNodes {
     private readonly database: Database,
     private readonly hosts: HostsStore,
     private readonly hostKeys: HostKeys,
+    private readonly routes: Routes,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -104,14 +95,13 @@ export class FindNodes {
 
   /** @returns the visits to addresses from the request first, because these replace recorded ones */
   private async search(request: Request, { name, nodes }: ClusterWithNodes, keys: KeysByNode): Promise<Visit[]> {
-    const tried = new Set(nodes.map(({ address }) => address));
-    const untried = (addresses: readonly string[]): string[] => {
-      const fresh = new Set(addresses.map((address) => address.toLowerCase()).filter((address) => !tried.has(address)));
-      for (const address of fresh) tried.add(address);
-      return [...fresh];
-    };
+    const tried = new Set(nodes.map(placeKey));
+    const untried = (hosts: readonly HostRef[]): HostRef[] =>
+      hosts.filter((host) => !tried.has(placeKey(host)) && tried.add(placeKey(host)));
     const [like] = nodes;
-    const named = like ? untried(request.options.addresses).map((address) => ({ ...like, address })) : [];
+    const { addresses, otherNodes = [] } = request.options;
+    const places = [...addresses.map((address) => ({ address: address.toLowerCase() })), ...otherNodes];
+    const named = like ? untried(places.map((place) => ({ ...like, ...place }))) : [];
     const visits = await Promise.all([
       ...named.map((host) => this.visitOther(request, host, keys)),
       ...nodes.map((node) => this.visitRecorded(request, node, keys)),
@@ -119,24 +109,31 @@ export class FindNodes {
     const soFar = membershipOf(visits.filter(isReached), name);
     if (!soFar || soFar.unreached.length === 0) return visits;
     const { witness } = soFar;
-    const listed = (await unreachedAsListed(soFar)).map((node) => ({ ...node, candidates: untried(node.candidates) }));
-    const found = await Promise.all(listed.map((node) => this.visitListed(request, node, witness.host, keys)));
+    const isTunnel = (await this.routes.onlyHostKey(witness.host.via)) !== null;
+    const lookFor = async (node: ListedNode): Promise<Visit[]> => {
+      if (isTunnel) return nodes.some(({ nodeId }) => nodeId === node.nodeId) ? [] : [notCalledIn(node)];
+      const hosts = untried(node.candidates.map((address) => ({ ...witness.host, address })));
+      return Promise.all(hosts.map((host) => this.visitListed(request, node, host, witness.address, keys)));
+    };
+    const found = await Promise.all((await unreachedAsListed(soFar)).map(lookFor));
     return [...visits, ...found.flat()];
   }
 
   /** Looks for a node where its cluster believes it to be, but logs in only to a host that the witness vouches for. */
-  private async visitListed(request: Request, node: ListedNode, witness: HostRef, keys: KeysByNode): Promise<Visit[]> {
-    const visitAt = async (address: string): Promise<Visit> => {
-      const host = { ...witness, address };
-      const seen = await this.keyAt(request, host);
-      const standing = standingOf(node, seen.fingerprint);
-      if (standing === 'stranger') return strangerAt(address, node, witness.address);
-      // A key that is on record for this cluster needs nobody to vouch for it.
-      if (standing === 'unknown' && ![...keys.values()].includes(seen.fingerprint))
-        return notVouched(node, witness.address, 'reconcile');
-      return this.visitWith(request, host, seen, keys);
-    };
-    return Promise.all(node.candidates.map(visitAt));
+  private async visitListed(
+    request: Request,
+    node: ListedNode,
+    host: HostRef,
+    witness: string,
+    keys: KeysByNode,
+  ): Promise<Visit> {
+    const seen = await this.keyAt(request, host);
+    const standing = standingOf(node, seen.fingerprint);
+    if (standing === 'stranger') return strangerAt(host.address, node, witness);
+    // A key that is on record for this cluster needs nobody to vouch for it.
+    if (standing === 'unknown' && ![...keys.values()].includes(seen.fingerprint))
+      return notVouched(node, witness, 'reconcile');
+    return this.visitWith(request, host, seen, keys);
   }
 
   private async visitRecorded(request: Request, node: Node, keys: KeysByNode): Promise<Visit> {
@@ -149,25 +146,25 @@ export class FindNodes {
     return this.visitWith(request, host, await this.keyAt(request, host), keys);
   }
 
-  private keyAt({ scope, target }: Request, { address, sshPort, credentialId }: HostRef): Promise<HostKey> {
-    return this.hostKeys.prepare(scope, clusterOf(target).customerId, { address, sshPort, credentialId });
+  private keyAt({ scope, target }: Request, { address, sshPort, via, credentialId }: HostRef): Promise<HostKey> {
+    return this.hostKeys.prepare(scope, clusterOf(target).customerId, { address, sshPort, via, credentialId });
   }
 
   private async visitWith(
     request: Request,
-    { address, sshPort, credentialId }: HostRef,
+    { customerId, address, sshPort, via, credentialId }: HostRef,
     seen: HostKey,
     keys: KeysByNode,
   ): Promise<Visit> {
     const { fingerprint: key, status } = seen;
-    if (key === null) return noAnswer(address, sshPort);
+    if (key === null) return (await this.hostKeys.routeFailure(seen)) ?? noAnswer(address, sshPort);
     const owner = [...keys].find(([, known]) => known === key)?.[0];
     if (!owner && status !== 'confirmed' && !request.options.hostKeys.includes(key))
       return keyUnconfirmed(address, key);
     const [refusal] = owner ? [] : (await this.hostKeys.trust(request.scope, seen, credentialId)).findings;
     if (refusal) return refusal;
     const ids = { id: randomUUIDv7(), hostKeyId: randomUUIDv7(), credentialId: owner?.credentialId ?? credentialId };
-    const host = { ...ids, address, sshPort, via: null, confirmedKey: key };
+    const host = { ...ids, customerId, address, sshPort, via, confirmedKey: key };
     return this.visit(host, request.openOther(host));
   }
 
@@ -189,8 +186,6 @@ export class FindNodes {
   }
 }
 
-type KeysByNode = ReadonlyMap<Node, string | null>;
-
 const obstaclesOfProof = async (members: readonly Reached[]): Promise<Finding[]> => {
   const { conflicts, apart, failures } = await proveOneCluster(members.map((one) => ({ ...one, nodeId: null })));
   if (conflicts.length > 0) return conflicts.map(notOneCluster);
@@ -201,29 +196,6 @@ const unreachedAsListed = async ({ witness, unreached }: Membership<Reached>): P
   const listed = await readCluster(witness.session, witness.address, witness.host.sshPort);
   const nodes = listed.ok ? listed.value.nodes : [];
   return nodes.filter(({ nodeId }) => unreached.some((node) => node.nodeId === nodeId));
-};
-
-/** A node keeps its record if it has kept its host key or its address. */
-const withRecords = (members: readonly Reached[], nodes: readonly Node[], keys: KeysByNode): Member[] => {
-  const free = new Set(nodes.filter(({ id }) => !members.some((member) => member.id === id)));
-  return members.map(({ host, facts, session }) => {
-    const { address, confirmedKey } = host;
-    const candidates = confirmedKey === undefined ? [] : [...free];
-    const before =
-      candidates.find((node) => keys.get(node) === confirmedKey) ?? candidates.find((node) => node.address === address);
-    if (before) free.delete(before);
-    const id = before?.id ?? host.id;
-    return { id, address, facts, session, record: recordOf({ ...host, id }, facts) };
-  });
-};
-
-export const recordOf = (
-  { id, address, sshPort, via, credentialId, hostKeyId, confirmedKey }: HostRef,
-  { quorum, machineId }: NodeFacts,
-): FoundNode => {
-  const own = quorum.kind === 'known' ? quorum.value.members.find((member) => member.local) : undefined;
-  const { nodeId = null, name = null } = own ?? {};
-  return { id, address, sshPort, via, credentialId, hostKeyId, confirmedKey, nodeId, name, machineId };
 };
 
 const whyNoWitness = (node: SeenNode): readonly Finding[] => {

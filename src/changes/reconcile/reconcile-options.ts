@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { newDiscovery } from '../../inventory/clusters/clusters.schema.ts';
 import { named } from '../../inventory/hosts/hosts.schema.ts';
 import { hostAddress, hostKeyFingerprint } from '../../kernel/names.ts';
 import { restoreAfterSeconds } from '../steps/config-change.ts';
@@ -24,6 +25,9 @@ export const reconcileOptions = z.strictObject({
     .max(MAX_NODES)
     .default([])
     .describe('SSH addresses of nodes, where these are not on record and the other nodes cannot vouch for them.'),
+  otherNodes: newDiscovery.shape.otherNodes.describe(
+    'The same for nodes that have an SSH port or a route of their own.',
+  ),
   hostKeys: z
     .array(named(hostKeyFingerprint, 'In OpenSSH’s format: SHA256: and unpadded base64.'))
     .max(MAX_NODES)

@@ -70,7 +70,7 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
     all: readonly QnetdInstance[],
   ): Promise<Omit<Plan, 'findings'>> {
     const { target } = request;
-    const { id, name, address, sshPort, credentialId, hostKeyId } = standby;
+    const { id, name, address, sshPort, via, credentialId, hostKeyId } = standby;
     const { packages, contents, tidying, digest, keptCertificateId } = await this.contents.plan(
       request,
       standby,
@@ -92,7 +92,7 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
       isNew ? [recordStandby(name, { standbyId: id })] : [],
     );
     const { hostKey } = await this.dependencies.machineOf(this.database.read, standby);
-    const otherHost = { id, address, sshPort, credentialId, hostKeyId, confirmedKey: hostKey ?? '' };
+    const otherHost = { id, address, sshPort, via, credentialId, hostKeyId, confirmedKey: hostKey ?? '' };
     return { steps, quorum: null, toArbiterId: id, otherHost, copyOf: digest };
   }
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import { iso } from '../../kernel/time.ts';
-import { addressField, hostChange, sshAccess } from '../hosts/hosts.schema.ts';
+import { addressField, hostChange, sshAccess, viaField } from '../hosts/hosts.schema.ts';
 import { pageOf } from '../../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
@@ -46,6 +46,7 @@ export const arbiterSchema = resource('Arbiter', {
   name: z.string(),
   address: z.string(),
   sshPort: z.int(),
+  via: viaField,
   credentialId: uuid,
   hostKeyId: uuid,
   isolation: z.enum(['shared', 'per-customer']),

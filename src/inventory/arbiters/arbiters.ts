@@ -6,6 +6,7 @@ import { QNETD_PORT } from '../../corosync/qnetd/nss.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
+import { Routes } from '../hosts/routes.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
@@ -28,6 +29,7 @@ export class Arbiters {
     private readonly arbiters: ArbitersStore,
     private readonly hosts: HostsStore,
     private readonly hostKeys: HostKeys,
+    private readonly routes: Routes,
     private readonly dependencies: DependenciesStore,
     private readonly replacement: RecordReplacement,
     private readonly audit: AuditStore,
@@ -41,6 +43,7 @@ export class Arbiters {
         detail: 'Arbiters belong to the provider. Use a token that is not restricted to one customer.',
       });
     await this.demandCredential(caller, asked.credentialId);
+    await this.routes.require(asked.via, null);
     const hostKey = await this.hostKeys.prepare(caller.scope, null, { ...asked, address: asked.address.toLowerCase() });
     const { name, address, sshPort, credentialId, standbyFor = null } = asked;
     // A standby gets no shared instance of its own.
@@ -51,7 +54,7 @@ export class Arbiters {
       name,
       address: address.toLowerCase(),
       sshPort,
-      via: null,
+      via: hostKey.via,
       credentialId,
       hostKeyId: hostKey.id,
       isolation,
@@ -108,6 +111,7 @@ export class Arbiters {
     const arbiter = { ...before, ...change, version: before.version + 1 };
     const { id: arbiterId, name, address, credentialId } = arbiter;
     await this.demandCredential(caller, credentialId);
+    await this.routes.require(change.via, null);
     const hostKey = await this.hostKeys.prepareChange(caller.scope, before.hostKeyId, {
       ...arbiter,
       hostKeyFingerprint,

@@ -1,7 +1,16 @@
 import { z } from 'zod';
 import type { Finding } from '../../kernel/finding.ts';
 import { clusterName } from '../../kernel/names.ts';
-import { addressField, fingerprintField, hostChange, hostKeySchema, named, sshAccess } from '../hosts/hosts.schema.ts';
+import {
+  addressField,
+  fingerprintField,
+  hostChange,
+  hostKeySchema,
+  named,
+  sshAccess,
+  viaField,
+} from '../hosts/hosts.schema.ts';
+import { placeKey, type Place } from '../hosts/rules/place.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Node } from './cluster.entity.ts';
@@ -19,8 +28,7 @@ export const newNode = z
 export type NewNode = z.output<typeof newNode>;
 export const nodeParams = z.strictObject({ id: uuid, nodeId: uuid });
 
-const distinct = (nodes: readonly { address: string; sshPort: number }[]): boolean =>
-  new Set(nodes.map((node) => `${node.address.toLowerCase()} ${node.sshPort}`)).size === nodes.length;
+const distinct = (nodes: readonly Place[]): boolean => new Set(nodes.map(placeKey)).size === nodes.length;
 
 const name = named(clusterName, 'totem.cluster_name from its corosync.conf, exactly as written there.');
 
@@ -31,12 +39,17 @@ export const newDiscovery = z
     customerId: uuid,
     address: newNode.shape.address.describe('The SSH address of any one node. The rest is read from that node.'),
     sshPort: hostChange.shape.sshPort.describe('For all nodes but those in `otherNodes`; 22 by default.'),
+    via: viaField
+      .optional()
+      .describe(
+        'The jump host or tunnel that leads to that node. A jump host also serves the other nodes, unless they have a `via` of their own.',
+      ),
     otherNodes: z
-      .array(newNode.pick({ address: true, sshPort: true }))
+      .array(newNode.pick({ address: true, sshPort: true, via: true }))
       .max(MAX_NODES)
       .optional()
       .describe(
-        'Nodes that the first one cannot vouch for, or that have addresses or ports which it does not know. Their keys must be confirmed, and they must prove to be in its cluster.',
+        'Nodes that the first one cannot vouch for, or that have addresses, ports or tunnels which it does not know. Their keys must be confirmed, and they must prove to be in its cluster.',
       ),
     credentialId: newNode.shape.credentialId,
     hostKeys: z
@@ -49,7 +62,7 @@ export const newDiscovery = z
 export type NewDiscovery = z.output<typeof newDiscovery>;
 
 const LISTED = ['name', 'kind', 'nodes'] as const;
-const DISCOVERED = ['sshPort', 'otherNodes', 'credentialId', 'hostKeys'] as const;
+const DISCOVERED = ['sshPort', 'via', 'otherNodes', 'credentialId', 'hostKeys'] as const;
 
 export const newCluster = newDiscovery
   .extend({
@@ -91,6 +104,7 @@ export const clusterSchema = resource('Cluster', {
       id: uuid,
       address: z.string(),
       sshPort: z.int(),
+      via: viaField,
       credentialId: uuid,
       hostKeyId: uuid,
       nodeId: z.int().nullable().describe('Corosync’s node id; null before the first contact.'),
@@ -122,7 +136,7 @@ export const discoverySchema = resource('Discovery', {
   kind,
   nodes: z.array(
     clusterSchema.shape.nodes.element
-      .pick({ nodeId: true, name: true, address: true, sshPort: true, credentialId: true })
+      .pick({ nodeId: true, name: true, address: true, sshPort: true, via: true, credentialId: true })
       .extend({ hostKey: hostKeySchema.pick({ fingerprint: true, status: true }) }),
   ),
   findings: z.array(findingSchema),

@@ -173,8 +173,8 @@ export class ClustersStore {
     return insertRows(tx, Node, node);
   }
 
-  async updateNodeAccess(tx: Transaction, { id, address, sshPort, credentialId }: Node): Promise<void> {
-    await tx.manager.update(Node, { id }, { address, sshPort, credentialId });
+  async updateNodeAccess(tx: Transaction, { id, address, sshPort, via, credentialId }: Node): Promise<void> {
+    await tx.manager.update(Node, { id }, { address, sshPort, via, credentialId });
   }
 
   async deleteNode(tx: Transaction, id: string): Promise<void> {

@@ -1,18 +1,29 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '../../kernel/caller.ts';
-import { error, warning, type Finding } from '../../kernel/finding.ts';
+import { error, type Finding } from '../../kernel/finding.ts';
 import { refused } from '../../kernel/refusal.ts';
 import type { HostKey } from '../hosts/host-key.entity.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import { HostSession } from '../hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../hosts/reach-hosts.ts';
+import { Routes } from '../hosts/routes.ts';
+import type { Place } from '../hosts/rules/place.ts';
 import { ClusterReferences } from './cluster-references.ts';
 import type { NewDiscovery } from './clusters.schema.ts';
+import {
+  isConfirmed,
+  labelOf,
+  locate,
+  vouchedKeys,
+  withoutTunnel,
+  type Located,
+  type Peer,
+  type Setbacks,
+} from './locate-peer.ts';
 import type { NodeDraft } from './nodes.ts';
 import { proveOneCluster, type Claimant } from './prove-one-cluster.ts';
 import { readCluster } from './read-cluster.ts';
 import type { ListedCluster, ListedNode } from './rules/discovery.ts';
-import { cloneAt, notVouched, standingOf, strangerAt } from './rules/vouching.ts';
 
 /** A cluster that is not on record yet. It must not be registered if a finding is an error. */
 export interface ClusterDraft extends Pick<ListedCluster, 'name' | 'kind'> {
@@ -23,12 +34,6 @@ export interface ClusterDraft extends Pick<ListedCluster, 'name' | 'kind'> {
 /** A host whose key is confirmed, and the node that it is taken for. */
 interface Candidate extends Claimant {
   readonly key: HostKey;
-}
-
-/** A node that the request does not name, with the keys at the addresses that its cluster has for it. */
-interface Peer {
-  readonly node: ListedNode;
-  readonly keys: readonly HostKey[];
 }
 
 type Open = (key: HostKey) => HostSession;
@@ -43,63 +48,64 @@ export class DiscoverCluster {
     private readonly references: ClusterReferences,
     private readonly hostKeys: HostKeys,
     private readonly reach: ReachHosts,
+    private readonly routes: Routes,
   ) {}
 
   /** @throws a refusal: 409 with findings if a named host's key is not confirmed, or it cannot be read, or it is not a node */
   async run(caller: Caller, asked: NewDiscovery): Promise<ClusterDraft> {
-    const { customerId, address, sshPort = 22, otherNodes = [], hostKeys: compared = [] } = asked;
+    const { customerId, address, sshPort = 22, via = null, otherNodes = [], hostKeys: compared = [] } = asked;
     await this.references.demandCustomer(caller, customerId);
     const credentialId = await this.references.credential(caller, customerId, asked.credentialId);
-    const keyAt = async (at: string, port: number = sshPort): Promise<HostKey> => {
-      const key = await this.hostKeys.prepare(caller.scope, customerId, { address: at, sshPort: port, credentialId });
+    for (const place of [asked, ...otherNodes]) await this.routes.require(place.via, customerId);
+    const keyAt = async (place: Partial<Place> & Pick<Place, 'address'>): Promise<HostKey> => {
+      const key = await this.hostKeys.prepare(caller.scope, customerId, { sshPort, via, ...place, credentialId });
       return compared.includes(key.fingerprint ?? '')
         ? this.hostKeys.requireTrust(caller.scope, key, credentialId)
         : key;
     };
-    const [first, ...others] = await Promise.all([
-      keyAt(address),
-      ...otherNodes.map((node) => keyAt(node.address, node.sshPort)),
-    ]);
-    const unconfirmed = [first, ...others].filter((key) => !isConfirmed(key));
-    if (unconfirmed.length > 0) throw refused(unconfirmed.map(notLoggedIn));
+    const [first, ...others] = await Promise.all([keyAt({ address }), ...otherNodes.map(keyAt)]);
+    await this.requireConfirmed([first, ...others]);
 
     const hosts: HostRef[] = [];
     await using connections = this.reach.connections(hosts);
-    const open: Open = ({ id, address: at, port, fingerprint }) => {
-      hosts.push({
-        id,
-        hostKeyId: id,
-        address: at,
-        sshPort: port,
-        via: null,
-        credentialId,
-        confirmedKey: fingerprint ?? '',
-      });
-      return new HostSession(id, at, connections, null, new AbortController().signal);
+    const open: Open = (key) => {
+      const { id, fingerprint } = key;
+      hosts.push({ ...placeOf(key), id, customerId, hostKeyId: id, credentialId, confirmedKey: fingerprint ?? '' });
+      return new HostSession(id, key.address, connections, null, new AbortController().signal);
     };
     const { cluster, named } = await readNamed(first, others, open);
+    const isTunnel = (await this.routes.onlyHostKey(via)) !== null;
+    const keysOf = ({ candidates }: ListedNode): Promise<HostKey[]> =>
+      Promise.all(isTunnel ? [] : candidates.map((at) => keyAt({ address: at })));
     const peers = await Promise.all(
       cluster.nodes
         .filter((node) => !named.some(({ nodeId }) => nodeId === node.nodeId))
-        .map(async (node) => ({ node, keys: await Promise.all(node.candidates.map((at) => keyAt(at))) })),
+        .map(async (node) => ({ node, keys: await keysOf(node) })),
     );
     const setbacks = await tryHosts(peers, named, cluster, open);
-    const located = cluster.nodes.map((node) => {
-      const keys = peers.find((peer) => peer.node === node)?.keys ?? [];
+    const find = (node: ListedNode): Located => {
       const own = named.find(({ nodeId }) => nodeId === node.nodeId);
-      const { hostKey, findings } = own ? { hostKey: own.key, findings: [] } : locate({ node, keys }, setbacks, first);
-      const { nodeId, name } = node;
-      return {
-        draft: { nodeId, name, address: hostKey.address, sshPort: hostKey.port, credentialId, hostKey },
-        findings,
-      };
+      if (own) return { hostKey: own.key, findings: [] };
+      const keys = peers.find((peer) => peer.node === node)?.keys ?? [];
+      return isTunnel && keys.length === 0 ? withoutTunnel(node, first) : locate({ node, keys }, setbacks, first);
+    };
+    const located = cluster.nodes.map((node) => {
+      const { hostKey, findings } = find(node);
+      return { draft: { ...placeOf(hostKey), nodeId: node.nodeId, name: node.name, credentialId, hostKey }, findings };
     });
     const { name, kind } = cluster;
     return { name, kind, nodes: located.map(({ draft }) => draft), findings: located.flatMap((one) => one.findings) };
   }
+
+  private async requireConfirmed(keys: readonly HostKey[]): Promise<void> {
+    const explain = async (key: HostKey): Promise<Finding> =>
+      (key.fingerprint === null ? await this.hostKeys.routeFailure(key) : null) ?? notLoggedIn(key);
+    const findings = await Promise.all(keys.filter((key) => !isConfirmed(key)).map(explain));
+    if (findings.length > 0) throw refused(findings);
+  }
 }
 
-const isConfirmed = ({ status, fingerprint }: HostKey): boolean => fingerprint !== null && status === 'confirmed';
+const placeOf = ({ address, port, via }: HostKey): Required<Place> => ({ address, sshPort: port, via });
 
 /** Asks the first host about its cluster, and each of the others which node it is. */
 const readNamed = async (
@@ -122,17 +128,6 @@ const readNamed = async (
     return { key, session, address: key.address, nodeId: own };
   });
   return { cluster: cluster.value, named };
-};
-
-/** What came of logging in with vouched keys: the host is a `clone` in another cluster, or `closed` to the service. */
-type Setbacks = ReadonlyMap<HostKey, 'clone' | 'closed'>;
-
-/** The keys that the first node vouches for, best first. */
-const vouchedKeys = ({ node, keys }: Peer, setbacks: Setbacks): HostKey[] => {
-  const rankOf = (key: HostKey): number => 2 * Number(isConfirmed(key)) + Number(!setbacks.has(key));
-  return keys
-    .filter((key) => standingOf(node, key.fingerprint) === 'vouched' && setbacks.get(key) !== 'clone')
-    .toSorted((a, b) => rankOf(b) - rankOf(a));
 };
 
 /**
@@ -165,29 +160,6 @@ const tryHosts = async (
   }
 };
 
-/** Leaves out the key of a host that no member vouches for, so that the user is not asked to confirm it. */
-const locate = (peer: Peer, setbacks: Setbacks, first: HostKey): { hostKey: HostKey; findings: Finding[] } => {
-  const { node, keys } = peer;
-  const member = labelOf(first);
-  const strangers = keys.flatMap((key) => {
-    if (setbacks.get(key) === 'clone') return [cloneAt(labelOf(key), node, member)];
-    return standingOf(node, key.fingerprint) === 'stranger' ? [strangerAt(labelOf(key), node, member)] : [];
-  });
-  const [vouched] = vouchedKeys(peer, setbacks);
-  if (vouched)
-    return { hostKey: vouched, findings: isConfirmed(vouched) ? strangers : [...strangers, toConfirm(node, vouched)] };
-  const [likeliest] = keys;
-  if (!likeliest) throw refused([noAddress(node, member)]);
-  if (keys.every(({ fingerprint }) => fingerprint === null))
-    return { hostKey: likeliest, findings: [notReached(node, likeliest)] };
-  return {
-    hostKey: { ...likeliest, fingerprint: null, status: 'unconfirmed' },
-    findings: [...strangers, notVouched(node, member, 'onboard')],
-  };
-};
-
-const labelOf = ({ address, port }: HostKey): string => (port === 22 ? address : `[${address}]:${port}`);
-
 const notLoggedIn = ({ address, port, fingerprint }: HostKey): Finding => {
   if (fingerprint === null) return error('ssh_unreachable', address, { port, reason: 'first-contact' });
   const message = `The SSH host key of ${address} is not confirmed. Compare ${fingerprint} on the host, then repeat this with it in the file of --host-keys.`;
@@ -196,14 +168,3 @@ const notLoggedIn = ({ address, port, fingerprint }: HostKey): Finding => {
 
 const notAMember = (host: HostKey, member: HostKey, { name }: ListedCluster): Finding =>
   error('not_a_member', { subject: host.address, called: labelOf(host) }, { cluster: name, member: labelOf(member) });
-
-const noAddress = ({ nodeId }: ListedNode, member: string): Finding =>
-  error('cluster_not_discovered', member, { reason: 'no-address', nodeId });
-
-const notReached = ({ nodeId }: ListedNode, { address }: HostKey): Finding =>
-  warning('node_not_reached', address, { nodeId });
-
-const toConfirm = ({ nodeId }: ListedNode, { address, fingerprint }: HostKey): Finding => {
-  const message = `Compare ${fingerprint ?? ''} on node ${nodeId} (${address}). Then give it to --host-keys or, once the cluster is registered, to "umpire keys confirm".`;
-  return warning('host_key_unconfirmed', address, { fingerprint: fingerprint ?? '', detail: message });
-};

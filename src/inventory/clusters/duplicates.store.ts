@@ -32,7 +32,10 @@ export class DuplicatesStore {
     return nodes.flatMap(await this.lookUp(session, scope, nodes));
   }
 
-  /** The hosts of this cluster that an onboarded one of any customer has too. The address counts as well, because clones share keys. */
+  /**
+   * The hosts of this cluster that an onboarded one of any customer has too. The address counts as well, because clones share keys. The
+   * route does not, because several can lead to one host.
+   */
   onboardedElsewhere(session: Session, clusterId: string): Promise<SharedHost[]> {
     const sql = `SELECT n.address, c.id AS "clusterId", c.name AS "clusterName", u.id AS "customerId", u.name AS "customerName"
       FROM ${NODE_KEYS}

@@ -68,5 +68,16 @@ const rowOf = (
 ): Node => {
   const same = nodes.find(({ id, machineId }) => id === node.id && machineId === node.machineId);
   const { wayIn = null, brought = null, leftovers = null } = same ?? {};
-  return { ...node, clusterId, customerId, position, wayIn, firewallTrace: null, brought, leftovers };
+  // Plans from before there were routes lack the field.
+  return {
+    ...node,
+    via: node.via ?? null,
+    clusterId,
+    customerId,
+    position,
+    wayIn,
+    firewallTrace: null,
+    brought,
+    leftovers,
+  };
 };

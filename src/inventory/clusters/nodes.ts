@@ -13,6 +13,8 @@ import type { HostKey } from '../hosts/host-key.entity.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import type { HostChange } from '../hosts/hosts.schema.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
+import { Routes } from '../hosts/routes.ts';
+import { isSamePlace, type Place } from '../hosts/rules/place.ts';
 import { ClusterReferences } from './cluster-references.ts';
 import type { Cluster, Node } from './cluster.entity.ts';
 import type { NewNode } from './clusters.schema.ts';
@@ -20,7 +22,7 @@ import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
 import { MAX_NODES } from './rules/discovery.ts';
 
 /** A node that is not on record yet. */
-export interface NodeDraft extends Pick<Node, 'address' | 'sshPort' | 'credentialId' | 'nodeId' | 'name'> {
+export interface NodeDraft extends Pick<Node, 'address' | 'sshPort' | 'via' | 'credentialId' | 'nodeId' | 'name'> {
   readonly hostKey: HostKey;
 }
 
@@ -39,6 +41,7 @@ export class Nodes {
     private readonly references: ClusterReferences,
     private readonly hosts: HostsStore,
     private readonly hostKeys: HostKeys,
+    private readonly routes: Routes,
     private readonly agents: RevokeAgentTokens,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -75,6 +78,7 @@ export class Nodes {
       node,
     );
     await this.references.credential(caller, cluster.customerId, node.credentialId);
+    await this.routes.require(change.via, cluster.customerId);
     const hostKey = await this.hostKeys.prepareChange(caller.scope, node.hostKeyId, { ...node, hostKeyFingerprint });
     return this.database.write(async (tx) => {
       await this.record(tx, caller.actor, 'changed', cluster, node);
@@ -93,9 +97,10 @@ export class Nodes {
   }
 
   async draft({ scope }: Caller, customerId: string, asked: NewNode & Pick<Node, 'credentialId'>): Promise<NodeDraft> {
-    const { address, sshPort, credentialId } = asked;
+    const { address, sshPort, via = null, credentialId } = asked;
+    await this.routes.require(via, customerId);
     const hostKey = await this.hostKeys.prepare(scope, customerId, asked);
-    return { address, sshPort, credentialId, nodeId: null, name: null, hostKey };
+    return { address, sshPort, via, credentialId, nodeId: null, name: null, hostKey };
   }
 
   async find(caller: Caller, { id, nodeId }: NodePath, ifMatch: string | undefined) {
@@ -116,8 +121,8 @@ export class Nodes {
     // A job may be frozen just because a node's address has changed.
     if (what !== 'changed') demandNoJob(cluster);
     demandWritten(await this.clusters.touch(tx, cluster, this.clock.now()));
-    const { id: nodeId, clusterId, address, sshPort, credentialId } = node;
-    const data = { clusterId, nodeId, address, sshPort, credentialId };
+    const { id: nodeId, clusterId, address, sshPort, via, credentialId } = node;
+    const data = { clusterId, nodeId, address, sshPort, ...(via && { via }), credentialId };
     await this.audit.record(tx, actor, cluster.customerId, { kind: `node.${what}`, data });
   }
 }
@@ -127,9 +132,9 @@ export const demandNoJob = ({ jobId }: Cluster): void => {
   throw conflict('cluster_busy', { jobId });
 };
 
-const demandFreeAddress = (others: readonly Node[], { address, sshPort }: NewNode): void => {
-  if (others.some((other) => other.address === address && other.sshPort === sshPort))
-    throw conflict('address_taken', { address, sshPort });
+const demandFreeAddress = (others: readonly Node[], place: Place): void => {
+  if (others.some((other) => isSamePlace(other, place)))
+    throw conflict('address_taken', { address: place.address, sshPort: place.sshPort });
 };
 
 export const nodeRow = (
@@ -142,7 +147,6 @@ export const nodeRow = (
   customerId,
   position,
   ...draft,
-  via: hostKey.via,
   hostKeyId: hostKey.id,
   machineId: null,
   brought: null,

@@ -54,3 +54,5 @@ export class HostKey {
   @Column(instant({ name: 'created_at' }))
   createdAt!: Instant;
 }
+
+export type HostPlace = Pick<HostKey, 'customerId' | 'address' | 'port' | 'via'>;

@@ -22,6 +22,7 @@ import {
   scanSchema,
 } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
+import { Routes } from './routes.ts';
 
 @Controller('v1/host-keys')
 export class HostKeysController {
@@ -29,6 +30,7 @@ export class HostKeysController {
     private readonly database: Database,
     private readonly hosts: HostsStore,
     private readonly hostKeys: HostKeys,
+    private readonly routes: Routes,
   ) {}
 
   @Get()
@@ -62,9 +64,13 @@ export class HostKeysController {
   )
   @Requires('operate')
   @Answers(200, 'The key that the host presents. The service did not log in, and stored nothing.', scanSchema)
-  async scan(@Body({ schema: newScan }) { address, sshPort: port }: z.output<typeof newScan>) {
-    const key = await this.hostKeys.offeredBy({ address, port });
-    return { fingerprint: key?.fingerprint ?? null, publicKey: key?.base64 ? `${key.keyType} ${key.base64}` : null };
+  async scan(@TheCaller() { scope }: Caller, @Body({ schema: newScan }) body: z.output<typeof newScan>) {
+    const { address, sshPort: port, via = null } = body;
+    const customerId = via === null ? null : await this.routes.ownerOf(scope, via);
+    const offered = await this.hostKeys.offeredBy({ customerId, address, port, via });
+    if (!offered.ok) return { fingerprint: null, publicKey: null, finding: offered.findings[0] ?? null };
+    const { fingerprint, keyType, base64 } = offered.value;
+    return { fingerprint, publicKey: base64 ? `${keyType} ${base64}` : null, finding: null };
   }
 
   @Post(':id/confirm')

@@ -3,7 +3,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { demandWritten } from '../../kernel/expected-version.ts';
-import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
+import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import type { HostAddress, HostKeyFingerprint } from '../../kernel/names.ts';
 import { conflict, forbidden, notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
@@ -12,8 +12,10 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { SSH, type Ssh } from '../../platform/ssh/ssh.ts';
-import type { HostKey } from './host-key.entity.ts';
+import type { HostKey, HostPlace } from './host-key.entity.ts';
+import { hostFailure } from './host-session.ts';
 import { HostsStore } from './hosts.store.ts';
+import { Routes } from './routes.ts';
 import type { OfferedHostKey } from '../../platform/ssh/host-key.ts';
 
 interface HostToRegister {
@@ -34,6 +36,7 @@ export class HostKeys {
     private readonly database: Database,
     private readonly hosts: HostsStore,
     private readonly audit: AuditStore,
+    private readonly routes: Routes,
     @Inject(SSH) private readonly ssh: Ssh,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -88,12 +91,15 @@ export class HostKeys {
     return credential === null || credential.customerId === null;
   }
 
-  /** Fills in the key that the host presents. It counts as confirmed if it is the one last confirmed for this customer and address. */
+  /** Fills in the key that the host presents. It counts as confirmed if its tunnel has proven it, or if it was last confirmed for this place. */
   async withPresentedKey(hostKey: HostKey, credentialId: string | null): Promise<HostKey> {
     const fingerprint = await this.read(hostKey);
     if (fingerprint === null) return hostKey;
     const seen = { ...hostKey, fingerprint, seenAt: this.clock.now() };
     const needsProvider = await this.needsProvider(credentialId);
+    // A customer can invite any host, so that is no more than the customer's word.
+    if (!needsProvider && fingerprint === (await this.routes.onlyHostKey(hostKey.via)))
+      return { ...seen, status: 'confirmed', confirmedAt: seen.seenAt, byCustomer: true };
     const confirmations = await this.hosts.confirmations(this.database.read, hostKey);
     const last = confirmations.find(({ byCustomer }) => !(byCustomer && needsProvider));
     return last?.fingerprint === fingerprint
@@ -102,19 +108,19 @@ export class HostKeys {
   }
 
   /**
-   * Prepares the key of a host whose address or credential changes. A confirmed key moves with its host, so another machine at the new
+   * Prepares the key of a host whose place or credential changes. A confirmed key moves with its host, so another machine at the new
    * address gets no login. A customer's confirmation ends when the host gets a credential of the provider.
    * @returns the row for `update`; null if nothing changes
    */
   async prepareChange(scope: Scope, id: string, host: HostToRegister): Promise<HostKey | null> {
     const known = await this.hosts.findHostKey(this.database.read, EVERYTHING, id);
     if (!known) throw notFound('host key');
-    const { address, sshPort: port, credentialId, hostKeyFingerprint: given } = host;
+    const { address, sshPort: port, via = null, credentialId, hostKeyFingerprint: given } = host;
     const staysValid = given === undefined && !(known.byCustomer && (await this.needsProvider(credentialId)));
-    if (staysValid && address === known.address && port === known.port) return null;
+    if (staysValid && address === known.address && port === known.port && via === known.via) return null;
     const isKept = staysValid && known.status === 'confirmed';
     const hostKey = isKept ? known : await this.prepare(scope, known.customerId, host);
-    return { ...hostKey, id, address, port, version: known.version + 1 };
+    return { ...hostKey, id, address, port, via, version: known.version + 1 };
   }
 
   async update(tx: Transaction, actor: Actor, hostKey: HostKey): Promise<void> {
@@ -128,16 +134,23 @@ export class HostKeys {
   }
 
   /** The fingerprint that the host presents, or null when it cannot be reached in time. */
-  async read(host: Pick<HostKey, 'address' | 'port'>): Promise<HostKeyFingerprint | null> {
-    return (await this.offeredBy(host))?.fingerprint ?? null;
+  async read(host: HostPlace): Promise<HostKeyFingerprint | null> {
+    const offered = await this.offeredBy(host);
+    return offered.ok ? offered.value.fingerprint : null;
   }
 
-  async offeredBy({ address, port }: Pick<HostKey, 'address' | 'port'>): Promise<OfferedHostKey | null> {
+  async offeredBy(host: HostPlace): Promise<Result<OfferedHostKey>> {
     try {
-      return await this.ssh.readHostKey(address as HostAddress, port, { deadlineMs: READ_MS });
-    } catch {
-      return null;
+      const options = { deadlineMs: READ_MS, route: await this.routes.to(host, host.customerId) };
+      return succeed(await this.ssh.readHostKey(host.address as HostAddress, host.port, options));
+    } catch (thrown) {
+      return fail(hostFailure(thrown));
     }
+  }
+
+  /** Why the route of a host whose key could not be read does not lead there; null for a direct connection. */
+  async routeFailure(host: HostPlace): Promise<Finding | null> {
+    return host.via === null ? null : ((await this.offeredBy(host)).findings[0] ?? null);
   }
 
   /**
@@ -173,10 +186,17 @@ export class HostKeys {
   }
 
   async record(tx: Transaction, actor: Actor, hostKey: HostKey): Promise<void> {
-    const { id: hostKeyId, customerId, address, port, status, byCustomer } = hostKey;
+    const { id: hostKeyId, customerId, address, port, via, status, byCustomer } = hostKey;
     await this.audit.record(tx, actor, customerId, {
       kind: status === 'confirmed' ? 'host-key.confirmed' : 'host-key.seen',
-      data: { hostKeyId, address, port, fingerprint: hostKey.fingerprint ?? '', ...(byCustomer && { byCustomer }) },
+      data: {
+        hostKeyId,
+        address,
+        port,
+        fingerprint: hostKey.fingerprint ?? '',
+        ...(via && { via }),
+        ...(byCustomer && { byCustomer }),
+      },
     });
   }
 }

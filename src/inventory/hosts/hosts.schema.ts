@@ -26,9 +26,14 @@ export const fingerprintField = named(hostKeyFingerprint, 'In OpenSSH’s format
 
 const sshPort = z.int().min(1).max(65_535);
 
+export const viaField = uuid
+  .nullable()
+  .describe('The id of the jump host or tunnel through which the service reaches it; null for a direct connection.');
+
 /** How the service logs in to a new node or arbiter. */
 export const sshAccess = {
   sshPort: sshPort.default(22),
+  via: viaField.optional(),
   credentialId: uuid,
   hostKeyFingerprint: fingerprintField
     .optional()
@@ -39,6 +44,7 @@ export const hostChange = z
   .strictObject({
     address: addressField('Where the service reaches the host.'),
     sshPort,
+    via: viaField,
     credentialId: uuid,
     hostKeyFingerprint: fingerprintField.describe(
       'Confirms this key. Without it, the host must present the same key as before.',
@@ -129,12 +135,17 @@ export const confirmation = z
   .meta({ id: 'HostKeyConfirmation' });
 
 export const newScan = z
-  .strictObject({ address: addressField('Where the service reaches the host.'), sshPort: sshAccess.sshPort })
+  .strictObject({
+    address: addressField('Where the service reaches the host.'),
+    sshPort: sshAccess.sshPort,
+    via: sshAccess.via,
+  })
   .meta({ id: 'NewScan' });
 
 export const scanSchema = resource('Scan', {
   fingerprint: z.string().nullable().describe('null if no SSH server answers.'),
   publicKey: z.string().nullable().describe('The type and the key, as in `known_hosts`.'),
+  finding: findingSchema.nullable().describe('Why no key could be read.'),
 });
 
 export const hostKeySchema = resource('HostKey', {
@@ -142,6 +153,7 @@ export const hostKeySchema = resource('HostKey', {
   customerId: uuid.nullable(),
   address: z.string(),
   port: z.int(),
+  via: viaField,
   status,
   fingerprint: z.string().nullable().describe('null until the host was first reached.'),
   changedTo: z

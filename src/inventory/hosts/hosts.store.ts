@@ -9,12 +9,11 @@ import { findPage, type Page, type PageRequest } from '../../platform/database/p
 import { plainRows } from '../../platform/database/plain-rows.ts';
 import { covers, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { pageInScope } from '../../platform/database/filters.ts';
-import { HostKey } from './host-key.entity.ts';
+import { HostKey, type HostPlace } from './host-key.entity.ts';
 import { InstallationRow } from './installation.entity.ts';
 import { SshCredential } from './ssh-credential.entity.ts';
 import { rowWhere } from '../../platform/database/entity-rows.ts';
 
-type HostPlace = Pick<HostKey, 'customerId' | 'address' | 'port'>;
 type Confirmation = Pick<HostKey, 'fingerprint' | 'byCustomer'>;
 
 /** SSH credentials and host keys, each within a scope, and the id by which hosts know this installation. */
@@ -65,8 +64,8 @@ export class HostsStore {
     await tx.manager.delete(SshCredential, { id });
   }
 
-  /** The keys that were confirmed for a customer's address, newest first. They come from the audit log, which also remembers deleted hosts. */
-  async confirmations(session: Session, { customerId, address, port }: HostPlace): Promise<Confirmation[]> {
+  /** The keys that were confirmed for a customer's address on this route, newest first. They come from the audit log, which also remembers deleted hosts. */
+  async confirmations(session: Session, { customerId, address, port, via }: HostPlace): Promise<Confirmation[]> {
     const events = await entityRows(
       session,
       AuditEventRow,
@@ -74,7 +73,7 @@ export class HostsStore {
       [`%"${address}"%`, ...(customerId === null ? [] : [customerId])],
     );
     return events
-      .filter(({ data }) => data['address'] === address && data['port'] === port)
+      .filter(({ data }) => data['address'] === address && data['port'] === port && (data['via'] ?? null) === via)
       .map(({ data }) => ({ fingerprint: String(data['fingerprint']), byCustomer: data['byCustomer'] === true }));
   }
 
@@ -117,11 +116,12 @@ export class HostsStore {
 
   /** @returns false when the row no longer has the version that the change was made on */
   async updateHostKey(tx: Transaction, hostKey: HostKey, expectedVersion: number): Promise<boolean> {
-    const { id, address, port, status, fingerprint, changedTo, seenAt, confirmedAt, byCustomer, version } = hostKey;
+    const { id, address, port, via, status, fingerprint, changedTo, seenAt, confirmedAt, byCustomer, version } =
+      hostKey;
     const result = await tx.manager.update(
       HostKey,
       { id, version: expectedVersion },
-      { address, port, status, fingerprint, changedTo, seenAt, confirmedAt, byCustomer, version },
+      { address, port, via, status, fingerprint, changedTo, seenAt, confirmedAt, byCustomer, version },
     );
     return result.affected === 1;
   }

@@ -15,13 +15,14 @@ import type { HostKey } from './host-key.entity.ts';
 import { HostRefusal } from './host-session.ts';
 import { HostsStore } from './hosts.store.ts';
 import { Routes, type RoutedHost } from './routes.ts';
+import { isSamePlace } from './rules/place.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
 
 /** How to reach a registered host. Both nodes and arbiters have this shape. */
 export interface HostRef extends RoutedHost {
   readonly id: string;
-  /** Only arbiters have none. */
-  readonly customerId?: string;
+  /** Only the provider's hosts have none. */
+  readonly customerId?: string | null;
   readonly sshPort: number;
   readonly credentialId: string;
   readonly hostKeyId: string;
@@ -77,7 +78,7 @@ export class ReachHosts {
 
   /** Lets the list of host keys show that a host presents another key, or its own again. If this fails, the next login repeats it. */
   private async storeChange(host: HostRef, recorded: HostKey, changedTo: string | null): Promise<void> {
-    if (recorded.address !== host.address || recorded.changedTo === changedTo) return;
+    if (!isSamePlace({ ...recorded, sshPort: recorded.port }, host) || recorded.changedTo === changedTo) return;
     await this.database.write((tx) => this.hosts.storeChangedTo(tx, recorded, changedTo)).catch(() => undefined);
   }
 

@@ -65,6 +65,11 @@ export const RECORDS = {
       "Name the node's SSH address yourself: give `umpire onboard` the addresses of all nodes, or use `--address` with `umpire reconcile`. See which hosts count as nodes.",
     see: ['records.md#which-hosts-count-as-nodes'],
   },
+  node_not_called_in: {
+    message: (subject: string, _params: { nodeId: number }) =>
+      `Umpire knows no tunnel of ${subject}. A tunnel leads to one node, so each needs its own.`,
+    remedy: 'Run a line of an invitation on that node too. If it has a tunnel already, name that tunnel as its route.',
+  },
   not_a_member: {
     message: (subject: string, { cluster, member }: { cluster: string; member: string }) =>
       `${subject} is not a node of the cluster "${cluster}" that runs on ${member}. It may belong to another customer. Correct the address.`,
@@ -100,7 +105,7 @@ export const RECORDS = {
     },
   ),
   ...sharing(
-    { remedy: 'A cluster has 1 to 32 nodes on record, each with its own address and port.' },
+    { remedy: 'A cluster has 1 to 32 nodes on record, and no two with the same address, port and route.' },
     {
       address_taken: {
         refusal: ({ address, sshPort }: { address: string; sshPort: number }) =>

@@ -10,11 +10,11 @@ export interface KeyUser extends HostRef {
 }
 
 const HOSTS = `WITH hosts AS (
-  SELECT id, cluster_id AS group_id, address, ssh_port, credential_id, host_key_id FROM nodes
-  UNION ALL SELECT id, id, address, ssh_port, credential_id, host_key_id FROM arbiters)`;
+  SELECT id, cluster_id AS group_id, customer_id, address, ssh_port, via, credential_id, host_key_id FROM nodes
+  UNION ALL SELECT id, id, NULL, address, ssh_port, via, credential_id, host_key_id FROM arbiters)`;
 
-const USERS = `${HOSTS} SELECT id, group_id AS "groupId", address, CAST(ssh_port AS integer) AS "sshPort",
-  credential_id AS "credentialId", host_key_id AS "hostKeyId" FROM hosts WHERE credential_id = ? ORDER BY id`;
+const USERS = `${HOSTS} SELECT id, group_id AS "groupId", customer_id AS "customerId", address, via,
+  CAST(ssh_port AS integer) AS "sshPort", credential_id AS "credentialId", host_key_id AS "hostKeyId" FROM hosts WHERE credential_id = ? ORDER BY id`;
 
 /** Machines are compared by host key, because one may be registered twice. */
 const NEEDING = `${HOSTS}, machines AS (SELECT h.*, k.fingerprint FROM hosts h JOIN host_keys k ON k.id = h.host_key_id)

@@ -1,4 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import type { HostAddress } from '../../../src/kernel/names.ts';
+import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { PruneHistory } from '../../../src/votes/prune-history.ts';
 import { startApp } from '../app.ts';
 import { FakeSsh } from '../fake-ssh.ts';
@@ -23,6 +25,6 @@ it('neither the start nor the rest of a sweep waits for a host that presents no 
   await next.nobody.get('/readyz').expect(200);
   await vi.waitUntil(() => pruned.mock.calls.length > 0);
   expect(looks).toHaveBeenCalledOnce();
-  silent.reject(new Error('it never came'));
+  silent.reject(new SshFailure('ssh_connect_timeout', 'silent.example' as HostAddress));
   await next.close();
 });

@@ -1,3 +1,5 @@
+import { isSamePlace } from '../../hosts/rules/place.ts';
+
 /** A node as it was found in its cluster, and how it was reached. */
 export interface FoundNode {
   /** That of its record, which may not exist yet. */
@@ -5,6 +7,7 @@ export interface FoundNode {
   readonly address: string;
   readonly sshPort: number;
   readonly via: string | null;
+  readonly customerId?: string | null;
   readonly credentialId: string;
   readonly hostKeyId: string;
   /** Its SSH host key, if `hostKeyId` is still to be created. */
@@ -39,10 +42,11 @@ export const recordChanges = (recorded: FoundCluster, found: FoundCluster): stri
 
 const nodeChange = (
   recorded: FoundNode | undefined,
-  { address, hostKeyId, nodeId, name, machineId }: FoundNode,
+  { address, sshPort, via, hostKeyId, nodeId, name, machineId }: FoundNode,
 ): string | null => {
   if (!recorded) return `${address} has joined`;
   if (recorded.address !== address) return `${recorded.address} is now reached at ${address}`;
+  if (!isSamePlace(recorded, { address, sshPort, via })) return `${address} is now reached by another port or route`;
   if (recorded.hostKeyId !== hostKeyId) return `${address} has a new SSH host key`;
   if (recorded.nodeId !== nodeId || recorded.name !== name)
     return `${address} is node ${nodeId ?? '?'} (${name ?? 'no name'})`;

@@ -32,3 +32,6 @@ const reasonFor = ({ isMember, hostKeys }: ListedNode): Unvouched['reason'] => {
 
 export const notVouched = (node: ListedNode, member: string, request: Unvouched['request']): Finding =>
   error('node_not_vouched', labelOf(node), { nodeId: node.nodeId, reason: reasonFor(node), member, request });
+
+export const notCalledIn = (node: ListedNode): Finding =>
+  error('node_not_called_in', labelOf(node), { nodeId: node.nodeId });

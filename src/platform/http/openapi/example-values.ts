@@ -145,6 +145,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
     null,
     'finding',
     'standbyFor',
+    'via',
     'leftovers',
     'rotation',
     'disabledBy',
