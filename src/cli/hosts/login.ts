@@ -5,8 +5,10 @@ export interface Login {
   readonly user?: string;
   readonly address: string;
   readonly sshPort: number;
+  /** The id of the route by which the service reaches it. */
+  readonly via?: string | null;
   /** The jump host that the user's own `ssh` goes through. */
-  readonly via?: JumpLogin;
+  readonly jump?: JumpLogin;
 }
 
 export interface JumpLogin {

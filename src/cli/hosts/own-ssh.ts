@@ -47,13 +47,13 @@ const optionsFor = (knownHosts: string, mayAsk: boolean): string[] => [
 ];
 
 /** Unlike `ProxyJump`, this passes the user's key and our options on to the jump host. */
-const proxyCommand = (via: JumpLogin, knownHosts: string, identity: string | undefined, mayAsk: boolean): string => {
+const proxyCommand = (jump: JumpLogin, knownHosts: string, identity: string | undefined, mayAsk: boolean): string => {
   const pin = [`UserKnownHostsFile="${knownHosts}"`, 'HostKeyAlias=jump', 'StrictHostKeyChecking=yes'];
-  const options = [...(via.publicKey ? pin : []), `BatchMode=${mayAsk ? 'no' : 'yes'}`, 'ConnectTimeout=10'];
+  const options = [...(jump.publicKey ? pin : []), `BatchMode=${mayAsk ? 'no' : 'yes'}`, 'ConnectTimeout=10'];
   const words = [
     ...options.flatMap((option) => ['-o', option]),
     ...(identity ? ['-i', identity] : []),
-    ...['-p', String(via.sshPort), '-l', via.user, '--', via.address],
+    ...['-p', String(jump.sshPort), '-l', jump.user, '--', jump.address],
   ].map((word) => `'${word.replaceAll("'", String.raw`'\''`).replaceAll('%', '%%')}'`);
   return `ProxyCommand=ssh -W '[%h]:%p' ${words.join(' ')}`;
 };
@@ -69,10 +69,10 @@ const run = async (
   if (ssh === false) return null;
   const directory = await mkdtemp(join(tmpdir(), 'umpire-'));
   try {
-    const [knownHosts, { via }] = [join(directory, 'known_hosts'), host];
-    await writeFile(knownHosts, `pinned ${host.publicKey}\n${via?.publicKey ? `jump ${via.publicKey}\n` : ''}`);
-    const jump = via ? [proxyCommand(via, knownHosts, identity, mayAsk)] : [];
-    const options = [...optionsFor(knownHosts, mayAsk), ...jump].flatMap((option) => ['-o', option]);
+    const [knownHosts, { jump }] = [join(directory, 'known_hosts'), host];
+    await writeFile(knownHosts, `pinned ${host.publicKey}\n${jump?.publicKey ? `jump ${jump.publicKey}\n` : ''}`);
+    const proxy = jump ? [proxyCommand(jump, knownHosts, identity, mayAsk)] : [];
+    const options = [...optionsFor(knownHosts, mayAsk), ...proxy].flatMap((option) => ['-o', option]);
     const login = [
       ...(identity ? ['-i', identity] : []),
       '-p',

@@ -35,10 +35,14 @@ export class Trust {
   }
 
   /** A host with its key, as the service sees it; null if it does not answer. @throws Stop if the user knows another key */
-  async scan({ user = 'root', address, sshPort, via }: Login): Promise<PinnedHost | null> {
-    const { fingerprint, publicKey } = await this.session.umpire.hostKeys.scan({ address, sshPort });
+  async scan({ user = 'root', address, sshPort, via, jump }: Login): Promise<PinnedHost | null> {
+    const { fingerprint, publicKey } = await this.session.umpire.hostKeys.scan({
+      address,
+      sshPort,
+      via: via ?? undefined,
+    });
     if (fingerprint === null) return null;
-    const host = { user, address, sshPort, via, fingerprint, publicKey: publicKey ?? '' };
+    const host = { user, address, sshPort, via, jump, fingerprint, publicKey: publicKey ?? '' };
     const known = this.has(host) || publicKey === null ? 'unknown' : await inKnownHosts(host);
     if (known === 'same') this.trusted.add(fingerprint);
     if (known !== 'differs') return host;
