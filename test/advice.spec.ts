@@ -47,6 +47,7 @@ const IN_SUITES = Object.entries({
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
   'stranded.spec.ts': 'previous_qnetd_away',
+  'vote-address.spec.ts': 'vote_address_taken rebuild_needed vote_address_unclear',
   'strangers.spec.ts': 'not_one_cluster membership_not_tested stranger_at_address node_not_vouched not_a_member',
 });
 

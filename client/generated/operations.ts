@@ -91,7 +91,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the test results of an arbiter. Every night each qnetd has to decide the split of a stand-in cluster. Needs the scope `read`. */
     tests: (id: Ref, options?: CallOptions) =>
       connection.json<T.ArbiterTests>('GET', '/v1/arbiters/{id}/tests', { ...options, refs: [id] }),
-    /** Change an arbiter. After a change of address, a `move` campaign tells the clusters. Needs the scope `admin`. */
+    /** Change an arbiter. After a change of the address that nodes dial, a `move` campaign tells the clusters. Needs the scope `admin`. */
     update: (id: Ref, body: T.ArbiterChange = {}, options?: CallOptions) =>
       connection.json<T.ChangedArbiter>('PATCH', '/v1/arbiters/{id}', { ...options, refs: [id], body }),
   },

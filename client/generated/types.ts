@@ -666,9 +666,13 @@ export type HostKeyConfirmation = {
 export type NewArbiter = {
     name: string;
     /**
-     * The address for SSH from the service and for qnetd connections from the nodes.
+     * Where the service reaches the host by SSH.
      */
     address: string;
+    /**
+     * The address that nodes dial for their vote; null if that is `address`.
+     */
+    voteAddress?: string | null;
     sshPort?: number;
     /**
      * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
@@ -693,6 +697,10 @@ export type Arbiter = {
     id: string;
     name: string;
     address: string;
+    /**
+     * The address that nodes dial for their vote; null if that is `address`.
+     */
+    voteAddress: string | null;
     sshPort: number;
     /**
      * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
@@ -768,6 +776,10 @@ export type ArbiterChange = {
      * Confirms this key. Without it, the host must present the same key as before.
      */
     hostKeyFingerprint?: string;
+    /**
+     * The address that nodes dial for their vote; null if that is `address`.
+     */
+    voteAddress?: string | null;
     name?: string;
 };
 
@@ -775,6 +787,10 @@ export type ChangedArbiter = {
     id: string;
     name: string;
     address: string;
+    /**
+     * The address that nodes dial for their vote; null if that is `address`.
+     */
+    voteAddress: string | null;
     sshPort: number;
     /**
      * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
@@ -2973,6 +2989,10 @@ export type Rebuild = {
      */
     hostKeyFingerprint?: string;
     /**
+     * The address that nodes dial for their vote; null if that is `address`.
+     */
+    voteAddress?: string | null;
+    /**
      * Confirms that the old host is switched off and stays off. Needed if the new host takes its address.
      */
     oldHostIsOff?: boolean;
@@ -3012,6 +3032,10 @@ export type Promotion = {
      * Also if the standby has failed its last test.
      */
     ignoreFailedTests?: boolean;
+    /**
+     * Whether the arbiter's `voteAddress` leads to the standby now. Needed only if neither host answers on SSH at that address.
+     */
+    takesVoteAddress?: boolean;
 };
 
 export type ArbiterTests = {

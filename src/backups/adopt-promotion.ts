@@ -13,6 +13,7 @@ import { adopted } from './rules/differences.ts';
 import { namedQnetds, qnetdAt } from './rules/named-qnetds.ts';
 import { wasPromoted, type HostEvidence } from './rules/promotion.ts';
 import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
+import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 /** A host on record, and what was read there. */
 export interface SurveyedHost {
@@ -51,9 +52,12 @@ export class AdoptPromotion {
   ): Promise<FoundPromotion | null> {
     const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.host.id);
     const evidenceOf = (surveyed: SurveyedHost) => this.evidenceOf(surveyed, instances, clusters);
-    if (arbiter.read.findings[0]?.code === 'host_key_mismatch') {
+    if (hasSeparateVoteAddress(arbiter.host)) {
+      const hasTaken = (await this.replace.hasVoteAddress(arbiter.host, standby.host)) === true;
+      if (hasTaken && (await evidenceOf(standby)).serves) return { ...standby, takesAddress: true };
+    } else if (arbiter.read.findings[0]?.code === 'host_key_mismatch') {
       // This login succeeds only if the address leads to the standby's key.
-      const host = { ...standby.host, address: arbiter.host.address };
+      const host = { ...standby.host, address: arbiter.host.address, voteAddress: null };
       const read = await this.survey.arbiter(host, stop);
       if ((await evidenceOf({ host, read })).serves) return { host: standby.host, read, takesAddress: true };
     }
@@ -64,16 +68,17 @@ export class AdoptPromotion {
   async store(arbiter: Arbiter, { host: standby, read, takesAddress }: FoundPromotion): Promise<Promoted> {
     const host = await this.replace.recordPromotion(arbiter, standby, takesAddress);
     const what = takesAddress
-      ? `Its standby "${standby.name}" was promoted, and has taken the address ${arbiter.address}.`
+      ? `Its standby "${standby.name}" was promoted, and has taken the address ${voteAddressOf(arbiter)}.`
       : `Its standby at ${standby.address} was promoted. The old host at ${arbiter.address} is its standby now.`;
     return { arbiter: { host, read }, finding: adopted(arbiter.name, what) };
   }
 
   private async evidenceOf(
-    { host: { address }, read }: SurveyedHost,
+    { host, read }: SurveyedHost,
     instances: readonly QnetdInstance[],
     clusters: readonly SeenCluster[],
   ): Promise<HostEvidence> {
+    const address = voteAddressOf(host);
     const servers = (read.ok ? read.value.instances : [])
       .flatMap(({ certificates }) => certificates.filter(({ nickname }) => nickname === Nickname.qnetdCert))
       .map(({ description }) => description)

@@ -16,6 +16,7 @@ import type { SurveyedHost } from './adopt-promotion.ts';
 import { RestoresStore } from './restores.store.ts';
 import { adopted, differs, unknownHost } from './rules/differences.ts';
 import type { SeenArbiter, SeenCluster } from './survey-hosts.ts';
+import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 /** Follows a rebuild that is newer than the backup. Only a person can confirm the key of its host, so this takes two comparisons. */
 @Injectable()
@@ -54,7 +55,8 @@ export class AdoptRebuild {
    * new key after a restore, and qnetd has another certificate too.
    */
   async recordTakeOver(tx: Transaction, arbiter: Arbiter, seen: SeenArbiter): Promise<Finding[]> {
-    const { id, name, address, hostKeyId } = arbiter;
+    const { id, name, hostKeyId } = arbiter;
+    const address = voteAddressOf(arbiter);
     const confirmedAt = (await this.hosts.findHostKey(tx, EVERYTHING, hostKeyId))?.confirmedAt;
     for (const instance of await this.arbiters.instancesOf(tx, EVERYTHING, id)) {
       const replaced = await this.replacedCertificate(tx, instance, seen);
@@ -79,13 +81,18 @@ export class AdoptRebuild {
 
   /** An address that is on no record, at which a cluster uses the port and the CA of one of the arbiter's instances. */
   private async unknownAddress(
-    { id, address }: Arbiter,
+    arbiter: Arbiter,
     standby: Arbiter | undefined,
     clusters: readonly SeenCluster[],
   ): Promise<string | null> {
     const session = this.database.read;
+    const { id } = arbiter;
     for (const instance of await this.arbiters.instancesOf(session, EVERYTHING, id)) {
-      const known = [address, standby?.address, ...instance.formerHosts.map((former) => former.address)];
+      const known = [
+        voteAddressOf(arbiter),
+        standby && voteAddressOf(standby),
+        ...instance.formerHosts.map((former) => former.address),
+      ];
       const nodes = clusters.filter(({ cluster }) => cluster.arbiterId === id).flatMap((seen) => seen.nodes);
       for (const { view, certificate } of nodes) {
         const net = view.quorum.device?.net;

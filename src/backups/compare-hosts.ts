@@ -31,6 +31,7 @@ import { RestoresStore } from './restores.store.ts';
 import { adopted, listed, NOT_ON_HOSTS, notCompared } from './rules/differences.ts';
 import { qnetdAt } from './rules/named-qnetds.ts';
 import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
+import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 const CLUSTERS_AT_ONCE = 24;
 
@@ -166,7 +167,7 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
 
   /** Each instance by its address and port, also by those of the hosts that it has left. */
   private async preparedByPlace(): Promise<ReadonlyMap<string, PlacedInstance>> {
-    const addresses = new Map((await this.arbiters.all(this.database.read)).map(({ id, address }) => [id, address]));
+    const addresses = new Map((await this.arbiters.all(this.database.read)).map((one) => [one.id, voteAddressOf(one)]));
     const prepared = await this.arbiters.preparedInstances(this.database.read);
     const placed = prepared.map((instance) => ({ ...instance, address: addresses.get(instance.arbiterId) ?? '' }));
     const former = placed.flatMap((one) =>

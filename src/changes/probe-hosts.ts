@@ -16,6 +16,7 @@ import type { CertificateAuthority } from '../certificates/certificate.entity.ts
 import { databaseUnreadable, seenCertificates } from '../certificates/seen-certificates.ts';
 import type { CaStanding } from '../certificates/rules/rollover-authority.ts';
 import type { Finding } from '../kernel/finding.ts';
+import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 type OpenHost = PlanRequest<unknown>['openHost'];
 
@@ -33,14 +34,16 @@ export const probeNodes = (nodes: readonly Node[], openHost: OpenHost, clock: Cl
 
 /** Gathers facts about an arbiter and one of its qnetd instances. */
 export const probeArbiter = async (
-  { id, name, address }: Arbiter,
+  arbiter: Arbiter,
   instance: QnetdInstance,
   openHost: OpenHost,
   clock: Clock,
 ): Promise<ArbiterFound> => {
+  const { id, name } = arbiter;
   const place = placeOf(instance);
   const read = (sections: Sections, at: Instant) => arbiterFacts(sections, at, name);
-  const found = await gatherFacts(openHost(id, address), SCRIPTS.gatherArbiter, clock, read, [place.key]);
+  const found = await gatherFacts(openHost(id, arbiter.address), SCRIPTS.gatherArbiter, clock, read, [place.key]);
+  const address = voteAddressOf(arbiter);
   return { id, name, address, port: instance.port, prepared: instance.state === 'prepared', place, found };
 };
 

@@ -21,10 +21,11 @@ import { addStatus } from './commands/status.ts';
 import { addVote } from './commands/vote.ts';
 import { addWait } from './commands/wait.ts';
 import { addLocal } from './local.ts';
+import { addVoteAddress } from './commands/vote-address.ts';
 
 const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
   'See what is going on:': [addStatus, addVote, addCheck, addWait, addCertificates],
-  'Add clusters:': [addOnboard, addFleet, addRecords],
+  'Add clusters:': [addOnboard, addFleet, addRecords, addVoteAddress],
   'Change clusters:': [addChanges, addCampaign, addJobs, addApprovals, addFreeze],
   'On call:': [addAlerts, addNotify],
   'Evidence:': [addReport, addAudit],

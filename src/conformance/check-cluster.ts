@@ -15,6 +15,7 @@ import { SCRIPTS } from '../corosync/scripts.ts';
 import { gatherFacts } from '../changes/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
+import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 export type SessionTo = (host: { readonly id: string; readonly address: string }) => HostSession;
 
@@ -61,7 +62,7 @@ export class CheckCluster {
   }
 
   private async node(
-    { cluster, arbiter: { address: host }, instance }: ServedCluster,
+    { cluster, arbiter: entry, instance }: ServedCluster,
     { address }: Node,
     arbiter: NodeSeen['arbiter'],
     session: HostSession,
@@ -76,7 +77,7 @@ export class CheckCluster {
         probe: found.facts,
         now: this.clock.now(),
         database: await this.installed.read(session, database),
-        instance: { host, port: instance.port },
+        instance: { host: voteAddressOf(entry), port: instance.port },
         rotation: clusterJob('rotate', cluster.id),
         repair: clusterJob('reconcile', cluster.id),
       },

@@ -1,13 +1,14 @@
 import { z } from 'zod';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { Need } from '../inventory/arbiters/dependencies.store.ts';
-import { addressField, hostChange } from '../inventory/hosts/hosts.schema.ts';
+import { addressField } from '../inventory/hosts/hosts.schema.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { iso } from '../kernel/time.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { ArbiterTest } from './arbiter-test.entity.ts';
 import type { TestKind } from './rules/test-result.ts';
 import { resource, withNames } from '../platform/http/resource.ts';
+import { arbiterHostChange } from '../inventory/arbiters/arbiters.schema.ts';
 
 const asked = {
   oldHostIsOff: z
@@ -22,13 +23,20 @@ const asked = {
 
 const ignoreFailedTests = z.boolean().default(false).describe('Also if the standby has failed its last test.');
 
+const takesVoteAddress = z
+  .boolean()
+  .optional()
+  .describe(
+    "Whether the arbiter's `voteAddress` leads to the standby now. Needed only if neither host answers on SSH at that address.",
+  );
+
 export const promotion = z
-  .strictObject({ ...asked, ignoreFailedTests })
+  .strictObject({ ...asked, ignoreFailedTests, takesVoteAddress })
   .prefault({})
   .meta({ id: 'Promotion' });
 export type Promotion = z.output<typeof promotion>;
 
-export const rebuild = hostChange.extend(asked).prefault({}).meta({ id: 'Rebuild' });
+export const rebuild = arbiterHostChange.extend(asked).prefault({}).meta({ id: 'Rebuild' });
 export type Rebuild = z.output<typeof rebuild>;
 
 export const replacementSchema = resource('Replacement', {

@@ -19,6 +19,7 @@ import { OldHost, type Service } from './old-host.ts';
 import { brokenStandby } from './rules/broken-standby.ts';
 import { classifySuccession } from './rules/succession.ts';
 import { nothingToRebuild, summaryOf } from './rules/take-over.ts';
+import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 /** The arbiter's entry as it would be. */
 export interface NewHost {
@@ -61,34 +62,35 @@ export class PlanReplacement {
     if (other) throw hostTaken(other);
     const found = await this.inspect(entry, hostKey, instance);
     if (!found.ok) return found;
-    const old = { address: arbiter.address, hostKey: oldKey };
+    const old = { address: voteAddressOf(arbiter), hostKey: oldKey };
+    const newAddress = voteAddressOf(entry);
     const { isSameHost, isReturn, takesAddress, inTheWay } = classifySuccession({
       old,
-      next: { address: entry.address, hostKey },
+      next: { address: newAddress, hostKey },
       isStandby: standby !== null,
       hasInstances: builderOf(found.value.database) !== null,
       instances,
       needs: await this.dependencies.needs(session),
     });
-    const stopAt = takesAddress && entry.address === old.address ? accessTo(arbiter, oldKey, asked) : undefined;
+    const stopAt = takesAddress && newAddress === old.address ? accessTo(arbiter, oldKey, asked) : undefined;
     const findings = [
       ...found.findings,
       ...(await this.testFindings(service, standby, asked.ignoreFailedTests)),
-      ...stillNeeded(standby ? 'standby_in_use' : 'instance_in_use', entry.address, 'new-host', inTheWay),
+      ...stillNeeded(standby ? 'standby_in_use' : 'instance_in_use', newAddress, 'new-host', inTheWay),
       ...(stopAt ? await this.oldHost.whyNotStopped(service, stopAt) : []),
-      ...(takesAddress && !stopAt ? await this.oldHost.whyNotOff(clusters, entry.address, asked.oldHostIsOff) : []),
+      ...(takesAddress && !stopAt ? await this.oldHost.whyNotOff(clusters, newAddress, asked.oldHostIsOff) : []),
     ];
     if (hasError(findings)) return fail(...findings);
     const summary = summaryOf({
       arbiter: arbiter.name,
       oldAddress: old.address,
-      newAddress: entry.address,
+      newAddress,
       isSameHost,
       stopsOldHost: stopAt !== undefined,
       instances: instances.length,
       clusters: clusters.length,
     });
-    const replacement = { old: { ...old, stopAt }, newAddress: entry.address, isReturn };
+    const replacement = { old: { ...old, stopAt }, newAddress, isReturn };
     return succeed(isSameHost ? null : replacement, [...findings, ...summary]);
   }
 

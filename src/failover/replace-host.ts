@@ -11,7 +11,7 @@ import { RecordReplacement } from '../inventory/arbiters/record-replacement.ts';
 import type { HostReplacement } from '../inventory/arbiters/rules/former-host.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { HostKeys } from '../inventory/hosts/host-keys.ts';
-import type { HostChange } from '../inventory/hosts/hosts.schema.ts';
+import type { ArbiterHostChange } from '../inventory/arbiters/arbiters.schema.ts';
 import { HostsStore } from '../inventory/hosts/hosts.store.ts';
 import { findFromEarlierAttempt, theServiceAsCaller, type Caller } from '../kernel/caller.ts';
 import { conflict, notFound, refused } from '../kernel/refusal.ts';
@@ -26,10 +26,13 @@ import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import type { Promotion, Rebuild, Replacement } from './failover.schema.ts';
 import type { Service } from './old-host.ts';
 import { PlanReplacement } from './plan-replacement.ts';
+import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
+import { leadsToStandby } from './rules/vote-holder.ts';
+import { CheckVoteAddress } from '../inventory/arbiters/check-vote-address.ts';
 
 /** The host that takes over, and what else changes in the records. */
 interface Successor {
-  readonly host: HostChange;
+  readonly host: ArbiterHostChange;
   readonly standby: Arbiter | null;
   readonly alsoSave?: (tx: Transaction) => Promise<void>;
 }
@@ -47,6 +50,7 @@ export class ReplaceHost {
     private readonly clusters: ClustersStore,
     private readonly keys: HostsStore,
     private readonly hostKeys: HostKeys,
+    private readonly voteAddresses: CheckVoteAddress,
     private readonly plan: PlanReplacement,
     private readonly replacement: RecordReplacement,
     private readonly servers: ServerCertificates,
@@ -64,19 +68,29 @@ export class ReplaceHost {
     return this.run(caller, id, asked, () => Promise.resolve({ host, standby: null }));
   }
 
-  /** If the arbiter's address already leads to the standby, it stays. Otherwise the two hosts swap roles. @throws as `rebuild` does */
+  /** If the arbiter's vote address already leads to the standby, it stays. Otherwise the two hosts swap roles. @throws as `rebuild` does */
   promote(caller: Caller, id: string, asked: Promotion): Promise<Replacement> {
     return this.run(caller, id, asked, async (arbiter) => {
       const standby = await this.store.standbyOf(this.database.read, id);
       if (!standby) throw refused([noStandby(arbiter.name)]);
-      const keyThere = await this.hostKeys.read({
-        customerId: null,
-        address: arbiter.address,
-        port: standby.sshPort,
-        via: standby.via,
-      });
-      const takesAddress = keyThere === (await this.hostOf(standby)).hostKeyFingerprint;
+      const isSaid = hasSeparateVoteAddress(arbiter) ? asked.takesVoteAddress : undefined;
+      // A person's yes counts in any case: it only adds the demand that the old host stops.
+      const takesAddress = isSaid === true || ((await this.hasVoteAddress(arbiter, standby)) ?? isSaid);
+      if (takesAddress === undefined) throw conflict('vote_address_unclear', { address: voteAddressOf(arbiter) });
       return this.asSuccessor(caller, arbiter, standby, takesAddress);
+    });
+  }
+
+  /** Whether the standby has the arbiter's vote address now; null if it is unknown. */
+  async hasVoteAddress(arbiter: Arbiter, standby: Arbiter): Promise<boolean | null> {
+    const isSeparate = hasSeparateVoteAddress(arbiter);
+    // A route belongs to the SSH address. Nodes dial a separate one directly.
+    const place = { address: voteAddressOf(arbiter), port: standby.sshPort, via: isSeparate ? null : standby.via };
+    return leadsToStandby({
+      there: await this.hostKeys.read({ customerId: null, ...place }),
+      arbiter: (await this.hostOf(arbiter)).hostKeyFingerprint,
+      standby: (await this.hostOf(standby)).hostKeyFingerprint,
+      isSeparate,
     });
   }
 
@@ -84,16 +98,16 @@ export class ReplaceHost {
   async recordPromotion(arbiter: Arbiter, standby: Arbiter, takesAddress: boolean): Promise<Arbiter> {
     const caller = theServiceAsCaller('');
     const { instances } = await this.serviceOf(caller, arbiter.id);
-    const old = { address: arbiter.address, hostKey: (await this.hostOf(arbiter)).hostKeyFingerprint };
+    const old = { address: voteAddressOf(arbiter), hostKey: (await this.hostOf(arbiter)).hostKeyFingerprint };
     const { host, alsoSave } = await this.asSuccessor(caller, arbiter, standby, takesAddress);
     const { arbiter: next, save } = await this.arbiters.draftChange(caller, arbiter, host);
     const isReturn = instances.some(({ formerHosts }) =>
-      formerHosts.some(({ kind, address }) => kind === 'left' && address === next.address),
+      formerHosts.some(({ kind, address }) => kind === 'left' && address === voteAddressOf(next)),
     );
     await this.database.write(async (tx) => {
       await save(tx);
       await alsoSave?.(tx);
-      await this.replacement.run(tx, arbiter.id, { old, newAddress: next.address, isReturn });
+      await this.replacement.run(tx, arbiter.id, { old, newAddress: voteAddressOf(next), isReturn });
       for (const instance of instances) await this.servers.discardUnconfirmed(tx, instance);
       await this.tests.forget(tx, instances);
     });
@@ -108,7 +122,12 @@ export class ReplaceHost {
   ): Promise<Successor> {
     const [old, host] = [await this.hostOf(arbiter), await this.hostOf(standby)];
     if (!takesAddress) return { host, standby, alsoSave: (await this.arbiters.draftChange(caller, standby, old)).save };
-    return { host: { ...host, address: old.address }, standby, alsoSave: (tx) => this.dissolve(tx, caller, standby) };
+    const address = hasSeparateVoteAddress(arbiter) ? host.address : old.address;
+    return {
+      host: { ...host, address, voteAddress: old.voteAddress },
+      standby,
+      alsoSave: (tx) => this.dissolve(tx, caller, standby),
+    };
   }
 
   private async run(
@@ -138,6 +157,7 @@ export class ReplaceHost {
     const campaign = await this.database.write(async (tx) => {
       await save(tx);
       await successor.alsoSave?.(tx);
+      await this.voteAddresses.requireUnshared(tx, next);
       await this.record(tx, caller, service, plan.value, asked);
       await this.tests.forget(tx, service.instances);
       const reason = `${standby ? 'Promotion of the standby' : 'Rebuild'} of "${next.name}" at ${next.address}`;
@@ -177,11 +197,12 @@ export class ReplaceHost {
     if (freeze.frozen) throw refusedByFreeze(freeze);
   }
 
-  private async hostOf({ address, sshPort, via, credentialId, hostKeyId }: Arbiter): Promise<Required<HostChange>> {
+  private async hostOf(arbiter: Arbiter): Promise<Required<ArbiterHostChange>> {
+    const { address, voteAddress, sshPort, via, credentialId, hostKeyId } = arbiter;
     const key = await this.keys.findHostKey(this.database.read, EVERYTHING, hostKeyId);
     const hostKeyFingerprint = key?.status === 'confirmed' ? key.fingerprint : null;
     if (hostKeyFingerprint === null) throw conflict('host_key_unconfirmed', { address });
-    return { address, sshPort, via, credentialId, hostKeyFingerprint };
+    return { address, voteAddress, sshPort, via, credentialId, hostKeyFingerprint };
   }
 
   /** The old host has no known address any more, so it cannot become the standby. */
@@ -197,7 +218,7 @@ export class ReplaceHost {
 }
 
 const phasesOf = ({ arbiter, instances, clusters }: Service, next: Arbiter, { oldHostIsOff }: Promotion): Phases => {
-  const moved = next.address === arbiter.address ? [] : clusters;
+  const moved = voteAddressOf(next) === voteAddressOf(arbiter) ? [] : clusters;
   const options = oldHostIsOff ? { oldHostIsOff } : null;
   return [
     ['instances', instances.map((instance) => instanceTarget(instance))],

@@ -78,6 +78,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   stranded: { clusters: ['duo:2'], arbiter: 'fresh' },
   freeze: { clusters: ['duo:2'], arbiter: 'fresh' },
   'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
+  'vote-address': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   install: { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare' },
 };
@@ -117,6 +118,7 @@ export const QUICK: readonly string[] = [
   'proxmox-states',
   'command-line',
   'firewall',
+  'vote-address',
   'dashboard',
   'strangers',
   'backup',

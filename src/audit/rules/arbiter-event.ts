@@ -9,6 +9,7 @@ export const ARBITER_EVENTS = [
     arbiterId: string;
     name: string;
     address: string;
+    voteAddress?: string;
     credentialId: string;
   }>(),
   events('instance.prepared').with<Instance & { port: number; serverCertificateId: string }>(),

@@ -13,14 +13,19 @@ export const notCompared = (subject: string, cause: Finding | undefined): Findin
   error('restore_not_compared', subject, { cause: cause?.code ?? '', detail: cause?.message });
 
 /** The arbiter was rebuilt on a host whose key nobody has confirmed to this database. @param key null if the host does not answer */
-export const unknownHost = (arbiter: { id: string; name: string }, address: string, key: string | null): Finding => {
+export const unknownHost = (
+  arbiter: { id: string; name: string; address: string; voteAddress: string | null },
+  address: string,
+  key: string | null,
+): Finding => {
   const { id, name } = arbiter;
   if (key === null)
     return differs(
       name,
-      `The clusters of "${name}" now use ${address}, which does not answer on SSH. Make it reachable, then run ${COMPARE_AGAIN}.`,
+      `The clusters of "${name}" now use ${address}, which does not answer on SSH. Make it reachable, or send PATCH arbiters/${id} its address, voteAddress and hostKeyFingerprint. Then run ${COMPARE_AGAIN}.`,
     );
-  const confirm = `umpire api PATCH arbiters/${id} address=${quoted(address)} hostKeyFingerprint=${key}`;
+  const vote = arbiter.voteAddress === null || address === arbiter.address ? '' : ' voteAddress:=null';
+  const confirm = `umpire api PATCH arbiters/${id} address=${quoted(address)}${vote} hostKeyFingerprint=${key}`;
   return differs(
     name,
     `Since the backup, "${name}" has got another host, at ${address}. Check on its console that ssh-keygen -lf lists the host key ${key}. Then run "${confirm}" and ${COMPARE_AGAIN}. This changes no host.`,

@@ -13,6 +13,7 @@ import type { SeenNode } from '../rules/gates/situation.ts';
 import { refusal, type Plan } from '../rules/jobs/plan.ts';
 import { addressesToAdmit } from '../steps/firewall.ts';
 import { loopbackAddress, portClosed, portFirewalled, type Attempt } from './rules/findings.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 type OpenHost = PlanRequest<unknown>['openHost'];
 
@@ -63,13 +64,13 @@ export class CheckArbiterPort {
     { to: { arbiter, instance }, nodes }: NewClients,
     openHost: OpenHost,
   ): Promise<Finding | null> {
-    const attempt = { subject, name, address: arbiter.address, port: instance.port };
+    const attempt = { subject, name, address: voteAddressOf(arbiter), port: instance.port };
     const result = (await testPort(session, attempt))?.result ?? 'unclear';
     if (result === 'connected' || result === 'unclear') return null;
     if (result === 'loopback') return loopbackAddress(attempt);
     if (result !== 'timed-out' || !instance.firewalled) return portClosed(attempt, result);
 
-    const target = { instance, address: arbiter.address, arbiter: openHost(arbiter.id, arbiter.address) };
+    const target = { instance, address: attempt.address, arbiter: openHost(arbiter.id, arbiter.address) };
     const [trace] = await this.tracer.run(target, [session]);
     // The job admits the nodes' own addresses before they connect, so only another address is an obstacle already.
     const own = addressesToAdmit(nodes);

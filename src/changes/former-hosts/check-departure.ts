@@ -9,6 +9,7 @@ import type { Destination } from '../job-kind.ts';
 import { departureFindings, type ServingHost } from './rules/departure.ts';
 import { qnetdArguments } from './rules/needs.ts';
 import { ServerCertificates } from './server-certificates.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 /** Checks that the nodes of a cluster can be made to tell the former hosts of its instance from the present one. */
 @Injectable()
@@ -25,7 +26,7 @@ export class CheckDeparture {
       cluster: cluster.name,
       qnetd: qnetdArguments(arbiter.address, instance.customerId),
       from: await Promise.all(left.map(({ address, certificateId }) => this.hostWith(address, certificateId))),
-      to: awaitsNewHost(instance) ? null : await this.hostWith(arbiter.address, instance.serverCertificateId),
+      to: awaitsNewHost(instance) ? null : await this.hostWith(voteAddressOf(arbiter), instance.serverCertificateId),
       oldHostIsOff,
       now: this.clock.now(),
     });

@@ -20,6 +20,7 @@ import { trustAuthority } from '../steps/trust-authority.ts';
 import { needsOfOthers, stillNeeded } from './rules/needs.ts';
 import { ServerCertificates } from './server-certificates.ts';
 import { planStop } from './stop-old-host.ts';
+import { probedPort } from '../steps/probed-port.ts';
 
 /** What has to happen before qnetd starts on a host. */
 export interface BeforeStart {
@@ -65,8 +66,8 @@ export class PlanNewHost {
     if (!former || !awaitsNewHost(instance) || !servesOurs(facts)) return null;
     const [certificate] = await this.servers.withIds([former.certificateId]);
     if (certificate?.jobId !== builderOf(facts.database)) return null;
-    const { id, name, address } = arbiter;
-    const { id: instanceId, port, serverCertificateId: replacedId } = instance;
+    const { id, name } = arbiter;
+    const { id: instanceId, serverCertificateId: replacedId } = instance;
     const place = { database: placeOf(instance).database, trust: TrustFlags.caOnArbiter, stage: null };
     const trusted = await this.arbiters.trustedCaIds(this.database.read, instanceId);
     return inStages(
@@ -75,7 +76,7 @@ export class PlanNewHost {
         .map((caId) => [trustAuthority(name, id, { ...place, caId })]),
       ...(await this.contents.revocationStages(instance, arbiter)),
       await this.contents.firewallStage(request, arbiter),
-      [proveQnetd(name, id, { address, port, keptCertificateId: certificate.id })],
+      [proveQnetd(name, id, { ...probedPort(arbiter, instance), keptCertificateId: certificate.id })],
       [recordPreparation(name, { instanceId, keptCertificateId: certificate.id, replacedId })],
     );
   }

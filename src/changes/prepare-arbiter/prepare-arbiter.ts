@@ -20,6 +20,8 @@ import { startQnetd } from '../steps/run-qnetd.ts';
 import { InstanceContents } from './instance-contents.ts';
 import { recordPreparation } from './record-preparation.ts';
 import { clientsOf, mayServeClusters, obstaclesOf, servesOurs, unknownCertificate } from './rules/obstacles.ts';
+import { probedPort } from '../steps/probed-port.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 const options = z.strictObject(customerOption);
 type Request = PlanRequest<z.output<typeof options>>;
@@ -75,13 +77,13 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
   /** A job that was given up, or that a restore has forgotten, has started this qnetd. It keeps running with its certificate. */
   private async adopt(request: Request, keptCertificateId: string, beforeStart: Stage): Promise<PlannedStep[]> {
     const { arbiter, instance } = request.target;
-    const { id, name, address } = arbiter;
+    const { id, name } = arbiter;
     const replacedId = instance.state === 'prepared' ? instance.serverCertificateId : null;
     return inStages(
       ...(await this.contents.revocationStages(instance, arbiter)),
       await this.contents.firewallStage(request, arbiter),
       beforeStart,
-      [proveQnetd(name, id, { address, port: instance.port, keptCertificateId })],
+      [proveQnetd(name, id, { ...probedPort(arbiter, instance), keptCertificateId })],
       enabling(arbiter),
       [recordPreparation(name, { instanceId: instance.id, keptCertificateId, replacedId })],
     );
@@ -89,7 +91,7 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
 
   private async stepsFor(request: Request, facts: ArbiterFacts, beforeStart: Stage): Promise<PlannedStep[]> {
     const { arbiter, instance } = request.target;
-    const { id, name, address } = arbiter;
+    const { id, name } = arbiter;
     const { packages, contents, tidying, keptCertificateId } = await this.contents.plan(request, arbiter, facts);
     const unit = facts.units.get(placeOf(instance).unit);
     const before = { wasEnabled: unit?.enabled === 'enabled', wasActive: unit?.active === 'active' };
@@ -100,12 +102,14 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
       ...contents,
       beforeStart,
       unit?.enabled.startsWith('masked') ? enabling(arbiter) : [],
-      [startQnetd(name, id, { ...before, wasOurs: servesOurs(facts), quietStock, address })],
-      [proveQnetd(name, id, { address, port: instance.port, keptCertificateId })],
+      [startQnetd(name, id, { ...before, wasOurs: servesOurs(facts), quietStock, address: voteAddressOf(arbiter) })],
+      [proveQnetd(name, id, { ...probedPort(arbiter, instance), keptCertificateId })],
       tidying,
       [recordPreparation(name, { instanceId: instance.id, keptCertificateId, replacedId })],
     );
   }
 }
 
-const enabling = ({ id, name, address }: Arbiter): Stage => [enableQnetd(name, id, { address })];
+const enabling = (arbiter: Arbiter): Stage => [
+  enableQnetd(arbiter.name, arbiter.id, { address: voteAddressOf(arbiter) }),
+];

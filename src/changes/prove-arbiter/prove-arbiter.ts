@@ -9,6 +9,8 @@ import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 import { admitNodes } from '../steps/firewall.ts';
 import { proveVote } from './prove-vote.ts';
+import { probedPort } from '../steps/probed-port.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 const options = z.strictObject(customerOption);
 
@@ -21,12 +23,12 @@ export class ProveArbiter implements JobKind<z.output<typeof options>> {
   readonly options = options;
 
   plan({ target: { arbiter, instance } }: PlanRequest<z.output<typeof options>>): Promise<Plan> {
-    const { id, name, address } = arbiter;
+    const { id, name } = arbiter;
     if (instance.state !== 'prepared') return Promise.resolve(refusal([notPrepared(name)]));
     const steps = inStages(
-      [planned<Settings>('renew-settings', name, id, { address })],
+      [planned<Settings>('renew-settings', name, id, { address: voteAddressOf(arbiter) })],
       admitNodes(arbiter, instance, []),
-      [proveVote(name, { address, port: instance.port })],
+      [proveVote(name, probedPort(arbiter, instance))],
     );
     return Promise.resolve({ steps, findings: [], quorum: null });
   }

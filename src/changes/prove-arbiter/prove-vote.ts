@@ -3,13 +3,10 @@ import { unwrap } from '../../certificates/authorities.ts';
 import { IssueCertificate } from '../../certificates/issue-certificate.ts';
 import { splitStandIns } from '../../corosync/probe/split-stand-ins.ts';
 import { standInName } from '../../corosync/qnetd/voting.ts';
-import type { HostAddress } from '../../kernel/names.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
+import { chooseAddress, type ProbedPort } from '../steps/probed-port.ts';
 
-interface Input {
-  readonly address: string;
-  readonly port: number;
-}
+type Input = ProbedPort;
 
 interface Output {
   /** The stand-in node that kept the vote after the split. */
@@ -40,7 +37,7 @@ export class ProveVote implements Step<Input, Output> {
       subject,
     });
     const cluster = { name, certificate: pem, privateKey, trustedCas: [caPem, ...otherCas.map((ca) => ca.pem)] };
-    const outcome = await splitStandIns({ host: input.address as HostAddress, port: input.port }, cluster);
+    const outcome = await splitStandIns({ host: await chooseAddress(input), port: input.port }, cluster);
     await this.undo(work);
     return { winner: unwrap(outcome) };
   }

@@ -14,6 +14,7 @@ import { arbiterGone, type JobKind, type PlanRequest } from '../job-kind.ts';
 import { probeArbiter } from '../probe-hosts.ts';
 import { connectedFindings, stillUsed } from './rules/obstacles.ts';
 import { deleteInstance, recordRetirement, stopInstance } from './instance-retirement.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 const options = z.strictObject({
   customerId: z.uuid().toLowerCase().describe('The customer whose qnetd instance on this arbiter is retired.'),
@@ -59,7 +60,7 @@ export class RetireInstance implements JobKind<Options> {
     if (hasError(findings)) return refusal(findings);
     const shared = await this.arbiters.instanceFor(this.database.read, id, null);
     const steps = inStages(
-      [stopInstance(name, id, { quietStock: shared === null, address: arbiter.address })],
+      [stopInstance(name, id, { quietStock: shared === null, address: voteAddressOf(arbiter) })],
       recorded,
       // There is no way back from here.
       [deleteInstance(name, id)],

@@ -22,6 +22,7 @@ import { proveQnetd } from '../steps/probe-qnetd.ts';
 import { recordRotation } from '../steps/record-rotation.ts';
 import { replaceServerCertificate } from './replace-server-certificate.ts';
 import type { RotateOptions } from './rotate-options.ts';
+import { probedPort } from '../steps/probed-port.ts';
 
 type Request = PlanRequest<RotateOptions>;
 
@@ -56,7 +57,7 @@ export class PlanServerRotation {
 }
 
 const stepsFor = ({ jobId, target: { arbiter, instance } }: Request): PlannedStep[] => {
-  const { id, name, address } = arbiter;
+  const { id, name } = arbiter;
   const place = { ...instancePlace(jobId, placeOf(instance)), inherits: true };
   const { stage, live } = place;
   const instanceId = instance.id;
@@ -69,7 +70,7 @@ const stepsFor = ({ jobId, target: { arbiter, instance } }: Request): PlannedSte
     admitNodes(arbiter, instance, []),
     [noteClients(name, id, { instanceId })],
     [replaceServerCertificate(name, id, { instanceId, stage, live })],
-    [proveQnetd(name, id, { address, port: instance.port })],
+    [proveQnetd(name, id, probedPort(arbiter, instance))],
     [confirmClients(name, id, { instanceId })],
     [recordRotation(name, { replacedIds, instanceId })],
     // There is no way back from here.

@@ -21,6 +21,8 @@ import { proveVote } from '../prove-arbiter/prove-vote.ts';
 import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
 import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
 import { parkInstance, reachStandby, recordStandby, tryInstance } from './standby-steps.ts';
+import { probedPort } from '../steps/probed-port.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 const options = z.strictObject(customerOption);
 type Request = PlanRequest<z.output<typeof options>>;
@@ -77,14 +79,14 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
       facts,
     );
     const parked = { instances: all.map((instance) => placeOf(instance).key) };
-    const there = { address, port: target.instance.port };
+    const there = { address: voteAddressOf(standby), port: target.instance.port };
     const isNew = keptCertificateId === null;
     const steps = inStages(
       packages,
       [parkInstance(name, id, parked)],
       ...contents,
-      [tryInstance(name, id, { ...parked, arbiterAddress: target.arbiter.address })],
-      [proveVote(name, there)],
+      [tryInstance(name, id, { ...parked, arbiterAddress: voteAddressOf(target.arbiter) })],
+      [proveVote(name, probedPort(standby, target.instance))],
       [reachStandby(name, { ...there, firewalled: target.instance.firewalled, nodes: nodesToTry(target) })],
       [parkInstance(name, id, parked)],
       tidying,

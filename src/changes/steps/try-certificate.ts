@@ -8,6 +8,7 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { JobTarget } from '../job-kind.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import { passedOn, planned, StepFailure, type PassedOn, type Step, type StepWork } from '../step.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 /** Where to test a certificate, and for which cluster. */
 export interface TrialInput {
@@ -21,7 +22,7 @@ type Input = TrialInput;
 
 /** Tests against the qnetd instance of the job. */
 export const trialOf = ({ arbiter, instance, cluster }: JobTarget): TrialInput => ({
-  address: arbiter.address,
+  address: voteAddressOf(arbiter),
   port: instance.port,
   clusterName: cluster?.name ?? '',
 });

@@ -28,7 +28,7 @@ const addCustomer = async (
 const addArbiter = async (
   session: Session,
   text: string,
-  flags: TrustFlags & { name?: string; shared?: boolean; standbyFor?: string },
+  flags: TrustFlags & { name?: string; voteAddress?: string; shared?: boolean; standbyFor?: string },
 ): Promise<void> => {
   const [login, trust, records] = [loginOf(text), new Trust(session, flags), await Records.of(session.umpire)];
   const twin = records.arbiters.find(({ address, sshPort }) => address === login.address && sshPort === login.sshPort);
@@ -39,7 +39,12 @@ const addArbiter = async (
   if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${host.user}@${hostLabel(host)}?`);
   const registrar = new Registrar(session, records, trust);
   const arbiter = await registrar
-    .arbiter(host, { name: flags.name, isolation: flags.shared ? 'shared' : undefined, standbyFor })
+    .arbiter(host, {
+      name: flags.name ?? flags.voteAddress,
+      voteAddress: flags.voteAddress,
+      isolation: flags.shared ? 'shared' : undefined,
+      standbyFor,
+    })
     .finally(() => trust.takeBack((one) => registrar.isInUse(one)));
   await trust.openAll();
   session.terminal.done(`Added the arbiter ${arbiter.name}.`, arbiter);
@@ -155,7 +160,8 @@ export const addRecords = (program: Command): void => {
     .action(action(addCustomer));
   withTrustFlags(add.command('arbiter <[user@]address>'))
     .description('add a host that casts votes')
-    .option('--name <name>', 'by default its address')
+    .option('--vote-address <address>', 'what nodes dial, if that is not this address')
+    .option('--name <name>', 'by default the address that nodes dial')
     .option('--shared', 'one qnetd for all customers, instead of one for each')
     .option('--standby-for <arbiter>', 'keep it ready to replace that arbiter')
     .action(action(addArbiter));
@@ -206,6 +212,7 @@ export const addRecords = (program: Command): void => {
           columns: {
             name: ({ name }) => name,
             address: hostLabel,
+            'vote address': ({ voteAddress }) => voteAddress,
             instances,
             'standby for': ({ standbyForName }) => standbyForName,
           },

@@ -69,7 +69,7 @@ const compareCredential = (
 
 const compareArbiter = (
   fleet: Comparison,
-  { name, isolation, standbyFor, ...host }: Fleet['arbiters'][number],
+  { name, voteAddress, isolation, standbyFor, ...host }: Fleet['arbiters'][number],
 ): void => {
   const { arbiters } = fleet.session.umpire;
   const present = fleet.state.records.arbiters.find((one) => nameKey(one.name) === nameKey(name));
@@ -83,6 +83,7 @@ const compareArbiter = (
       arbiters.create({
         name,
         address,
+        voteAddress,
         sshPort,
         hostKeyFingerprint,
         isolation,
@@ -94,7 +95,12 @@ const compareArbiter = (
   const fixed = differences({ isolation, standbyFor }, { ...present, standbyFor: present.standbyForName });
   if (fixed.details) throw wrongUsage(`This cannot be changed for the arbiter ${name}: ${fixed.details}`);
   const change = fleet.hostChange(host, present);
-  fleet.change(`arbiter ${name}`, change, () => arbiters.update(present, change.body()));
+  const vote = differences({ voteAddress }, present);
+  const differing = {
+    fields: [...change.fields, ...vote.fields],
+    details: [change.details, vote.details].filter(Boolean).join(', '),
+  };
+  fleet.change(`arbiter ${name}`, differing, () => arbiters.update(present, { ...change.body(), voteAddress }));
 };
 
 const compareWindow = (

@@ -28,6 +28,7 @@ export const exportFleet = (state: FleetState): object => {
     arbiters: byName(records.arbiters).map((arbiter) => ({
       name: arbiter.name,
       ...hostOf(arbiter),
+      voteAddress: arbiter.voteAddress ?? undefined,
       isolation: arbiter.isolation,
       standbyFor: arbiter.standbyForName ?? undefined,
     })),

@@ -74,6 +74,7 @@ const fleet = entry({
     entry({
       name: label,
       ...host,
+      voteAddress: host.address.optional(),
       isolation: word(['shared', 'per-customer']).optional(),
       standbyFor: text.optional(),
     }),

@@ -101,7 +101,10 @@ export class Registrar {
 
   arbiter(
     host: PinnedHost,
-    { name = host.address, ...more }: { name?: string; isolation?: 'shared'; standbyFor?: string } = {},
+    {
+      name = host.address,
+      ...more
+    }: { name?: string; voteAddress?: string; isolation?: 'shared'; standbyFor?: string } = {},
   ): Promise<Arbiter> {
     return this.once(`arbiter ${host.fingerprint}`, async () => {
       const { address, sshPort, fingerprint: hostKeyFingerprint } = host;

@@ -13,9 +13,13 @@ export class Arbiter {
   @Column(word())
   name!: string;
 
-  /** For SSH from the service, and for qnetd connections from the nodes. */
+  /** For SSH from the service. */
   @Column(word())
   address!: string;
+
+  /** What nodes dial; null if that is `address`. Read it with `voteAddressOf`. */
+  @Column(word({ name: 'vote_address', nullable: true }))
+  voteAddress!: string | null;
 
   @Column(count({ name: 'ssh_port' }))
   sshPort!: number;

@@ -74,7 +74,11 @@ export class ArbitersController {
   }
 
   @Patch(':id')
-  @Operation('arbiters.update', 'Change an arbiter', 'After a change of address, a `move` campaign tells the clusters.')
+  @Operation(
+    'arbiters.update',
+    'Change an arbiter',
+    'After a change of the address that nodes dial, a `move` campaign tells the clusters.',
+  )
   @Requires('admin')
   @Answers(200, 'The arbiter as it is now, and what is left to do. No host was changed.', changedArbiterSchema)
   async change(

@@ -6,11 +6,12 @@ import { EnsureInstance } from './ensure-instance.ts';
 import { DependenciesStore } from './dependencies.store.ts';
 import { RecordReplacement } from './record-replacement.ts';
 import { Arbiters } from './arbiters.ts';
+import { CheckVoteAddress } from './check-vote-address.ts';
 
 @Module({
   imports: [HostsModule],
   controllers: [ArbitersController],
-  providers: [ArbitersStore, EnsureInstance, Arbiters, DependenciesStore, RecordReplacement],
-  exports: [ArbitersStore, EnsureInstance, Arbiters, DependenciesStore, RecordReplacement],
+  providers: [CheckVoteAddress, ArbitersStore, EnsureInstance, Arbiters, DependenciesStore, RecordReplacement],
+  exports: [CheckVoteAddress, ArbitersStore, EnsureInstance, Arbiters, DependenciesStore, RecordReplacement],
 })
 export class ArbitersModule {}

@@ -6,11 +6,21 @@ import { pageOf } from '../../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { resource } from '../../platform/http/resource.ts';
+import { isLoopback } from './rules/vote-address.ts';
+
+const VOTE_ADDRESS = 'The address that nodes dial for their vote; null if that is `address`.';
+
+const voteAddress = addressField(VOTE_ADDRESS)
+  .refine((address) => !isLoopback(address), 'must lead from the nodes to the arbiter, so it cannot be loopback')
+  .nullable()
+  .optional()
+  .describe(VOTE_ADDRESS);
 
 export const newArbiter = z
   .strictObject({
     name: label,
-    address: addressField('The address for SSH from the service and for qnetd connections from the nodes.'),
+    address: addressField('Where the service reaches the host by SSH.'),
+    voteAddress,
     ...sshAccess,
     isolation: z
       .enum(['shared', 'per-customer'])
@@ -25,7 +35,10 @@ export const newArbiter = z
   .meta({ id: 'NewArbiter' });
 export type NewArbiter = z.output<typeof newArbiter>;
 
-export const arbiterChange = hostChange.extend({ name: label.optional() }).meta({ id: 'ArbiterChange' });
+export const arbiterHostChange = hostChange.extend({ voteAddress });
+export type ArbiterHostChange = z.output<typeof arbiterHostChange>;
+
+export const arbiterChange = arbiterHostChange.extend({ name: label.optional() }).meta({ id: 'ArbiterChange' });
 export type ArbiterChange = z.output<typeof arbiterChange>;
 
 const instanceSchema = resource('Instance', {
@@ -45,6 +58,7 @@ export const arbiterSchema = resource('Arbiter', {
   id: uuid,
   name: z.string(),
   address: z.string(),
+  voteAddress: z.string().nullable().describe(VOTE_ADDRESS),
   sshPort: z.int(),
   via: viaField,
   credentialId: uuid,

@@ -21,6 +21,8 @@ import { DependenciesStore } from './dependencies.store.ts';
 import { RecordReplacement } from './record-replacement.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { HostKey } from '../hosts/host-key.entity.ts';
+import { CheckVoteAddress } from './check-vote-address.ts';
+import { voteAddressOf } from './rules/vote-address.ts';
 
 @Injectable()
 export class Arbiters {
@@ -32,6 +34,7 @@ export class Arbiters {
     private readonly routes: Routes,
     private readonly dependencies: DependenciesStore,
     private readonly replacement: RecordReplacement,
+    private readonly voteAddresses: CheckVoteAddress,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -53,6 +56,7 @@ export class Arbiters {
       id,
       name,
       address: address.toLowerCase(),
+      voteAddress: asked.voteAddress ?? null,
       sshPort,
       via: hostKey.via,
       credentialId,
@@ -67,11 +71,12 @@ export class Arbiters {
     const registering = this.database.write(async (tx) => {
       if (standbyFor !== null) await this.demandPlaceBeside(tx, standbyFor, hostKey);
       await this.hostKeys.insert(tx, caller.actor, hostKey);
+      await this.voteAddresses.requireFree(tx, arbiter);
       await this.arbiters.insert(tx, arbiter);
       for (const instance of instances) await this.arbiters.insertInstance(tx, instance);
       await this.audit.record(tx, caller.actor, null, {
         kind: 'arbiter.registered',
-        data: { arbiterId: id, name, address: arbiter.address, credentialId },
+        data: { arbiterId: id, name, address: arbiter.address, credentialId, ...separateVoteAddress(arbiter) },
       });
     });
     await registering.catch(explainTakenName(name));
@@ -92,11 +97,18 @@ export class Arbiters {
     const changing = this.database.write(async (tx) => {
       const old = await this.dependencies.machineOf(tx, before);
       await save(tx);
-      if (arbiter.address === before.address) return [];
+      const newAddress = voteAddressOf(arbiter);
+      if (arbiter.address === before.address && newAddress === old.address) return [];
+      const served = await this.arbiters.onboardedClusterIds(tx, id);
       // With another key as well, it is another machine, and the old one may still vote.
-      if ((change.hostKeyFingerprint ?? old.hostKey) !== old.hostKey)
-        await this.replacement.run(tx, id, { old, newAddress: arbiter.address, isReturn: false });
-      return this.arbiters.onboardedClusterIds(tx, id);
+      const isOtherMachine = (change.hostKeyFingerprint ?? old.hostKey) !== old.hostKey;
+      if (newAddress === old.address) {
+        if (isOtherMachine && served.length > 0) throw conflict('rebuild_needed', { address: newAddress });
+        return [];
+      }
+      await this.voteAddresses.requireFree(tx, arbiter);
+      if (isOtherMachine) await this.replacement.run(tx, id, { old, newAddress, isReturn: false });
+      return served;
     });
     const clusterIds = await changing.catch(explainTakenName(arbiter.name));
     return { arbiter, findings: clusterIds.length > 0 ? [oldAddressInUse(before, clusterIds)] : [] };
@@ -119,7 +131,7 @@ export class Arbiters {
     const save = async (tx: Transaction): Promise<void> => {
       demandWritten(await this.arbiters.update(tx, arbiter, before.version));
       if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
-      const data = { arbiterId, name, address, credentialId };
+      const data = { arbiterId, name, address, credentialId, ...separateVoteAddress(arbiter) };
       await this.audit.record(tx, caller.actor, null, { kind: 'arbiter.changed', data });
     };
     return { arbiter, save };
@@ -162,8 +174,10 @@ export const hostTaken = ({ name }: Arbiter) => conflict('host_taken', { name })
 
 const wrongCredential = () => invalid(error('credential_not_found', 'credentialId'));
 
-const oldAddressInUse = ({ name, address }: Arbiter, clusterIds: readonly string[]): Finding =>
-  warning('clusters_use_old_address', name, { clusterIds, address });
+const oldAddressInUse = (before: Arbiter, clusterIds: readonly string[]): Finding =>
+  warning('clusters_use_old_address', before.name, { clusterIds, address: voteAddressOf(before) });
+
+const separateVoteAddress = ({ voteAddress }: Arbiter) => (voteAddress === null ? {} : { voteAddress });
 
 const explainTakenName =
   (name: string) =>

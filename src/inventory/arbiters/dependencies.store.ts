@@ -9,6 +9,7 @@ import { HostKey } from '../hosts/host-key.entity.ts';
 import { QnetdInstance, type Arbiter } from './arbiter.entity.ts';
 import { isNeeded, type Dependency } from './rules/dependency.ts';
 import { isSameMachine, type FormerHost, type Machine } from './rules/former-host.ts';
+import { voteAddressOf } from './rules/vote-address.ts';
 
 /** A cluster without a device needs no qnetd. */
 const HAS_DEVICE = `(state = 'onboarded' OR job_id IS NOT NULL)`;
@@ -48,9 +49,9 @@ export class DependenciesStore {
     return (await this.needs(session)).filter(({ dependency }) => isSameMachine(dependency, machine));
   }
 
-  async machineOf(session: Session, { address, hostKeyId }: Arbiter): Promise<Machine> {
-    const key = await session.manager.findOneBy(HostKey, { id: hostKeyId });
-    return { address, hostKey: key?.fingerprint ?? null };
+  async machineOf(session: Session, arbiter: Arbiter): Promise<Machine> {
+    const key = await session.manager.findOneBy(HostKey, { id: arbiter.hostKeyId });
+    return { address: voteAddressOf(arbiter), hostKey: key?.fingerprint ?? null };
   }
 
   /** The clusters whose nodes may use this instance, also those that a job is moving there. */

@@ -164,9 +164,9 @@ export const ARBITER = {
   },
   arbiter_address_loopback: {
     message: (subject: string, { address, port }: { address: string; port: number }) =>
-      `On ${subject}, the arbiter's address ${address} is a loopback address, so the node would look for port ${port} on itself. Change the arbiter's address to one at which the nodes reach it.`,
+      `On ${subject}, the arbiter's address ${address} is a loopback address, so the node would look for port ${port} on itself. Give the arbiter a vote address at which the nodes reach it.`,
     remedy:
-      "The arbiter's address is written to the nodes, so it must lead from them to the arbiter. Change it on the arbiter's page. If it is a name, also check `/etc/hosts` on the node.",
+      "The arbiter's vote address is written to the nodes, so it must lead from them to the arbiter. Set it with `umpire vote-address`. If it is a name, also check `/etc/hosts` on the node.",
   },
   arbiter_not_gone: {
     message: (subject: string, { answersNodes }: { answersNodes: boolean }) =>

@@ -50,6 +50,25 @@ export const FAILOVER = {
     remedy:
       'Nodes cannot refuse an expired certificate, so the new host could later vote beside another. Run `umpire rotate` for the arbiter first.',
   },
+  vote_address_taken: {
+    refusal: ({ address, holder }: { address: string; holder: string }) =>
+      `Nodes dial ${address} for ${holder}. Choose another vote address.`,
+    remedy:
+      'Each host needs a vote address of its own, and so does a standby. To give an address to another host, promote the standby or rebuild the arbiter.',
+    see: ['reach.md#the-address-that-nodes-dial'],
+  },
+  rebuild_needed: {
+    refusal: ({ address }: { address: string }) =>
+      `With this host key, another machine would answer at ${address} while the old one may still vote. Rebuild the arbiter instead.`,
+    remedy: 'Another machine takes over the vote address, so the old one has to be stopped. Rebuild the arbiter.',
+    see: ['failover.md#rebuild-it'],
+  },
+  vote_address_unclear: {
+    refusal: ({ address }: { address: string }) =>
+      `Umpire cannot tell which host the vote address ${address} leads to. Repeat the promotion, and say whether you have given that address to the standby.`,
+    remedy: 'Repeat the promotion, and say whether the standby has the vote address now.',
+    see: ['failover.md#keep-a-standby'],
+  },
   no_standby: {
     message: (subject: string) => `"${subject}" has no standby. Register a second arbiter with --standby-for.`,
     remedy: 'Register a second arbiter with `umpire add arbiter --standby-for`, or rebuild instead.',

@@ -15,6 +15,7 @@ import { weigh, type NodeEvidence } from '../rules/evidence.ts';
 import { withoutPushes } from '../rules/pushes.ts';
 import { isCutOff } from './rules/vote-rules.ts';
 import { TraceFirewall } from './trace-firewall.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 const TRACE_FIREWALL = 'trace-firewall';
 /** Each trace has a login of its own on the arbiter, and sshd turns away more than ten that begin together. */
@@ -87,7 +88,7 @@ export class WatchFirewalls implements OnModuleInit {
     const sessionOf = ({ id, address }: Pick<HostRef, 'id' | 'address'>) =>
       new HostSession(id, address, connections, null, signal);
     try {
-      const target = { instance, address: arbiter.address, arbiter: sessionOf(arbiter) };
+      const target = { instance, address: voteAddressOf(arbiter), arbiter: sessionOf(arbiter) };
       const sessions = nodes.map((node) => (node.device.kind === 'seen' ? sessionOf(node) : null));
       const traces = await this.tracer.run(target, sessions);
       return new Map(nodes.map(({ id }, at) => [id, traces[at]]));

@@ -21,6 +21,7 @@ import { CHANGE_KINDS, JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { planCampaign } from '../jobs/campaign.tsx';
 import { planMaintenance } from '../settings/schedules.tsx';
+import { voteAddressField } from './vote-address-field.ts';
 
 const OLD_HOST_IS_OFF: Field = {
   name: 'oldHostIsOff',
@@ -32,6 +33,14 @@ const IGNORE_FAILED_TESTS: Field = {
   name: 'ignoreFailedTests',
   label: t('Also if the standby has failed its last test'),
   type: 'check',
+};
+
+const arbiterFields = (arbiter: Arbiter): Field[] => [...hostFields(arbiter), voteAddressField(arbiter.voteAddress)];
+
+const VOTE_ADDRESS_LEADS_TO: Field = {
+  name: 'leadsTo',
+  label: t('The vote address leads to'),
+  options: { standby: t('the standby'), old: t('the old host') },
 };
 
 export const chooseInstanceChange = ({ id, name }: Arbiter, { customerId, customerName }: Instance): void => {
@@ -79,11 +88,23 @@ const replaceHost = <Request extends { dryRun?: boolean }>(
     },
   });
 
+const promote = (arbiter: Arbiter): void =>
+  replaceHost(
+    arbiter,
+    t('Switch to the standby'),
+    [...(arbiter.voteAddress ? [VOTE_ADDRESS_LEADS_TO] : []), IGNORE_FAILED_TESTS],
+    ({ leadsTo, ...request }: Promotion & { leadsTo?: 'standby' | 'old' }) =>
+      umpire.arbiters.promoteStandby(arbiter, { ...request, takesVoteAddress: leadsTo && leadsTo === 'standby' }),
+  );
+
 const edit = (arbiter: Arbiter): void =>
   ask<ArbiterChange>(arbiter.name, {
-    fields: [{ name: 'name', label: t('Name'), value: arbiter.name }, ...hostFields(arbiter)],
+    fields: [{ name: 'name', label: t('Name'), value: arbiter.name }, ...arbiterFields(arbiter)],
     submit: async (change) => {
-      const { findings } = await umpire.arbiters.update(arbiter, change);
+      const { findings } = await umpire.arbiters.update(arbiter, {
+        ...change,
+        voteAddress: change.voteAddress ?? null,
+      });
       return findings.length > 0 && <Findings of={findings} />;
     },
   });
@@ -116,18 +137,10 @@ export const chooseArbiterChange = (arbiter: Arbiter): void => {
       <Action opens={() => planCampaign('move', { selector })}>{t('Move all its clusters')}</Action>
       {may('admin') && (
         <>
+          <Action opens={() => promote(arbiter)}>{t('Switch to the standby')}</Action>
           <Action
             opens={() =>
-              replaceHost(arbiter, t('Switch to the standby'), [IGNORE_FAILED_TESTS], (request: Promotion) =>
-                umpire.arbiters.promoteStandby(arbiter, request),
-              )
-            }
-          >
-            {t('Switch to the standby')}
-          </Action>
-          <Action
-            opens={() =>
-              replaceHost(arbiter, CHANGE_KINDS.rebuild, hostFields(arbiter), (request: Rebuild) =>
+              replaceHost(arbiter, CHANGE_KINDS.rebuild, arbiterFields(arbiter), (request: Rebuild) =>
                 umpire.arbiters.rebuild(arbiter, request),
               )
             }

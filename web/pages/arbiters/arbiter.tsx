@@ -118,7 +118,8 @@ export const ArbiterPage = ({ id }: { id: string }) => {
   if (!arbiter) return <Waiting error={error} />;
   const { state, findings } = stateOf(arbiter.instances);
   const standby = arbiter.standbyForName && `${t('Standby for')} ${arbiter.standbyForName}`;
-  const place = [arbiter.address, standby].filter(Boolean).join(' · ');
+  const voteAddress = arbiter.voteAddress && `${t('Vote address')} ${arbiter.voteAddress}`;
+  const place = [arbiter.address, voteAddress, standby].filter(Boolean).join(' · ');
   const sentences = diagnosis && sentencesOf(diagnosis);
   return (
     <>

@@ -10,8 +10,13 @@ import { t } from '../../words/translate.ts';
 import { printedKeysIn, verdictOn } from '../onboarding/fingerprints.ts';
 import { hostIn } from '../onboarding/host-in.ts';
 import { ComparedHosts, credentialFor, PasteKeys, type ComparedHost } from '../onboarding/host-keys.tsx';
+import { voteAddressField } from './vote-address-field.ts';
 
-type ArbiterValues = Pick<Arbiter, 'address' | 'sshPort' | 'isolation'> & { name?: string; standbyFor?: string };
+type ArbiterValues = Pick<Arbiter, 'address' | 'sshPort' | 'isolation'> & {
+  name?: string;
+  voteAddress?: string;
+  standbyFor?: string;
+};
 
 const ISOLATIONS = { 'per-customer': t('one for each customer'), shared: t('one for all customers') };
 
@@ -33,6 +38,7 @@ export const NewArbiterForm = ({ title, onAdded }: { title: string; onAdded: (ar
         ...values,
         name,
         address: host,
+        voteAddress: values.voteAddress && hostIn(values.voteAddress),
         sshPort,
         hostKeyFingerprint: fingerprint,
         credentialId: credential?.id ?? '',
@@ -62,6 +68,7 @@ export const NewArbiterForm = ({ title, onAdded }: { title: string; onAdded: (ar
             ]}
             rarely={[
               { name: 'name', label: t('Name'), isOptional: true },
+              voteAddressField(),
               { name: 'sshPort', label: t('SSH port'), type: 'number', value: 22 },
               { name: 'isolation', label: t('qnetd'), options: ISOLATIONS },
               { name: 'standbyFor', label: t('Standby for'), type: 'arbiter', isOptional: true },

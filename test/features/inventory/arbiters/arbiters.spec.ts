@@ -63,6 +63,19 @@ describe('arbiters', () => {
     expect(body).toMatchObject({ isolation: 'per-customer', instances: [] });
   });
 
+  it('have a vote address of their own, which is never loopback', async () => {
+    const host = { name: 'west', address: '192.0.2.40' };
+    await register({ ...host, voteAddress: 'LocalHost' }).expect(400);
+    const { body } = await register({ ...host, voteAddress: 'Votes.example.net' }).expect(201);
+    expect(body.voteAddress).toBe('votes.example.net');
+    const twin = await register({ name: 'twin', address: 'votes.example.net' }).expect(409);
+    expect(twin.body.code).toBe('vote_address_taken');
+    const change = (values: object) => app.admin.patch(`/v1/arbiters/${body.id}`).set('If-Match', '*').send(values);
+    await change({ voteAddress: '127.0.0.1' }).expect(400);
+    expect((await change({ address: '192.0.2.41' }).expect(200)).body.voteAddress).toBe('votes.example.net');
+    expect((await change({ voteAddress: null }).expect(200)).body.voteAddress).toBeNull();
+  });
+
   it('are not trusted until a user confirms their host key', async () => {
     const { body } = await register({ name: 'south', address: '192.0.2.9', hostKeyFingerprint: undefined }).expect(201);
     const key = (await app.admin.get(`/v1/host-keys/${body.hostKeyId}`).expect(200)).body;
