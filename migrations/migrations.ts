@@ -48,6 +48,7 @@ import { PacesAndLabels1764000054000 } from './1764000054000-paces-and-labels.ts
 import { AuditByActor1764000057000 } from './1764000057000-audit-by-actor.ts';
 import { ChangedHostKeys1764000059000 } from './1764000059000-changed-host-keys.ts';
 import { Routes1764000060000 } from './1764000060000-routes.ts';
+import { Tunnels1764000062000 } from './1764000062000-tunnels.ts';
 import { VoteAddresses1764000064000 } from './1764000064000-vote-addresses.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
@@ -102,5 +103,6 @@ export const MIGRATIONS = [
   AuditByActor1764000057000,
   ChangedHostKeys1764000059000,
   Routes1764000060000,
+  Tunnels1764000062000,
   VoteAddresses1764000064000,
 ];

@@ -26,6 +26,7 @@ import { RenewalModule } from './renewal/renewal.module.ts';
 import { RiskModule } from './votes/risk/risk.module.ts';
 import { SealingModule } from './access/sealing/sealing.module.ts';
 import { TimekeepingModule } from './timekeeping/timekeeping.module.ts';
+import { TunnelsModule } from './inventory/tunnels/tunnels.module.ts';
 import { VotesModule } from './votes/votes.module.ts';
 import { DiagnosisModule } from './diagnosis/diagnosis.module.ts';
 import { FailoverModule } from './failover/failover.module.ts';
@@ -35,6 +36,7 @@ import { OverviewModule } from './overview/overview.module.ts';
 /** The rooms, in dependency order. */
 const ROOMS = [
   ...[AuditModule, CustomersModule, AccessModule, SealingModule, HostsModule, ArbitersModule],
+  TunnelsModule,
   ...[ClustersModule, CertificatesModule, VotesModule, MaintenanceModule, RiskModule, AvailabilityModule],
   ...[
     FreezeModule,

@@ -22,6 +22,7 @@ import { Freeze } from './changes/freeze/freeze.entity.ts';
 import { HostKey } from './inventory/hosts/host-key.entity.ts';
 import { InstallationRow } from './inventory/hosts/installation.entity.ts';
 import { SshCredential } from './inventory/hosts/ssh-credential.entity.ts';
+import { InvitationLine, Tunnel, TunnelKey } from './inventory/tunnels/tunnel.entity.ts';
 import { Job, JobEvent, JobStep, Lease, TranscriptEntry } from './changes/job.entity.ts';
 import { Rollover } from './renewal/campaigns/rollover.entity.ts';
 import { MaintenanceWindowRow } from './inventory/maintenance/maintenance-window.entity.ts';
@@ -63,6 +64,7 @@ export const ENTITIES = [
   ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, NodeOutage, MaintenanceWindowRow],
   ...[Webhook, ClearWebhookUrl, MailRecipient, MailUsage, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
   ...[PaceRow, SentLabels],
+  ...[Tunnel, InvitationLine, TunnelKey],
   ...[Alert, PendingAlert, AlertRuleRow],
   Incident,
   ...[Campaign, CampaignMember, Rollover],

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs this package as a system service, upgrades an installed one, or goes back: `umpire install [--rollback]`.
+# Installs this package as a system service, upgrades an installed one, or goes back: `umpire install`.
 # Each version is a complete directory with its own Node, and one link says which of them runs.
 set -eu
 umask 022
@@ -16,10 +16,12 @@ package=$(cd "$(dirname "$0")/.." && pwd -P)
 
 usage() {
   cat <<'TEXT'
-umpire install [--rollback]
+umpire install [--tunnel-address NAME[:PORT]]
+umpire install --rollback
 
 Installs this version as the system service "umpire", or upgrades the installed one. Needs root and systemd.
---rollback      returns to the previous version, and to its database if the upgrade has migrated it
+--tunnel-address  lets nodes behind a router call in at this name, by default on port 443
+--rollback        returns to the previous version, and to its database if the upgrade has migrated it
 TEXT
 }
 
@@ -79,6 +81,25 @@ create_user_and_settings() {
   chmod g+r "$SETTINGS"
 }
 
+# The earlier settings come back if the service does not start with it.
+set_tunnel_address() {
+  [ -n "$tunnel_address" ] || return 0
+  cp -p "$SETTINGS" "$SETTINGS.before-install"
+  trap restore_settings EXIT
+  {
+    grep -vE '^[[:space:]]*(export[[:space:]]+)?UMPIRE_TUNNEL_ADDRESS[[:space:]]*=' "$SETTINGS.before-install" || :
+    printf 'UMPIRE_TUNNEL_ADDRESS=%s\n' "$tunnel_address"
+  } >"$SETTINGS"
+}
+
+restore_settings() { [ -z "$tunnel_address" ] || [ ! -e "$SETTINGS.before-install" ] || mv "$SETTINGS.before-install" "$SETTINGS"; }
+
+confirm_tunnel_address() {
+  [ -n "$tunnel_address" ] || return 0
+  rm "$SETTINGS.before-install"
+  echo "Nodes can call in at $tunnel_address. Open its port, 443 unless you gave another, in your firewall."
+}
+
 # Fails if the settings cannot be used, which is why it comes before anything is stopped or replaced.
 find_url() {
   listen=$(with_settings service /bin/sh -c 'printenv UMPIRE_LISTEN || :') || fail 'Nothing was changed.'
@@ -110,6 +131,8 @@ RestartSec=5
 RestartPreventExitStatus=78
 TimeoutStopSec=35
 NoNewPrivileges=yes
+# The tunnel server listens on port 443 by default.
+AmbientCapabilities=CAP_NET_BIND_SERVICE
 ProtectSystem=strict
 ProtectHome=yes
 PrivateTmp=yes
@@ -163,7 +186,7 @@ upgrade() {
   head -n 1 "$release/backup.log" >"$release/backup-before"
   point previous "$older"
   point current "$release"
-  start || { echo 'The new version does not start.' >&2; roll_back; exit 1; }
+  start || { echo 'The new version does not start.' >&2; restore_settings; roll_back; exit 1; }
   echo "Upgraded from $(version_of "$older") to $(version_of "$release"). To go back: umpire install --rollback"
 }
 
@@ -197,7 +220,10 @@ remove_other_releases() {
   done
 }
 
+tunnel_address=
 case $#:${1:-} in
+  2:--tunnel-address) tunnel_address=${2:?needs a name} ;;
+  1:--tunnel-address=?*) tunnel_address=${1#*=} ;;
   0: | 1:--rollback) ;;
   1:-h | 1:--help) usage && exit 0 ;;
   *) usage >&2 && exit 2 ;;
@@ -216,10 +242,12 @@ if [ "${1:-}" = --rollback ]; then
   exit
 fi
 create_user_and_settings
+set_tunnel_address
 find_url
 require_same_settings
 copy_package
 write_unit
 if [ -e "$BASE/current" ]; then upgrade; else first_start; fi
+confirm_tunnel_address
 link_command
 remove_other_releases

@@ -372,6 +372,14 @@ export const operationsOn = (connection: Connection) => ({
     update: (id: Ref, body: T.AlertChange = {}, options?: CallOptions) =>
       connection.json<T.Incident>('PATCH', '/v1/incidents/{id}', { ...options, refs: [id], body }),
   },
+  invitations: {
+    /** Invite nodes to call in. Each node runs one line, which sets up its tunnel. Needs the scope `operate`. */
+    create: (body: T.NewInvitation, options?: CallOptions) =>
+      connection.json<T.IssuedInvitation>('POST', '/v1/invitations', { ...options, body }),
+    /** Get an invitation. Shows which nodes have called in. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Invitation>('GET', '/v1/invitations/{id}', { ...options, refs: [id] }),
+  },
   jobs: {
     /** Give up a frozen job. Touches no host, and frees the cluster or qnetd for other jobs. Use it if the job can be neither continued nor undone. Needs the scope `operate`. */
     abandon: (id: Ref, options?: CallOptions) =>
@@ -635,6 +643,20 @@ export const operationsOn = (connection: Connection) => ({
     /** Give a token a new secret. The previous secret stays valid for a while, so that you can update your tools. Needs the scope `admin`. */
     rotate: (id: Ref, body: T.TokenRotation = {}, options?: CallOptions) =>
       connection.json<T.IssuedToken>('POST', '/v1/tokens/{id}/rotate', { ...options, refs: [id], body }),
+  },
+  tunnels: {
+    /** Delete a tunnel. Only if no node uses it. Nothing is changed on the host. Needs the scope `operate`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/tunnels/{id}', { ...options, refs: [id] }),
+    /** Get a tunnel. It leads to one node, whatever its address. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Tunnel>('GET', '/v1/tunnels/{id}', { ...options, refs: [id] }),
+    /** List tunnels. Shows which nodes are connected now. Needs the scope `read`. */
+    list: (query?: T.TunnelsListData['query'], options?: CallOptions) =>
+      connection.json<T.TunnelPage>('GET', '/v1/tunnels', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.TunnelsListData['query'], options?: CallOptions) =>
+      connection.all<T.TunnelPage['items'][number]>('/v1/tunnels', { ...options, query }),
   },
   votes: {
     /** Get the availability of a vote. Give either `month`, or `from` and `to`. Needs the scope `read`. */

@@ -33,7 +33,7 @@ export type AuditEvent = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -815,6 +815,103 @@ export type ChangedArbiter = {
     version: number;
     createdAt: string;
     findings: Array<Finding>;
+};
+
+export type NewInvitation = {
+    customerId: string;
+    /**
+     * How many lines to make: one for each node.
+     */
+    nodes?: number;
+    /**
+     * The HTTP proxy through which the nodes call, as `http://[USER:PASSWORD@]HOST:PORT`.
+     */
+    proxy?: string;
+};
+
+export type IssuedInvitation = {
+    id: string;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * How many lines it has.
+     */
+    nodes: number;
+    expiresAt: string;
+    /**
+     * Of the nodes that have enrolled, oldest first.
+     */
+    tunnels: Array<Tunnel>;
+    /**
+     * One for each node, to be run there as root. Each works for one node.
+     */
+    lines: Array<string>;
+};
+
+export type Tunnel = {
+    /**
+     * Give it as `via` to reach the node.
+     */
+    id: string;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    invitationId: string;
+    hostname: string;
+    /**
+     * The node’s own main address, as it has reported it.
+     */
+    address: string;
+    sshPort: number;
+    /**
+     * Of the node’s SSH host key. The node has proven that it holds this key.
+     */
+    fingerprint: string;
+    /**
+     * The credential whose key the node has authorised.
+     */
+    credentialId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    credentialName: string | null;
+    /**
+     * `contested`: two hosts with the same key keep replacing each other, so neither is used.
+     */
+    state: 'connected' | 'absent' | 'contested';
+    version: number;
+    enrolledAt: string;
+};
+
+export type Invitation = {
+    id: string;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * How many lines it has.
+     */
+    nodes: number;
+    expiresAt: string;
+    /**
+     * Of the nodes that have enrolled, oldest first.
+     */
+    tunnels: Array<Tunnel>;
+};
+
+export type TunnelPage = {
+    items: Array<Tunnel>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
 };
 
 export type NewCluster = {
@@ -4500,7 +4597,7 @@ export type Activity = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -4632,7 +4729,7 @@ export type AuditListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.
@@ -4801,6 +4898,23 @@ export type ArbitersListData = {
         cursor?: string;
     };
     url: '/v1/arbiters';
+};
+
+export type TunnelsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+    };
+    url: '/v1/tunnels';
 };
 
 export type ClustersListData = {
@@ -5467,7 +5581,7 @@ export type AuditActivityData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.

@@ -11,6 +11,8 @@ const WAIT_MS = 10_000;
 export interface JobConnections {
   readonly hosts: HostConnections<string>;
   observe(observer: CommandObserver): void;
+  /** From now on, a login waits for a tunnel that was just lost. A short gap must not undo a job, but a plan answers at once. */
+  waitForTunnels(): void;
   /** Makes one more host reachable by its id. */
   add(host: HostRef): void;
 }
@@ -28,9 +30,15 @@ export class ConnectionShelf implements OnApplicationShutdown {
   /** Each connection is opened when it is first needed. */
   open(hosts: readonly HostRef[], observer: CommandObserver): JobConnections {
     let current = observer;
+    let isPatient = false;
     const known = [...hosts];
     return {
-      hosts: this.reach.connections(known, (record) => current(record)),
+      hosts: this.reach.connections(
+        known,
+        (record) => current(record),
+        () => isPatient,
+      ),
+      waitForTunnels: () => (isPatient = true),
       observe: (next) => (current = next),
       add: (host) => void known.push(host),
     };

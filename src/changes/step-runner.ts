@@ -17,6 +17,8 @@ const TRANSIENT = new Set([
   'ssh_connection_lost',
   'ssh_connect_timeout',
   'ssh_connection_refused',
+  'tunnel_absent',
+  'tunnel_server_unreachable',
   'ssh_turned_away',
   'ssh_unreachable',
   'ssh_command_refused',

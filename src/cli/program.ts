@@ -18,6 +18,7 @@ import { addOnboard } from './commands/onboard.ts';
 import { addRecords } from './commands/records.ts';
 import { addReport } from './commands/report.ts';
 import { addStatus } from './commands/status.ts';
+import { addTunnels } from './commands/tunnels.ts';
 import { addVote } from './commands/vote.ts';
 import { addWait } from './commands/wait.ts';
 import { addLocal } from './local.ts';
@@ -25,7 +26,7 @@ import { addVoteAddress } from './commands/vote-address.ts';
 
 const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
   'See what is going on:': [addStatus, addVote, addCheck, addWait, addCertificates],
-  'Add clusters:': [addOnboard, addFleet, addRecords, addVoteAddress],
+  'Add clusters:': [addOnboard, addFleet, addRecords, addTunnels, addVoteAddress],
   'Change clusters:': [addChanges, addCampaign, addJobs, addApprovals, addFreeze],
   'On call:': [addAlerts, addNotify],
   'Evidence:': [addReport, addAudit],

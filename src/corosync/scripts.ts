@@ -57,6 +57,9 @@ export const UMPIRE_DEVICE = composed('umpire-device', 'kill-qdevice', 'swap-lin
 /** The agent that reports from a node. It is sent as a payload of `installAgent`. */
 export const AGENT = composed('agent', 'device-hold', 'agent');
 
+/** An enrolling node gets a copy, so that a person can remove the tunnel. */
+export const REMOVE_TUNNEL = load('remove-tunnel');
+
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {
   gatherNode: gathering('gather-node', 'guests', 'sbd-state', 'proxmox', 'version-exit'),
@@ -157,4 +160,5 @@ export const SCRIPTS = {
   installAgent: changing('install-agent'),
   startAgent: changing('start-agent'),
   removeAgent: changing('remove-agent'),
+  removeTunnel: changing('remove-tunnel'),
 } as const;

@@ -5,6 +5,7 @@ import { LONGEST_PAUSE_MS as DELIVERY_PAUSE_MS } from '../alerts/delivery/rules/
 import { AGAIN_MS as SCAN_MS } from '../certificates/scan-host.ts';
 import { LEASE_MS as JOB_LEASE_MS } from '../changes/leases.ts';
 import { EVERY_MS as CONFORMANCE_MS } from '../conformance/rules/judge.ts';
+import { INVITATION_MS } from '../inventory/tunnels/rules/enrolment.ts';
 import { POSTPONED_MS } from '../renewal/campaigns/begin-member.ts';
 import { LONGEST_PAUSE_MS as RENEWAL_PAUSE_MS } from '../renewal/rules/back-off.ts';
 import { LONGEST_REST_MS } from '../renewal/rules/progress.ts';
@@ -70,6 +71,8 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   arbiters: { created_at: RECORD },
   clusters: { created_at: RECORD, updated_at: past("state = 'registered'") },
   maintenance_windows: { created_at: RECORD, from_at: GIVEN, to_at: GIVEN },
+  invitation_lines: { expires_at: limited(INVITATION_MS) },
+  tunnels: { enrolled_at: past() },
 
   certificate_authorities: {
     created_at: RECORD,

@@ -95,6 +95,7 @@ export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {
     databaseUrl: null,
     redisUrl: null,
     role: 'all',
+    tunnels: null,
     webhookAllow: [],
     smtp: null,
     access: GENEROUS,

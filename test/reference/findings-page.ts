@@ -19,6 +19,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   NODE_COUNT: { title: 'Advice on the number of nodes' },
   HOSTS: { title: 'Any host' },
   SSH: { title: 'SSH' },
+  TUNNELS: { title: 'Invitations and tunnels' },
   RECORDS: { title: 'Records', intro: 'See [records.md](../records.md).' },
   STEPS: {
     title: 'Steps of a job',

@@ -9,6 +9,7 @@ type Cluster = { clusterId: string; name: string };
 type Job = { jobId: string; jobKind: string };
 type Maintenance = { windowId: string; clusterId: string | null; arbiterId: string | null; reason: string };
 type Customer = { customerId: string; name: string };
+type Tunnel = { tunnelId: string; name: string; fingerprint: string };
 
 /**
  * Everything that the audit log records. Code cannot record an event that is missing here. Events contain ids,
@@ -81,6 +82,9 @@ const EVENTS = [
     fingerprint: string;
     byCustomer?: true;
   }>(),
+  events('invitation.created').with<{ invitationId: string; lines: number; expiresAt: string }>(),
+  events('tunnel.enrolled').with<Tunnel & { invitationId: string; remoteAddress: string }>(),
+  events('tunnel.deleted').with<Tunnel & { reason: string }>(),
   ...ARBITER_EVENTS,
   events('sealing.rekey-begun').with<{ keyId: string; left: number }>(),
   events('sealing.rekeyed').with<{

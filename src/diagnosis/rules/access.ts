@@ -11,6 +11,8 @@ const NETWORK_FAILURES = [
   'ssh_connect_timeout',
   'ssh_unreachable',
   'ssh_connection_refused',
+  'tunnel_absent',
+  'tunnel_server_unreachable',
   'ssh_connection_lost',
   'ssh_command_timeout',
 ];

@@ -54,8 +54,15 @@ export class ReachHosts {
     @Inject(SSH) private readonly ssh: Ssh,
   ) {}
 
-  /** Connections to these hosts by their ids. Each is opened on first use and then shared. */
-  connections(hosts: readonly HostRef[], onCommand?: CommandObserver): HostConnections<string> {
+  /**
+   * Connections to these hosts by their ids. Each is opened on first use and then shared.
+   * @param isPatient asked at each login: whether to wait for a host whose tunnel was just lost
+   */
+  connections(
+    hosts: readonly HostRef[],
+    onCommand?: CommandObserver,
+    isPatient?: () => boolean,
+  ): HostConnections<string> {
     return new HostConnections(async (hostId, signal) => {
       const host = hosts.find((candidate) => candidate.id === hostId);
       if (!host) throw new Error(`no connection was prepared for host ${hostId}`);
@@ -64,8 +71,10 @@ export class ReachHosts {
         : await this.hosts.findHostKey(this.database.read, EVERYTHING, host.hostKeyId);
       const { target, login } = await this.target(host, host.confirmedKey ?? requireConfirmed(host, recorded));
       const observer = onCommand && ((record: CommandRecord) => onCommand({ ...record, login }));
+      const patient = isPatient?.() ? target.route?.patient : undefined;
+      const options = { deadlineMs: CONNECT_MS + (patient?.waitMs ?? 0), signal, onCommand: observer };
       try {
-        const connection = await this.ssh.connect(target, { deadlineMs: CONNECT_MS, signal, onCommand: observer });
+        const connection = await this.ssh.connect(patient ? { ...target, route: patient.route } : target, options);
         if (recorded?.changedTo) await this.storeChange(host, recorded, null);
         return connection;
       } catch (thrown) {

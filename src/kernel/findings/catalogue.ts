@@ -27,6 +27,7 @@ import { SERVICE } from './service.ts';
 import { SSH } from './ssh.ts';
 import { STEPS } from './steps.ts';
 import { TOOLS } from './tools.ts';
+import { TUNNELS } from './tunnels.ts';
 import { VOTE_ARBITER } from './vote-arbiter.ts';
 import { VOTE_NODES } from './vote-nodes.ts';
 import { VOTES } from './votes.ts';
@@ -44,6 +45,7 @@ export const SUBJECTS = {
   NODE_COUNT,
   HOSTS,
   SSH,
+  TUNNELS,
   RECORDS,
   STEPS,
   CAMPAIGNS,

@@ -41,6 +41,22 @@ export const SSH = {
     },
     remedy: 'The name does not resolve, or there is no route.',
   },
+  tunnel_absent: {
+    message: () => 'The node’s tunnel is not connected. That does not tell whether the node is running.',
+    remedy:
+      'The node is off, its site has no way out, or its tunnel was stopped. On the node, see `journalctl -u umpire-tunnel`.',
+    see: ['reach.md#tunnels'],
+  },
+  tunnel_contested: {
+    message: () => 'Two hosts with this node’s SSH host key keep replacing each other’s tunnel, so neither is used.',
+    remedy: 'One of them is a clone. Run `sh /etc/umpire-tunnel/remove` on it, and give it SSH host keys of its own.',
+  },
+  tunnel_server_unreachable: {
+    message: () => 'The node is reached through a tunnel, but the tunnel server is off or does not answer.',
+    remedy:
+      'Check `UMPIRE_TUNNEL_ADDRESS`. With several processes, check `UMPIRE_TUNNEL_SERVER` and the process that it names.',
+    see: ['reach.md#tunnels'],
+  },
   ssh_protocol_error: {
     message: () => 'The SSH handshake failed: there is no common algorithm, or the service on this port is not SSH.',
     remedy: 'Whatever answers is not sshd, or is too old. Host keys must be Ed25519, ECDSA or RSA with SHA-2.',

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { approvalTopics, type AccessConfig } from './access-config.ts';
 import { readOidc, type OidcConfig } from './oidc-config.ts';
 import { readPkcs11, type Pkcs11Config } from './pkcs11-config.ts';
+import { roleProblems } from './role-config.ts';
 import type { SettingsResult } from './settings.ts';
 import { readSmtp, type SmtpConfig } from './smtp-config.ts';
 import type { Cadence } from '../../kernel/cadence.ts';
@@ -10,6 +11,7 @@ import { cidrs, color, isCronOrOff, listen, ports, referenceLinks, seconds, url,
 import { slipsIn, strangersIn } from './slips.ts';
 import { heartbeatOf, type HeartbeatConfig } from './heartbeat-config.ts';
 import { readLogo } from './logo-file.ts';
+import { tunnelAddress, tunnelProblems, tunnelsOf, type TunnelConfig } from './tunnel-config.ts';
 
 /** The service's configuration, read once at boot from the environment. */
 export interface Config {
@@ -30,6 +32,8 @@ export interface Config {
   /** `redis://…`; if null, the queue is in PostgreSQL, or in memory without it. */
   readonly redisUrl: string | null;
   readonly role: Role;
+  /** null if nodes cannot call in. */
+  readonly tunnels: TunnelConfig | null;
   /** Ranges in CIDR that webhooks may reach although they are not public. */
   readonly webhookAllow: readonly string[];
   /** The mail server, or null: then no e-mail is sent. */
@@ -97,6 +101,10 @@ const environment = z.object({
   DATABASE_URL: url(['postgres:', 'postgresql:']).optional(),
   REDIS_URL: url(['redis:', 'rediss:', 'redis+unix:', 'unix:']).optional(),
   UMPIRE_ROLE: z.enum(['all', 'api', 'worker']).default('all'),
+  UMPIRE_TUNNEL_ADDRESS: z.string().pipe(tunnelAddress).optional(),
+  UMPIRE_TUNNEL_LISTEN: z.string().pipe(listen).optional(),
+  UMPIRE_TUNNEL_SERVER: z.string().pipe(listen).optional(),
+  UMPIRE_TUNNEL_KEY: z.enum(['first', 'second']).default('first'),
   UMPIRE_WEBHOOK_ALLOW: z.string().pipe(cidrs).optional(),
   UMPIRE_SMTP_URL: url(['smtp:', 'smtps:']).optional(),
   UMPIRE_SMTP_PASSWORD_FILE: z.string().min(1).optional(),
@@ -175,6 +183,7 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
   const logo = readLogo(values.UMPIRE_REPORTS_LOGO_FILE);
   const problems = [
     ...roleProblems(given),
+    ...tunnelProblems(values),
     ...[mail, token, oidc, logo].flatMap((read) => (read.ok ? [] : read.problems)),
   ];
   if (problems.length > 0 || !mail.ok || !token.ok || !oidc.ok || !logo.ok) return { ok: false, problems };
@@ -192,6 +201,7 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
       databaseUrl: values.DATABASE_URL ?? null,
       redisUrl: values.REDIS_URL ?? null,
       role: values.UMPIRE_ROLE,
+      tunnels: tunnelsOf(values),
       webhookAllow: values.UMPIRE_WEBHOOK_ALLOW ?? [],
       smtp: mail.smtp,
       qnetdPorts: values.UMPIRE_QNETD_PORTS,
@@ -233,11 +243,4 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
       heartbeat: heartbeatOf(values.UMPIRE_HEARTBEAT_URL, values.UMPIRE_HEARTBEAT_EVERY_SECONDS),
     },
   };
-};
-
-/** API and worker processes share a database, so they cannot use the embedded one. */
-const roleProblems = (given: Readonly<Record<string, string | undefined>>): string[] => {
-  const role = given['UMPIRE_ROLE'];
-  if ((role !== 'api' && role !== 'worker') || given['DATABASE_URL']) return [];
-  return [`DATABASE_URL must be set when UMPIRE_ROLE is "${role}": processes that work together share a database`];
 };

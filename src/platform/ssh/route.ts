@@ -11,6 +11,8 @@ export interface Route {
    * @throws SshFailure
    */
   open(address: HostAddress, port: number, signal: AbortSignal): Promise<Duplex>;
+  /** For jobs: the same route, which waits up to `waitMs` for a host that has just lost it. */
+  readonly patient?: { readonly route: Route; readonly waitMs: number };
 }
 
 export const DIRECT: Route = {

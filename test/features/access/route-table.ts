@@ -275,6 +275,17 @@ const REST: Readonly<Record<string, Row>> = {
     own: 204,
   }),
 
+  // The tunnel server is off.
+  'post /v1/invitations': operate('/v1/invitations', {
+    own: 409,
+    body: ({ customerId }) => ({ customerId }),
+    naming: (_, { customerId }) => [{ customerId }],
+  }),
+  'get /v1/invitations/{id}': read(({ invitationId }) => `/v1/invitations/${invitationId}`),
+  'get /v1/tunnels': read('/v1/tunnels'),
+  'get /v1/tunnels/{id}': read(({ tunnelId }) => `/v1/tunnels/${tunnelId}`),
+  'delete /v1/tunnels/{id}': operate(({ tunnelId }) => `/v1/tunnels/${tunnelId}`, { own: 204 }),
+
   'get /v1/alerts': read('/v1/alerts'),
   'get /v1/alerts/{id}': read(({ alertId }) => `/v1/alerts/${alertId}`),
   'patch /v1/alerts/{id}': operate(({ alertId }) => `/v1/alerts/${alertId}`, {

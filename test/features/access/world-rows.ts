@@ -3,6 +3,7 @@ import { Campaign, CampaignMember } from '../../../src/renewal/campaigns/campaig
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { SightedCertificate } from '../../../src/certificates/sighted-certificate.entity.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
+import { InvitationLine, Tunnel } from '../../../src/inventory/tunnels/tunnel.entity.ts';
 import { DAY_MS, HOUR_MS, plus } from '../../../src/kernel/time.ts';
 import { Job, JobEvent, JobStep, TranscriptEntry } from '../../../src/changes/job.entity.ts';
 import { Delivery, NoticeRow } from '../../../src/alerts/delivery/delivery.entity.ts';
@@ -40,6 +41,8 @@ export interface OwnRows {
   readonly mailDeliveryId: string;
   readonly approvalId: string;
   readonly reportId: string;
+  readonly invitationId: string;
+  readonly tunnelId: string;
 }
 
 /** Inserts the rows that the service would create: jobs, certificates, alerts and so on. */
@@ -62,6 +65,8 @@ export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> =>
     mailDeliveryId: randomUUIDv7(),
     approvalId: randomUUIDv7(),
     reportId: randomUUIDv7(),
+    invitationId: randomUUIDv7(),
+    tunnelId: randomUUIDv7(),
   };
   await app.database.write(async (tx) => {
     await putJob(tx, app, whose, ids);
@@ -71,6 +76,7 @@ export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> =>
     await putRenewal(tx, app, whose);
     await putApproval(tx, app, whose, ids);
     await putReport(tx, app, whose, ids);
+    await putTunnel(tx, app, whose, ids);
     for (const channel of ['webhook', 'mail'] as const) await putDelivery(tx, app, whose, ids, channel);
   });
   return ids;
@@ -78,6 +84,25 @@ export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> =>
 
 const numberNodes = async (tx: Transaction, clusterId: string): Promise<void> => {
   for (const [position, nodeId] of [1, 2].entries()) await tx.manager.update(Node, { clusterId, position }, { nodeId });
+};
+
+const putTunnel = async (tx: Transaction, { clock }: TestApp, whose: Whose, ids: OwnRows): Promise<void> => {
+  const { low, customerId } = whose;
+  const { invitationId, tunnelId } = ids;
+  await insertRows(tx, InvitationLine, { tokenHash: low, invitationId, customerId, tunnelId, expiresAt: clock.now() });
+  await insertRows(tx, Tunnel, {
+    id: tunnelId,
+    customerId,
+    invitationId,
+    hostname: `${low}-3`,
+    address: '192.168.1.13',
+    sshPort: 22,
+    fingerprint: `SHA256:${low.padEnd(43, 'A')}`,
+    credentialId: randomUUIDv7(),
+    wasUsed: false,
+    version: 1,
+    enrolledAt: clock.now(),
+  });
 };
 
 const putJob = async (tx: Transaction, { clock }: TestApp, whose: Whose, { jobId }: OwnRows): Promise<void> => {

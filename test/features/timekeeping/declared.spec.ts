@@ -35,6 +35,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'create-app.ts': INTERVAL,
   'failover/refuse-old-hosts.ts': INTERVAL,
   'failover/test-arbiters.ts': COMPARED,
+  'inventory/tunnels/sweep-tunnels.ts': STORED,
   'platform/clock/repeat.ts': INTERVAL,
   'platform/database/checkpoints.ts': INTERVAL,
   'platform/http/event-stream.ts': INTERVAL,

@@ -6,6 +6,8 @@ import { stuckSteps, type ReportedJob } from './frozen.ts';
 const HOST_AWAY: ReadonlySet<string> = new Set([
   'ssh_connect_timeout',
   'ssh_connection_refused',
+  'tunnel_absent',
+  'tunnel_server_unreachable',
   'ssh_connection_lost',
   'ssh_unreachable',
   'ssh_turned_away',

@@ -42,6 +42,7 @@ export const REQUESTS: Readonly<Record<string, object>> = {
   NewDiscovery: { customerId, address, hostKeys: [fingerprint] },
   NewErasure: { name: 'Bäckerei Hansen' },
   NewFreeze: { reason: 'Network maintenance in Frankfurt (Anna)' },
+  NewInvitation: { customerId, nodes: 2 },
   NewJob: { kind: 'onboard', clusterId, dryRun: true },
   NewMailRecipient: { address: 'noc@msp.example' },
   NewMaintenanceWindow: {
@@ -197,6 +198,8 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   renewBeforeMinutes: 43_200,
   'Health.version': '1.0.0',
   'MailRecipient.address': 'noc@msp.example',
+  'Tunnel.hostname': 'pve-1',
+  'IssuedInvitation.lines': [`echo 's=$(echo User …|ssh … umpire.msp.example script) && eval "$s"' | sh`],
   'Customer.id': customerId,
   'AlertRule.title': 'The cluster has lost quorum',
   'Check.title': 'qnetd requires TLS',

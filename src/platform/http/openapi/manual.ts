@@ -37,6 +37,8 @@ export const NOUNS: Readonly<Record<string, string>> = {
   customers: 'The owners of clusters.',
   arbiters: 'The hosts that run corosync-qnetd and cast the votes.',
   credentials: 'The SSH users and keys with which the service logs in to hosts.',
+  invitations: 'The lines with which nodes behind a router set up their tunnels.',
+  tunnels: 'The connections that such nodes keep to the service.',
   hostKeys: 'The SSH keys by which the service recognises hosts.',
   campaigns: 'The same change for many clusters, in waves.',
   approvals: 'Changes that wait for a second person.',

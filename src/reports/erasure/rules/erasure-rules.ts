@@ -126,6 +126,8 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   },
   { table: 'tokens', action: 'delete', where: OWN },
   { table: 'revoked_tokens', action: 'delete', where: OWN },
+  { table: 'invitation_lines', action: 'delete', where: OWN },
+  { table: 'tunnels', action: 'delete', where: OWN },
   {
     table: 'refused_subjects',
     action: 'keep',
@@ -182,6 +184,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'audit_nodes', action: 'not-personal', because: 'only hashes' },
   { table: 'audit_checkpoints', action: 'not-personal', because: 'only hashes' },
   { table: 'audit_log_key', action: 'not-personal', because: 'data of the service itself' },
+  { table: 'tunnel_keys', action: 'not-personal', because: 'data of the service itself' },
   { table: 'revocation_lists', action: 'not-personal', because: 'only serial numbers' },
   { table: 'found_revocations', action: 'not-personal', because: 'only serial numbers and ids' },
   { table: 'certificate_scans', action: 'not-personal', because: 'only times' },

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { Authorities } from '../../../../src/certificates/authorities.ts';
 import { CertificateAuthority } from '../../../../src/certificates/certificate.entity.ts';
 import { theJob } from '../../../../src/kernel/actor.ts';
+import { TunnelKeys } from '../../../../src/inventory/tunnels/tunnel-keys.ts';
 import { Keyring, loadKek, type Kek } from '../../../../src/platform/crypto/kek.ts';
 import { randomKek, randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { unseal, type Place } from '../../../../src/platform/crypto/sealing.ts';
@@ -44,6 +45,7 @@ export const fillSealedColumns = async (app: TestApp): Promise<void> => {
   const { id } = webhook.body as { id: string };
   await app.admin.post(`/v1/webhooks/${id}/rotate-secret`).set('If-Match', '*').send({ overlapHours: 24 }).expect(200);
   await app.umpire.app.get(Authorities).ensure(randomUUIDv7(), theJob(randomUUIDv7()));
+  await app.umpire.app.get(TunnelKeys).get('first');
 };
 
 export interface Standing {

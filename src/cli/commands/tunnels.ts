@@ -1,0 +1,55 @@
+import type { Command } from 'commander';
+import type { Tunnel } from '../../../client/umpire.ts';
+import { action, collect } from '../command.ts';
+import { EXIT, Stop } from '../exit.ts';
+import { fullName, idOf } from '../find.ts';
+import type { Session } from '../session.ts';
+
+const tunnelsOf = async (session: Session, customer: string | undefined): Promise<Tunnel[]> =>
+  collect(session.umpire.tunnels.all({ customerId: await idOf(session, customer, 'customer') }));
+
+const nameOf = ({ hostname: name, customerName }: Tunnel): string => fullName({ name, customerName });
+
+const listTunnels = async (session: Session, customer: string | undefined): Promise<void> => {
+  const items = await tunnelsOf(session, customer);
+  session.terminal.show({
+    json: { items },
+    rows: items,
+    columns: {
+      node: ({ hostname }) => hostname,
+      customer: ({ customerName }) => customerName,
+      address: ({ address }) => address,
+      state: ({ state }) => state,
+      id: ({ id }) => id,
+    },
+    none: 'No node has called in.',
+  });
+};
+
+const deleteTunnel = async (session: Session, name: string, { customer }: { customer?: string }): Promise<void> => {
+  const all = await tunnelsOf(session, customer);
+  const matches = all.filter(({ id, hostname }) => id === name || hostname.toLowerCase() === name.toLowerCase());
+  const [tunnel] = matches;
+  if (!tunnel) throw new Stop(EXIT.usage, 'not_found', `No node called "${name}" has a tunnel.`);
+  if (matches.length > 1) {
+    const lines = matches.map((one) => `  ${nameOf(one)}  ${one.id}`);
+    throw new Stop(EXIT.usage, 'ambiguous', `"${name}" fits several. Give one of these ids:\n${lines.join('\n')}`);
+  }
+  await session.confirm(`Delete the tunnel of ${nameOf(tunnel)}? It will need a new invitation to call in again.`);
+  await session.umpire.tunnels.delete(tunnel);
+  session.terminal.done(
+    `Deleted. To end its calls, run this on ${tunnel.hostname}: sh /etc/umpire-tunnel/remove`,
+    tunnel,
+  );
+};
+
+export const addTunnels = (program: Command): void => {
+  program
+    .command('tunnels [customer]')
+    .description('list the nodes that call in, and whether they are connected')
+    .action(action(listTunnels))
+    .command('delete <node>')
+    .description('delete a tunnel that no cluster uses, by its id or the name of its node')
+    .option('--customer <name>', 'whose node it is')
+    .action(action(deleteTunnel));
+};

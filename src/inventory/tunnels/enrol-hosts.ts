@@ -1,0 +1,92 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { AuditStore } from '../../audit/audit.store.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import type { Endpoint } from '../../platform/config/tunnel-config.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import { hashToken } from '../../platform/crypto/token-hash.ts';
+import { retryIfDuplicate } from '../../platform/database/constraint.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
+import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
+import type { Answer } from '../../platform/tunnel/serve-callers.ts';
+import type { InvitedHost } from '../../platform/tunnel/tunnel-server.ts';
+import type { SshCredential } from '../hosts/ssh-credential.entity.ts';
+import { SshCredentials } from '../hosts/ssh-credentials.ts';
+import { enrolmentScript } from './enrolment-texts.ts';
+import { flawOfKey, flawOfLine, parseReport, type HostReport } from './rules/enrolment.ts';
+import { TunnelKeys } from './tunnel-keys.ts';
+import { TunnelsStore } from './tunnels.store.ts';
+
+const WAIT_MS = 20_000;
+const AS_SERVICE = { scope: EVERYTHING, actor: THE_SERVICE };
+
+const refusal = (text: string): Answer => ({ ok: false, text });
+const WITHDRAWN = refusal('This invitation no longer exists.');
+
+/** Answers the three commands of an invited host: `script`, `enrol` and `wait`. See `scripts/enrol.sh`. */
+@Injectable()
+export class EnrolHosts {
+  constructor(
+    private readonly database: Database,
+    private readonly store: TunnelsStore,
+    private readonly keys: TunnelKeys,
+    private readonly credentials: SshCredentials,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** Also for a token that is spent or has expired, so that its owner can be told. */
+  async isInvited(token: string): Promise<boolean> {
+    return (await this.store.findLine(this.database.read, hashToken(token))) !== null;
+  }
+
+  async answer(host: InvitedHost, command: string, server: Endpoint, live: LiveTunnels): Promise<Answer> {
+    const line = await this.store.findLine(this.database.read, hashToken(host.token));
+    if (!line) return WITHDRAWN;
+    const enrolled = await this.store.withKey(this.database.read, host.fingerprint);
+    const flaw = flawOfLine(line, enrolled, this.clock.now());
+    if (flaw !== null) return refusal(flaw);
+    if (command === 'script') return this.script(server, host.token);
+    if (command === 'wait' && enrolled) {
+      await live.arrival(enrolled.id, AbortSignal.timeout(WAIT_MS));
+      return live.stateOf(enrolled.id) === 'absent' ? refusal('The tunnel has not come up.') : { ok: true, text: '' };
+    }
+    const report = parseReport(command);
+    if (!report) return refusal('Umpire does not understand the name, address or port that this host reports.');
+    const credential = await this.credentials.ofCustomer(AS_SERVICE, line.customerId, 'root');
+    return retryIfDuplicate(() => this.database.write((tx) => this.enrol(tx, host, report, credential)));
+  }
+
+  private async script(server: Endpoint, token: string): Promise<Answer> {
+    const publicKeys = [await this.keys.get('first'), await this.keys.get('second')].map((key) => key.publicKey);
+    return { ok: true, text: enrolmentScript(server, publicKeys, token) };
+  }
+
+  /** Spends the token in the transaction that records the key. */
+  private async enrol(
+    tx: Transaction,
+    { token, fingerprint, remoteAddress }: InvitedHost,
+    report: HostReport,
+    { id: credentialId, publicKey }: SshCredential,
+  ): Promise<Answer> {
+    const now = this.clock.now();
+    const line = await this.store.holdLine(tx, hashToken(token));
+    if (!line) return WITHDRAWN;
+    const enrolled = await this.store.withKey(tx, fingerprint);
+    const flaw = flawOfLine(line, enrolled, now) ?? flawOfKey(line, enrolled, report);
+    if (flaw !== null) return refusal(flaw);
+    const { customerId, invitationId } = line;
+    const { hostname, address, sshPort } = report;
+    const id = enrolled?.id ?? randomUUIDv7();
+    const values = { invitationId, hostname, address, sshPort, credentialId, enrolledAt: now };
+    if (enrolled) await this.store.update(tx, id, { ...values, version: enrolled.version + 1 });
+    else await this.store.insert(tx, { ...values, id, customerId, fingerprint, wasUsed: false, version: 1 });
+    // A second line that was pasted into the same node stays valid for the node that it was meant for.
+    if (enrolled?.invitationId !== invitationId) await this.store.spendLine(tx, line.tokenHash, id);
+    const data = { tunnelId: id, invitationId, name: hostname, fingerprint, remoteAddress };
+    await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'tunnel.enrolled', data });
+    return { ok: true, text: `${id}\n${publicKey}` };
+  }
+}

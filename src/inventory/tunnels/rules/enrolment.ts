@@ -1,0 +1,61 @@
+import { hostAddress } from '../../../kernel/names.ts';
+import { DAY_MS, HOUR_MS, type Instant } from '../../../kernel/time.ts';
+
+export const INVITATION_MS = HOUR_MS;
+/** How long a tunnel that no node uses, and an invitation that has expired, stay on record. */
+export const UNUSED_MS = 7 * DAY_MS;
+
+/** What a host says about itself. */
+export interface HostReport {
+  readonly hostname: string;
+  readonly address: string;
+  readonly sshPort: number;
+  /** The tunnel that it was set up for before, or `none`. */
+  readonly formerTunnelId: string;
+}
+
+/** Reads `enrol HOSTNAME ADDRESS PORT FORMER`. @returns null for anything else */
+export const parseReport = (command: string): HostReport | null => {
+  const [, hostname, written = '', port, formerTunnelId] =
+    /^enrol (\w[\w.-]{0,252}) (\S{1,253}) ([1-9]\d{0,4}) ([\w-]{1,36})$/.exec(command) ?? [];
+  const address = hostAddress(written);
+  if (!hostname || !formerTunnelId || !address.ok || Number(port) > 65_535) return null;
+  return { hostname, address: address.value, sshPort: Number(port), formerTunnelId };
+};
+
+interface Line {
+  readonly customerId: string;
+  readonly tunnelId: string | null;
+  readonly expiresAt: Instant;
+}
+
+interface Enrolled {
+  readonly id: string;
+  readonly customerId: string;
+  readonly hostname: string;
+}
+
+/**
+ * The host that has spent a line may repeat it, because its set-up may have failed afterwards.
+ * @param enrolled the tunnel that has the caller's host key
+ * @returns why the line cannot be used, for the person at the node; null if it can
+ */
+export const flawOfLine = (line: Line, enrolled: Enrolled | null, now: Instant): string | null => {
+  if (now >= line.expiresAt) return 'This line has expired. Ask for a new invitation.';
+  if (line.tunnelId === null || line.tunnelId === enrolled?.id) return null;
+  return 'This line has been used. Each node needs a line of its own.';
+};
+
+/** Clones share their host keys, so a known key is accepted only from the host that was set up with it. */
+export const flawOfKey = (line: Line, enrolled: Enrolled | null, report: HostReport): string | null => {
+  if (enrolled === null) return null;
+  const isSameCustomer = enrolled.customerId === line.customerId;
+  const hasEnrolled = line.tunnelId === enrolled.id || report.formerTunnelId === enrolled.id;
+  if (isSameCustomer && hasEnrolled && report.hostname === enrolled.hostname) return null;
+  return [
+    `A host with the same SSH host key has called in before${isSameCustomer ? `: ${enrolled.hostname}` : ''}.`,
+    'If this host is a clone, give it keys of its own, then run the line again:',
+    '  rm /etc/ssh/ssh_host_* && ssh-keygen -A && systemctl restart sshd',
+    'If it is the same host, its old tunnel must be deleted first, with "umpire tunnels delete".',
+  ].join('\n');
+};

@@ -1,0 +1,131 @@
+# shellcheck shell=sh disable=SC2154
+# Sets up this host's tunnel to Umpire. The pasted line fetches and runs it. Umpire sets these before it: server, port, token,
+# known_hosts and removal. The line sets UMPIRE_PROXY if there is a proxy.
+PATH=$PATH:/usr/sbin:/sbin
+etc=/etc/umpire-tunnel
+unit=umpire-tunnel.service
+host_key=/etc/ssh/ssh_host_ed25519_key
+
+fail() {
+  printf '%s\n' "$1" >&2
+  exit 1
+}
+
+sshd_setting() { printf '%s\n' "$sshd_settings" | sed -n "s/^$1 //p"; }
+
+# The tunnel ends at sshd's loopback address, or at its first address if it does not listen there.
+find_sshd() {
+  sshd_settings=$(sshd -T -C user=root,host=localhost,addr=127.0.0.1) || fail 'The settings of sshd cannot be read. Is it running?'
+  listening=$(sshd_setting listenaddress | sed 's/^0\.0\.0\.0:/127.0.0.1:/; s/^\[::\]:/[::1]:/')
+  sshd_at=$(printf '%s\n%s\n' "$(printf '%s\n' "$listening" | grep '^127\.0\.0\.1:')" "$listening" | grep -m 1 .)
+  sshd_address=$(printf '%s\n' "${sshd_at%:*}" | tr -d '[]')
+  sshd_setting hostkey | grep -qxF "$host_key" || fail "sshd does not use $host_key. Add it as a HostKey, and run the line again."
+  case $(sshd_setting permitrootlogin) in
+  no | forced-commands-only)
+    fail 'sshd does not let root log in. Add these lines to the end of its configuration, reload it, and run the line again:
+  Match Address 127.0.0.1
+    PermitRootLogin prohibit-password'
+    ;;
+  esac
+}
+
+# The source address for the default route. Nothing is sent.
+main_address() {
+  { ip -o route get 192.0.2.1 | sed -n 's/.* src \([^ ]*\).*/\1/p'; hostname -I | tr ' ' '\n'; echo "$sshd_address"; } 2>/dev/null | grep -m 1 .
+}
+
+# Arguments: the folder, the user.
+ssh_config() {
+  cat <<CONFIG
+Host umpire
+  HostName $server
+  Port $port
+  User $2
+  IdentityFile $host_key
+  IdentitiesOnly yes
+  BatchMode yes
+  HostKeyAlias umpire
+  UserKnownHostsFile $1/known_hosts
+  GlobalKnownHostsFile /dev/null
+  StrictHostKeyChecking yes
+  UpdateHostKeys no
+  ConnectTimeout 20
+  ServerAliveInterval 10
+  ServerAliveCountMax 2
+  ExitOnForwardFailure yes
+CONFIG
+  [ -z "${UMPIRE_PROXY:-}" ] || echo "  ProxyCommand bash $1/proxy"
+}
+
+write_client() {
+  printf '%s\n' "$known_hosts" >"$1/known_hosts" && ssh_config "$1" "$2" >"$1/ssh_config" &&
+    if [ -n "${UMPIRE_PROXY:-}" ]; then printf '%s\n' "$UMPIRE_PROXY" >"$1/proxy"; else rm -f "$1/proxy"; fi
+}
+
+ask() { ssh -n -F "$work/ssh_config" umpire "$@"; }
+
+# It appends, because on Proxmox VE the file is a link into /etc/pve.
+authorize() {
+  line="restrict,from=\"$sshd_address\" $1"
+  home=$(getent passwd root | cut -d : -f 6)
+  file=$(sshd_setting authorizedkeysfile | sed "s/ .*//; s|%h|$home|g; s|%u|root|g; s|%U|0|g")
+  case $file in
+  none) fail "sshd reads no authorized_keys file. Give it this key for root: $line" ;;
+  /*) ;;
+  *) file=$home/$file ;;
+  esac
+  ! grep -qsxF "$line" "$file" || return 0
+  mkdir -p "${file%/*}"
+  [ -z "$(tail -c 1 "$file" 2>/dev/null)" ] || line="
+$line"
+  printf '%s\n' "$line" >>"$file" ||
+    fail "$file cannot be written. On Proxmox VE, that needs quorum. Run the line again when it can."
+}
+
+# Each node has a pause of its own, so that they do not all call at once after Umpire has restarted.
+write_unit() {
+  cat >"/etc/systemd/system/$unit" <<UNIT && chmod 644 "/etc/systemd/system/$unit"
+# Lets Umpire at $server log in to this host as root. To remove it: sh $etc/remove
+[Unit]
+Description=Tunnel through which Umpire manages this node's external vote
+After=network.target
+StartLimitIntervalSec=0
+
+[Service]
+ExecStart=$(command -v ssh) -F $etc/ssh_config -N -R 22:$sshd_at umpire
+Restart=always
+RestartSec=$(shuf -i 3-9 -n 1)
+CapabilityBoundingSet=
+NoNewPrivileges=yes
+ProtectSystem=strict
+ProtectHome=yes
+PrivateTmp=yes
+
+[Install]
+WantedBy=multi-user.target
+UNIT
+}
+
+[ "$(id -u)" = 0 ] || fail 'Run the line as root.'
+command -v systemctl >/dev/null || fail 'This host has no systemd, which the tunnel needs.'
+find_sshd
+umask 077
+work=$(mktemp -d) || exit
+trap 'rm -rf "$work"' EXIT
+write_client "$work" "$token" || exit
+
+# The answer has two lines: the id of the tunnel, and Umpire's public key.
+answer=$(ask enrol "$(uname -n)" "$(main_address)" "${sshd_at##*:}" "$(cat "$etc/id" 2>/dev/null || echo none)") || exit
+mkdir -p "$etc" && printf '%s\n' "$answer" | sed -n 1p >"$etc/id" || exit
+authorize "$(printf '%s\n' "$answer" | sed -n 2p)"
+{
+  printf '%s\n' "$removal" >"$etc/remove" && write_client "$etc" node && write_unit && sync -f "$etc" &&
+    systemctl daemon-reload && systemctl enable --quiet "$unit" && systemctl restart "$unit"
+} || fail 'The tunnel could not be set up. Remove the cause, and run the line again.'
+
+echo "Waiting for the tunnel to $server ..."
+ask wait >/dev/null || fail "See why with: journalctl -u $unit"
+cat <<TEXT
+$(uname -n) has called in. Umpire at $server can now log in to it as root.
+To stop that: systemctl disable --now $unit
+TEXT

@@ -1,0 +1,74 @@
+import {
+  Inject,
+  Injectable,
+  Logger,
+  type BeforeApplicationShutdown,
+  type OnApplicationBootstrap,
+} from '@nestjs/common';
+import { THE_SERVICE } from '../../kernel/actor.ts';
+import { plus, type Clock, type Instant } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Repeat } from '../../platform/clock/repeat.ts';
+import { Database } from '../../platform/database/database.ts';
+import { UNUSED_MS } from './rules/enrolment.ts';
+import { TunnelAccess } from './tunnel-access.ts';
+import { TunnelsStore } from './tunnels.store.ts';
+import { Tunnels } from './tunnels.ts';
+
+const EVERY_MS = 10_000;
+
+/**
+ * Deletes the tunnels that no node uses, and closes those that were deleted. It compares the tables, because nodes disappear in many ways
+ * and in any process.
+ */
+@Injectable()
+export class SweepTunnels implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  private readonly repeat = new Repeat({
+    everyMs: EVERY_MS,
+    what: 'removing unused tunnels',
+    log: new Logger('tunnels'),
+    run: () => this.run(),
+  });
+
+  constructor(
+    private readonly database: Database,
+    private readonly store: TunnelsStore,
+    private readonly tunnels: Tunnels,
+    private readonly access: TunnelAccess,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    if (this.access.live) this.repeat.start();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.repeat.stop();
+  }
+
+  async run(): Promise<void> {
+    const before = plus(this.clock.now(), -UNUSED_MS);
+    for (const { id } of await this.store.newlyUsed(this.database.read))
+      await this.database.write((tx) => this.store.update(tx, id, { wasUsed: true }));
+    await this.deleteAbandoned(before);
+    if (await this.store.hasLinesExpired(this.database.read, before))
+      await this.database.write((tx) => this.store.deleteLinesExpired(tx, before));
+    await this.closeDeleted();
+  }
+
+  private async deleteAbandoned(before: Instant): Promise<void> {
+    if ((await this.store.abandoned(this.database.read, before)).length === 0) return;
+    await this.database.write(async (tx) => {
+      for (const tunnel of await this.store.abandoned(tx, before))
+        await this.tunnels.remove(tx, THE_SERVICE, tunnel, tunnel.wasUsed ? 'no longer used' : 'never used');
+    });
+  }
+
+  private async closeDeleted(): Promise<void> {
+    const { live } = this.access;
+    // In this order, so that a tunnel that enrols meanwhile stays.
+    const connected = live?.ids() ?? [];
+    const stored = await this.store.allIds(this.database.read);
+    for (const id of connected) if (!stored.has(id)) live?.remove(id);
+  }
+}

@@ -1,0 +1,98 @@
+import type { Duplex } from 'node:stream';
+import { Inject, Injectable, Logger, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
+import type { HostAddress } from '../../kernel/names.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import { CONFIG, type Config } from '../../platform/config/config.ts';
+import type { TunnelConfig } from '../../platform/config/tunnel-config.ts';
+import { Database } from '../../platform/database/database.ts';
+import type { Route } from '../../platform/ssh/route.ts';
+import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
+import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
+import { TunnelClient } from '../../platform/tunnel/tunnel-client.ts';
+import {
+  PATIENCE_MS,
+  TunnelFailure,
+  type OpenOptions,
+  type TunnelHub,
+  type TunnelState,
+} from '../../platform/tunnel/tunnel-hub.ts';
+import { TunnelServer } from '../../platform/tunnel/tunnel-server.ts';
+import { Routes, type OwnedRoute, type RouteSource } from '../hosts/routes.ts';
+import { EnrolHosts } from './enrol-hosts.ts';
+import { TunnelKeys } from './tunnel-keys.ts';
+import { TunnelsStore } from './tunnels.store.ts';
+
+/** This process's access to the tunnels: it runs the tunnel server, or connects to the process that does. */
+@Injectable()
+export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShutdown {
+  private readonly log = new Logger('tunnels');
+  private hub: TunnelHub | null = null;
+
+  constructor(
+    private readonly database: Database,
+    private readonly store: TunnelsStore,
+    private readonly keys: TunnelKeys,
+    private readonly enrolment: EnrolHosts,
+    private readonly routes: Routes,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  async onModuleInit(): Promise<void> {
+    this.routes.register(this);
+    if (this.config.tunnels) this.hub = await this.start(this.config.tunnels);
+  }
+
+  /** Not earlier, because jobs still need their tunnels while they stop. */
+  async onApplicationShutdown(): Promise<void> {
+    await this.hub?.close();
+  }
+
+  /** null unless this process runs the server. */
+  get live(): LiveTunnels | null {
+    return this.hub instanceof TunnelServer ? this.hub.live : null;
+  }
+
+  async states(ids: readonly string[]): Promise<TunnelState[]> {
+    return this.hub ? this.hub.states(ids) : ids.map(() => 'absent');
+  }
+
+  /** A tunnel leads to its one host, whatever the address and port. */
+  async find(id: string): Promise<OwnedRoute | null> {
+    const tunnel = await this.store.find(this.database.read, EVERYTHING, id);
+    if (!tunnel) return null;
+    const route = (isPatient: boolean): Route => ({
+      id,
+      open: (address, _port, signal) => this.open(id, address, { isPatient, signal }),
+    });
+    const patient = { route: route(true), waitMs: PATIENCE_MS };
+    return { customerId: tunnel.customerId, route: { ...route(false), patient } };
+  }
+
+  private async open(id: string, address: HostAddress, options: OpenOptions): Promise<Duplex> {
+    if (!this.hub) throw new SshFailure('tunnel_server_unreachable', address);
+    return this.hub.open(id, options).catch((thrown: unknown) => {
+      throw thrown instanceof TunnelFailure ? new SshFailure(thrown.code, address) : thrown;
+    });
+  }
+
+  private async start({ address, server: place, key: name }: TunnelConfig): Promise<TunnelHub> {
+    // Both are created now, so that each backup from now on has them.
+    const key = { first: await this.keys.get('first'), second: await this.keys.get('second') }[name];
+    if (place.runs === 'elsewhere') return new TunnelClient(place, key);
+    const server: TunnelServer = new TunnelServer({
+      key,
+      callers: {
+        tunnelOf: async (fingerprint) => (await this.store.withKey(this.database.read, fingerprint))?.id ?? null,
+        isInvited: (token) => this.enrolment.isInvited(token),
+        answer: (host, command) => this.enrolment.answer(host, command, address, server.live),
+      },
+      onFault: (thrown) => this.log.error(thrown),
+    });
+    const port = await server.listen(place.host, place.port).catch((cause: NodeJS.ErrnoException) => {
+      const advice = 'Choose another port in UMPIRE_TUNNEL_ADDRESS, or set UMPIRE_TUNNEL_LISTEN.';
+      throw new Error(`The tunnel server cannot listen on port ${place.port} (${cause.code}). ${advice}`, { cause });
+    });
+    this.log.log(`the tunnel server listens on port ${port}, with the key ${key.fingerprint}`);
+    return server;
+  }
+}

@@ -1,0 +1,57 @@
+import { Controller, Delete, Get, Headers, Param, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
+import type { z } from 'zod';
+import type { Caller } from '../../kernel/caller.ts';
+import { Database } from '../../platform/database/database.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
+import { TheCaller } from '../../platform/http/caller.ts';
+import { withEtag } from '../../platform/http/etag.ts';
+import { pageRequest, presentPage } from '../../platform/http/paging.ts';
+import { Requires } from '../../platform/http/requires.ts';
+import { idParam } from '../../platform/http/schemas.ts';
+import { presentTunnel, tunnelPageSchema, tunnelQuery, tunnelSchema } from './tunnels.schema.ts';
+import { TunnelsStore } from './tunnels.store.ts';
+import { Tunnels } from './tunnels.ts';
+
+@Controller('v1/tunnels')
+export class TunnelsController {
+  constructor(
+    private readonly database: Database,
+    private readonly store: TunnelsStore,
+    private readonly tunnels: Tunnels,
+  ) {}
+
+  @Get()
+  @Operation('tunnels.list', 'List tunnels', 'Shows which nodes are connected now.')
+  @Requires('read')
+  @Answers(200, 'The tunnels, newest first.', tunnelPageSchema)
+  async list(@TheCaller() { scope }: Caller, @Query({ schema: tunnelQuery }) query: z.output<typeof tunnelQuery>) {
+    const { limit, cursor, ...filter } = query;
+    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+    return presentPage({ ...page, items: (await this.tunnels.withStates(page.items)).map(presentTunnel) });
+  }
+
+  @Get(':id')
+  @Operation('tunnels.get', 'Get a tunnel', 'It leads to one node, whatever its address.')
+  @Requires('read')
+  @Answers(200, 'The tunnel.', tunnelSchema)
+  async one(
+    @TheCaller() { scope }: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return withEtag(response, presentTunnel(await this.tunnels.get(scope, id)));
+  }
+
+  @Delete(':id')
+  @Operation('tunnels.delete', 'Delete a tunnel', 'Only if no node uses it. Nothing is changed on the host.')
+  @Requires('operate')
+  @Answers(204, 'The host can no longer call in.')
+  async delete(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+  ): Promise<void> {
+    await this.tunnels.delete(caller, id, ifMatch);
+  }
+}

@@ -1,0 +1,86 @@
+import { EventEmitter, once } from 'node:events';
+import type { Duplex } from 'node:stream';
+import type { Opened } from './channel-stream.ts';
+import { failureIn, PATIENCE_MS, type OpenOptions, type TunnelState } from './tunnel-hub.ts';
+
+/** On a bad line, a node replaces its own tunnel at most every 30 s. Two hosts do it every few seconds. */
+const CONTESTED = { replacements: 5, withinMs: 120_000 };
+
+/** The connection of a node. */
+export interface LiveTunnel {
+  open(signal: AbortSignal): Promise<Opened>;
+  close(): void;
+}
+
+interface Entry {
+  tunnel: LiveTunnel | null;
+  lostAt: number;
+  replacedAt: readonly number[];
+}
+
+/** Which node is connected. It is known only in memory: nothing listens for a node, and nothing is stored. */
+export class LiveTunnels {
+  private readonly entries = new Map<string, Entry>();
+  private readonly arrivals = new EventEmitter().setMaxListeners(0);
+  private readonly startedAt = performance.now();
+
+  /** A node's new tunnel replaces its old one at once. */
+  add(id: string, tunnel: LiveTunnel): void {
+    const before = this.entries.get(id);
+    const replacedAt = [...(before?.replacedAt ?? []), ...(before?.tunnel ? [performance.now()] : [])];
+    this.entries.set(id, { tunnel, lostAt: 0, replacedAt: replacedAt.slice(-CONTESTED.replacements) });
+    before?.tunnel?.close();
+    this.arrivals.emit(id);
+  }
+
+  lose(id: string, tunnel: LiveTunnel): void {
+    const entry = this.entries.get(id);
+    if (entry?.tunnel === tunnel) this.entries.set(id, { ...entry, tunnel: null, lostAt: performance.now() });
+  }
+
+  /** Closes a tunnel that was deleted. */
+  remove(id: string): void {
+    this.entries.get(id)?.tunnel?.close();
+    this.entries.delete(id);
+  }
+
+  ids(): string[] {
+    return [...this.entries.keys()];
+  }
+
+  stateOf(id: string): TunnelState {
+    const entry = this.entries.get(id);
+    if (!entry?.tunnel) return 'absent';
+    const recent = entry.replacedAt.filter((at) => performance.now() - at < CONTESTED.withinMs);
+    return recent.length < CONTESTED.replacements ? 'connected' : 'contested';
+  }
+
+  /** Waits until the node is connected, or the signal aborts. */
+  async arrival(id: string, signal: AbortSignal): Promise<void> {
+    if (this.stateOf(id) === 'absent') await once(this.arrivals, id, { signal }).catch(() => undefined);
+  }
+
+  /** @throws TunnelFailure */
+  async open(id: string, { isPatient, signal }: OpenOptions): Promise<Duplex> {
+    const limited = AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]);
+    while (!limited.aborted) {
+      if (isPatient) await this.arrival(id, AbortSignal.any([limited, AbortSignal.timeout(this.patienceLeft(id))]));
+      const state = this.stateOf(id);
+      const tunnel = this.entries.get(id)?.tunnel;
+      if (state !== 'connected' || !tunnel) throw failureIn(state);
+      const opened = await tunnel.open(limited);
+      if (opened === 'refused') throw failureIn('connected');
+      if (opened !== 'lost') return opened;
+      if (limited.aborted) break;
+      tunnel.close();
+      this.lose(id, tunnel);
+    }
+    throw failureIn('absent');
+  }
+
+  /** A node that has been away for long would otherwise delay each step of a job. */
+  private patienceLeft(id: string): number {
+    const lostAt = this.entries.get(id)?.lostAt ?? this.startedAt;
+    return Math.max(0, Math.ceil(lostAt + PATIENCE_MS - performance.now()));
+  }
+}

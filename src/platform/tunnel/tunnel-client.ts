@@ -1,0 +1,94 @@
+import type { Duplex } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Client as Ssh2Client } from 'ssh2';
+import type { HostAddress } from '../../kernel/names.ts';
+import type { SshKeyPair } from '../crypto/ssh-keys.ts';
+import { handshake } from '../ssh/handshake.ts';
+import { openChannel } from './channel-stream.ts';
+import {
+  failureIn,
+  PATIENCE_MS,
+  PORTS,
+  PROCESS_USER,
+  TunnelFailure,
+  type OpenOptions,
+  type TunnelHub,
+  type TunnelState,
+} from './tunnel-hub.ts';
+
+const ANSWER_MS = 5_000;
+const RETRY_MS = 1_000;
+/** They must fit into one packet. */
+const IDS_AT_ONCE = 200;
+
+/** Reaches the tunnels through the process that runs the tunnel server, over one shared login. */
+export class TunnelClient implements TunnelHub {
+  private login: Promise<Ssh2Client | null> | null = null;
+  private readonly closing = new AbortController();
+
+  constructor(
+    private readonly server: { readonly host: string; readonly port: number },
+    private readonly key: SshKeyPair,
+  ) {}
+
+  /** While the server cannot be reached, all tunnels are absent. */
+  async states(ids: readonly string[]): Promise<TunnelState[]> {
+    const states: TunnelState[] = [];
+    for (let first = 0; first < ids.length; first += IDS_AT_ONCE) {
+      const some = ids.slice(first, first + IDS_AT_ONCE);
+      const answers = await this.ask(some.join(' '));
+      states.push(...some.map((_, index) => (answers[index] || 'absent') as TunnelState));
+    }
+    return states;
+  }
+
+  async open(id: string, { isPatient, signal }: OpenOptions): Promise<Duplex> {
+    // The server's own patience ends first, so that its reason is the one that is reported.
+    const limited = AbortSignal.any([signal, this.closing.signal, AbortSignal.timeout(PATIENCE_MS + ANSWER_MS)]);
+    const port = isPatient ? PORTS.patient : PORTS.atOnce;
+    while (!limited.aborted) {
+      const client = await this.connect();
+      const opened = client && (await openChannel((answer) => client.forwardOut('', 0, id, port, answer), limited));
+      if (opened === 'refused') throw failureIn((await this.states([id]))[0] ?? 'absent');
+      if (opened && opened !== 'lost') return opened;
+      if (!isPatient) break;
+      await sleep(RETRY_MS, undefined, { signal: limited }).catch(() => undefined);
+    }
+    throw new TunnelFailure('tunnel_server_unreachable');
+  }
+
+  async close(): Promise<void> {
+    this.closing.abort();
+    (await this.login)?.destroy();
+  }
+
+  private async ask(command: string): Promise<string[]> {
+    const client = await this.connect();
+    if (!client) return [];
+    const opened = await openChannel((answer) => client.exec(command, answer), AbortSignal.timeout(ANSWER_MS));
+    return typeof opened === 'string' ? [] : (await text(opened).catch(() => '')).split(' ');
+  }
+
+  private connect(): Promise<Ssh2Client | null> {
+    this.login ??= this.logIn().then(
+      (client) => client.once('close', () => (this.login = null)).on('error', () => client.destroy()),
+      () => (this.login = null),
+    );
+    return this.login;
+  }
+
+  private logIn(): Promise<Ssh2Client> {
+    const method = { type: 'publickey' as const, username: PROCESS_USER, key: this.key.privateKey.reveal() };
+    return handshake(
+      {
+        address: this.server.host as HostAddress,
+        port: this.server.port,
+        hostKeys: ['ssh-ed25519'],
+        authentication: { username: PROCESS_USER, authHandler: [method] },
+        accepts: ({ fingerprint }) => fingerprint === this.key.fingerprint,
+      },
+      { timeoutMs: ANSWER_MS, signal: this.closing.signal },
+    );
+  }
+}

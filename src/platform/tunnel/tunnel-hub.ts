@@ -1,0 +1,46 @@
+import type { Duplex } from 'node:stream';
+
+/** How long a patient caller waits for a node whose tunnel was lost. A node notices a silent loss after 30 s, and calls within 10 s. */
+export const PATIENCE_MS = 45_000;
+
+/** `contested`: two hosts with the same key keep replacing each other. */
+export type TunnelState = 'connected' | 'absent' | 'contested';
+
+export interface OpenOptions {
+  /** Waits up to `PATIENCE_MS` if the tunnel was lost only just now. */
+  readonly isPatient: boolean;
+  readonly signal: AbortSignal;
+}
+
+/** The tunnels of all nodes, whether the tunnel server runs in this process or in another. */
+export interface TunnelHub {
+  /** @returns in the order of the ids */
+  states(ids: readonly string[]): Promise<TunnelState[]>;
+  /**
+   * Opens a stream to the sshd of the tunnel's node.
+   * @throws TunnelFailure
+   */
+  open(id: string, options: OpenOptions): Promise<Duplex>;
+  close(): Promise<void>;
+}
+
+export class TunnelFailure extends Error {
+  override readonly name = 'TunnelFailure';
+  readonly code: 'tunnel_absent' | 'tunnel_contested' | 'tunnel_server_unreachable' | 'ssh_connection_refused';
+
+  constructor(code: TunnelFailure['code']) {
+    super(code);
+    this.code = code;
+  }
+}
+
+/** Why a tunnel in this state gave no stream. */
+export const failureIn = (state: TunnelState): TunnelFailure =>
+  new TunnelFailure(state === 'connected' ? 'ssh_connection_refused' : `tunnel_${state}`);
+
+/** The user names of nodes and of Umpire's own processes. Any other name is the token of an invitation. */
+export const NODE_USER = 'node';
+export const PROCESS_USER = 'umpire';
+
+/** Between Umpire's processes, the host of a forwarded connection is a tunnel's id, and its port is one of these. */
+export const PORTS = { atOnce: 1, patient: 2 } as const;

@@ -1,0 +1,80 @@
+import { execFile } from 'node:child_process';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { makeKey, Sshd } from '../../../unit/platform/ssh/sshd.ts';
+
+export interface Outcome {
+  readonly exitCode: number;
+  readonly output: string;
+}
+
+const HOST_KEY = 'etc/ssh/ssh_host_ed25519_key';
+
+/** Runs the unit's command once, as `restart` does. */
+const systemctl = (root: string): string => `
+case $1 in restart | stop) [ ! -e ${root}/pid ] || { kill "$(cat ${root}/pid)" 2>/dev/null; rm ${root}/pid; } ;; esac
+[ "$1" = restart ] || exit 0
+$(sed -n 's/^ExecStart=//p' ${root}/etc/systemd/system/umpire-tunnel.service) >${root}/journal 2>&1 </dev/null &
+echo $! >${root}/pid`;
+
+/** A node with the real ssh and sshd on loopback. Its `/etc` is a temporary folder, and its systemd a few lines of shell. */
+export class CallingNode implements AsyncDisposable {
+  private constructor(
+    private readonly root: string,
+    readonly sshd: Sshd,
+    readonly fingerprint: string,
+  ) {}
+
+  /** @param original the node whose host key it has, if it is a clone */
+  static async start(hostname: string, original?: CallingNode): Promise<CallingNode> {
+    const root = mkdtempSync(join(tmpdir(), 'umpire-node-'));
+    for (const folder of ['bin', 'etc/ssh', 'etc/systemd/system']) mkdirSync(join(root, folder), { recursive: true });
+    if (original) copyFileSync(join(original.root, HOST_KEY), join(root, HOST_KEY));
+    const { fingerprint } = original ?? makeKey(root, HOST_KEY, 'ed25519');
+    const settings = [`HostKey ${root}/${HOST_KEY}`, `AuthorizedKeysFile ${root}/authorized_keys`];
+    const sshd = await Sshd.start(['ecdsa'], settings);
+    writeFileSync(join(root, 'sshd_config'), [...settings, `Port ${sshd.target.port}`, ''].join('\n'));
+    const programs = {
+      sshd: `exec /usr/sbin/sshd -f ${root}/sshd_config "$@"`,
+      systemctl: systemctl(root),
+      uname: `echo ${hostname}`,
+      ip: 'echo "192.0.2.1 via 192.168.1.1 dev eth0 src 192.168.1.11 uid 0"',
+      id: 'echo 0',
+      sync: ':',
+    };
+    for (const [name, text] of Object.entries(programs))
+      writeFileSync(join(root, 'bin', name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+    return new CallingNode(root, sshd, fingerprint);
+  }
+
+  /** Runs the line of an invitation. It and its script find this node's folder in place of `/etc`. */
+  paste(line: string): Promise<Outcome> {
+    const moved = line.replace('/etc/', `${this.root}/etc/`);
+    return this.run(moved.replace('eval "$s"', () => `eval "$(printf %s "$s" | sed s,/etc/,${this.root}/etc/,g)"`));
+  }
+
+  run(command: string): Promise<Outcome> {
+    const env = { PATH: `${this.root}/bin:${process.env['PATH']}` };
+    return new Promise((resolve) => {
+      execFile('/bin/sh', ['-c', command], { env }, (failure, stdout, stderr) =>
+        resolve({ exitCode: Number(failure?.code ?? 0), output: stdout + stderr }),
+      );
+    });
+  }
+
+  path(name: string): string {
+    return join(this.root, name);
+  }
+
+  /** Empty if there is no such file. */
+  read(name: string): string {
+    return existsSync(this.path(name)) ? readFileSync(this.path(name), 'utf8') : '';
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.run('systemctl stop');
+    await this.sshd[Symbol.asyncDispose]();
+    rmSync(this.root, { recursive: true, force: true });
+  }
+}

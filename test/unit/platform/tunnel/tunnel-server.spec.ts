@@ -1,0 +1,187 @@
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import ssh2, { type Client, type ParsedKey } from 'ssh2';
+import { describe, expect, it, vi } from 'vitest';
+import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
+import { sourceOf } from '../../../../src/platform/tunnel/admission.ts';
+import { LiveTunnels } from '../../../../src/platform/tunnel/live-tunnels.ts';
+import { TunnelClient } from '../../../../src/platform/tunnel/tunnel-client.ts';
+import { PATIENCE_MS } from '../../../../src/platform/tunnel/tunnel-hub.ts';
+import { TunnelServer } from '../../../../src/platform/tunnel/tunnel-server.ts';
+import {
+  askForTunnel,
+  AT_ONCE,
+  callIn,
+  closing,
+  echoOf,
+  HOST,
+  logIn,
+  PATIENTLY,
+  startServer,
+  TOKEN,
+} from './callers.ts';
+
+const REFUSED = /authentication methods failed/;
+
+const mayRun = (client: Client): Promise<boolean> =>
+  new Promise((resolve) => client.exec('script', (failure) => resolve(!failure)));
+const mayReach = (client: Client): Promise<boolean> =>
+  new Promise((resolve) => client.forwardOut('', 0, 'one', 1, (failure) => resolve(!failure)));
+
+/** @returns null if the server closes it without a word */
+const idle = (port: number, localAddress = HOST): Promise<Socket | null> =>
+  new Promise((resolve) => {
+    const socket = connect({ host: HOST, port, localAddress }).once('data', () => resolve(socket));
+    void closing(socket).then(() => resolve(null));
+  });
+
+describe('the tunnel server', () => {
+  it('lets each kind of caller do only its own thing', async () => {
+    await using test = await startServer();
+    const node = await callIn(test);
+    expect([await mayRun(node), await mayReach(node), await askForTunnel(node)]).toEqual([false, false, false]);
+    const invited = await logIn(test.port, TOKEN, await generateSshKey(''));
+    expect([await mayReach(invited), await askForTunnel(invited)]).toEqual([false, false]);
+    expect([await mayRun(invited), await mayRun(invited)]).toEqual([true, false]);
+    const process = await logIn(test.port, 'umpire', test.key);
+    expect([await mayReach(process), await askForTunnel(process)]).toEqual([true, false]);
+  });
+
+  it('refuses unknown keys and tokens, and a known key with the signature of another', async () => {
+    await using test = await startServer();
+    const stranger = await generateSshKey('');
+    await expect(logIn(test.port, 'node', stranger)).rejects.toThrow(REFUSED);
+    await expect(logIn(test.port, 'umpire', test.nodeKey)).rejects.toThrow(REFUSED);
+    await expect(logIn(test.port, 'another-token', test.nodeKey)).rejects.toThrow(REFUSED);
+    const key = ssh2.utils.parseKey(stranger.privateKey.reveal()) as ParsedKey;
+    key.getPublicSSH = () => Buffer.from(test.nodeKey.publicKey.split(' ')[1]!, 'base64');
+    for (const username of ['node', TOKEN]) {
+      const authHandler = [{ type: 'publickey' as const, username, key }];
+      await expect(logIn(test.port, username, stranger, { authHandler })).rejects.toThrow(REFUSED);
+    }
+  });
+
+  it('replaces a node’s old tunnel at once, and uses none while two keep replacing each other', async () => {
+    await using test = await startServer();
+    const closed = closing(await callIn(test));
+    await callIn(test);
+    await closed;
+    expect(await echoOf(await test.server.open('one', AT_ONCE))).toBe('hello');
+    for (let turn = 0; turn < 4; turn += 1) await callIn(test);
+    expect(await test.server.states(['one', 'two'])).toEqual(['contested', 'absent']);
+    await expect(test.server.open('one', PATIENTLY)).rejects.toThrow('tunnel_contested');
+  });
+
+  it('gives a patient caller the new tunnel if the old one has gone silent', async () => {
+    await using test = await startServer();
+    const silent = await logIn(test.port, 'node', test.nodeKey);
+    await askForTunnel(silent);
+    const asked = once(silent, 'tcp connection');
+    const opening = test.server.open('one', PATIENTLY);
+    await asked;
+    await callIn(test);
+    expect(await echoOf(await opening)).toBe('hello');
+  });
+
+  it('does not wait for a node that has been away for long', async () => {
+    const live = new LiveTunnels();
+    using _later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + PATIENCE_MS);
+    using timeout = vi.spyOn(AbortSignal, 'timeout');
+    await expect(live.open('one', PATIENTLY)).rejects.toThrow('tunnel_absent');
+    expect(timeout).toHaveBeenLastCalledWith(0);
+  });
+
+  it('uses no channel whose packets could hold nothing', async () => {
+    await using test = await startServer();
+    const node = await callIn(test);
+    const protocol = Reflect.get(node, '_protocol') as { channelOpenConfirm(...fields: number[]): void };
+    const confirm = protocol.channelOpenConfirm.bind(protocol);
+    protocol.channelOpenConfirm = (remote, local, window) => confirm(remote, local, window, 0);
+    await expect(test.server.open('one', AT_ONCE)).rejects.toThrow('ssh_connection_refused');
+  });
+});
+
+describe('connections that are not a tunnel yet', () => {
+  it('are limited for each source and in all, and tunnels do not count', async () => {
+    await using test = await startServer({ perSource: 2, total: 3, yieldsAfterMs: 600_000 });
+    await callIn(test);
+    const admitted = [];
+    for (const last of [1, 1, 1, 2, 3]) admitted.push((await idle(test.port, `127.0.0.${last}`)) !== null);
+    expect(admitted).toEqual([true, true, false, true, false]);
+    expect(sourceOf('2001:db8::1')).toBe(sourceOf('2001:db8::ffff:2'));
+    expect(new Set(['2001:db8::1', '2001:db8:1::1', '::ffff:192.0.2.1', '::ffff:192.0.2.2'].map(sourceOf)).size).toBe(
+      4,
+    );
+  });
+
+  it('give their place to a node once they are old', async () => {
+    await using test = await startServer({ total: 1, yieldsAfterMs: 0 });
+    const closed = closing((await idle(test.port))!);
+    await callIn(test);
+    await closed;
+    expect(await test.server.states(['one'])).toEqual(['connected']);
+  });
+
+  it('end at the deadline, also after a login', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    using _real = { [Symbol.dispose]: () => void vi.useRealTimers() };
+    await using test = await startServer({ deadlineMs: 30_000 });
+    await callIn(test);
+    const waiting = [(await idle(test.port))!, await logIn(test.port, TOKEN, test.nodeKey)];
+    const closed = Promise.all([...waiting, await logIn(test.port, 'node', test.nodeKey)].map(closing));
+    vi.advanceTimersByTime(30_000);
+    await closed;
+    expect(await echoOf(await test.server.open('one', AT_ONCE))).toBe('hello');
+  });
+
+  it('end after too many bytes or attempts', async () => {
+    await using test = await startServer({ bytes: 8_192 });
+    const invited = await logIn(test.port, TOKEN, test.nodeKey);
+    const closed = closing(invited);
+    invited.exec('x'.repeat(8_192), () => undefined);
+    await closed;
+    let attempts = 0;
+    const authHandler = () => {
+      attempts += 1;
+      return { type: 'password' as const, username: 'node', password: 'guess' };
+    };
+    await closing(new ssh2.Client().connect({ host: HOST, port: test.port, username: 'node', authHandler }));
+    expect(attempts).toBe(7);
+  });
+});
+
+describe('another process', () => {
+  it('sees the states of tunnels, reaches their nodes, and learns why it cannot', async () => {
+    await using test = await startServer();
+    const client = new TunnelClient({ host: HOST, port: test.port }, test.key);
+    await expect(client.open('one', AT_ONCE)).rejects.toThrow('tunnel_absent');
+    const opening = client.open('one', PATIENTLY);
+    const node = await callIn(test);
+    expect(await echoOf(await opening)).toBe('hello');
+    const ids = [...Array.from({ length: 1_000 }, (_, index) => String(index).padStart(36, '0')), 'one'];
+    expect((await client.states(ids)).slice(-2)).toEqual(['absent', 'connected']);
+    const cut = closing((await client.open('one', AT_ONCE)).resume());
+    node.destroy();
+    await cut;
+    await client.close();
+  });
+
+  it('trusts only the server with its own key, and waits for one that restarts', async () => {
+    await using test = await startServer();
+    const place = { host: HOST, port: test.port };
+    await callIn(test);
+    const stranger = new TunnelClient(place, test.nodeKey);
+    await expect(stranger.open('one', AT_ONCE)).rejects.toThrow('tunnel_server_unreachable');
+    const client = new TunnelClient(place, test.key);
+    expect(await client.states(['one'])).toEqual(['connected']);
+    await test.server.close();
+    expect(await client.states(['one'])).toEqual(['absent']);
+    const opening = client.open('one', PATIENTLY);
+    const callers = { tunnelOf: () => Promise.resolve('one'), isInvited: vi.fn(), answer: vi.fn() };
+    const restarted = new TunnelServer({ key: test.key, callers, onFault: vi.fn() });
+    await restarted.listen(HOST, test.port);
+    await callIn(test);
+    expect(await echoOf(await opening)).toBe('hello');
+    await Promise.all([client.close(), restarted.close()]);
+  });
+});
