@@ -41,7 +41,7 @@ const IN_SUITES = Object.entries({
   'real-files.spec.ts': 'quorum_section_missing arbiter_is_a_guest',
   'reconcile.spec.ts': 'awaiting_replacement',
   'recovery.spec.ts': 'qnetd_starts_at_boot device_starts_at_boot',
-  'records.spec.ts': 'authorized_keys_not_written',
+  'records.spec.ts': 'authorized_keys_not_written key_not_removed key_left_on_node',
   'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
   'regained-trust.spec.ts': 'trust_restorable',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',

@@ -196,7 +196,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Register a cluster. Give the address of one node, or list all nodes. Afterwards, an `onboard` job gives the cluster its vote. Needs the scope `operate`. */
     create: (body: T.NewCluster, options?: CallOptions) =>
       connection.json<T.Cluster>('POST', '/v1/clusters', { ...options, body }),
-    /** Delete a cluster. Off-board it first. For a cluster that no longer exists, use `clusters.forget`. Needs the scope `operate`. */
+    /** Delete a cluster. The same as `clusters.remove`, which also says what stays on the nodes. Needs the scope `operate`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/clusters/{id}', { ...options, refs: [id] }),
     /** Delete a node from the record. For a node that has left the cluster. Takes the ETag of the cluster. Needs the scope `operate`. */
@@ -217,6 +217,9 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.ClustersListData['query'], options?: CallOptions) =>
       connection.all<T.ClusterWithVotePage['items'][number]>('/v1/clusters', { ...options, query }),
+    /** Remove a cluster, and the SSH key from its nodes. Off-board it first. For a cluster that no longer exists, use `clusters.forget`. Needs the scope `operate`. */
+    remove: (id: Ref, body: T.RemoveCluster = {}, options?: CallOptions) =>
+      connection.json<T.Removal>('POST', '/v1/clusters/{id}/removal', { ...options, refs: [id], body }),
     /** Rename a cluster. Only before onboarding. Afterwards, rename it on its nodes and run a `reconcile` job. Needs the scope `operate`. */
     update: (id: Ref, body: T.ClusterChange = {}, options?: CallOptions) =>
       connection.json<T.Cluster>('PATCH', '/v1/clusters/{id}', { ...options, refs: [id], body }),

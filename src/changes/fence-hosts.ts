@@ -46,7 +46,9 @@ export const leaveHosts = async (
   const touched = new Set(
     steps.flatMap(({ hostId, state }) => (hostId !== null && state !== 'pending' ? [hostId] : [])),
   );
-  await Promise.allSettled(
-    [...touched].map((hostId) => session(hostId).change(SCRIPTS.leave, { timeoutMs: LEAVE_MS })),
-  );
+  await Promise.allSettled([...touched].map(async (hostId) => leaveHost(session(hostId))));
+};
+
+export const leaveHost = async (session: HostSession): Promise<void> => {
+  await session.change(SCRIPTS.leave, { timeoutMs: LEAVE_MS }).catch(() => undefined);
 };

@@ -51,6 +51,12 @@ import { PlanNewHost } from './former-hosts/plan-new-host.ts';
 import { RecordUnfinishedMove } from './former-hosts/record-unfinished-move.ts';
 import { ServerCertificates } from './former-hosts/server-certificates.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
+import { PlanDeparture } from './offboard/departure.ts';
+import { AuthorizedKeys } from './ssh-keys/authorized-keys.ts';
+import { KeyUsersStore } from './ssh-keys/key-users.store.ts';
+import { RemoveKey } from './ssh-keys/remove-key.ts';
+
+const SSH_KEYS = [AuthorizedKeys, KeyUsersStore, RemoveKey];
 
 @Module({
   imports: [
@@ -81,6 +87,7 @@ import { NamesModule } from '../inventory/names/names.module.ts';
     ...[CaTrust, PlanClusterRotation, PlanServerRotation, ConnectedClients, InspectCluster, FindNodes, FollowCluster],
     ...[InstanceContents, AbandonJob, HostWork, CheckArbiterPort],
     ...[ServerCertificates, CheckDeparture, PlanNewHost, RecordUnfinishedMove],
+    ...[...SSH_KEYS, PlanDeparture],
     JobKinds,
     FirewallRules,
     ...STEP_PROVIDERS,
@@ -94,6 +101,16 @@ import { NamesModule } from '../inventory/names/names.module.ts';
     SweepJobs,
     ResumeJobs,
   ],
-  exports: [JobEnds, JobsStore, Leases, RequestJob, InstanceContents, AbandonJob, HostWork, ServerCertificates],
+  exports: [
+    JobEnds,
+    JobsStore,
+    Leases,
+    RequestJob,
+    InstanceContents,
+    AbandonJob,
+    HostWork,
+    ...SSH_KEYS,
+    ServerCertificates,
+  ],
 })
 export class JobsModule {}

@@ -24,6 +24,7 @@ import { PublishRevocations } from './steps/publish-revocations.ts';
 import { ProbeQnetd } from './steps/probe-qnetd.ts';
 import { ProveCertificate } from './rotate/prove-certificate.ts';
 import { RecordMove } from './move/record-move.ts';
+import { RemoveKeyStep } from './offboard/departure.ts';
 import { RecordOffboarding } from './offboard/record-offboarding.ts';
 import { RecordOnboarding } from './onboard/record-onboarding.ts';
 import { RecordPreparation } from './prepare-arbiter/record-preparation.ts';
@@ -83,6 +84,7 @@ export const STEP_PROVIDERS = [
   SetAsideDatabase,
   RecordOffboarding,
   ClearLeftovers,
+  RemoveKeyStep,
   InstallAgent,
   StartAgent,
   RevokeAgents,

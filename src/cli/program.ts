@@ -16,6 +16,7 @@ import { addLogin } from './commands/login.ts';
 import { addNotify } from './commands/notify.ts';
 import { addOnboard } from './commands/onboard.ts';
 import { addRecords } from './commands/records.ts';
+import { addRemove } from './commands/remove.ts';
 import { addReport } from './commands/report.ts';
 import { addStatus } from './commands/status.ts';
 import { addTunnels } from './commands/tunnels.ts';
@@ -27,7 +28,7 @@ import { addVoteAddress } from './commands/vote-address.ts';
 const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
   'See what is going on:': [addStatus, addVote, addCheck, addWait, addCertificates],
   'Add clusters:': [addOnboard, addFleet, addRecords, addTunnels, addVoteAddress],
-  'Change clusters:': [addChanges, addCampaign, addJobs, addApprovals, addFreeze],
+  'Change clusters:': [addChanges, addRemove, addCampaign, addJobs, addApprovals, addFreeze],
   'On call:': [addAlerts, addNotify],
   'Evidence:': [addReport, addAudit],
   'Run the service:': [addLocal],

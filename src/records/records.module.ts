@@ -16,10 +16,10 @@ import { ForgetStore } from './forget/forget.store.ts';
 import { Forget } from './forget/forget.ts';
 import { RefuseCertificates } from './forget/refuse-certificates.ts';
 import { Removals } from './forget/removals.ts';
+import { RemoveCluster } from './forget/remove-cluster.ts';
 import { ExchangeKeys } from './ssh-keys/exchange-keys.ts';
 import { KeyRotationController } from './ssh-keys/key-rotation.controller.ts';
 import { KeyRotations } from './ssh-keys/key-rotations.ts';
-import { KeyUsersStore } from './ssh-keys/key-users.store.ts';
 import { ProveGroup } from './ssh-keys/prove-group.ts';
 
 @Module({
@@ -29,8 +29,8 @@ import { ProveGroup } from './ssh-keys/prove-group.ts';
   ],
   controllers: [ForgetController, KeyRotationController],
   providers: [
-    ...[KeyUsersStore, ProveGroup, ExchangeKeys, KeyRotations],
-    ...[ForgetStore, RefuseCertificates, Removals, Forget, DeleteNode],
+    ...[ProveGroup, ExchangeKeys, KeyRotations],
+    ...[ForgetStore, RefuseCertificates, Removals, Forget, DeleteNode, RemoveCluster],
   ],
 })
 export class RecordsModule {}

@@ -120,7 +120,7 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
     await removeDevice(cluster);
     expect(await operator.run('offboard')).toMatchObject({
       state: 'done',
-      findings: [{ code: 'device_already_removed' }],
+      findings: [{ code: 'device_already_removed' }, { code: 'key_not_removed' }],
     });
     expect(await certificates('installed')).toBe(0);
     await operator.reconcile();

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
+import type { Finding } from '../../client/umpire.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
 const KEYS = '/root/.ssh/authorized_keys';
 const SHARED = '/etc/pve/priv/authorized_keys';
 const OPTIONS = 'from="10.77.0.0/16",no-agent-forwarding,environment="A=b c"';
+const MOVED = '10.77.1.102';
 const ANY = { 'if-match': '*' };
 const PATIENCE = { timeout: 60_000, interval: 300 };
 
@@ -40,7 +42,7 @@ describeWorld('Records', {}, (world) => {
 
   it('a node whose sshd moves to another address is found once it is named, and its certificate is renewed again', async () => {
     const { client, inventory, lab } = world();
-    const [first, address] = [lab.host('pve-1'), '10.77.1.102'];
+    const [first, address] = [lab.host('pve-1'), MOVED];
     await lab
       .host('pve-2')
       .run(
@@ -108,6 +110,69 @@ describeWorld('Records', {}, (world) => {
     expect(stdout).toBe(`umpire 640\n${(await credential()).publicKey}\n`);
   });
 
+  /** Lets the service in, as a person would. @returns what the shared file holds apart from that key */
+  const authorize = async (): Promise<string> => {
+    const { client, inventory, lab } = world();
+    const { publicKey } = await client.get<Credential>(`/v1/ssh-credentials/${inventory.credentialId}`);
+    const others = `# ${publicKey}\nssh-ed25519 AAAAother root@pve-1\n`;
+    await lab.host('pve-1').writeFile(SHARED, `${OPTIONS} ${publicKey}\n${others}${publicKey}\n`, 0o600);
+    return others;
+  };
+  const register = async (): Promise<string> => {
+    const { inventory, lab } = world();
+    const nodes = [inventory.nodeOf(lab.host('pve-1')), { ...inventory.nodeOf(lab.host('pve-2')), address: MOVED }];
+    return inventory.register('pve', { nodes });
+  };
+  const expectKeys = async (text: string): Promise<void> => {
+    for (const node of world().lab.cluster('pve').nodes)
+      await expect
+        .poll(async () => (await node.run(`readlink ${KEYS}; cat ${KEYS}`)).stdout, PATIENCE)
+        .toBe(`${SHARED}\n${text}`);
+  };
+
+  it('an off-boarding offers to remove the key, and then does so last, from the file that the nodes share (invariant 1)', async () => {
+    const { client } = world();
+    const others = await authorize();
+    const asked = { kind: 'offboard', clusterId: cluster.id };
+    const { findings } = await client.post<{ findings: Finding[] }>('/v1/jobs', { ...asked, dryRun: true });
+    const offer = findings.find(({ code }) => code === 'key_not_removed')?.action?.request?.body ?? {};
+    const { result: job } = await watched(world(), ['pve'], () => client.run(offer));
+    expect(job.state, stepsOf(job)).toBe('done');
+    expect(job.steps.slice(-2)).toMatchObject([1, 2].map(() => ({ name: 'remove-key', finding: null })));
+    await expectKeys(others);
+    expect(await client.post(`/v1/clusters/${cluster.id}/removal`)).toMatchObject({ findings: [] });
+  });
+
+  it('deleting a cluster removes the key; without quorum it names the command that does', async () => {
+    const { client, lab } = world();
+    const others = await authorize();
+    expect((await client.ask('DELETE', `/v1/clusters/${await register()}`, undefined, ANY)).status).toBe(204);
+    await expectKeys(others);
+
+    await authorize();
+    const removal = `/v1/clusters/${await register()}/removal`;
+    const untilQuorate = async (answer: string) => {
+      for (const node of lab.cluster('pve').nodes)
+        await expect
+          .poll(async () => (await node.run('corosync-quorumtool -s || :')).stdout, PATIENCE)
+          .toMatch(new RegExp(`Quorate: +${answer}`));
+    };
+    await lab.partition(['pve-1'], ['pve-2']);
+    await untilQuorate('No');
+    const { findings } = await client.post<{ findings: Finding[] }>(removal);
+    expect(findings).toMatchObject(
+      [1, 2].map(() => ({ code: 'key_left_on_node', message: expect.stringContaining('read-only') as string })),
+    );
+    await lab.heal();
+    await untilQuorate('Yes');
+    await lab.host('pve-2').run(findings[1]?.action?.command ?? 'false');
+    await expectKeys('ssh-ed25519 AAAAother root@pve-1\n');
+
+    await authorize();
+    cluster = await client.get(`/v1/clusters/${await register()}`);
+    await expectDone({ kind: 'onboard', clusterId: cluster.id });
+  });
+
   it('a cluster is forgotten once it no longer votes; qnetd then refuses it, and its customer can be erased (invariant 27)', async () => {
     const { client, inventory, lab } = world();
     const forget = `/v1/clusters/${cluster.id}/forget`;
@@ -115,9 +180,10 @@ describeWorld('Records', {}, (world) => {
     for (const node of lab.cluster('pve').nodes) await node.run('systemctl stop corosync-qdevice');
     await expect.poll(() => client.post(forget, { dryRun: true }), PATIENCE).toMatchObject({ allowed: true });
     expect((await client.post(forget))['certificateIds']).toHaveLength(2);
+    // Two more are from the off-boarding.
     await expect
       .poll(async () => (await client.get('/v1/certificates?state=revoked'))['items'], PATIENCE)
-      .toHaveLength(2);
+      .toHaveLength(4);
     await lab.host('pve-1').run('systemctl start corosync-qdevice');
     await expect
       .poll(async () => (await lab.arbiter.run('journalctl -t corosync-qnetd -n 20')).stdout, PATIENCE)

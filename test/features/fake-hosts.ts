@@ -151,8 +151,9 @@ export class FakeHosts {
   }
 
   private answer({ address, script, args, payload }: Call): ToolOutput {
+    if (script === 'look-login.sh') return told(report({ user: told('0') }, args[0] ?? ''));
     if (![...LOOKS, ...WAITS].includes(script) && !this.admits(address, args)) return refusing('fenced');
-    if (REMEMBERED.includes(script)) return told('');
+    if (REMEMBERED.includes(script) || script === 'authorize-key.sh') return told('');
     const isArbiter = address === ARBITER_ADDRESS;
     if (script === 'look-arbiter.sh') return told(report(this.ofInstances(args.slice(2)), args[0] ?? ''));
     if (script === 'prove-membership.sh' && !isArbiter)
@@ -168,8 +169,7 @@ export class FakeHosts {
         ),
       );
     if (isArbiter) return this.changeArbiter(script, args.slice(3), payload);
-    const own = WAITS.includes(script) ? args : args.slice(3);
-    return this.change(this.cluster.node(address), script, own, payload);
+    return this.change(this.cluster.node(address), script, WAITS.includes(script) ? args : args.slice(3), payload);
   }
 
   /** As change.sh does: the highest number wins. */

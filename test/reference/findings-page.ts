@@ -16,6 +16,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
     intro:
       "Refusals that come from the text of the file. `subject` names the key or `corosync.conf:LINE`, and `params.source` the place in corosync's source.\n\nTo correct the file by hand: raise `config_version` by one, copy the file to all nodes, and run `corosync-cfgtool -R` on one. On Proxmox VE, edit `/etc/pve/corosync.conf`.",
   },
+  DEPARTURE: { title: 'What stays on the nodes of a former cluster' },
   NODE_COUNT: { title: 'Advice on the number of nodes' },
   HOSTS: { title: 'Any host' },
   SSH: { title: 'SSH' },

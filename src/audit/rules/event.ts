@@ -74,6 +74,8 @@ const EVENTS = [
     via?: string;
     credentialId: string;
   }>(),
+  events('node.key-removed').with<{ clusterId: string; nodeId: string; address: string }>(),
+  events('node.access-left').with<{ clusterId: string; address: string; code: string; command: string }>(),
   events('host-key.seen', 'host-key.confirmed').with<{
     hostKeyId: string;
     address: string;

@@ -74,7 +74,7 @@ const completeFinding = ({ advice, ...place }: PlacedAdvice, nodes: readonly Nam
   const isAboutNode = nodes.some(({ address }) => address === subject);
   advice.subjectName = name;
   advice.message &&= withNodeNames(advice.message, nodes);
-  advice.action = actionFor(code, { ...place, subject: name ?? subject, isAboutNode });
+  advice.action = actionFor(code, { ...place, subject: name ?? subject, isAboutNode, params });
 };
 
 const textsOf = ({ message, mend, action }: Advice): string[] => [message ?? '', mend ?? '', action?.command ?? ''];

@@ -24,6 +24,7 @@ import { clearLeftovers } from '../steps/clear-leftovers.ts';
 import { awaitConfig, guardConfig, writeConfig } from '../steps/corosync-config.ts';
 import { reloadConfig } from '../steps/reload-config.ts';
 import { distrustCertificates } from '../steps/distrust-certificates.ts';
+import { PlanDeparture } from './departure.ts';
 import { recordOffboarding } from './record-offboarding.ts';
 import { keepConfig } from '../steps/restore-timer.ts';
 import { revokeAgents } from '../steps/revoke-agents.ts';
@@ -35,6 +36,10 @@ import { watchdogOptions, watchdogsWithoutDevice } from '../watchdogs/watchdogs.
 
 const options = z.strictObject({
   removePackages: z.boolean().default(false).describe('Also purge the packages that the onboarding installed.'),
+  removeKey: z
+    .boolean()
+    .optional()
+    .describe('At the end, remove the SSH key of the service from the nodes. It cannot log in to them afterwards.'),
   absentNodes: z
     .array(z.uuid().toLowerCase())
     .max(32)
@@ -72,6 +77,7 @@ export class Offboard implements JobKind<Options> {
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
     private readonly agents: AgentTokensStore,
+    private readonly departure: PlanDeparture,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -83,8 +89,14 @@ export class Offboard implements JobKind<Options> {
     const cluster = clusterOf(request.target);
     const unknown = request.options.absentNodes.filter((id) => !cluster.nodes.some((node) => node.id === id));
     if (unknown.length > 0) return refusal([unknownNode(cluster.name, unknown)]);
+    const plan = await this.planCleanUp(request, cluster);
+    return this.departure.appendTo(plan, cluster, request.options);
+  }
+
+  private async planCleanUp(request: PlanRequest<Options>, cluster: ClusterWithNodes): Promise<Plan> {
     if (cluster.state === 'registered' && cluster.nodes.some((node) => node.leftovers !== null))
       return planClearing(request, cluster, this.clock);
+    if (cluster.state === 'registered' && request.options.removeKey) return { steps: [], findings: [], quorum: null };
     const situation = await this.gather(request, cluster);
     const { decision, findings, quorum } = isAlreadyRemoved(situation)
       ? decideCleanUp(situation)

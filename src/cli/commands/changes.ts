@@ -43,14 +43,18 @@ const reconcile = async (session: Session, name: string, { dead, address, hostKe
   return runJob(session, fullName(cluster), { kind: 'reconcile', clusterId: cluster.id, options }, flags);
 };
 
-const offboard = async (
-  session: Session,
-  name: string,
-  flags: JobFlags & { absent?: string[]; removePackages?: boolean; arbiterGone?: boolean },
-) => {
+interface OffboardFlags extends JobFlags {
+  readonly absent?: string[];
+  readonly removePackages?: boolean;
+  readonly removeKey?: boolean;
+  readonly arbiterGone?: boolean;
+}
+
+const offboard = async (session: Session, name: string, flags: OffboardFlags) => {
   const cluster = await findCluster(session, name);
-  const { absent, removePackages, arbiterGone } = flags;
-  const options = { absentNodes: absent?.map((node) => findNode(cluster, node).id), removePackages, arbiterGone };
+  const { absent, removePackages, removeKey, arbiterGone } = flags;
+  const absentNodes = absent?.map((node) => findNode(cluster, node).id);
+  const options = { absentNodes, removePackages, removeKey, arbiterGone };
   return runJob(session, fullName(cluster), { kind: 'offboard', clusterId: cluster.id, options }, flags);
 };
 
@@ -125,6 +129,7 @@ export const addChanges = (program: Command): void => {
   job('offboard <cluster>', "take a cluster's vote away")
     .option('--absent <nodes>', 'nodes that are known to be dead', several)
     .option('--remove-packages', 'also purge the packages that onboarding installed')
+    .option('--remove-key', "at the end, remove Umpire's SSH key from the nodes")
     .option('--arbiter-gone', 'the arbiter is dead for good')
     .action(action(offboard));
   job('verify <cluster>', 'check a vote on the nodes and on the arbiter').action(simple('verify', 'cluster'));

@@ -50,6 +50,8 @@ export const runJob = async (session: Session, name: string, asked: NewJob, flag
   terminal.say(planSummary(name, plan));
   if (!plan.allowed) return EXIT.no;
   if (plan.steps.length === 0) return (terminal.done(`${name} needs no change.`, plan), EXIT.yes);
+  const keyStays = plan.findings.find(({ code }) => code === 'key_not_removed');
+  if (keyStays) terminal.say(`${keyStays.message} To remove it too: ${keyStays.action?.command ?? ''}`);
   if (request.kind !== 'verify')
     await session.confirm('Continue?', { label: 'the steps and the diff', text: planDetails(plan) });
   return awaitJob(session, await umpire.jobs.start({ ...request, confirmed: plan.outline }), flags);

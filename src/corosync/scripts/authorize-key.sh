@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# Adds a key to a user's authorized keys, or removes one. All other lines stay. Arguments: add|remove USER
-# Payload: OWN, the public key of this login; KEY, the one to add or remove.
+# Adds a key to a user's authorized keys, or removes some. All other lines stay. Arguments: add|remove USER
+# Payload: OWN, the public key of this login; KEY, the one to add, or those to remove, one on each line.
 action=$1
 user=$2
 own=$(printf '%s\n' "$PAYLOAD_OWN" | cut -d ' ' -f 2)
@@ -12,9 +12,13 @@ has() { grep -v '^[[:space:]]*#' "$file" | grep -qF -- "$1"; }
 
 # Each line of the own key gets a twin with the same options, such as from="…".
 edited() {
-  LINE=$PAYLOAD_KEY awk -v action="$action" -v own="$own" -v key="$key" '
+  LINE=$PAYLOAD_KEY KEYS=$key awk -v action="$action" -v own="$own" '
+    function has_key(   keys, at) {
+      for (at = split(ENVIRON["KEYS"], keys, "\n"); at > 0; at--) if (index($0, keys[at])) return 1
+      return 0
+    }
     /^[ \t]*#/ { print; next }
-    !index($0, key) { print }
+    !has_key() { print }
     action == "add" && index($0, own) {
       options = substr($0, 1, index($0, own) - 1)
       sub(/[^ \t]+[ \t]+$/, "", options)

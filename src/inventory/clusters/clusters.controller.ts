@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Res } from '@nestjs/common';
+import { Body, Controller, Get, Headers, Param, Patch, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -86,22 +86,6 @@ export class ClustersController {
     @Res({ passthrough: true }) response: Response,
   ) {
     return this.present(caller, response, await this.clusters.change(caller, id, ifMatch, change));
-  }
-
-  @Delete(':id')
-  @Operation(
-    'clusters.delete',
-    'Delete a cluster',
-    'Off-board it first. For a cluster that no longer exists, use `clusters.forget`.',
-  )
-  @Requires('operate')
-  @Answers(204, 'The cluster was deleted here. Its nodes were not changed.')
-  async remove(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ) {
-    await this.clusters.delete(caller, id, ifMatch);
   }
 
   @Post('discovery')

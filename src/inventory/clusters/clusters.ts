@@ -11,7 +11,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
-import { Database, type Transaction } from '../../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import type { Cluster } from './cluster.entity.ts';
@@ -100,14 +100,17 @@ export class Clusters {
     return changing.catch(explainTakenName(name ?? ''));
   }
 
-  /** Deletes a cluster without a quorum device. With one, the cluster would keep a vote that nobody watches. */
-  async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
-    await this.database.write(async (tx) => {
-      const cluster = await this.clusters.demand(tx, caller.scope, id);
-      demandMatch(ifMatch, cluster.version);
-      demandIdle(cluster, 'delete');
-      await this.remove(tx, caller.actor, cluster);
-    });
+  /** Only a cluster without a quorum device can be deleted. With one, it would keep a vote that nobody watches. */
+  async requireDeletable(
+    session: Session,
+    { scope }: Caller,
+    id: string,
+    ifMatch: string | undefined,
+  ): Promise<ClusterWithNodes> {
+    const cluster = await this.clusters.demand(session, scope, id);
+    demandMatch(ifMatch, cluster.version);
+    demandIdle(cluster, 'delete');
+    return cluster;
   }
 
   /** Deletes the entry, whatever its state. */

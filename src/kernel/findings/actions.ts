@@ -8,6 +8,7 @@ export interface Circumstances {
   readonly jobId: string | null;
   /** Whether the subject is a node of that cluster. */
   readonly isAboutNode: boolean;
+  readonly params?: Readonly<Record<string, unknown>>;
 }
 
 /** Returns null if a value is missing. Commands name things by their ids, which become names when they are shown. */
@@ -57,6 +58,10 @@ export const onNode =
   (command: string): ActionMaker =>
   ({ subject, isAboutNode }) =>
     isAboutNode ? onHosts([subject], command) : null;
+
+/** For a command that the finding brings along, because its host may no longer be on record. */
+export const commandInParams: ActionMaker = ({ subject, params }) =>
+  typeof params?.['command'] === 'string' ? onHosts([subject], params['command']) : null;
 
 export const command =
   (...words: readonly string[]): ActionMaker =>

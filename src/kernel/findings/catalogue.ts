@@ -11,6 +11,7 @@ import { CHANGED_CLUSTER } from './changed-cluster.ts';
 import { CONFORMANCE } from './conformance.ts';
 import { COROSYNC_CONF } from './corosync-conf.ts';
 import type { Declaration, Sentences } from './declaration.ts';
+import { DEPARTURE } from './departure.ts';
 import { FAILOVER } from './failover.ts';
 import { HOSTS } from './hosts.ts';
 import { ISSUING } from './issuing.ts';
@@ -39,6 +40,7 @@ export const SUBJECTS = {
   WATCHDOGS,
   CHANGED_CLUSTER,
   OFFBOARDING,
+  DEPARTURE,
   ARBITER,
   FAILOVER,
   COROSYNC_CONF,

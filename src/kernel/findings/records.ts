@@ -1,3 +1,4 @@
+import { commandInParams } from './actions.ts';
 import { sharing, type Declarations } from './declaration.ts';
 import { quoteScript } from './sentences.ts';
 
@@ -154,11 +155,12 @@ export const RECORDS = {
     {
       remedy:
         'After `umpire abandon`: run the job that the message names. After a cluster was forgotten: nothing, if the hosts no longer exist. Otherwise register the cluster again and run `umpire reconcile`. You can then off-board it.',
+      action: commandInParams,
       see: ['jobs.md#giving-a-job-up'],
     },
     {
       left_on_host: {
-        message: (subject: string, { detail }: { detail: string | false }) =>
+        message: (subject: string, { detail }: { detail: string | false; command?: string }) =>
           `If ${subject} still exists, it keeps ${detail ? `${detail}, and ` : ''}the SSH key of this service in authorized_keys.`,
       },
       job_abandoned: {

@@ -15,18 +15,58 @@ import {
   forgetArbiter,
   forgetCluster,
   removalSchema,
+  removeCluster,
   type ForgetOptions,
   type ForgetRequest,
+  type RemoveOptions,
 } from './forget.schema.ts';
 import { Forget } from './forget.ts';
+import { RemoveCluster } from './remove-cluster.ts';
 
 @Controller('v1')
 export class ForgetController {
   constructor(
     private readonly forget: Forget,
     private readonly deleteNode: DeleteNode,
+    private readonly removal: RemoveCluster,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  @Post('clusters/:id/removal')
+  @Operation(
+    'clusters.remove',
+    'Remove a cluster, and the SSH key from its nodes',
+    'Off-board it first. For a cluster that no longer exists, use `clusters.forget`.',
+  )
+  @Requires('operate')
+  @Answers(
+    200,
+    'The cluster was deleted, unless this is a dry run. The findings say what stays on its nodes.',
+    removalSchema,
+  )
+  removeCluster(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: removeCluster.optional() }) options: RemoveOptions | undefined,
+  ) {
+    return this.removal.run(caller, id, '*', options);
+  }
+
+  @Delete('clusters/:id')
+  @Operation(
+    'clusters.delete',
+    'Delete a cluster',
+    'The same as `clusters.remove`, which also says what stays on the nodes.',
+  )
+  @Requires('operate')
+  @Answers(204, 'The cluster was deleted. The audit log says what stays on its nodes.')
+  async deleteCluster(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+  ) {
+    await this.removal.run(caller, id, ifMatch);
+  }
 
   @Post('clusters/:id/forget')
   @Operation(

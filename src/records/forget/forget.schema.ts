@@ -15,6 +15,12 @@ export const forgetArbiter = forgetCluster
   .meta({ id: 'ForgetArbiter' });
 export type ForgetOptions = z.output<typeof forgetArbiter>;
 
+export const removeCluster = forgetCluster
+  .pick({ dryRun: true })
+  .extend({ keepKey: z.boolean().optional().describe('Change no node, for example to register the cluster again.') })
+  .meta({ id: 'RemoveCluster' });
+export type RemoveOptions = z.output<typeof removeCluster>;
+
 /** As it is stored with an approval. */
 export const forgetRequest = forgetArbiter.extend({ about: z.enum(['cluster', 'arbiter']), id: uuid });
 export type ForgetRequest = z.output<typeof forgetRequest>;

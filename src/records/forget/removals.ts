@@ -6,6 +6,7 @@ import { Generations } from '../../certificates/generations.ts';
 import type { Job } from '../../changes/job.entity.ts';
 import { AbandonJob } from '../../changes/abandon-job.ts';
 import { abandoned } from '../../changes/rules/jobs/frozen.ts';
+import { RemoveKey } from '../../changes/ssh-keys/remove-key.ts';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
@@ -58,6 +59,7 @@ export class Removals {
     private readonly alerts: KeepAlerts,
     private readonly connected: ConnectedNodes,
     private readonly audit: AuditStore,
+    private readonly keys: RemoveKey,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -104,6 +106,7 @@ export class Removals {
       isVoting: [...connected.values()].includes(true) || (await this.anyHasVote(session, [cluster])),
       needs: [],
       leavesInstance: instance?.state === 'prepared' && instance.customerId !== null && served.length === 1,
+      commands: await this.commandsFor([cluster]),
     };
   }
 
@@ -126,7 +129,14 @@ export class Removals {
       isVoting: (await this.store.hasClients(session, id)) || (await this.anyHasVote(session, clusters)),
       needs: needs.filter(({ cluster }) => cluster.arbiterId !== id),
       leavesInstance: false,
+      commands: await this.commandsFor(clusters),
     };
+  }
+
+  private async commandsFor(clusters: readonly ClusterWithNodes[]): Promise<Map<string, string>> {
+    const commands = new Map<string, string>();
+    for (const node of clusters.flatMap(({ nodes }) => nodes)) commands.set(node.id, await this.keys.commandFor(node));
+    return commands;
   }
 
   /** The nodes may report the vote even though the service cannot reach the arbiter. */

@@ -1,7 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { AuditStore } from '../../audit/audit.store.ts';
-import { answer } from '../../corosync/facts/sections.ts';
-import { SCRIPTS } from '../../corosync/scripts.ts';
 import { hostFailure } from '../../inventory/hosts/host-session.ts';
 import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
 import type { KeyRotation, SshCredential } from '../../inventory/hosts/ssh-credential.entity.ts';
@@ -9,7 +6,8 @@ import { THE_SERVICE } from '../../kernel/actor.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Visit } from '../../changes/host-work.ts';
-import { KeyUsersStore, type KeyUser } from './key-users.store.ts';
+import { accepts, AuthorizedKeys } from '../../changes/ssh-keys/authorized-keys.ts';
+import { KeyUsersStore, type KeyUser } from '../../changes/ssh-keys/key-users.store.ts';
 import { ProveGroup } from './prove-group.ts';
 
 export type Rotating = SshCredential & { readonly rotation: KeyRotation };
@@ -23,7 +21,7 @@ export class ExchangeKeys {
     private readonly database: Database,
     private readonly users: KeyUsersStore,
     private readonly proof: ProveGroup,
-    private readonly audit: AuditStore,
+    private readonly authorized: AuthorizedKeys,
   ) {}
 
   /** @returns a finding for each host that is not done */
@@ -43,7 +41,9 @@ export class ExchangeKeys {
         // The hosts of a group take turns, because they may write to the same file.
         for (const host of group) {
           const finding = obstacle ?? (await exchange(host).catch(hostFailure));
-          if (finding) findings.push({ ...finding, params: { ...finding.params, hostId: host.id } });
+          // Otherwise the rotation would wait for ever for a login that the service has given up.
+          if (!finding || (await this.users.wasLeft(this.database.read, host.id))) continue;
+          findings.push({ ...finding, params: { ...finding.params, hostId: host.id } });
         }
       }
     };
@@ -73,30 +73,13 @@ export class ExchangeKeys {
   }
 
   /** Adds or removes the key that this login does not use. */
-  private edit(visit: Visit, credential: Rotating, host: HostRef, action: 'add' | 'remove'): Promise<null> {
-    const { id: credentialId, customerId, user, rotation } = credential;
-    const [own, key] = host.withOtherKey ? [rotation, credential] : [credential, rotation];
-    const data = { credentialId, hostId: host.id, address: host.address, action, fingerprint: key.fingerprint };
-    return visit(host, async (session) => {
-      await this.database.write((tx) =>
-        this.audit.record(tx, THE_SERVICE, customerId, { kind: 'ssh-credential.host-change-begun', data }),
-      );
-      const payload = { PAYLOAD_OWN: own.publicKey, PAYLOAD_KEY: key.publicKey };
-      await session.change(SCRIPTS.authorizeKey, { args: [action, user], payload });
-      return null;
-    });
+  private async edit(visit: Visit, credential: Rotating, host: HostRef, action: 'add' | 'remove'): Promise<null> {
+    const [own, key] = host.withOtherKey ? [credential.rotation, credential] : [credential, credential.rotation];
+    const edit = { actor: THE_SERVICE, host, credential, action, own, keys: [key] };
+    await visit(host, (session) => this.authorized.edit(session, edit));
+    return null;
   }
 }
-
-/** Whether a new login can run a script as root. @throws SshFailure if the host cannot tell */
-const accepts = async (visit: Visit, host: HostRef): Promise<boolean> => {
-  try {
-    return answer(await visit(host, (session) => session.read(SCRIPTS.lookLogin)), 'user') === '0';
-  } catch (thrown) {
-    if (hostFailure(thrown).code === 'ssh_authentication_failed') return false;
-    throw thrown;
-  }
-};
 
 const notAccepted = ({ address }: HostRef): Finding => error('new_key_refused', address);
 

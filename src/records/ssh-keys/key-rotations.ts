@@ -26,7 +26,7 @@ import { generateSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { HostWork, type Visit } from '../../changes/host-work.ts';
 import { ExchangeKeys, type Rotating } from './exchange-keys.ts';
-import { KeyUsersStore } from './key-users.store.ts';
+import { KeyUsersStore } from '../../changes/ssh-keys/key-users.store.ts';
 
 const RETRY_MS = 5 * MINUTE_MS;
 const MAX_FINDINGS = 100;

@@ -20,6 +20,10 @@ export const RECORD_ROUTES: Readonly<Record<string, Row>> = {
   'delete /v1/arbiters/{id}': admin(arbiterPath, { own: 404, msp: 409 }),
   'post /v1/arbiters/{id}/forget': admin((things) => `${arbiterPath(things)}/forget`, { own: 404, body: dryRun }),
   'post /v1/clusters/{id}/forget': operate(({ clusterId }) => `/v1/clusters/${clusterId}/forget`, { body: dryRun }),
+  'post /v1/clusters/{id}/removal': operate(({ clusterId }) => `/v1/clusters/${clusterId}/removal`, {
+    own: 409,
+    body: dryRun,
+  }),
   'post /v1/clusters/discovery': operate('/v1/clusters/discovery', {
     own: 409,
     body: ({ customerId, credentialId }) => ({ customerId, credentialId, address: 'away.example' }),

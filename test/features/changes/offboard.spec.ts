@@ -130,7 +130,10 @@ describe('an offboarding whose arbiter is gone for good', () => {
     app.hosts.cluster.arbiterIsDown = true;
     expect(await refusedCodes({})).toEqual(['ssh_connect_timeout']);
     const job = await app.ended(await app.offboard(gone));
-    expect(job).toMatchObject({ state: 'done', findings: [{ code: 'arbiter_left_behind' }] });
+    expect(job).toMatchObject({
+      state: 'done',
+      findings: [{ code: 'arbiter_left_behind' }, { code: 'key_not_removed' }],
+    });
     expect(job.steps.map(({ subject }) => subject)).not.toContain('north');
     expect(await cluster()).toMatchObject({ state: 'registered', device: null });
   });

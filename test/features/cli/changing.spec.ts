@@ -123,4 +123,13 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     });
     expect((await ben.run('wait', DUO, '--for', 'done')).exitCode).toBe(0);
   });
+
+  it('removes an off-boarded cluster only after a yes, and says what stays on its nodes', async () => {
+    expect((await user.run('remove', DUO)).exitCode).toBe(2);
+    expect(await user.run('remove', DUO, '--yes')).toMatchObject({
+      exitCode: 0,
+      out: expect.stringMatching(/^Deleted [^]*key stays in authorized_keys[^]*Run as root on \S+: sed -i /),
+    });
+    await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(404);
+  });
 });

@@ -17,6 +17,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'audit.proveConsistency',
   ],
   'another operation does the same': [
+    'clusters.delete',
     'jobs.create',
     'jobs.events',
     'renewalPolicies.update',

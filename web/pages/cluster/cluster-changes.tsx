@@ -2,9 +2,17 @@ import { go } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
 import { JobChoices } from '../../parts/choices.tsx';
 import { show } from '../../parts/dialog.tsx';
-import { ask, askToDelete } from '../../parts/form.tsx';
+import { Findings } from '../../parts/findings.tsx';
+import { ask } from '../../parts/form.tsx';
 import { askToForget } from '../../parts/host-forms.tsx';
-import { umpire, type Cluster, type ClusterChange, type ForgetCluster, type Vote } from '../../service/umpire.ts';
+import {
+  umpire,
+  type Cluster,
+  type ClusterChange,
+  type ForgetCluster,
+  type RemoveCluster,
+  type Vote,
+} from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { planMaintenance } from '../settings/schedules.tsx';
 
@@ -49,7 +57,23 @@ const forget = (cluster: Cluster): void =>
   askToForget(cluster.name, [], (request: ForgetCluster) => umpire.clusters.forget(cluster, request), '/clusters');
 
 const remove = (cluster: Cluster): void =>
-  askToDelete(cluster.name, () => umpire.clusters.delete(cluster).then(() => go('/clusters')));
+  ask<RemoveCluster>(t('Delete {name}?', { name: cluster.name }), {
+    intro: t('Umpire removes its SSH key from the nodes that answer.'),
+    fields: [{ name: 'keepKey', label: t('Leave the nodes as they are'), type: 'check' }],
+    button: t('Delete'),
+    submit: async (request) => {
+      const { findings } = await umpire.clusters.remove(cluster, request);
+      go('/clusters');
+      return (
+        findings.length > 0 && (
+          <>
+            <p>{t('The cluster is deleted. This stays on its nodes:')}</p>
+            <Findings of={findings} />
+          </>
+        )
+      );
+    },
+  });
 
 export const chooseClusterChange = (cluster: Cluster, vote: Vote): void =>
   show(

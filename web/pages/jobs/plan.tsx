@@ -60,8 +60,10 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
   );
   const [accepted, accept] = useState<readonly string[]>([]);
   const [round, setRound] = useState(0);
+  const [removesKey, setRemovesKey] = useState(false);
+  const leaving = removesKey ? { removeKey: true } : {};
   const risk = accepted.length === ODD_RISKS.length ? { acceptOddNodeRisk: true } : {};
-  const request = { ...bare, options: { ...bare.options, ...options, ...risk } } as NewJob;
+  const request = { ...bare, options: { ...bare.options, ...options, ...risk, ...leaving } } as NewJob;
   const { plan, error, isCurrent } = usePlan(request, round);
   const [outdated, setOutdated] = useState<UmpireError>();
   const start = async (confirmed: Plan['outline']): Promise<void> => {
@@ -121,6 +123,12 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
                 </label>
               ))}
             </Section>
+          )}
+          {bare.kind === 'offboard' && (
+            <label class="check section">
+              <input type="checkbox" checked={removesKey} onChange={() => setRemovesKey(!removesKey)} />
+              <span>{t('At the end, remove Umpire’s SSH key from the nodes')}</span>
+            </label>
           )}
           <Steps steps={plan?.steps ?? []} nodes={nodes} />
           {isCurrent && plan?.allowed && steps > 0 ? (

@@ -14,6 +14,8 @@ export const MINOR_EVENTS = {
   'node.changed': 'Node changed',
   'node.deleted': 'Node deleted',
   'node.leftovers-cleared': 'Remains of the device deleted from a node',
+  'node.key-removed': 'SSH key removed from a node',
+  'node.access-left': 'Access to a former node was not removed',
   'host-key.seen': 'Host key seen',
   'arbiter.changed': 'Arbiter changed',
   'arbiter.stop-ordered': 'Stop of an arbiter ordered',

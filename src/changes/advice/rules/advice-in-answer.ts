@@ -12,7 +12,7 @@ export interface Place {
 export interface Advice {
   readonly code: string;
   readonly subject: string;
-  readonly params?: unknown;
+  readonly params?: Readonly<Record<string, unknown>>;
   subjectName?: string | null;
   message?: string;
   mend?: string | null;

@@ -59,6 +59,7 @@ export const REQUESTS: Readonly<Record<string, object>> = {
   NewRevocation: { reason: 'keyCompromise', now: true },
   NewRotationSchedule: { customerId, cron, timeZone, durationMinutes: 120, reason: 'Sunday nights only' },
   NewScan: { address },
+  RemoveCluster: { dryRun: true },
   NewToken: { name: 'night shift', scopes: ['operate'] },
   NewWebhook: { name: 'ticket system', url },
   Promotion: { oldHostIsOff: true, dryRun: true },

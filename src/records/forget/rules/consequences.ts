@@ -3,6 +3,7 @@ import { stillNeeded, type NamedNeed } from '../../../changes/former-hosts/rules
 import { abandoned } from '../../../changes/rules/jobs/frozen.ts';
 
 interface GoneNode {
+  readonly id: string;
   readonly address: string;
   readonly leftovers: object | null;
 }
@@ -28,11 +29,13 @@ export interface Removal {
   readonly needs: readonly NamedNeed[];
   /** Whether the customer's own qnetd keeps running without any cluster. */
   readonly leavesInstance: boolean;
+  /** By the id of each node: the command that ends the service's access to it. */
+  readonly commands: ReadonlyMap<string, string>;
 }
 
 /** Errors say why the removal is refused. The other findings say what it leaves behind. */
 export const consequencesOf = (
-  { name, arbiter, instances, clusters, jobs, isVoting, needs, leavesInstance }: Removal,
+  { name, arbiter, instances, clusters, jobs, isVoting, needs, leavesInstance, commands }: Removal,
   { force = false, withClusters = false },
 ): Finding[] => {
   const ports = instances.filter(({ state }) => state === 'prepared').map(({ port }) => port);
@@ -41,7 +44,7 @@ export const consequencesOf = (
     ...hostInUse(name, needs).map((finding): Finding => (force ? { ...finding, severity: 'warning' } : finding)),
     ...(arbiter && clusters.length > 0 && !withClusters ? [hasClusters(name, clusters)] : []),
     ...jobs.map(({ id, state }) => (state === 'frozen' ? abandoned(name, id) : underWay(name, id))),
-    ...clusters.flatMap((cluster) => cluster.nodes.map((node) => leftOnNode(cluster, node))),
+    ...clusters.flatMap((cluster) => cluster.nodes.map((node) => leftOnNode(cluster, node, commands.get(node.id)))),
     ...(arbiter
       ? [
           leftOn(
@@ -57,13 +60,21 @@ export const consequencesOf = (
 export const hostInUse = (name: string, needs: readonly NamedNeed[]): Finding[] =>
   stillNeeded('instance_in_use', name, 'arbiter', needs);
 
-export const leftOnNode = ({ state, jobId }: GoneCluster, { address, leftovers }: GoneNode): Finding => {
+export const leftOnNode = (
+  { state, jobId }: GoneCluster,
+  { address, leftovers }: GoneNode,
+  command?: string,
+): Finding => {
   const wasChanged = state === 'onboarded' || jobId !== null || leftovers !== null;
-  return leftOn(address, wasChanged && 'the device in corosync.conf, corosync-qdevice, its NSS database, any agent');
+  return leftOn(
+    address,
+    wasChanged && 'the device in corosync.conf, corosync-qdevice, its NSS database, any agent',
+    command,
+  );
 };
 
-const leftOn = (address: string, installed: string | false): Finding =>
-  warning('left_on_host', address, { detail: installed });
+const leftOn = (address: string, installed: string | false, command?: string): Finding =>
+  warning('left_on_host', address, { detail: installed, ...(command && { command }) });
 
 const stillVoting = (name: string, force: boolean): Finding =>
   (force ? warning : error)('still_voting', name, { force });

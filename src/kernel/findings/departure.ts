@@ -1,0 +1,50 @@
+import { jobRequest, umpireCommand } from '../action.ts';
+import { commandInParams } from './actions.ts';
+import type { Declarations } from './declaration.ts';
+
+export type WhyLeft =
+  | { readonly reason: 'supplied' | 'needed' | 'leftovers' | 'still-accepted' | 'frozen' | 'asked' }
+  | { readonly reason: 'failed'; readonly detail: string };
+
+const because = (why: WhyLeft): string => {
+  switch (why.reason) {
+    case 'supplied':
+      return 'You supplied this key, and may use it for other things.';
+    case 'needed':
+      return 'Something else that is registered on a host of this cluster needs it.';
+    case 'leftovers':
+      return 'Umpire needs it until every node is cleaned up. Then run "umpire offboard --remove-key" again. If a node is gone for good, run "umpire remove".';
+    case 'still-accepted':
+      return 'sshd still accepts it. If sshd gets keys from another place than a file, remove it there too.';
+    case 'frozen':
+      return 'The service is frozen, and changes no host.';
+    case 'asked':
+      return 'You asked to keep it.';
+    case 'failed':
+      return `It could not be removed: ${why.detail}`;
+  }
+};
+
+/** What the service leaves on the nodes of a cluster that it no longer serves. */
+export const DEPARTURE = {
+  key_not_removed: {
+    message: (subject: string) =>
+      `Umpire's SSH key stays on the nodes of "${subject}", so Umpire can still log in there as root.`,
+    remedy:
+      'For information: the cluster can be onboarded again. If it leaves for good, run `umpire offboard --remove-key`, or afterwards `umpire remove`.',
+    action: ({ clusterId }) =>
+      clusterId === null
+        ? null
+        : umpireCommand(
+            ['offboard', clusterId, '--remove-key'],
+            jobRequest('offboard', { clusterId, options: { removeKey: true } }),
+          ),
+  },
+  key_left_on_node: {
+    message: (subject: string, params: WhyLeft & { user: string; command: string }) =>
+      `Umpire's SSH key ${params.reason === 'failed' ? 'may still be' : 'stays'} in authorized_keys of ${params.user} on ${subject}. ${because(params)}`,
+    remedy: 'If nothing needs the key any more, remove it on the node. Proxmox VE needs quorum for that.',
+    action: commandInParams,
+    see: ['offboarding.md#removing-umpires-key'],
+  },
+} satisfies Declarations;

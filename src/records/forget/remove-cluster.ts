@@ -1,0 +1,103 @@
+import { Injectable } from '@nestjs/common';
+import { AuditStore } from '../../audit/audit.store.ts';
+import { leaveHost } from '../../changes/fence-hosts.ts';
+import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
+import { HostWork, type SessionOf } from '../../changes/host-work.ts';
+import { RemoveKey } from '../../changes/ssh-keys/remove-key.ts';
+import type { Node } from '../../inventory/clusters/cluster.entity.ts';
+import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { Clusters } from '../../inventory/clusters/clusters.ts';
+import { failuresToOpen } from '../../inventory/clusters/prove-one-cluster.ts';
+import type { Actor } from '../../kernel/actor.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import type { WhyLeft } from '../../kernel/findings/departure.ts';
+import { conflict } from '../../kernel/refusal.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
+import type { RemovalReport, RemoveOptions } from './forget.schema.ts';
+
+/** Deletes a cluster that has no vote, after taking the service's key off the nodes that answer. */
+@Injectable()
+export class RemoveCluster {
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: Clusters,
+    private readonly keys: RemoveKey,
+    private readonly work: HostWork,
+    private readonly freezes: FreezeStore,
+    private readonly audit: AuditStore,
+  ) {}
+
+  /** @throws a refusal: 404, 412, 428; 409 while the cluster is onboarded, or a job or another removal is changing it */
+  async run(
+    caller: Caller,
+    id: string,
+    ifMatch: string | undefined,
+    { dryRun, keepKey }: RemoveOptions = {},
+  ): Promise<RemovalReport> {
+    const cluster = await this.clusters.requireDeletable(this.database.read, caller, id, ifMatch);
+    const findings = keepKey
+      ? await this.untouched(cluster, { reason: 'asked' })
+      : await this.leaveNodes(caller.actor, cluster, dryRun === true);
+    if (!dryRun)
+      await this.database.write(async (tx) => {
+        await this.clusters.remove(tx, caller.actor, await this.clusters.requireDeletable(tx, caller, id, '*'));
+        await this.record(tx, caller.actor, cluster, findings);
+      });
+    return { allowed: true, clusterIds: [id], certificateIds: [], findings };
+  }
+
+  /** @returns what stays on the nodes */
+  private async leaveNodes(actor: Actor, cluster: ClusterWithNodes, isDryRun: boolean): Promise<Finding[]> {
+    const verdicts = await Promise.all(cluster.nodes.map((node) => this.keys.evaluate(node)));
+    if (isDryRun || verdicts.every(({ removable }) => removable.length === 0))
+      return verdicts.flatMap(({ left }) => left ?? []);
+    const findings = await this.work.together('removal', cluster.id, cluster.nodes, (sessionOf, signal) =>
+      this.inTurn(actor, cluster.nodes, sessionOf, signal),
+    );
+    if (findings) return findings;
+    if (!(await this.freezes.find(this.database.read)).frozen) throw conflict('change_in_progress');
+    return this.untouched(cluster, { reason: 'frozen' });
+  }
+
+  private async inTurn(
+    actor: Actor,
+    nodes: readonly Node[],
+    sessionOf: SessionOf,
+    signal: AbortSignal,
+  ): Promise<Finding[]> {
+    const hosts = nodes.map((node) => ({ ...node, session: sessionOf(node) }));
+    const failures = await failuresToOpen(hosts);
+    const findings: (Finding | null)[] = [];
+    for (const host of hosts) {
+      const { session, ...node } = host;
+      const failure = failures.find((one) => one.host === host)?.finding;
+      // Nobody should wait twice for a node that does not answer.
+      if (failure) {
+        findings.push(await this.keys.untouched(node, { reason: 'failed', detail: failure.message }));
+        continue;
+      }
+      findings.push(await this.keys.run(node, { actor, session, signal }));
+      await leaveHost(session);
+    }
+    return findings.filter((finding) => finding !== null);
+  }
+
+  private async untouched({ nodes }: ClusterWithNodes, why: WhyLeft): Promise<Finding[]> {
+    const findings = await Promise.all(nodes.map((node) => this.keys.untouched(node, why)));
+    return findings.filter((finding) => finding !== null);
+  }
+
+  /** A DELETE has no answer that could say it, and the nodes are no longer on record. */
+  private async record(
+    tx: Transaction,
+    actor: Actor,
+    cluster: ClusterWithNodes,
+    findings: readonly Finding[],
+  ): Promise<void> {
+    for (const { code, subject, params } of findings) {
+      const data = { clusterId: cluster.id, address: subject, code, command: String(params['command']) };
+      await this.audit.record(tx, actor, cluster.customerId, { kind: 'node.access-left', data });
+    }
+  }
+}
