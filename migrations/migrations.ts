@@ -50,6 +50,7 @@ import { ChangedHostKeys1764000059000 } from './1764000059000-changed-host-keys.
 import { Routes1764000060000 } from './1764000060000-routes.ts';
 import { Tunnels1764000062000 } from './1764000062000-tunnels.ts';
 import { VoteAddresses1764000064000 } from './1764000064000-vote-addresses.ts';
+import { Lines1764000065000 } from './1764000065000-lines.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -105,4 +106,5 @@ export const MIGRATIONS = [
   Routes1764000060000,
   Tunnels1764000062000,
   VoteAddresses1764000064000,
+  Lines1764000065000,
 ];

@@ -3291,6 +3291,10 @@ export type Vote = {
         fresh: boolean;
     }>;
     /**
+     * The line from each node to the arbiter over the last hour. A bad line does not change the state.
+     */
+    lines: Array<Line>;
+    /**
      * null if nothing is wrong.
      */
     diagnosis: Diagnosis | null;
@@ -3303,6 +3307,24 @@ export type VoteCount = {
     qdevice: number | null;
 };
 
+export type Line = {
+    nodeId: number | null;
+    name: string;
+    /**
+     * The mean time from the arbiter to the node and back. null until enough was measured.
+     */
+    roundTripMs: number | null;
+    /**
+     * The share of the arbiter’s packets that it had to send again. null until enough was measured.
+     */
+    retransmittedPercent: number | null;
+    /**
+     * How often the device reconnected, not counting outages and jobs. null until enough was measured.
+     */
+    reconnections: number | null;
+    findings: Array<Finding>;
+};
+
 export type Diagnosis = {
     /**
      * What the cause belongs to. Its incident has the same key.
@@ -3311,7 +3333,7 @@ export type Diagnosis = {
     /**
      * Stable, but later versions may add more.
      */
-    cause: 'split_brain' | 'two_qnetds' | 'node_down' | 'link_cut' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'node_missed_change' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_misconfigured' | 'left_behind' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'port_blocked' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'unknown_client' | 'cluster_changed' | 'job_running' | 'job_frozen' | 'too_few_votes' | 'views_differ' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant';
+    cause: 'split_brain' | 'two_qnetds' | 'node_down' | 'link_cut' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'node_missed_change' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_misconfigured' | 'left_behind' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'port_blocked' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'unknown_client' | 'cluster_changed' | 'job_running' | 'job_frozen' | 'too_few_votes' | 'views_differ' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant';
     /**
      * The names of the hosts at fault; empty if no single host is.
      */
@@ -3615,7 +3637,7 @@ export type Alert = {
      * Identifies the rule and the subject. At most one alert with the same key is open.
      */
     dedupKey: string;
-    rule: 'split_brain' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
+    rule: 'split_brain' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'certificate_ends_soon' | 'not_conformant';
     severity: 'critical' | 'error' | 'warning' | 'info';
     state: 'open' | 'resolved';
     subject: {
@@ -3824,7 +3846,7 @@ export type AlertRulePage = {
 };
 
 export type AlertRule = {
-    rule: 'split_brain' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
+    rule: 'split_brain' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'certificate_ends_soon' | 'not_conformant';
     title: string;
     about: Array<'cluster' | 'instance' | 'arbiter' | 'job'>;
     why: string;
@@ -5366,7 +5388,7 @@ export type AlertsListData = {
          */
         cursor?: string;
         state?: 'open' | 'resolved';
-        rule?: 'split_brain' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'certificate_ends_soon' | 'not_conformant';
+        rule?: 'split_brain' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'arbiter_unproven' | 'vote_at_risk' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'certificate_ends_soon' | 'not_conformant';
         severity?: 'critical' | 'error' | 'warning' | 'info';
         clusterId?: string;
         /**

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { LIST_OUTPUT_LIMIT } from './tools/qnetd-tool.ts';
+import { CONNECTIONS_LIMIT } from './tools/ss.ts';
 import { OUTPUT_LIMIT } from './tools/strict-tool.ts';
 import { loadScript, type Script } from '../platform/ssh/script.ts';
 
@@ -67,6 +68,10 @@ export const SCRIPTS = {
   lookNode: reading('look-node', 'device-hold', 'device-rejected', 'version-exit', 'proxmox', 'sshd-stamp'),
   lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp'),
   lookClients: readingQnetd('look-clients'),
+  lookLines: {
+    ...reading('look-lines', 'qnetd-instance'),
+    maxOutputBytes: CONNECTIONS_LIMIT + OUTPUT_LIMIT.characters,
+  },
   lookGates: reading('look-gates', 'signs'),
   lookRejoin: reading('look-rejoin', 'version-exit'),
   lookLogin: reading('look-login'),

@@ -10,6 +10,7 @@ import { TheCaller } from '../platform/http/caller.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { JudgeVotes } from '../votes/judge-votes.ts';
+import { evaluateLines } from '../votes/lines/rules/line.ts';
 import type { VoteState } from '../votes/rules/vote-state.ts';
 import { presentVote } from '../votes/votes.schema.ts';
 import { VotesStore } from '../votes/votes.store.ts';
@@ -48,13 +49,14 @@ export class DiagnosisController {
     if (cluster.state !== 'onboarded') {
       const found = await this.judge.stateOf(cluster, await this.watch.onRequest(cluster));
       const diagnosis = concernsAnyCluster(found.findings) ? await this.diagnose(cluster, found, scope) : null;
-      return { ...presentVote(found, null), diagnosis };
+      return { ...presentVote(found, null), lines: [], diagnosis };
     }
     const { vote } = await this.judge.judge(cluster);
     const known = await this.votes.findState(this.database.read, scope, id);
     // Views may have expired since the last judgement, so the state may differ from the stored one.
     const since = known?.state === vote.state ? known.since : null;
-    return { ...presentVote(vote, since), diagnosis: await this.diagnose(cluster, vote, scope) };
+    const lines = evaluateLines(cluster.nodes, known?.lines);
+    return { ...presentVote(vote, since), lines, diagnosis: await this.diagnose(cluster, vote, scope) };
   }
 
   @Get('arbiters/:id/diagnosis')

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Scope } from '../kernel/scope.ts';
 import { actionSchema } from '../platform/http/schemas.ts';
+import { linesSchema } from '../votes/lines/lines.schema.ts';
 import { voteSchema } from '../votes/votes.schema.ts';
 import { CAUSE_CODES, type Assessment } from './rules/cause.ts';
 import { diagnosisOf, type Diagnosis, type Reader } from './rules/diagnosis.ts';
@@ -24,7 +25,9 @@ export const diagnosisSchema = z
 
 export const optionalDiagnosis = diagnosisSchema.nullable().describe('null if nothing is wrong.');
 
-export const diagnosedVoteSchema = voteSchema.extend({ diagnosis: optionalDiagnosis }).meta({ id: 'Vote' });
+export const diagnosedVoteSchema = voteSchema
+  .extend({ lines: linesSchema, diagnosis: optionalDiagnosis })
+  .meta({ id: 'Vote' });
 
 export const arbiterDiagnosisSchema = z.object({ diagnosis: optionalDiagnosis }).meta({ id: 'ArbiterDiagnosis' });
 

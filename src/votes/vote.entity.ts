@@ -1,6 +1,7 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Finding } from '../kernel/finding.ts';
+import type { ClusterLines } from './lines/rules/line.ts';
 import type { InstanceCondition } from './rules/instance-state.ts';
 import type { Presence } from './rules/presence.ts';
 import type { ArbiterVote, State, VoteState } from './rules/vote-state.ts';
@@ -106,6 +107,10 @@ export class VoteStateRow {
   @Index()
   @Column(instant({ name: 'fresh_until', nullable: true }))
   freshUntil!: Instant | null;
+
+  /** The quality of its nodes' lines to the arbiter, which is stored apart from all else; null until it was measured. */
+  @Column(json({ nullable: true }))
+  lines?: ClusterLines | null;
 
   /** When a process last claimed it in order to judge it again (`FreshnessStore`). */
   @Column(instant({ name: 'taken_at', nullable: true }))

@@ -13,6 +13,9 @@ import { JudgeVotes } from './judge-votes.ts';
 import { JudgedClusters } from './judged-clusters.ts';
 import { KeepReadings } from './keep-readings.ts';
 import { KeepStates } from './keep-states.ts';
+import { LinesStore } from './lines/lines.store.ts';
+import { MeasureLines } from './lines/measure-lines.ts';
+import { ReadLines } from './lines/read-lines.ts';
 import { NewestViews } from './newest-views.ts';
 import { OutagesStore } from './outages/outages.store.ts';
 import { PruneHistory } from './prune-history.ts';
@@ -40,6 +43,7 @@ import { WatchVotes } from './watch-votes.ts';
     ...[VotesStore, FreshnessStore, OutagesStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
     ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadingSessions, ReadVotes],
     ...[PortFirewalls, TraceFirewall, WatchFirewalls],
+    ...[LinesStore, ReadLines, MeasureLines],
     ...[WatchVotes, WatchRegistered, WatchClosely, WatchOverdue, WatchFreshness],
     ...[PruneHistory, ReportSequences, TakeReport],
   ],

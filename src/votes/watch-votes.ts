@@ -8,6 +8,7 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import { WorkQueue, type WorkContext, type WorkOutcome } from '../platform/queue/queue.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { WatchFirewalls } from './firewall/watch-firewalls.ts';
+import { MeasureLines } from './lines/measure-lines.ts';
 import { ReadVotes } from './read-votes.ts';
 import { ReadingSessions } from './reading-sessions.ts';
 import { UnreachableHosts } from './unreachable-hosts.ts';
@@ -45,6 +46,7 @@ export class WatchVotes implements OnModuleInit {
     private readonly states: VotesStore,
     private readonly registered: WatchRegistered,
     private readonly firewalls: WatchFirewalls,
+    private readonly lines: MeasureLines,
     private readonly queue: WorkQueue,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
@@ -109,12 +111,14 @@ export class WatchVotes implements OnModuleInit {
     const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiterId);
     const prepared = instances.filter(({ state }) => state === 'prepared');
     if (!arbiter || prepared.length === 0) {
+      this.lines.forget(arbiterId);
       await this.queue.cancel(LOOK_AT_ARBITER, arbiterId);
       return 'done';
     }
     const unsettled = await this.votes.ofInstances(prepared, this.sessions.to(arbiter));
     // The views of the nodes should be as recent as the change that the arbiter shows.
     for (const clusterId of unsettled) await this.nodesNow(clusterId);
+    await this.lines.runIfDue(arbiter, prepared);
     return 'done';
   }
 

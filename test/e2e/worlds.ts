@@ -76,6 +76,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'proxmox-ha': { clusters: ['pve:2:pve'], arbiter: 'fresh' },
   agent: { clusters: ['duo:2'], arbiter: 'fresh' },
   stranded: { clusters: ['duo:2'], arbiter: 'fresh' },
+  lines: { clusters: ['duo:2'], arbiter: 'fresh' },
   freeze: { clusters: ['duo:2'], arbiter: 'fresh' },
   'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   'vote-address': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
@@ -95,6 +96,7 @@ export const PATIENT: readonly string[] = [
   'split-brain-promotion',
   'what-if',
   'firewall',
+  'lines',
   'advice-arbiter',
   'advice-device',
   'advice-certificates',
@@ -125,6 +127,7 @@ export const QUICK: readonly string[] = [
   'recovery',
   'sbd',
   'split-brain-proxmox',
+  'lines',
   'power-cuts',
   'debian-13',
 ];

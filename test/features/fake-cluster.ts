@@ -5,6 +5,7 @@ import { STOCK_INSTANCE } from '../../src/corosync/qnetd/instance-place.ts';
 import type { NodeView } from '../../src/votes/rules/views.ts';
 import { printQdeviceStatus } from '../unit/corosync/tools/print-qdevice-tool.ts';
 import { printQnetdList, printQnetdStatus } from '../unit/corosync/tools/print-qnetd-tool.ts';
+import { linesOf } from '../unit/corosync/tools/print-ss.ts';
 import { printQuorumStatus } from '../unit/corosync/tools/print-quorumtool.ts';
 import { addressOf, CLUSTER, faults, withClusters, withStatus, world } from '../unit/votes/rules/worlds.ts';
 import { named, request } from '../unit/certificates/x509/request-builder.ts';
@@ -140,6 +141,19 @@ export class FakeCluster {
       status: told(printQnetdStatus(arbiter.status.value)),
       clients: told(printQnetdList(arbiter.reading.value)),
     };
+  }
+
+  /** The sections of `look-arbiter.sh`. */
+  instanceViews(keys: readonly string[]): Record<string, ToolOutput> {
+    const sections = keys.flatMap((key) =>
+      Object.entries(this.arbiterView(key)).map(([name, output]) => [`${name}.${key}`, output] as const),
+    );
+    return Object.fromEntries(sections);
+  }
+
+  /** The sections of `look-lines.sh`. */
+  lineViews(keys: readonly string[]): Record<string, ToolOutput> {
+    return linesOf(Object.fromEntries(keys.map((key) => [key, this.arbiterView(key).clients.stdout])));
   }
 
   private stillConnected(instance: string) {

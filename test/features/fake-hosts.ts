@@ -42,6 +42,7 @@ const LOOKS = [
   'look-gates.sh',
   'look-rejoin.sh',
   'look-clients.sh',
+  'look-lines.sh',
   'gather-certificates.sh',
   'look-conformance-arbiter.sh',
   'look-conformance-instance.sh',
@@ -155,7 +156,8 @@ export class FakeHosts {
     if (![...LOOKS, ...WAITS].includes(script) && !this.admits(address, args)) return refusing('fenced');
     if (REMEMBERED.includes(script) || script === 'authorize-key.sh') return told('');
     const isArbiter = address === ARBITER_ADDRESS;
-    if (script === 'look-arbiter.sh') return told(report(this.ofInstances(args.slice(2)), args[0] ?? ''));
+    if (script === 'look-arbiter.sh') return told(report(this.cluster.instanceViews(args.slice(2)), args[0] ?? ''));
+    if (script === 'look-lines.sh') return told(report(this.cluster.lineViews(args.slice(4)), args[0] ?? ''));
     if (script === 'prove-membership.sh' && !isArbiter)
       return told(report(this.ofProof(this.cluster.node(address), args.slice(4)), args[0] ?? ''));
     if (LOOKS.includes(script))
@@ -191,13 +193,6 @@ export class FakeHosts {
       space: told('Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sda 9999999 1 9999998 1% /\n'),
       signs: told(''),
     };
-  }
-
-  private ofInstances(keys: readonly string[]): Record<string, ToolOutput> {
-    const sections = keys.flatMap((key) =>
-      Object.entries(this.cluster.arbiterView(key)).map(([name, output]) => [`${name}.${key}`, output] as const),
-    );
-    return Object.fromEntries(sections);
   }
 
   /** @param instance the last argument of an arbiter probe; the nonce if the probe is about the host itself */

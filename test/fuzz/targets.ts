@@ -6,6 +6,7 @@ import { factTargets } from './targets/facts.ts';
 import { firewallTargets } from './targets/firewall.ts';
 import { handOverTargets } from './targets/hand-over.ts';
 import { inventoryTargets } from './targets/inventory.ts';
+import { lineTargets } from './targets/lines.ts';
 import { probeTargets } from './targets/probe.ts';
 import { settingsTargets } from './targets/settings.ts';
 import { toolTargets } from './targets/tools.ts';
@@ -18,6 +19,7 @@ export const TARGETS: readonly Target[] = [
   ...factTargets,
   ...probeTargets,
   ...firewallTargets,
+  ...lineTargets,
   ...handOverTargets,
   ...certificateTargets,
   ...voteStateTargets,

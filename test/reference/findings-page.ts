@@ -36,6 +36,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   VOTES: { title: 'Vote states', intro: 'How to read them: [votes.md](../votes.md).' },
   VOTE_ARBITER: { title: 'Vote states: the arbiter and its clients' },
   VOTE_NODES: { title: 'Vote states: a node and its device' },
+  LINES: { title: 'Lines to the arbiter' },
   RESTARTS: { title: 'Stopping qnetd', intro: 'See [risk.md](../risk.md#may-qnetd-be-stopped).' },
   TOOLS: {
     title: 'Tools that were not understood',

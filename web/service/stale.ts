@@ -21,6 +21,7 @@ export const staleVote = ({ nodes }: Vote): Vote => ({
   nodes: nodes.map((node) => ({ ...node, online: null, qdevice: 'unknown' })),
   arbiter: { vote: 'unknown' },
   sources: [],
+  lines: [],
 });
 
 export const staleWhatIf = (answer: WhatIf): WhatIf => ({

@@ -100,6 +100,7 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   membership_differs: t('Nodes differ from the inventory'),
   arbiter_degraded: t('Problem on the arbiter'),
   standby_not_ready: t('Standby not ready'),
+  bad_line: t('Bad line to the arbiter'),
   certificate_ends_soon: t('Certificate expires soon'),
   not_conformant: t('Configuration not conformant'),
 };

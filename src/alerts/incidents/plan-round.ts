@@ -10,7 +10,7 @@ import { GatherEvidence, subjectIdOf, type Evidence } from './gather-evidence.ts
 import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
-import { assessAlert, isQuorumRule, ownKeyOf } from './rules/alert-cause.ts';
+import { assessAlert, isQuorumRule, ownKeyOf, type Subject } from './rules/alert-cause.ts';
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { keepsItsAlerts, placeAlert } from './rules/placement.ts';
 import type { CauseStatus } from './rules/review.ts';
@@ -35,6 +35,12 @@ export interface Round {
 /** Its cause is known without a look at its alerts, of which it may have thousands. */
 const isFleetWide = ({ key, arbiterId }: Pick<Incident, 'key' | 'arbiterId'>): boolean =>
   key === KEYS.umpire || key === KEYS.arbiter(arbiterId ?? '');
+
+const isAboutArbiterLine = (alert: Alert): boolean => ownKeyOf(alert) === KEYS.arbiterLine(alert.arbiterId ?? '');
+
+/** What the alert blames if it is a cause by itself. */
+const subjectOf = (alert: Alert, subjects: Evidence['subjects']): Subject | undefined =>
+  subjects.get(isAboutArbiterLine(alert) ? (alert.arbiterId ?? '') : subjectIdOf(alert));
 
 /** Decides which incident each alert belongs to, and whether the cause of each incident lasts. Changes nothing. */
 @Injectable()
@@ -103,7 +109,10 @@ export class PlanRound {
     const ofArbiters = [...alerts, ...open.filter(isFleetWide)].filter(
       ({ clusterId }) => clusterId === null || clusters.assessments.get(clusterId)?.causes[0]?.isAboutArbiter,
     );
-    const arbiters = await this.gather.ofArbiters(ofArbiters.flatMap(({ arbiterId }) => arbiterId ?? []));
+    const ofLines = alerts.filter(isAboutArbiterLine);
+    const arbiters = await this.gather.ofArbiters(
+      [...ofArbiters, ...ofLines].flatMap(({ arbiterId }) => arbiterId ?? []),
+    );
     return {
       subjects: new Map([...clusters.subjects, ...arbiters.subjects]),
       assessments: new Map([...clusters.assessments, ...arbiters.assessments]),
@@ -132,7 +141,7 @@ const placeAll = (
 /** What one alert says about the cause of its incident. */
 const statusOf = (key: string, alert: Alert, { subjects, assessments }: Evidence): CauseStatus => {
   const status = statusIn(key, assessments.get(subjectIdOf(alert)) ?? null);
-  const subject = subjects.get(subjectIdOf(alert));
+  const subject = subjectOf(alert, subjects);
   if (typeof status !== 'string' || ownKeyOf(alert) !== key || alert.clearedAt !== null || !subject) return status;
   // An alert about the quorum is cleared only by evidence, which the assessment lacks.
   return isQuorumRule(alert.rule) ? 'unknown' : assessAlert(alert, subject, key);
@@ -147,6 +156,6 @@ const openingAssessment = (
 ): Assessment | null => {
   const ofArbiter = key === KEYS.arbiter(alert.arbiterId ?? '') ? assessments.get(alert.arbiterId ?? '') : undefined;
   const known = (ofArbiter && narrowTo(key, ofArbiter)) ?? (typeof status === 'object' ? status : null);
-  const subject = subjects.get(subjectIdOf(alert));
+  const subject = subjectOf(alert, subjects);
   return known ?? (subject ? assessAlert(alert, subject, key) : null);
 };

@@ -149,8 +149,9 @@ const ownerOf = (
 ): Pick<Incident, 'customerId' | 'clusterId' | 'arbiterId'> => {
   const nobody = { customerId: null, clusterId: null, arbiterId: null };
   if (isAboutUmpire(key)) return nobody;
-  if (key === KEYS.arbiter(arbiterId ?? '')) return { ...nobody, arbiterId };
-  return key === KEYS.site(customerId ?? '') ? { ...nobody, customerId } : { customerId, clusterId, arbiterId };
+  if ([KEYS.arbiter, KEYS.arbiterLine].some((of) => key === of(arbiterId ?? ''))) return { ...nobody, arbiterId };
+  if ([KEYS.site, KEYS.siteLine].some((of) => key === of(customerId ?? ''))) return { ...nobody, customerId };
+  return { customerId, clusterId, arbiterId };
 };
 
 /** @returns null if it has no open alert left */

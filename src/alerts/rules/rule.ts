@@ -168,6 +168,18 @@ export const ALERT_RULES = [
     remedy: 'Fix the findings, then run "umpire test-standby".',
   },
   {
+    name: 'bad_line',
+    title: 'Bad line to the arbiter',
+    about: ['cluster'],
+    enabled: true,
+    severity: 'warning',
+    afterSeconds: 600,
+    resolveAfterSeconds: 900,
+    quietInMaintenance: true,
+    why: 'The line is slower or loses more than the vote is known to endure, or a device keeps reconnecting. Ten minutes show whether the line of a node, of its site or of the arbiter is at fault.',
+    remedy: 'Check the router and the internet line of the site. The findings have the figures of each node.',
+  },
+  {
     name: 'certificate_ends_soon',
     title: 'Certificate expires soon',
     about: ['cluster', 'arbiter'],

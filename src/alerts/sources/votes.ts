@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { excused, isExcused } from '../rules/excuses.ts';
+import { lineSymptom } from '../rules/line-symptoms.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { TWO_VOTE_RULES } from '../rules/two-vote-symptoms.ts';
@@ -8,6 +9,7 @@ import { voteSymptoms } from '../rules/vote-symptoms.ts';
 import { plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
+import { evaluateLines } from '../../votes/lines/rules/line.ts';
 import { VoteStateRow } from '../../votes/vote.entity.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { WatchedStore } from '../watched.store.ts';
@@ -22,7 +24,7 @@ export class VotesSource implements AlertSource {
   readonly rules: readonly AlertRuleName[] = [
     ...TWO_VOTE_RULES,
     ...(['vote_lost', 'vote_absent', 'next_failure_fatal', 'vote_at_risk', 'vote_unknown'] as const),
-    ...(['imposter', 'membership_differs'] as const),
+    ...(['imposter', 'membership_differs', 'bad_line'] as const),
   ];
 
   readonly schedule;
@@ -44,12 +46,13 @@ export class VotesSource implements AlertSource {
     const cluster = row && (await this.clusters.find(session, EVERYTHING, id));
     if (!row || cluster?.state !== 'onboarded') return null;
     const { customerId, arbiterId, name: clusterName } = cluster;
+    const lines = { clusterName, extent: row.lines?.extent ?? 'node', lines: evaluateLines(cluster.nodes, row.lines) };
     const status = {
       customerId,
       clusterId: id,
       arbiterId,
       jobId: null,
-      symptoms: voteSymptoms({ ...row, clusterName }),
+      symptoms: [...voteSymptoms({ ...row, clusterName }), lineSymptom(lines, now)],
     };
     if (row.state !== 'at-risk' || !isExcused(row, await this.watched.isJobRunningOn(session, cluster), now))
       return status;

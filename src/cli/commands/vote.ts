@@ -5,6 +5,7 @@ import { EXIT, Stop, type ExitCode } from '../exit.ts';
 import { find, findCluster, findNode, fullName, pathOf, quoted } from '../find.ts';
 import type { Session } from '../session.ts';
 import { diagnosisText } from '../terminal/diagnosis.ts';
+import { linesText } from '../terminal/lines.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, table } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
@@ -53,6 +54,7 @@ const showVote = async ({ umpire, terminal }: Session, cluster: Cluster, flags: 
     vote.diagnosis && diagnosisText(vote.diagnosis),
     table(vote.nodes, NODE_COLUMNS),
     findingsBelow(vote, flags.findings),
+    linesText(vote.lines),
     cluster.state === 'registered' && `To give it a vote: umpire onboard ${quoted(pathOf(cluster))}`,
   ];
   terminal.show({ json: vote, rows: vote.nodes, columns: NODE_COLUMNS, text: text.filter(Boolean).join('\n\n') });

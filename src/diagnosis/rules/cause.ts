@@ -28,6 +28,8 @@ export const CAUSE_CODES = [
   'firewall_may_drop_nodes',
   'certificate_refused',
   'port_blocked',
+  'bad_line',
+  'arbiter_line_bad',
   // Umpire's own way to the hosts
   'umpire_cut_off',
   'site_dark',
@@ -99,6 +101,9 @@ export const KEYS = {
   checks: 'checks',
   arbiter: (arbiterId: string): string => `arbiter:${arbiterId}`,
   site: (customerId: string): string => `site:${customerId}`,
+  /** A bad line can last for weeks, so it must not share an incident with an outage. */
+  arbiterLine: (arbiterId: string): string => `arbiter:${arbiterId}:line`,
+  siteLine: (customerId: string): string => `site:${customerId}:line`,
   cluster: (clusterId: string): string => `cluster:${clusterId}`,
   quorum: (clusterId: string): string => `quorum:${clusterId}`,
   access: (clusterId: string): string => `access:${clusterId}`,

@@ -16,6 +16,7 @@ import { FAILOVER } from './failover.ts';
 import { HOSTS } from './hosts.ts';
 import { ISSUING } from './issuing.ts';
 import { KEYS } from './keys.ts';
+import { LINES } from './lines.ts';
 import { NODE_COUNT } from './node-count.ts';
 import { NODES } from './nodes.ts';
 import { NOTIFICATIONS } from './notifications.ts';
@@ -55,6 +56,7 @@ export const SUBJECTS = {
   VOTES,
   VOTE_ARBITER,
   VOTE_NODES,
+  LINES,
   RESTARTS,
   TOOLS,
   CERTIFICATES,

@@ -1,3 +1,4 @@
+import type { NodeLine } from '../../votes/lines/rules/line.ts';
 import { isCurrent, stateNow } from '../../votes/rules/state-now.ts';
 import { DAY_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { GaugeFamily, labelText } from '../../platform/metrics/exposition.ts';
@@ -14,6 +15,18 @@ export class FleetSeries {
   readonly #losses = new GaugeFamily(
     'umpire_vote_losses_survived',
     'How many more nodes the cluster can lose, with the vote of its arbiter as it is now and without it.',
+  );
+  readonly #roundTrips = new GaugeFamily(
+    'umpire_line_round_trip_seconds',
+    'The mean time from the arbiter to the node and back, over the last hour.',
+  );
+  readonly #retransmitted = new GaugeFamily(
+    'umpire_line_retransmitted_ratio',
+    'The share of its packets that the arbiter had to send to the node again, over the last hour.',
+  );
+  readonly #reconnections = new GaugeFamily(
+    'umpire_line_reconnections',
+    'How often the device of the node reconnected in the last hour, not counting outages and jobs.',
   );
   readonly #ages = new GaugeFamily('umpire_view_age_seconds', 'Time since the last report from each source.');
   readonly #certificates = new GaugeFamily(
@@ -48,6 +61,7 @@ export class FleetSeries {
     const since = vote?.state === state ? vote.since : vote?.freshUntil;
     if (since) this.#since.set(labels, since / SECOND_MS);
     if (vote && isCurrent(vote, this.now)) this.#lossesOf(labels, vote.lossesWithArbiter, vote.lossesWithoutArbiter);
+    if (vote && isCurrent(vote, this.now)) for (const line of vote.lines?.nodes ?? []) this.#lineOf(labels, line);
     for (const { source, at } of readings) this.#ages.set(`${labels},source="${source}"`, this.#age(at));
     if (certificateEnds !== null) this.#certificates.set(`${labels},purpose="client"`, this.#daysTo(certificateEnds));
     if (figures.conformance) this.#conformanceOf(labels, figures.conformance);
@@ -80,6 +94,7 @@ export class FleetSeries {
   parts(): readonly Buffer[] {
     const families = [
       ...[this.#state, this.#since, this.#losses, this.#ages, this.#certificates],
+      ...[this.#roundTrips, this.#retransmitted, this.#reconnections],
       ...[this.#conformance, this.#checks],
       ...[this.#arbiters, this.#clients, this.#jobs, this.#frozen, this.#read],
     ];
@@ -89,6 +104,13 @@ export class FleetSeries {
   #lossesOf(labels: string, withArbiter: number | null, withoutArbiter: number | null): void {
     if (withArbiter !== null) this.#losses.set(`${labels},with="arbiter"`, withArbiter);
     if (withoutArbiter !== null) this.#losses.set(`${labels},with="nodes-alone"`, withoutArbiter);
+  }
+
+  #lineOf(cluster: string, { nodeId, roundTripMs, retransmittedPercent, reconnections }: NodeLine): void {
+    const labels = `${cluster},node_id="${nodeId}"`;
+    if (roundTripMs !== null) this.#roundTrips.set(labels, roundTripMs / SECOND_MS);
+    if (retransmittedPercent !== null) this.#retransmitted.set(labels, retransmittedPercent / 100);
+    if (reconnections !== null) this.#reconnections.set(labels, reconnections);
   }
 
   #conformanceOf(labels: string, { state, failed, unseen }: ConformanceFigures): void {

@@ -4,6 +4,7 @@ import { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.
 import { Certificate, CertificateAuthority } from '../../certificates/certificate.entity.ts';
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import type { ConformanceState } from '../../conformance/rules/judge.ts';
+import { linesFrom } from '../../votes/lines/lines.store.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
@@ -21,7 +22,7 @@ export interface ClusterFigures {
   readonly arbiter: string;
   readonly vote: Pick<
     VoteStateRow,
-    'state' | 'presence' | 'since' | 'freshUntil' | 'lossesWithArbiter' | 'lossesWithoutArbiter'
+    'state' | 'presence' | 'since' | 'freshUntil' | 'lossesWithArbiter' | 'lossesWithoutArbiter' | 'lines'
   > | null;
   /** null before the first check. */
   readonly conformance: ConformanceFigures | null;
@@ -58,6 +59,7 @@ interface FiguresRow extends PlainRow {
   readonly fresh_until: Figure;
   readonly with_arbiter: Figure;
   readonly without_arbiter: Figure;
+  readonly lines: string | null;
   readonly ends: Figure;
   readonly node_read_at: Figure;
   readonly push_read_at: Figure;
@@ -73,7 +75,7 @@ const NODE_READ_AT = `(SELECT MAX(
 
 /** Each scrape reads up to ten thousand clusters, so this leaves out their findings, which take the most space. */
 const FIGURES = `SELECT c.id, c.name AS cluster, u.name AS customer, a.name AS arbiter,
-    v.state, v.presence, v.since, v.fresh_until,
+    v.state, v.presence, v.since, v.fresh_until, v.lines,
     h.state AS conformance, h.failed, h.unseen,
     v.losses_with_arbiter AS with_arbiter, v.losses_without_arbiter AS without_arbiter,
     (SELECT MIN(k.not_after) FROM certificates k
@@ -108,6 +110,7 @@ const voteOf = (row: FiguresRow, state: State, presence: Presence): ClusterFigur
   freshUntil: instantOf(row.fresh_until),
   lossesWithArbiter: numberOf(row.with_arbiter),
   lossesWithoutArbiter: numberOf(row.without_arbiter),
+  lines: linesFrom(row.lines),
 });
 
 const numberOf = (figure: Figure): number | null => (figure === null ? null : Number(figure));

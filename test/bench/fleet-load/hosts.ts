@@ -7,6 +7,7 @@ import { generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { offeredHostKey } from '../../../src/platform/ssh/host-key.ts';
 import { parsedPrivateKey } from '../../../src/platform/ssh/user-key.ts';
 import { report, told } from '../../unit/corosync/facts/frames.ts';
+import { linesOf } from '../../unit/corosync/tools/print-ss.ts';
 import { addressOf, arbiterTools, nodeTools } from '../readings/fleet.ts';
 import type { HostsPlace } from './messages.ts';
 import { secondOfDay, type Host, type World } from './world.ts';
@@ -85,16 +86,19 @@ export class SimulatedHosts {
     channel.on('data', (chunk: Buffer) => {
       input += chunk.toString('latin1');
       if (!input.endsWith(END_OF_SCRIPT)) return;
-      const isMark = input.includes(SCRIPTS.historyMark.text);
-      if (!isMark) this.looks[host.kind] += 1;
-      const sections = isMark ? { mark: told('\n') } : this.answer(host, command);
-      channel.write(report(sections, nonce));
+      channel.write(report(this.answer(host, command, input), nonce));
       channel.exit(0);
       channel.end();
     });
   }
 
-  private answer(host: Host, command: string): Readonly<Record<string, ToolOutput>> {
+  private answer(host: Host, command: string, script: string): Readonly<Record<string, ToolOutput>> {
+    if (script.includes(SCRIPTS.historyMark.text)) return { mark: told('\n') };
+    if (host.kind === 'arbiter' && script.includes(SCRIPTS.lookLines.text)) {
+      const [, , ...keys] = keysIn(command);
+      return linesOf(Object.fromEntries(keys.map((key) => [key, this.toolsOf(host.arbiter, key).clients.stdout])));
+    }
+    this.looks[host.kind] += 1;
     if (host.kind === 'arbiter')
       return Object.fromEntries(keysIn(command).flatMap((key) => this.sectionsOf(host.arbiter, key)));
     const { cluster, node } = host;
@@ -103,8 +107,11 @@ export class SimulatedHosts {
   }
 
   private sectionsOf(arbiter: number, key: string): [string, ToolOutput][] {
+    return Object.entries(this.toolsOf(arbiter, key)).map(([name, output]) => [`${name}.${key}`, output]);
+  }
+
+  private toolsOf(arbiter: number, key: string): Record<'status' | 'clients', ToolOutput> {
     const clusters = this.world.clustersAt(arbiter, key);
-    const tools = arbiterTools(clusters.map((cluster) => ({ cluster, condition: this.world.conditionOf(cluster) })));
-    return Object.entries(tools).map(([name, output]) => [`${name}.${key}`, output]);
+    return arbiterTools(clusters.map((cluster) => ({ cluster, condition: this.world.conditionOf(cluster) })));
   }
 }

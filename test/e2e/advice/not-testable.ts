@@ -45,6 +45,11 @@ export const NOT_TESTABLE: Readonly<Record<string, readonly FindingCode[]>> = {
   "the lab's hosts share one kernel clock, so they cannot run NTP": ['clock_skew', 'clock_right', 'node_clock_differs'],
   "the lab does not have Proxmox VE's own `ha-manager`": ['host_in_maintenance'],
   'the database does not let a credential in use be deleted': ['credential_missing'],
+  'it is about a line outside the hosts, whose figures take an hour to recover': [
+    'line_slow',
+    'line_loses_packets',
+    'line_reconnects',
+  ],
   'it takes a broken systemd': ['unit_not_enabled'],
   'the API does not delete the target of a job that can still run': ['job_target_gone'],
   'the lab has no package that is too old': ['qnetd_version', 'qdevice_version'],

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ALERT_RULES } from '../../../src/alerts/rules/rule.ts';
 import { STEP_WORDS } from '../../../src/changes/rules/jobs/step-words.ts';
+import { LINES } from '../../../src/kernel/findings/lines.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { MINOR_EVENTS } from '../../../web/words/service/events.ts';
 import { words as french } from '../../../web/words/service/french.ts';
@@ -14,7 +15,7 @@ const texts = new Set([
   ...Object.values(MINOR_EVENTS),
   ...ALERT_RULES.map(({ why }) => why),
 ]);
-const codes = new Set([...VOTE_FINDING_CODES, ...ODD_RISKS]);
+const codes = new Set([...VOTE_FINDING_CODES, ...Object.keys(LINES), ...ODD_RISKS]);
 
 describe('the fixed texts of the service', () => {
   it('do not name a finding after the check that it has failed', () => {

@@ -20,6 +20,7 @@ import { DoNow } from '../incidents/do-now.tsx';
 import { JobList } from '../jobs/jobs.tsx';
 import { chooseClusterChange } from './cluster-changes.tsx';
 import { History } from './history.tsx';
+import { Lines } from './lines.tsx';
 import { Nodes } from './nodes.tsx';
 import { Seats } from './seats.tsx';
 
@@ -100,6 +101,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
             <JobList only={{ clusterId: id }} step={4} />
           </Section>
           <Nodes cluster={cluster} />
+          <Lines of={vote.lines} />
         </div>
         <div>
           <DoNow

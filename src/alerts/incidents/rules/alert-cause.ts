@@ -5,6 +5,7 @@ import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
 import { jobRequest, umpireCommand, type Action } from '../../../kernel/action.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
+import type { Extent } from '../../../votes/lines/rules/line.ts';
 import type { AlertRuleName, AlertSeverity } from '../../rules/rule.ts';
 
 /** What incidents need to know about an open alert. */
@@ -19,7 +20,7 @@ export interface Member {
   readonly arbiterId: string | null;
   readonly findings: readonly Finding[];
   /** `fix` is what repairs a failed conformance check. */
-  readonly details?: { readonly fix?: Action };
+  readonly details?: { readonly fix?: Action; readonly line?: { readonly extent: Extent } };
   readonly since: Instant;
   readonly openedAt: Instant;
   readonly clearedAt: Instant | null;
@@ -44,6 +45,7 @@ const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
   arbiter_unproven: 'arbiter_failed_test',
   standby_not_ready: 'standby_not_ready',
   not_conformant: 'not_conformant',
+  bad_line: 'bad_line',
 };
 
 /** What an alert says by itself, if the readings have changed before it got its incident. */
@@ -64,12 +66,19 @@ const MEANINGS: Partial<Record<AlertRuleName, Meaning>> = {
 export const isQuorumRule = (rule: AlertRuleName): boolean =>
   rule === 'vote_lost' || rule === 'split_brain' || rule === 'two_qnetds';
 
+export const lineKeyOf = ({ dedupKey, customerId, arbiterId, details }: Member): string => {
+  if (details?.line?.extent === 'arbiter') return KEYS.arbiterLine(arbiterId ?? '');
+  return details?.line?.extent === 'site' ? KEYS.siteLine(customerId ?? '') : dedupKey;
+};
+
 /** The key that an alert has whatever else is wrong. @returns null if it has that of the cause behind it */
-export const ownKeyOf = ({ rule, dedupKey, subjectId, clusterId, arbiterId }: Member): string | null => {
+export const ownKeyOf = (alert: Member): string | null => {
+  const { rule, dedupKey, subjectId, clusterId, arbiterId } = alert;
   if (isQuorumRule(rule)) return KEYS.quorum(subjectId);
   if (rule === 'imposter') return KEYS.clients(clusterId ?? arbiterId ?? subjectId);
   if (rule === 'certificate_expired') return KEYS.certificate(subjectId);
   if (rule === 'job_frozen') return KEYS.job(subjectId);
+  if (rule === 'bad_line') return lineKeyOf(alert);
   return rule in OWN_CAUSES ? dedupKey : null;
 };
 
@@ -93,6 +102,7 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
   const action = actionFor(alert, subject);
   if (subject.customer === null) {
     if (code === 'unknown_client') return unknownClientAt(subject);
+    if (code === 'bad_line') return ofArbiter(subject, 'arbiter_line_bad', { key, action });
     const ownCode = alert.rule === 'arbiter_unreachable' ? 'arbiter_down' : 'arbiter_misconfigured';
     return ofArbiter(subject, code === 'views_differ' ? ownCode : code, { key, action });
   }

@@ -1,6 +1,6 @@
 import { KEYS, type Assessment, type CauseCode } from '../../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
-import { isQuorumRule, ownKeyOf, type Member } from './alert-cause.ts';
+import { isQuorumRule, lineKeyOf, ownKeyOf, type Member } from './alert-cause.ts';
 
 /**
  * For this long after its cause has ended, an incident keeps its alerts. Devices reconnect and nodes are read one after another, and each
@@ -93,6 +93,8 @@ export const placeAlert = (alert: Member, surroundings: Surroundings): string =>
   const quorum = KEYS.quorum(alert.clusterId ?? '');
   // A cluster that has stopped pages by itself, even if it is part of an incident that somebody has muted.
   if (isQuorumRule(alert.rule)) return quorum;
+  // It follows the fault from a node to its site or the arbiter, and back.
+  if (alert.rule === 'bad_line') return lineKeyOf(alert);
   const isAboutCluster = current === null || current.key === KEYS.cluster(alert.clusterId ?? '');
   if (assessment?.key === quorum && open.has(quorum) && isAboutCluster && ownKeyOf(alert) === null) return quorum;
   if (current === null) return firstKeyOf(alert, surroundings);

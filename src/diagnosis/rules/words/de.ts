@@ -92,6 +92,14 @@ export const DE: Words = {
       what: `${hosts} ${isPlural ? 'erreichen' : 'erreicht'} qnetd nicht, obwohl er läuft.`,
       next: `Prüfen Sie die Leitung des Standorts, und ob jede Firewall auf dem Weg TCP-Port ${detail} durchlässt. Ist beides in Ordnung, gleichen Sie den Cluster ab.`,
     }),
+    bad_line: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'haben' : 'hat'} eine schlechte Leitung zum Arbiter.`,
+      next: 'Prüfen Sie den Router und die Internetleitung des Standorts, und ob etwas die Leitung auslastet, etwa eine Datensicherung.',
+    }),
+    arbiter_line_bad: ({ hosts }) => ({
+      what: `${hosts} hat eine schlechte Leitung zu den meisten seiner Cluster.`,
+      next: 'Prüfen Sie sein Netzwerk und seine Last. Bleiben sie schlecht, ziehen Sie die Cluster auf einen anderen Arbiter um.',
+    }),
     umpire_cut_off: () => ({
       what: 'Kein Host antwortet Umpire, also ist wahrscheinlich sein eigenes Netz ausgefallen.',
       next: 'Prüfen Sie Netz, VPN und Namensauflösung des Servers, auf dem Umpire läuft.',

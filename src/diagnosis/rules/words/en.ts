@@ -92,6 +92,14 @@ export const EN: Words = {
       what: `${hosts} cannot connect to qnetd, which is running.`,
       next: `Check the site’s line, and that every firewall on the way lets TCP port ${detail} pass. If both are fine, reconcile the cluster.`,
     }),
+    bad_line: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'have' : 'has'} a bad line to the arbiter.`,
+      next: 'Check the router and the internet line of the site, and whether something such as a backup fills the line.',
+    }),
+    arbiter_line_bad: ({ hosts }) => ({
+      what: `${hosts} has a bad line to most of its clusters.`,
+      next: 'Check its network and its load. If they stay bad, move the clusters to another arbiter.',
+    }),
     umpire_cut_off: () => ({
       what: 'No host answers Umpire, so its own network has probably failed.',
       next: 'Check the network, the VPN and the name resolution of the server that Umpire runs on.',

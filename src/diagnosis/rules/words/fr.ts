@@ -92,6 +92,14 @@ export const FR: Words = {
       what: `${hosts} ne ${isPlural ? 'peuvent' : 'peut'} pas se connecter à qnetd, bien qu’il tourne.`,
       next: `Vérifiez la ligne du site, et que chaque pare-feu laisse passer le port TCP ${detail}. Si tout est en ordre, réconciliez le cluster.`,
     }),
+    bad_line: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'ont' : 'a'} une mauvaise ligne vers l’arbitre.`,
+      next: 'Vérifiez le routeur et la ligne Internet du site, et si quelque chose sature la ligne, par exemple une sauvegarde.',
+    }),
+    arbiter_line_bad: ({ hosts }) => ({
+      what: `${hosts} a une mauvaise ligne vers la plupart de ses clusters.`,
+      next: 'Vérifiez son réseau et sa charge. Sans amélioration, déplacez les clusters vers un autre arbitre.',
+    }),
     umpire_cut_off: () => ({
       what: 'Aucun hôte ne répond à Umpire : son propre réseau est sans doute en panne.',
       next: 'Vérifiez le réseau, le VPN et la résolution de noms du serveur sur lequel tourne Umpire.',

@@ -3,6 +3,7 @@ import { certificateSymptoms } from '../../../../src/alerts/rules/certificate-sy
 import { conformanceSymptoms, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
 import { instanceSymptoms } from '../../../../src/alerts/rules/instance-symptoms.ts';
 import { jobSymptoms } from '../../../../src/alerts/rules/job-symptoms.ts';
+import { lineSymptom } from '../../../../src/alerts/rules/line-symptoms.ts';
 import { ALERT_RULES, ALERT_SEVERITIES } from '../../../../src/alerts/rules/rule.ts';
 import { canBeSetForCustomer, rulesInForce, type SetRule } from '../../../../src/alerts/rules/settings.ts';
 import { dedupKeyOf } from '../../../../src/alerts/rules/symptom.ts';
@@ -58,8 +59,9 @@ describe('the rules', () => {
     const job = jobSymptoms({ jobKind: 'verify', subject: 'x', state: 'done', finding: null, since: now });
     const judged = { owner: 'x', checks: [], checkedAt: now };
     const rules = conformanceSymptoms(judged);
+    const line = lineSymptom({ clusterName: 'duo', extent: 'node', lines: [] }, now);
     const answered = {
-      cluster: [...vote, ...certificates, ...rules, ownRuleSymptom(judged, 'sbd_resets_nodes')],
+      cluster: [...vote, line, ...certificates, ...rules, ownRuleSymptom(judged, 'sbd_resets_nodes')],
       instance,
       arbiter: [
         ...certificates,

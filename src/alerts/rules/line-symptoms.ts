@@ -1,0 +1,29 @@
+import type { Instant } from '../../kernel/time.ts';
+import type { EvaluatedLine, Extent } from '../../votes/lines/rules/line.ts';
+import { verdictFrom, type Symptom } from './symptom.ts';
+
+export interface MeasuredLines {
+  readonly clusterName: string;
+  readonly extent: Extent;
+  readonly lines: readonly EvaluatedLine[];
+}
+
+const WHOSE: Readonly<Record<Extent, string>> = {
+  node: 'has a node with a bad line to the arbiter',
+  site: 'is at a site with a bad line to the arbiter',
+  arbiter: 'uses an arbiter whose own line is bad',
+};
+
+/** A line that is not measured may still be bad. */
+export const lineSymptom = ({ clusterName, extent, lines }: MeasuredLines, now: Instant): Symptom => {
+  const findings = lines.flatMap((line) => line.findings);
+  const isBlind = lines.some(({ roundTripMs }) => roundTripMs === null);
+  return {
+    rule: 'bad_line',
+    verdict: verdictFrom(findings, isBlind),
+    since: now,
+    summary: `Cluster ${clusterName} ${WHOSE[extent]}.`,
+    findings,
+    details: { line: { extent } },
+  };
+};
