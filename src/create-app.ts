@@ -17,6 +17,7 @@ import { lockDirectory } from './platform/database/directory-lock.ts';
 import { openDatabase } from './platform/database/open-database.ts';
 import { serveHttp } from './platform/http/serve.ts';
 import { Log, openLog } from './platform/log/log.ts';
+import { PacedSsh } from './platform/ssh/paced-ssh.ts';
 import { Ssh2Connector } from './platform/ssh/ssh2-connector.ts';
 import type { Ssh } from './platform/ssh/ssh.ts';
 import { sealingKey } from './sealing-key.ts';
@@ -52,7 +53,8 @@ const LAST_ANSWERS_MS = 3_000;
 export const createApp = async (config: Config, overrides: Overrides = {}): Promise<Umpire> => {
   // Closes everything again if the start fails.
   await using opened = new AsyncDisposableStack();
-  const { clock = new SystemClock(), ssh = new Ssh2Connector(clock), log = openLog() } = overrides;
+  const { clock = new SystemClock(), log = openLog() } = overrides;
+  const ssh = overrides.ssh ?? opened.use(new PacedSsh(new Ssh2Connector(clock)));
   if (config.databaseUrl === null) opened.adopt(lockDirectory(config.dataDirectory), (lock) => lock.release());
   const { dataDirectory, databaseUrl: url } = config;
   const database = await openDatabase({ url, dataDirectory, entities: ENTITIES, migrations: MIGRATIONS });

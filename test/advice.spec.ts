@@ -33,6 +33,7 @@ const IN_SUITES = Object.entries({
   'firewall.spec.ts': `firewall_drops_node firewall_may_drop_node firewall_behind_nat firewall_addresses_fixed
     firewall_list_full`,
   'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',
+  'hosts.spec.ts': 'arbiter_system_unsupported',
   'life/events.ts': 'rename_pending',
   'named-arbiter.spec.ts': 'arbiter_address_loopback',
   'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',

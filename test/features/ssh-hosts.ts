@@ -2,7 +2,7 @@ import type { ServerChannel } from 'ssh2';
 import { hostAddress, type HostAddress } from '../../src/kernel/names.ts';
 import { SCRIPTS } from '../../src/corosync/scripts.ts';
 import type { Payload, Script } from '../../src/platform/ssh/script.ts';
-import { HostileServer } from '../unit/platform/ssh/hostile-server.ts';
+import { asScript, HostileServer } from '../unit/platform/ssh/hostile-server.ts';
 import { valid } from '../unit/platform/ssh/sshd.ts';
 import { ARBITER_ADDRESS } from './fake-cluster.ts';
 import type { FakeHosts } from './fake-hosts.ts';
@@ -59,7 +59,7 @@ const carryOut = (hosts: FakeHosts, address: string, channel: ServerChannel, lin
     if (!input.endsWith('exit "$umpire_status"\n}\n')) return;
     void answer(hosts, address, { line, input, signal: gone.signal }).then(
       ({ stdout, stderr, exitCode }) => {
-        channel.write(stdout);
+        channel.write(asScript(stdout));
         channel.stderr.write(stderr);
         channel.exit(exitCode);
         channel.end();

@@ -14,6 +14,8 @@ export const SUITE_PACKAGES = [
   ...['gnumeric', 'poppler-utils'],
   // The shells for which the command has completion, and `script`, which gives it a terminal.
   ...['bsdutils', 'fish', 'zsh'],
+  // Further login shells of hosts.
+  ...['csh', 'tcsh'],
   // For the dashboard.
   'chromium',
   // Its promtool checks the alert rules.

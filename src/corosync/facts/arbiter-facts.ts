@@ -7,6 +7,8 @@ import { answer, section, type Sections } from './sections.ts';
 
 /** What the service must know about an arbiter before it changes it or lets a cluster depend on it. */
 export interface ArbiterFacts extends HostFacts {
+  /** Which of `apt` and `systemd` the system does not have. */
+  readonly lacking: readonly string[];
   /** What exists at the path of qnetd's NSS database: nothing, a directory, a database, or a link to one created by this service. */
   readonly database: string;
   /** The clusters for which `corosync-qnetd-certutil` has left a file in that database. They need this qnetd even while switched off. */
@@ -26,6 +28,7 @@ const openFilesIn = (sections: Sections): number | null => {
 
 export const arbiterFacts = (sections: Sections, askedAt: Instant, subject: string): ArbiterFacts => ({
   ...hostFacts(sections, askedAt, { status: 'qnetd', clients: 'qnetd' }),
+  lacking: answer(sections, 'lacking')?.match(/^(?:apt|systemd)$/gm) ?? [],
   database: answer(sections, 'database') ?? 'unknown',
   certifiedByStockTools: answer(sections, 'certified')?.match(/(?<=^cluster-).+(?=\.crt$)/gm) ?? [],
   openFiles: openFilesIn(sections),

@@ -7,6 +7,12 @@ units() {
   # `show` reports cached state and misses links that were added or removed without telling systemd; this reads the disk.
   printf 'UnitFileState=%s\n' "$(systemctl is-enabled "$qnetd_unit" 2>/dev/null)"
 }
+# What an arbiter needs and this system lacks. The directory exists only while systemd is the init system (sd_booted(3)).
+lacking() {
+  command -v apt-get >/dev/null || echo apt
+  { command -v systemctl >/dev/null && [ -d /run/systemd/system ]; } || echo systemd
+}
+section lacking lacking
 section user id -u
 section clock date +%s%3N
 section machine machine

@@ -41,6 +41,12 @@ export const ARBITER = {
         : `The arbiter is ${node}, a node of this cluster. It must be a host of its own.`,
     remedy: 'The arbiter runs corosync, or is a node of this cluster. Use a separate host.',
   },
+  arbiter_system_unsupported: {
+    message: (subject: string, { lacking }: { lacking: readonly string[] }) =>
+      `${subject} has no ${lacking.join(' and no ')}. An arbiter needs apt and a running systemd. Use a host with Debian, or a system based on it.`,
+    remedy:
+      'Umpire installs qnetd with apt and runs it under systemd. Use a host with Debian, or a system based on it. A small virtual machine or a system container is enough.',
+  },
   arbiter_in_use: {
     message: arbiterInUse,
     remedy:

@@ -2,6 +2,39 @@ import { confirmHostKey } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 import type { Detail } from './sentences.ts';
 
+/** What the host, sudo or the SSH library said. */
+interface Said {
+  readonly reason?: string;
+}
+
+/** How many connections the host had answered in the minute before. */
+interface Burst {
+  readonly connections?: number;
+}
+
+const afterBurst = ({ connections }: Burst): string =>
+  connections === undefined
+    ? ''
+    : ` The host had just answered ${connections} connections, and waiting did not help. A rate limit or a ban (ufw limit, fail2ban) may have locked the service out: exempt its address.`;
+
+const sudoAdvice = (said: string): string => {
+  if (said.includes('must have a tty'))
+    return 'sudo wants a terminal (requiretty). Add "Defaults:USER !requiretty" to sudoers, or log in as root.';
+  if (said.startsWith('env:')) return 'sudo is not installed. Install it, or log in as root.';
+  if (/^$|password|terminal is required/.test(said))
+    return 'sudo asks for a password. Give this user NOPASSWD, or log in as root.';
+  return 'sudo ran nothing. Give this user NOPASSWD for all commands, or log in as root.';
+};
+
+const quote = (said: string): string => (said === '' ? '' : ` The host said: ${said}`);
+
+const NEGOTIATED: Readonly<Record<string, string>> = {
+  KexAlgorithms: 'key exchange',
+  HostKeyAlgorithms: 'type of host key',
+  Ciphers: 'cipher',
+  MACs: 'MAC',
+};
+
 export const SSH = {
   host_key_unconfirmed: {
     // Each way of reaching a host has its own way to confirm the key, and says so itself.
@@ -25,12 +58,15 @@ export const SSH = {
       "The public key is not in that user's `authorized_keys`, or sshd does not allow the login. On Proxmox VE, root's keys also fail while `pve-cluster` is stopped: run `systemctl start pve-cluster` on the console.",
   },
   ssh_connect_timeout: {
-    message: () => 'The host did not complete the SSH connection in time. Check the address, the port and firewalls.',
+    message: (_subject: string, burst: Burst = {}) =>
+      `The host did not complete the SSH connection in time. Check the address, the port and firewalls.${afterBurst(burst)}`,
     remedy: 'The host is off, its address or port is wrong, or a firewall drops the connection.',
   },
   ssh_connection_refused: {
-    message: () => 'Connection refused. Check that sshd is running and that the port is correct.',
-    remedy: 'sshd is not running there, or uses another port.',
+    message: (_subject: string, burst: Burst = {}) =>
+      `Connection refused. Check that sshd is running and that the port is correct.${afterBurst(burst)}`,
+    remedy:
+      "sshd is not running there or uses another port, or a firewall rejects the service's address, as fail2ban does after failed logins.",
   },
   ssh_unreachable: {
     message: (subject: string, { port, reason }: { port?: number; reason?: 'no-answer' | 'first-contact' } = {}) => {
@@ -58,8 +94,15 @@ export const SSH = {
     see: ['reach.md#tunnels'],
   },
   ssh_protocol_error: {
-    message: () => 'The SSH handshake failed: there is no common algorithm, or the service on this port is not SSH.',
-    remedy: 'Whatever answers is not sshd, or is too old. Host keys must be Ed25519, ECDSA or RSA with SHA-2.',
+    message: (
+      _subject: string,
+      { setting, supported = [] }: { setting?: string; supported?: readonly string[] } = {},
+    ) =>
+      setting === undefined
+        ? 'The SSH handshake failed: there is no common algorithm, or the service on this port is not SSH.'
+        : `The SSH handshake failed: there is no common algorithm for the ${NEGOTIATED[setting] ?? setting}. Add one that Umpire speaks to ${setting} in sshd_config: ${supported.join(', ')}.`,
+    remedy:
+      'Whatever answers is not sshd, or allows none of the algorithms that the message lists. Host keys must be Ed25519, ECDSA or RSA with SHA-2.',
   },
   ssh_connection_lost: {
     message: () => 'The connection was lost. It is unknown whether the command finished.',
@@ -67,9 +110,12 @@ export const SSH = {
       'The connection broke during a command. The job tries once more, then undoes itself. If it persists, log in yourself, and see the log of sshd.',
   },
   ssh_command_refused: {
-    message: () =>
-      'The login succeeded, but the host refused to run the command. Check ForceCommand and MaxSessions in sshd_config.',
-    remedy: 'The login worked, but sshd did not start the command. Check `ForceCommand` and `MaxSessions`.',
+    message: (_subject: string, { reason = '', exitCode }: Said & { exitCode?: number } = {}) =>
+      exitCode === undefined
+        ? 'The login succeeded, but the host refused to run the command. Check ForceCommand and MaxSessions in sshd_config.'
+        : `The login succeeded, but something else ran instead of the command, and ended with ${exitCode}. Check the user's shell and its start-up files, command= in authorized_keys, and ForceCommand in sshd_config.${quote(reason)}`,
+    remedy:
+      "The login worked, but the command was not started. Check `ForceCommand` and `MaxSessions`, `command=` in `authorized_keys`, and the user's shell with its start-up files.",
   },
   ssh_command_timeout: {
     message: () => 'The command timed out and was stopped. It is unknown how far it got.',
@@ -86,8 +132,9 @@ export const SSH = {
       'The service stopped the command itself, because it was shutting down or had lost its lease. The job continues by itself.',
   },
   sudo_refused: {
-    message: () => 'sudo asks for a password. Give this user NOPASSWD, or log in as root.',
-    remedy: 'Give the user `NOPASSWD: ALL`. Without a terminal, sudo cannot ask for a password.',
+    message: (_subject: string, { reason = '' }: Said = {}) => `${sudoAdvice(reason)}${quote(reason)}`,
+    remedy:
+      'Give the user `NOPASSWD: ALL`. Umpire has no terminal, so sudo can neither ask for a password nor have `requiretty`. The message quotes what the host said.',
   },
   credential_missing: {
     message: (subject: string) => `The SSH credential of ${subject} no longer exists. Assign another one to the host.`,

@@ -39,8 +39,22 @@ export interface Manner {
   readonly sudo: boolean;
 }
 
+/** Inside single quotes, fish still reads `\`, and csh `!` and line breaks. */
+const NOT_FOR_EVERY_SHELL = /[^ -~]|[\\!]/gu;
+
+const inOctal = (character: string): string =>
+  [...Buffer.from(character)].map((byte) => `\\0${byte.toString(8).padStart(3, '0')}`).join('');
+
+/** A line of POSIX shell words, so that fish and csh run the same. */
+const forEveryShell = (words: readonly string[]): string => {
+  const line = words.map(quoted).join(' ');
+  if (words.every((word) => word.search(NOT_FOR_EVERY_SHELL) < 0)) return line;
+  const escaped = line.replace(NOT_FOR_EVERY_SHELL, inOctal).replaceAll("'", inOctal);
+  return `sh -c 'eval "exec $(printf %b "$0")"' '${escaped}'`;
+};
+
 /**
- * The line that the login shell on the host receives.
+ * The line that the login shell on the host receives. That shell need not be a POSIX one.
  *
  * - `LC_ALL=C`, because strict parsers read the output; sudo keeps `LC_*` (sudoers(5), env_check).
  * - `timeout` (coreutils, essential on Debian) enforces the deadline a second time: the host ends the
@@ -51,5 +65,5 @@ export const commandLine = ({ bits }: Command, { timeoutMs, sudo }: Manner): str
   // To `timeout`, 0 means for ever.
   const seconds = Math.max(1, Math.ceil(timeoutMs / 1000));
   const wrapped = ['timeout', '-k', `${GRACE_SECONDS}`, `${seconds}`, ...bits];
-  return `LC_ALL=C ${[...(sudo ? ['sudo', '-n', '--'] : []), ...wrapped].map(quoted).join(' ')}`;
+  return `env LC_ALL=C ${forEveryShell([...(sudo ? ['sudo', '-n', '--'] : []), ...wrapped])}`;
 };

@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import ssh2, { type Client as Ssh2Client, type ConnectConfig, type ServerHostKeyAlgorithm } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
-import { algorithms } from './algorithms.ts';
+import { algorithms, lackingIn } from './algorithms.ts';
 import { within, type Limits } from './deadline.ts';
 import { offeredHostKey, type OfferedHostKey } from './host-key.ts';
 import { excerpt } from './quoting.ts';
@@ -46,7 +46,7 @@ const codeOf = ({ level, code, message }: Ssh2Error): SshFailureCode => {
 };
 
 const failureOf = (host: HostAddress, cause: Ssh2Error): SshFailure =>
-  new SshFailure(codeOf(cause), host, { reason: excerpt(cause.message) });
+  new SshFailure(codeOf(cause), host, { reason: excerpt(cause.message), ...lackingIn(cause.message) });
 
 export interface Dial {
   readonly address: HostAddress;

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import type { Secret } from '../crypto/secret.ts';
 import { command, type Command } from './command.ts';
 import { quoted } from './quoting.ts';
+import { BEGINS, ENDS } from './script-output.ts';
 
 /** A piece of node-side work: a POSIX shell file, read once. */
 export interface Script {
@@ -50,6 +51,7 @@ const assignment = ([name, value]: [string, string | Secret]): string => {
  *   service) sshd closes it, `read` returns, and the script's process group gets SIGTERM, `timeout` included, which
  *   kills what is left after its grace. A script that must not be cut in two says `trap '' TERM` for that stretch.
  *   The outer shell catches SIGTERM only to wait for the script, which runs in a subshell with default traps.
+ * - A line before and after the script's output tells it from what the login shell prints (see `scriptOutput`).
  */
 export const scriptInput = (script: Script, payload: Payload = {}): string =>
   [
@@ -62,12 +64,14 @@ export const scriptInput = (script: Script, payload: Payload = {}): string =>
     '( read -r _ <&3; kill -TERM 0 ) >/dev/null 2>&1 &',
     'umpire_lifeline=$!',
     'trap : TERM',
+    `echo ${BEGINS}; echo ${BEGINS} >&2`,
     '(',
     'exec 3<&-',
     script.text,
     ')',
     'umpire_status=$?',
     'kill "$umpire_lifeline"',
+    `printf '\\n%s\\n' "${ENDS} $umpire_status"; printf '\\n%s\\n' "${ENDS} $umpire_status" >&2`,
     'exit "$umpire_status"',
     '}',
     '',

@@ -1,4 +1,5 @@
-import { error, type Finding, type Params } from '../../kernel/finding.ts';
+import type { Finding, Params } from '../../kernel/finding.ts';
+import { messageFor } from '../../kernel/findings/catalogue.ts';
 import type { SSH } from '../../kernel/findings/ssh.ts';
 import type { HostAddress } from '../../kernel/names.ts';
 
@@ -14,6 +15,6 @@ export class SshFailure extends Error {
   constructor(code: SshFailureCode, host: HostAddress, params: Params = {}) {
     super(`${host}: ${code}`);
     this.code = code;
-    this.finding = { ...error(code, host), params };
+    this.finding = { code, severity: 'error', subject: host, message: messageFor(code, host, params), params };
   }
 }

@@ -1,6 +1,7 @@
 import type { Client } from 'ssh2';
 import type { HostAddress, UserName } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
+import type { ToolOutput } from '../../kernel/tool-output.ts';
 import { withinMs } from '../clock/within.ts';
 import type { Secret } from '../crypto/secret.ts';
 import { CapturedOutput } from './captured-output.ts';
@@ -8,10 +9,11 @@ import { commandLine, shown, type Command } from './command.ts';
 import { within, type Limits } from './deadline.ts';
 import { exchange } from './exchange.ts';
 import { excerpt, quoted, visible } from './quoting.ts';
+import { hasBegun, scriptOutput } from './script-output.ts';
 import { scriptCommand, scriptInput, type Script } from './script.ts';
 import { SshFailure } from './ssh-failure.ts';
 import type { FinishedCommand, RunOptions, ScriptOptions, SshConnection } from './ssh.ts';
-import { refusedBySudo } from './sudo.ts';
+import { refusalBySudo } from './sudo.ts';
 import { masked, type CommandObserver } from './transcript.ts';
 
 const DEFAULT_MAX_OUTPUT_BYTES = 1024 * 1024;
@@ -109,11 +111,12 @@ export class Ssh2Connection implements SshConnection {
     const begun = performance.now();
     const end = await this.#carryOut(order, output).catch((failure: SshFailure) => failure);
     const durationMs = Math.round(performance.now() - begun);
-    const finished = { stdout: output.stdout, stderr: output.stderr, startedAt, durationMs };
+    const printed = { exitCode: typeof end === 'number' ? end : 0, stdout: output.stdout, stderr: output.stderr };
+    const finished = { ...(isScript(order) ? scriptOutput(printed) : printed), startedAt, durationMs };
     output.forget();
-    await this.#record(order, finished, end);
+    await this.#record(order, finished, end instanceof SshFailure ? end : finished.exitCode);
     if (end instanceof SshFailure) throw end;
-    return { exitCode: end, ...finished };
+    return finished;
   }
 
   /** The command's exit code; every rejection is an SshFailure. */
@@ -132,7 +135,8 @@ export class Ssh2Connection implements SshConnection {
       );
       // A command cut off by a lost connection may look finished.
       if (!this.#isOpen) throw new SshFailure('ssh_connection_lost', host);
-      if (sudo && refusedBySudo(exitCode, output.stderr)) throw sudoRefused(host, output.stderr);
+      const refusal = refusalOf(host, order, sudo, { exitCode, stdout: output.stdout, stderr: output.stderr });
+      if (refusal) throw refusal;
       return exitCode;
     } catch (cause) {
       const reason = cause instanceof Error ? excerpt(cause.message) : '';
@@ -175,5 +179,20 @@ export class Ssh2Connection implements SshConnection {
   }
 }
 
-const sudoRefused = (host: HostAddress, stderr: string): SshFailure =>
-  new SshFailure('sudo_refused', host, { reason: excerpt(stderr) });
+const isScript = ({ scriptSha256 }: Order): boolean => scriptSha256 !== undefined;
+
+const lastLine = (text: string): string => text.trim().split('\n').at(-1) ?? '';
+
+/** Why nothing was run, in the words of sudo or of the host; null if it was run. */
+const refusalOf = (host: HostAddress, order: Order, sudo: boolean, output: ToolOutput): SshFailure | null => {
+  const { exitCode, stdout, stderr } = output;
+  if (isScript(order) && hasBegun(stdout)) return null;
+  const bySudo = sudo ? refusalBySudo(exitCode, stderr) : null;
+  if (bySudo !== null) return new SshFailure('sudo_refused', host, { reason: excerpt(bySudo) });
+  if (!isScript(order)) return null;
+  const reason = excerpt(`${lastLine(stderr)} ${lastLine(stdout)}`);
+  return new SshFailure(sudo && reason.startsWith('sudo') ? 'sudo_refused' : 'ssh_command_refused', host, {
+    reason,
+    exitCode,
+  });
+};

@@ -8,6 +8,7 @@ import { offeredHostKey } from '../../../src/platform/ssh/host-key.ts';
 import { parsedPrivateKey } from '../../../src/platform/ssh/user-key.ts';
 import { report, told } from '../../unit/corosync/facts/frames.ts';
 import { linesOf } from '../../unit/corosync/tools/print-ss.ts';
+import { asScript } from '../../unit/platform/ssh/hostile-server.ts';
 import { addressOf, arbiterTools, nodeTools } from '../readings/fleet.ts';
 import type { HostsPlace } from './messages.ts';
 import { secondOfDay, type Host, type World } from './world.ts';

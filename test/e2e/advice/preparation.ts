@@ -101,8 +101,13 @@ export const PREPARATION: Course = {
       ...onArbiter(stopped('systemd-user-sessions')),
       advice: { host_going_down: /or wait/ },
     },
-    { name: 'commands are swallowed', ...atLogin('exit 0'), advice: { signs_unknown: 'see the transcript' } },
-    { name: 'commands fail', ...atLogin('exit 3'), advice: { command_failed: 'The transcript has' } },
+    { name: 'commands are swallowed', ...atLogin('exit 0'), advice: { ssh_command_refused: 'start-up files' } },
+    {
+      name: 'output is swallowed',
+      ...atLogin('exec > >(grep -e --umpire-script)'),
+      advice: { signs_unknown: 'see the transcript' },
+    },
+    { name: 'commands fail', ...atLogin("trap 'exit 3' EXIT"), advice: { command_failed: 'The transcript has' } },
     { name: 'commands hang', ...atLogin('sleep 30'), advice: { ssh_command_timeout: 'See the transcript' } },
     {
       name: 'a login prints too much',

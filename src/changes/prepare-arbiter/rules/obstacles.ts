@@ -10,6 +10,7 @@ export const servesOurs = ({ database, status }: ArbiterFacts): boolean =>
 
 /** Why a host is not fit to be an arbiter. */
 export const arbiterHostFindings = (facts: ArbiterFacts, name: string): Finding[] => {
+  if (facts.lacking.length > 0) return [error('arbiter_system_unsupported', name, { lacking: facts.lacking })];
   const findings = hostFindings(facts, name);
   if (facts.units.get('corosync.service')?.active === 'active') {
     findings.push(error('arbiter_is_a_node', name));

@@ -100,13 +100,13 @@ describe('the line for the login shell', () => {
 
   it('has the host enforce the deadline too (invariant 28)', () => {
     expect(commandLine(look, { timeoutMs: 10_000, sudo: false })).toBe(
-      'LC_ALL=C timeout -k 5 10 corosync-quorumtool -s',
+      'env LC_ALL=C timeout -k 5 10 corosync-quorumtool -s',
     );
   });
 
   it('goes through sudo without a prompt, with the deadline inside, where it can still signal root’s processes', () => {
     expect(commandLine(look, { timeoutMs: 1_500, sudo: true })).toBe(
-      'LC_ALL=C sudo -n -- timeout -k 5 2 corosync-quorumtool -s',
+      'env LC_ALL=C sudo -n -- timeout -k 5 2 corosync-quorumtool -s',
     );
   });
 
@@ -121,6 +121,21 @@ describe('the line for the login shell', () => {
     expect(status).toBe(124);
     expect(performance.now() - begun).toBeLessThan(3_000);
   });
+
+  it.each(['sh', 'bash', 'zsh', 'fish', 'tcsh', 'bsd-csh'])(
+    'gives a program its arguments byte for byte in %s',
+    (shell) => {
+      const printable = fc.string({ unit: fc.constantFrom(...'\'"`$*?[]{}()<>|&;#~^=%+-,@: a0'), maxLength: 12 });
+      for (const word of [printable, anything])
+        for (let round = 0; round < 5; round += 1) {
+          const words = fc.sample(word, 8);
+          const line = commandLine(command('printf', '%s/end/', ...words), { timeoutMs: 60_000, sudo: false });
+          const { stdout } = spawnSync(shell, ['-c', line], { encoding: 'utf8', env: { PATH: '/usr/bin:/bin' } });
+          expect(stdout.split('/end/').slice(0, -1), line).toEqual(words);
+        }
+    },
+    60_000,
+  );
 
   it('sets the locale that the parsers expect', () => {
     const line = commandLine(command('printenv', 'LC_ALL'), { timeoutMs: 1_000, sudo: false });

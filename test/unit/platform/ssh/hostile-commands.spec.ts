@@ -4,7 +4,7 @@ import { userName } from '../../../../src/kernel/names.ts';
 import { command } from '../../../../src/platform/ssh/command.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { RunOptions } from '../../../../src/platform/ssh/ssh.ts';
-import { flood, HostileServer, type Misdeed } from './hostile-server.ts';
+import { asScript, flood, HostileServer, type Misdeed } from './hostile-server.ts';
 import { failing, recorder, standingClock, type Failing } from './recording.ts';
 import { valid } from './sshd.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
@@ -202,6 +202,7 @@ describe('a silent connection', () => {
 describe('a sudoer', () => {
   const asSudoer = async (stderr: string, exitCode: number) => {
     const onCommand: Misdeed = (channel) => {
+      if (exitCode === 0) channel.write(asScript(''));
       channel.stderr.write(stderr);
       channel.exit(exitCode);
       channel.end();
@@ -217,9 +218,9 @@ describe('a sudoer', () => {
     await connection.run(look, { timeoutMs: 2_000 });
     await connection.script({ name: 'x.sh', text: 'true', sha256: '' }, ['a b'], { timeoutMs: 2_000 });
     expect(server.lines).toEqual([
-      'LC_ALL=C sudo -n -- timeout -k 5 2 corosync-quorumtool -s',
-      'LC_ALL=C timeout -k 5 2 corosync-quorumtool -s',
-      "LC_ALL=C sudo -n -- timeout -k 5 2 sh -s -- 'a b'",
+      'env LC_ALL=C sudo -n -- timeout -k 5 2 corosync-quorumtool -s',
+      'env LC_ALL=C timeout -k 5 2 corosync-quorumtool -s',
+      "env LC_ALL=C sudo -n -- timeout -k 5 2 sh -s -- 'a b'",
     ]);
     await connection.close();
     await server[Symbol.asyncDispose]();

@@ -3,6 +3,7 @@ import ssh2, { type Connection, type ServerChannel, type ServerConfig } from 'ss
 import { userName, type HostAddress } from '../../../../src/kernel/names.ts';
 import type { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { offeredHostKey } from '../../../../src/platform/ssh/host-key.ts';
+import { BEGINS } from '../../../../src/platform/ssh/script-output.ts';
 import type { SshTarget } from '../../../../src/platform/ssh/ssh.ts';
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { parsedPrivateKey } from '../../../../src/platform/ssh/user-key.ts';
@@ -174,3 +175,6 @@ export class StrangeListener implements AsyncDisposable {
     await new Promise((resolve) => this.#server.close(resolve));
   }
 }
+
+/** What a host prints for a script that has printed this. */
+export const asScript = (stdout: string): string => `${BEGINS}\n${stdout}`;

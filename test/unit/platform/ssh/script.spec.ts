@@ -13,6 +13,7 @@ import {
   type Payload,
   type Script,
 } from '../../../../src/platform/ssh/script.ts';
+import { scriptOutput } from '../../../../src/platform/ssh/script-output.ts';
 import { isAlive, processGroup } from './processes.ts';
 import { eventually } from './recording.ts';
 
@@ -43,9 +44,11 @@ const start = (shell: string, script: Script, args: readonly string[] = [], payl
   child.stdin.on('error', () => undefined);
   child.stdin.write(scriptInput(script, payload));
   const ended = new Promise<Ended>((resolve) =>
-    child.once('close', (status) =>
-      resolve({ status, stdout: Buffer.concat(out).toString(), stderr: Buffer.concat(err).toString() }),
-    ),
+    child.once('close', (status) => {
+      const printed = { exitCode: 0, stdout: Buffer.concat(out).toString(), stderr: Buffer.concat(err).toString() };
+      const { stdout, stderr } = scriptOutput(printed);
+      resolve({ status, stdout, stderr });
+    }),
   );
   return { child, ended };
 };

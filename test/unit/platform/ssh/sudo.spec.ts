@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { refusedBySudo } from '../../../../src/platform/ssh/sudo.ts';
+import { refusalBySudo } from '../../../../src/platform/ssh/sudo.ts';
 
 describe('sudo ran nothing', () => {
   it.each([
@@ -13,15 +13,16 @@ describe('sudo ran nothing', () => {
     'Sorry, user umpire may not run sudo on node1.\n',
     'sudo: unable to resolve host node1: Name or service not known\nsudo: a password is required\n',
   ])('when it exits with 1 and says %j', (stderr) => {
-    expect(refusedBySudo(1, stderr)).toBe(true);
+    expect(stderr.split('\n')).toContain(refusalBySudo(1, stderr));
   });
 
-  it.each(['bash: line 1: sudo: command not found\n', 'sh: 1: sudo: not found\n'])(
-    'when it is not installed: %j',
-    (stderr) => {
-      expect(refusedBySudo(127, stderr)).toBe(true);
-    },
-  );
+  it.each([
+    "env: 'sudo': No such file or directory\n",
+    'env: « sudo »: Aucun fichier ou dossier de ce type\n',
+    "env: can't execute 'sudo': No such file or directory\n",
+  ])('when it is not installed: %j', (stderr) => {
+    expect(refusalBySudo(127, stderr)).toBe(stderr.trim());
+  });
 });
 
 describe('the command ran', () => {
@@ -34,6 +35,6 @@ describe('the command ran', () => {
     [127, 'timeout: failed to run command ‘corosync-quorumtool’: No such file or directory\n'],
     [1, ''],
   ])('when it exits with %i and says %j', (exitCode, stderr) => {
-    expect(refusedBySudo(exitCode, stderr)).toBe(false);
+    expect(refusalBySudo(exitCode, stderr)).toBeNull();
   });
 });

@@ -89,6 +89,7 @@ const arbiterFacts = (): ArbiterFacts => {
     units: new Map([['corosync-qnetd.service', { active: 'active', enabled: 'enabled' }]]),
     database: 'link nssdb.umpire-1',
     certifiedByStockTools: [],
+    lacking: [],
     openFiles: 1024,
     hardwareIds: [ARBITER_MAC],
     status: arbiter.status,
