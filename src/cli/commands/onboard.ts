@@ -3,7 +3,8 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { action } from '../command.ts';
 import { EXIT, Stop, worstOf, wrongUsage, type ExitCode } from '../exit.ts';
 import { findCluster, fullName } from '../find.ts';
-import { loginIn, type Login } from '../hosts/login.ts';
+import type { Login } from '../hosts/login.ts';
+import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import { withJobFlags } from '../jobs/run-job.ts';
 import { enrol } from '../onboarding/enrol.ts';
@@ -51,7 +52,7 @@ export const withOnboardFlags = (command: Command): Command =>
     .option('--no-firewall', "leave the qnetd's port open; this is the default");
 
 export const loginOf = (text: string): Login => {
-  const login = loginIn(text);
+  const login = configuredLoginIn(text);
   if (!login)
     throw wrongUsage(`"${text}" is not an address. Write it like root@192.0.2.11, or root@node.example:2222.`);
   return login;

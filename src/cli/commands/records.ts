@@ -4,8 +4,8 @@ import { action, collect, several } from '../command.ts';
 import { EXIT, Stop, yesIf, type ExitCode } from '../exit.ts';
 import { find, fullName, idOf, pathOf, quoted } from '../find.ts';
 import { fingerprintsInFile, HOW_TO_COMPARE, textOfFile } from '../hosts/fingerprints.ts';
+import { inKnownHosts } from '../hosts/known-hosts.ts';
 import { hostLabel } from '../hosts/login.ts';
-import { inKnownHosts } from '../hosts/own-ssh.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import { aFewAtOnce } from '../onboarding/a-few-at-once.ts';
 import { enrol } from '../onboarding/enrol.ts';
@@ -117,7 +117,7 @@ const confirmKeys = async (
       ? compared.includes(fingerprint)
         ? 'same'
         : 'differs'
-      : await inKnownHosts({ ...host, publicKey: publicKey ?? '' });
+      : await inKnownHosts({ ...host, user: 'root', fingerprint, publicKey: publicKey ?? '' });
     if (known === 'same') return { ...(await umpire.hostKeys.confirm(key, { fingerprint })), verdict: 'confirmed' };
     return {
       ...key,

@@ -1,11 +1,11 @@
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
-import { hostLabel, type JumpLogin, type Login } from './login.ts';
+import type { JumpLogin, Login } from './login.ts';
+import { configArguments, settingsOf } from './ssh-config.ts';
 
-/* The user's own `ssh`, with their keys and their configuration. It only adds the service's key to a host, or takes it back. */
+/* The user's own `ssh`, with their keys and their configuration. */
 
 /** A host, with the key that it has presented to the service. */
 export interface PinnedHost extends Login {
@@ -20,111 +20,101 @@ export interface SshFlags {
   readonly ssh?: boolean;
 }
 
-const ADDED = 'umpire-key-added';
+export interface SshOutput {
+  /** null if ssh could not be started, or was stopped. */
+  readonly exitCode: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
 
-/** Appends in place, because on Proxmox VE the file is a link into /etc/pve. */
-const ADD_KEY = `umask 077; read -r key; file=~/.ssh/authorized_keys; mkdir -p ~/.ssh
-grep -qsF "$(echo "$key" | cut -d' ' -f2)" "$file" && exit
-[ ! -s "$file" ] || [ -z "$(tail -c 1 "$file")" ] || echo >>"$file"
-printf '%s\\n' "$key" >>"$file" && echo ${ADDED}`;
+interface Call {
+  readonly flags: SshFlags;
+  /** Whether ssh may ask for a password or a passphrase. */
+  readonly mayAsk: boolean;
+  /** Further arguments, given the file that has the host's key. They win over all others. */
+  readonly args: (knownHosts: string) => readonly string[];
+  /** Goes to `sh` on standard input, so that the login shell does not matter. */
+  readonly script: string;
+}
 
-/** Removes the line that `ADD_KEY` wrote. The file is replaced in one step, behind its link if it is one. */
-const REMOVE_KEY = `umask 077; read -r key; file=$(readlink -e ~/.ssh/authorized_keys) && new=$(mktemp "$file.XXXXXX") || exit
-grep -vxF -- "$key" "$file" >"$new"
-[ $? -le 1 ] && { chmod --reference="$file" "$new"; mv -f "$new" "$file"; } || { rm -f "$new"; exit 1; }`;
+const MAX_OUTPUT = 65_536;
 
-/** Accepts only the pinned key, and offers the host nothing but the login. */
-const optionsFor = (knownHosts: string, mayAsk: boolean): string[] => [
-  ...[`UserKnownHostsFile="${knownHosts}"`, 'GlobalKnownHostsFile=/dev/null', 'HostKeyAlias=pinned'],
-  ...['StrictHostKeyChecking=yes', 'CheckHostIP=no', 'UpdateHostKeys=no', 'ControlPath=none', 'ConnectTimeout=10'],
-  ...[
-    'ForwardAgent=no',
-    'ForwardX11=no',
-    'ClearAllForwardings=yes',
-    'RequestTTY=no',
-    `BatchMode=${mayAsk ? 'no' : 'yes'}`,
-  ],
-];
+export const shellWord = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-/** Unlike `ProxyJump`, this passes the user's key and our options on to the jump host. */
-const proxyCommand = (jump: JumpLogin, knownHosts: string, identity: string | undefined, mayAsk: boolean): string => {
-  const pin = [`UserKnownHostsFile="${knownHosts}"`, 'HostKeyAlias=jump', 'StrictHostKeyChecking=yes'];
-  const options = [...(jump.publicKey ? pin : []), `BatchMode=${mayAsk ? 'no' : 'yes'}`, 'ConnectTimeout=10'];
-  const words = [
-    ...options.flatMap((option) => ['-o', option]),
-    ...(identity ? ['-i', identity] : []),
-    ...['-p', String(jump.sshPort), '-l', jump.user, '--', jump.address],
-  ].map((word) => `'${word.replaceAll("'", String.raw`'\''`).replaceAll('%', '%%')}'`);
-  return `ProxyCommand=ssh -W '[%h]:%p' ${words.join(' ')}`;
+export const asOptions = (...options: readonly string[]): string[] => options.flatMap((option) => ['-o', option]);
+
+/** The names of a key's algorithms. */
+export const algorithmsOf = (publicKey: string): string[] => {
+  const [type = ''] = publicKey.split(' ');
+  return type === 'ssh-rsa' ? ['rsa-sha2-512', 'rsa-sha2-256'] : [type];
 };
 
-/** @returns the output; null if the login or the script failed */
-const run = async (
-  host: PinnedHost,
-  script: string,
-  input: string,
-  { identity, ssh }: SshFlags,
-  mayAsk: boolean,
-): Promise<string | null> => {
-  if (ssh === false) return null;
+/** Settings that only newer versions of OpenSSH know, each with the value that this command needs. */
+const NEWER = {
+  RemoteCommand: 'none',
+  SessionType: 'default',
+  StdinNull: 'no',
+  ForkAfterAuthentication: 'no',
+  KnownHostsCommand: 'none',
+};
+
+/** Offers the host nothing but the login, and undoes what the user has configured for interactive sessions. */
+const plainSession = (host: Login): string[] => {
+  const settings = settingsOf(host);
+  const newer = Object.entries(NEWER).filter(([name]) => settings.has(name.toLowerCase()));
+  return asOptions(
+    ...['StrictHostKeyChecking=yes', 'CheckHostIP=no', 'UpdateHostKeys=no', 'VerifyHostKeyDNS=no'],
+    ...['ControlPath=none', 'ForwardAgent=no', 'ForwardX11=no', 'ClearAllForwardings=yes'],
+    ...['RequestTTY=no', 'PermitLocalCommand=no', 'NoHostAuthenticationForLocalhost=no'],
+    ...newer.map(([name, value]) => `${name}=${value}`),
+  );
+};
+
+/** Without `IdentitiesOnly`, the keys of an agent come first, and may use up the host's `MaxAuthTries`. */
+const loginArguments = (login: JumpLogin | PinnedHost, { flags: { identity }, mayAsk }: Call): string[] => [
+  ...configArguments(),
+  ...asOptions(`BatchMode=${mayAsk ? 'no' : 'yes'}`, 'ConnectTimeout=10', 'LogLevel=ERROR'),
+  ...(identity ? ['-i', identity, ...asOptions('IdentitiesOnly=yes')] : []),
+  ...(login.alias ? asOptions(`HostName=${login.address}`) : []),
+  ...['-p', String(login.sshPort), '-l', login.user, '--', login.alias ?? login.address],
+];
+
+/** Accepts only the key that is in the file under this name. */
+export const pinnedTo = (knownHosts: string, name: string, publicKey: string): string[] =>
+  asOptions(
+    ...[`UserKnownHostsFile="${knownHosts}"`, 'GlobalKnownHostsFile=/dev/null', `HostKeyAlias=${name}`],
+    ...['StrictHostKeyChecking=yes', `HostKeyAlgorithms=${algorithmsOf(publicKey).join()}`],
+  );
+
+/** Unlike `ProxyJump`, this passes the user's key and our options on to the jump host. */
+const through = (jump: JumpLogin, knownHosts: string, call: Call): string[] => {
+  const pin = jump.publicKey ? pinnedTo(knownHosts, 'jump', jump.publicKey) : [];
+  const words = [...pin, ...loginArguments(jump, call)].map((word) => shellWord(word).replaceAll('%', '%%'));
+  return asOptions(`ProxyCommand=ssh -W '[%h]:%p' ${words.join(' ')}`);
+};
+
+const outputOf = (args: readonly string[], { script, mayAsk }: Call): Promise<SshOutput> =>
+  new Promise((resolve) => {
+    const child = spawn('ssh', args, { stdio: 'pipe', timeout: mayAsk ? undefined : 60_000 });
+    const printed = { stdout: '', stderr: '' };
+    for (const name of ['stdout', 'stderr'] as const)
+      child[name].on('data', (chunk: Buffer) => (printed[name] = `${printed[name]}${String(chunk)}`.slice(-MAX_OUTPUT)));
+    // ssh may end before it has read its input. The braces make sh read all of it before anything else can.
+    child.stdin.on('error', () => undefined).end(`{\n${script}\n}\n`);
+    child
+      .on('error', ({ message }) => resolve({ exitCode: null, stdout: '', stderr: `ssh did not start: ${message}` }))
+      .on('close', (exitCode) => resolve({ exitCode, ...printed }));
+  });
+
+export const callSsh = async (host: PinnedHost, call: Call): Promise<SshOutput> => {
   const directory = await mkdtemp(join(tmpdir(), 'umpire-'));
   try {
     const [knownHosts, { jump }] = [join(directory, 'known_hosts'), host];
     await writeFile(knownHosts, `pinned ${host.publicKey}\n${jump?.publicKey ? `jump ${jump.publicKey}\n` : ''}`);
-    const proxy = jump ? [proxyCommand(jump, knownHosts, identity, mayAsk)] : [];
-    const options = [...optionsFor(knownHosts, mayAsk), ...proxy].flatMap((option) => ['-o', option]);
-    const login = [
-      ...(identity ? ['-i', identity] : []),
-      '-p',
-      String(host.sshPort),
-      '-l',
-      host.user,
-      '--',
-      host.address,
-    ];
-    const child = spawn('ssh', [...options, ...login, script], { stdio: 'pipe', timeout: mayAsk ? undefined : 60_000 });
-    let output = '';
-    child.stdout.on('data', (chunk: Buffer) => (output = (output + chunk.toString()).slice(0, 65_536)));
-    child.stderr.resume();
-    // ssh may end before it has read its input.
-    child.stdin.on('error', () => undefined).end(input);
-    return await new Promise((resolve) =>
-      child.on('error', () => resolve(null)).on('close', (code) => resolve(code === 0 ? output : null)),
-    );
+    const proxy = jump ? through(jump, knownHosts, call) : [];
+    const args = [...call.args(knownHosts), ...plainSession(host), ...proxy, ...loginArguments(host, call), 'sh'];
+    return await outputOf(args, call);
   } finally {
     await rm(directory, { recursive: true });
   }
-};
-
-export const addKey = async (
-  host: PinnedHost,
-  publicKey: string,
-  flags: SshFlags,
-  mayAsk: boolean,
-): Promise<'added' | 'present' | 'failed'> => {
-  const output = await run(host, ADD_KEY, `${publicKey}\n`, flags, mayAsk);
-  if (output === null) return 'failed';
-  return output.includes(ADDED) ? 'added' : 'present';
-};
-
-/** @returns whether the key is gone */
-export const removeKey = async (
-  host: PinnedHost,
-  publicKey: string,
-  flags: SshFlags,
-  mayAsk: boolean,
-): Promise<boolean> => (await run(host, REMOVE_KEY, `${publicKey}\n`, flags, mayAsk)) !== null;
-
-/** What the user's `known_hosts` says about the key that a host presents. */
-export const inKnownHosts = async (host: Login & { publicKey: string }): Promise<'same' | 'differs' | 'unknown'> => {
-  const args = ['-F', hostLabel(host), '-f', join(homedir(), '.ssh/known_hosts')];
-  const { stdout } = await promisify(execFile)('ssh-keygen', args).catch(() => ({ stdout: '' }));
-  const lines = stdout.split('\n').filter((line) => line.includes(` ${host.publicKey.split(' ')[0] ?? ''} `));
-  const [revoked, known] = [
-    lines.filter((line) => line.startsWith('@revoked')),
-    lines.filter((line) => !line.startsWith('@')),
-  ];
-  const has = (some: string[]): boolean => some.some((line) => `${line} `.includes(` ${host.publicKey} `));
-  if (has(revoked)) return 'differs';
-  return has(known) ? 'same' : known.length > 0 ? 'differs' : 'unknown';
 };

@@ -2,13 +2,20 @@ import { UmpireError, type Credential, type Finding } from '../../../client/umpi
 import { EXIT, Stop } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
+import { indented } from '../terminal/text.ts';
+import { addKey, removeKey, type KeyOutcome, type Manner } from './authorized-keys.ts';
 import { fingerprintsIn, fingerprintsInFile, HOW_TO_COMPARE } from './fingerprints.ts';
+import { inKnownHosts } from './known-hosts.ts';
 import { hostLabel, type Login } from './login.ts';
-import { addKey, inKnownHosts, removeKey, type PinnedHost, type SshFlags } from './own-ssh.ts';
+import type { PinnedHost, SshFlags } from './own-ssh.ts';
+import { requireSilence } from './scan-failure.ts';
 
 export interface TrustFlags extends SshFlags {
   readonly hostKeys?: string;
 }
+
+const whatSshSaid = (outcome: KeyOutcome | undefined, login: string): string =>
+  outcome?.state === 'failed' && outcome.said !== '' ? `Your own ssh to ${login} said:\n${indented(outcome.said)}\n` : '';
 
 /** Which hosts the user trusts, and which of them let the service in. */
 export class Trust {
@@ -17,6 +24,7 @@ export class Trust {
   private readonly closed = new Map<PinnedHost, Credential>();
   /** Hosts that got a key from this command, and those that had it already. */
   private readonly keys = { added: new Map<PinnedHost, Credential>(), present: new Map<PinnedHost, Credential>() };
+  private readonly outcomes = new Map<PinnedHost, KeyOutcome>();
   private asking: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -34,16 +42,17 @@ export class Trust {
     for (const fingerprint of fingerprints) this.trusted.add(fingerprint);
   }
 
-  /** A host with its key, as the service sees it; null if it does not answer. @throws Stop if the user knows another key */
-  async scan({ user = 'root', address, sshPort, via, jump }: Login): Promise<PinnedHost | null> {
-    const { fingerprint, publicKey } = await this.session.umpire.hostKeys.scan({
+  /** A host with its key, as the service sees it; null if it does not answer. @throws Stop if more is known, or the user knows another key */
+  async scan(login: Login): Promise<PinnedHost | null> {
+    const { user = 'root', address, sshPort, alias, via, jump } = login;
+    const { fingerprint, publicKey, finding } = await this.session.umpire.hostKeys.scan({
       address,
       sshPort,
       via: via ?? undefined,
     });
-    if (fingerprint === null) return null;
-    const host = { user, address, sshPort, via, jump, fingerprint, publicKey: publicKey ?? '' };
-    const known = this.has(host) || publicKey === null ? 'unknown' : await inKnownHosts(host);
+    if (fingerprint === null) return requireSilence(login, finding);
+    const host = { user, address, sshPort, alias, via, jump, fingerprint, publicKey: publicKey ?? '' };
+    const known = this.has(host) || publicKey === null ? 'unknown' : await inKnownHosts(host, this.flags);
     if (known === 'same') this.trusted.add(fingerprint);
     if (known !== 'differs') return host;
     const message = `${hostLabel(host)} presents ${fingerprint}, but your known_hosts has another key. Compare it on the host itself, and pass it with --host-keys.`;
@@ -96,10 +105,11 @@ export class Trust {
     for (const [host, { publicKey }] of needless) {
       this.keys.added.delete(host);
       const login = `${host.user}@${hostLabel(host)}`;
+      const outcome = await removeKey(host, publicKey, this.manner(terminal.canAsk));
       terminal.say(
-        (await removeKey(host, publicKey, this.flags, terminal.canAsk))
+        outcome.state === 'removed'
           ? `${login} was not registered, so Umpire's key was removed from it again.`
-          : `${login} was not registered, but still has Umpire's key. Remove this line from its ~/.ssh/authorized_keys:\n${publicKey}`,
+          : `${whatSshSaid(outcome, login)}${login} was not registered, but still has Umpire's key. Remove this line from its ~/.ssh/authorized_keys:\n${publicKey}`,
       );
     }
     // The nodes of Proxmox VE share the file, so a registered one may have had the key only through such a host.
@@ -142,15 +152,20 @@ export class Trust {
       const mayAsk = terminal.canAsk && this.flags.ssh !== false;
       if (mayAsk) terminal.say(`Logging in to ${login}, to add Umpire's key.`);
       if (mayAsk && (await this.addKey(host, credential, true))) isAnyOpen = true;
-      else terminal.say(`Add this line to ~/.ssh/authorized_keys of ${login}:\n${credential.publicKey}`);
+      else terminal.say(`${whatSshSaid(this.outcomes.get(host), login)}Add this line to ~/.ssh/authorized_keys of ${login}:\n${credential.publicKey}`);
     }
     return isAnyOpen;
   }
 
   /** @returns whether the key is there now */
   private async addKey(host: PinnedHost, credential: Credential, mayAsk: boolean): Promise<boolean> {
-    const outcome = await addKey(host, credential.publicKey, this.flags, mayAsk);
-    if (outcome !== 'failed') this.keys[outcome].set(host, credential);
-    return outcome !== 'failed';
+    const outcome = await addKey(host, credential.publicKey, this.manner(mayAsk));
+    this.outcomes.set(host, outcome);
+    if (outcome.state === 'added' || outcome.state === 'present') this.keys[outcome.state].set(host, credential);
+    return outcome.state !== 'failed';
+  }
+
+  private manner(mayAsk: boolean): Manner {
+    return { flags: this.flags, mayAsk, say: (text) => this.session.terminal.say(text) };
   }
 }

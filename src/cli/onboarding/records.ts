@@ -2,6 +2,7 @@ import type { Arbiter, Credential, Customer, Umpire } from '../../../client/umpi
 import { collect } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { loginIn } from '../hosts/login.ts';
+import { configuredLoginIn } from '../hosts/ssh-config.ts';
 
 /** Names are the same if they differ only in letter case and spacing. */
 export const nameKey = (name: string): string => name.normalize('NFC').toLowerCase().replace(/\s+/g, ' ').trim();
@@ -48,12 +49,11 @@ export class Records {
   /** By its name, its address or its id. */
   arbiter(text: string): Arbiter | undefined {
     const named = this.arbiters.find(({ id, name }) => id === text || nameKey(name) === nameKey(text));
-    return (
-      named ??
-      onlyOne(
-        this.arbiters.filter(({ address }) => address === loginIn(text)?.address),
-        `arbiters at ${text}`,
-      )
+    if (named) return named;
+    const addresses = [loginIn(text)?.address, configuredLoginIn(text)?.address];
+    return onlyOne(
+      this.arbiters.filter(({ address }) => addresses.includes(address)),
+      `arbiters at ${text}`,
     );
   }
 

@@ -3,8 +3,9 @@ import { closestTo } from '../../kernel/closest.ts';
 import { folded } from '../../kernel/folded.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { fullName } from '../find.ts';
-import { hostLabel, loginIn, type Login } from '../hosts/login.ts';
+import { hostLabel, type Login } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
+import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { nameKey, referencesOf, type Records } from './records.ts';
@@ -106,7 +107,7 @@ export class Survey {
     if (known) return known;
     const choices = active.length > 0 ? `There are ${active.map(({ name }) => name).join(', ')}.` : 'Give its address.';
     if (text === undefined) throw wrongUsage(`Say with --arbiter which host casts the vote. ${choices}`);
-    const login = loginIn(text);
+    const login = configuredLoginIn(text);
     if (!login) throw wrongUsage(`No arbiter is called "${text}". ${choices}`);
     const user = login.user ?? this.records.credentialFor(null, undefined)?.user;
     if (!this.newArbiters.has(hostLabel(login)))

@@ -79,8 +79,10 @@ export class PacedSsh implements Ssh, AsyncDisposable {
         this.historyOf(host).answered.push(performance.now());
         return result;
       } catch (thrown) {
+        const code = thrown instanceof SshFailure ? thrown.code : null;
+        if (code === 'ssh_authentication_failed') this.historyOf(host).answered.push(performance.now());
         const [pauseMs, ...later] = pauses;
-        if (!(thrown instanceof SshFailure) || thrown.code !== 'ssh_turned_away' || pauseMs === undefined) throw thrown;
+        if (code !== 'ssh_turned_away' || pauseMs === undefined) throw thrown;
         await this.pause(place, pauseMs, signal);
         return attempt(later);
       }
