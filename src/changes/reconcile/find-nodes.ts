@@ -157,7 +157,7 @@ export class FindNodes {
     keys: KeysByNode,
   ): Promise<Visit> {
     const { fingerprint: key, status } = seen;
-    if (key === null) return (await this.hostKeys.routeFailure(seen)) ?? noAnswer(address, sshPort);
+    if (key === null) return this.hostKeys.whyUnread(seen) ?? noAnswer(address, sshPort);
     const owner = [...keys].find(([, known]) => known === key)?.[0];
     if (!owner && status !== 'confirmed' && !request.options.hostKeys.includes(key))
       return keyUnconfirmed(address, key);

@@ -29,7 +29,9 @@ const isCertified = async (host: PinnedHost, files: readonly string[], flags: Ss
     const log = join(directory, 'log');
     const options = asOptions(
       `UserKnownHostsFile=${files.map((file) => `"${file}"`).join(' ')}`,
-      `HostKeyAlgorithms=${algorithmsOf(host.publicKey).map((name) => `${name}-cert-v01@openssh.com`).join()}`,
+      `HostKeyAlgorithms=${algorithmsOf(host.publicKey)
+        .map((name) => `${name}-cert-v01@openssh.com`)
+        .join()}`,
       ...['PreferredAuthentications=none', 'FingerprintHash=sha256', 'LogLevel=DEBUG1'],
     );
     await callSsh(host, { flags, mayAsk: false, args: () => ['-E', log, ...options], script: ':' });

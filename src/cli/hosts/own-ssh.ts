@@ -98,7 +98,10 @@ const outputOf = (args: readonly string[], { script, mayAsk }: Call): Promise<Ss
     const child = spawn('ssh', args, { stdio: 'pipe', timeout: mayAsk ? undefined : 60_000 });
     const printed = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'] as const)
-      child[name].on('data', (chunk: Buffer) => (printed[name] = `${printed[name]}${String(chunk)}`.slice(-MAX_OUTPUT)));
+      child[name].on(
+        'data',
+        (chunk: Buffer) => (printed[name] = `${printed[name]}${String(chunk)}`.slice(-MAX_OUTPUT)),
+      );
     // ssh may end before it has read its input. The braces make sh read all of it before anything else can.
     child.stdin.on('error', () => undefined).end(`{\n${script}\n}\n`);
     child

@@ -15,7 +15,9 @@ export interface TrustFlags extends SshFlags {
 }
 
 const whatSshSaid = (outcome: KeyOutcome | undefined, login: string): string =>
-  outcome?.state === 'failed' && outcome.said !== '' ? `Your own ssh to ${login} said:\n${indented(outcome.said)}\n` : '';
+  outcome?.state === 'failed' && outcome.said !== ''
+    ? `Your own ssh to ${login} said:\n${indented(outcome.said)}\n`
+    : '';
 
 /** Which hosts the user trusts, and which of them let the service in. */
 export class Trust {
@@ -152,7 +154,10 @@ export class Trust {
       const mayAsk = terminal.canAsk && this.flags.ssh !== false;
       if (mayAsk) terminal.say(`Logging in to ${login}, to add Umpire's key.`);
       if (mayAsk && (await this.addKey(host, credential, true))) isAnyOpen = true;
-      else terminal.say(`${whatSshSaid(this.outcomes.get(host), login)}Add this line to ~/.ssh/authorized_keys of ${login}:\n${credential.publicKey}`);
+      else
+        terminal.say(
+          `${whatSshSaid(this.outcomes.get(host), login)}Add this line to ~/.ssh/authorized_keys of ${login}:\n${credential.publicKey}`,
+        );
     }
     return isAnyOpen;
   }

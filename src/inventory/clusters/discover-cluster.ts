@@ -64,7 +64,7 @@ export class DiscoverCluster {
         : key;
     };
     const [first, ...others] = await Promise.all([keyAt({ address }), ...otherNodes.map(keyAt)]);
-    await this.requireConfirmed([first, ...others]);
+    this.requireConfirmed([first, ...others]);
 
     const hosts: HostRef[] = [];
     await using connections = this.reach.connections(hosts);
@@ -87,7 +87,9 @@ export class DiscoverCluster {
       const own = named.find(({ nodeId }) => nodeId === node.nodeId);
       if (own) return { hostKey: own.key, findings: [] };
       const keys = peers.find((peer) => peer.node === node)?.keys ?? [];
-      return isTunnel && keys.length === 0 ? withoutTunnel(node, first) : locate({ node, keys }, setbacks, first);
+      if (isTunnel && keys.length === 0) return withoutTunnel(node, first);
+      const failures = keys.flatMap((key) => this.hostKeys.whyUnread(key) ?? []);
+      return locate({ node, keys }, setbacks, first, failures);
     };
     const located = cluster.nodes.map((node) => {
       const { hostKey, findings } = find(node);
@@ -97,10 +99,9 @@ export class DiscoverCluster {
     return { name, kind, nodes: located.map(({ draft }) => draft), findings: located.flatMap((one) => one.findings) };
   }
 
-  private async requireConfirmed(keys: readonly HostKey[]): Promise<void> {
-    const explain = async (key: HostKey): Promise<Finding> =>
-      (key.fingerprint === null ? await this.hostKeys.routeFailure(key) : null) ?? notLoggedIn(key);
-    const findings = await Promise.all(keys.filter((key) => !isConfirmed(key)).map(explain));
+  private requireConfirmed(keys: readonly HostKey[]): void {
+    const explain = (key: HostKey): Finding => this.hostKeys.whyUnread(key) ?? notLoggedIn(key);
+    const findings = keys.filter((key) => !isConfirmed(key)).map(explain);
     if (findings.length > 0) throw refused(findings);
   }
 }

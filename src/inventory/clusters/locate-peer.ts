@@ -30,8 +30,11 @@ export const vouchedKeys = ({ node, keys }: Peer, setbacks: Setbacks): HostKey[]
     .toSorted((a, b) => rankOf(b) - rankOf(a));
 };
 
-/** Leaves out the key of a host that no member vouches for, so that the user is not asked to confirm it. */
-export const locate = (peer: Peer, setbacks: Setbacks, first: HostKey): Located => {
+/**
+ * Leaves out the key of a host that no member vouches for, so that the user is not asked to confirm it.
+ * @param failures why keys could not be read
+ */
+export const locate = (peer: Peer, setbacks: Setbacks, first: HostKey, failures: readonly Finding[]): Located => {
   const { node, keys } = peer;
   const member = labelOf(first);
   const strangers = keys.flatMap((key) => {
@@ -43,8 +46,11 @@ export const locate = (peer: Peer, setbacks: Setbacks, first: HostKey): Located 
     return { hostKey: vouched, findings: isConfirmed(vouched) ? strangers : [...strangers, toConfirm(node, vouched)] };
   const [likeliest] = keys;
   if (!likeliest) throw refused([noAddress(node, member)]);
-  if (keys.every(({ fingerprint }) => fingerprint === null))
-    return { hostKey: likeliest, findings: [notReached(node, likeliest)] };
+  if (keys.every(({ fingerprint }) => fingerprint === null)) {
+    // A node that is down can be added later. One that answers in vain will not get better by waiting.
+    const lasting = failures.find(({ params }) => 'setting' in params);
+    return { hostKey: likeliest, findings: [lasting ?? notReached(node, likeliest)] };
+  }
   return {
     hostKey: { ...likeliest, fingerprint: null, status: 'unconfirmed' },
     findings: [...strangers, notVouched(node, member, 'onboard')],

@@ -32,6 +32,9 @@ const READ_MS = 5_000;
 /** Decides which host keys are trusted. A key becomes confirmed only through `trust`, or by inheriting from an earlier confirmation. */
 @Injectable()
 export class HostKeys {
+  /** Asking again would cost another connection, which a host may count. */
+  private readonly unread = new WeakMap<HostKey, Finding | undefined>();
+
   constructor(
     private readonly database: Database,
     private readonly hosts: HostsStore,
@@ -93,8 +96,12 @@ export class HostKeys {
 
   /** Fills in the key that the host presents. It counts as confirmed if its tunnel has proven it, or if it was last confirmed for this place. */
   async withPresentedKey(hostKey: HostKey, credentialId: string | null): Promise<HostKey> {
-    const fingerprint = await this.read(hostKey);
-    if (fingerprint === null) return hostKey;
+    const offered = await this.offeredBy(hostKey);
+    if (!offered.ok) {
+      this.unread.set(hostKey, offered.findings[0]);
+      return hostKey;
+    }
+    const { fingerprint } = offered.value;
     const seen = { ...hostKey, fingerprint, seenAt: this.clock.now() };
     const needsProvider = await this.needsProvider(credentialId);
     // A customer can invite any host, so that is no more than the customer's word.
@@ -148,9 +155,13 @@ export class HostKeys {
     }
   }
 
-  /** Why the route of a host whose key could not be read does not lead there; null for a direct connection. */
-  async routeFailure(host: HostPlace): Promise<Finding | null> {
-    return host.via === null ? null : ((await this.offeredBy(host)).findings[0] ?? null);
+  /** Why `prepare` could not read this key, if there is more to say than that nothing answers a direct connection; otherwise null. */
+  whyUnread(hostKey: HostKey): Finding | null {
+    const failure = this.unread.get(hostKey);
+    if (!failure) return null;
+    const isExplained =
+      'setting' in failure.params || 'connections' in failure.params || failure.code === 'ssh_turned_away';
+    return hostKey.via !== null || isExplained ? failure : null;
   }
 
   /**

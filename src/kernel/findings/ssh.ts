@@ -94,13 +94,10 @@ export const SSH = {
     see: ['reach.md#tunnels'],
   },
   ssh_protocol_error: {
-    message: (
-      _subject: string,
-      { setting, supported = [] }: { setting?: string; supported?: readonly string[] } = {},
-    ) =>
+    message: (subject: string, { setting, supported = [] }: { setting?: string; supported?: readonly string[] } = {}) =>
       setting === undefined
         ? 'The SSH handshake failed: there is no common algorithm, or the service on this port is not SSH.'
-        : `The SSH handshake failed: there is no common algorithm for the ${NEGOTIATED[setting] ?? setting}. Add one that Umpire speaks to ${setting} in sshd_config: ${supported.join(', ')}.`,
+        : `The SSH handshake with ${subject} failed: there is no common algorithm for the ${NEGOTIATED[setting] ?? setting}. Add one that Umpire speaks to ${setting} in sshd_config: ${supported.join(', ')}.`,
     remedy:
       'Whatever answers is not sshd, or allows none of the algorithms that the message lists. Host keys must be Ed25519, ECDSA or RSA with SHA-2.',
   },
