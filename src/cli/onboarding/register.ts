@@ -77,7 +77,7 @@ export class Registrar {
     const { asked, discovery, hosts } = discovered;
     const keys = discovery.nodes.flatMap(({ hostKey }) => hostKey.fingerprint ?? []);
     const twin = discovery.findings.find(({ code }) => code === 'node_in_two_clusters')?.params['clusterId'];
-    const registering = this.once(`cluster ${keys.toSorted().join()}`, () =>
+    const registering = this.once(`cluster ${discovery.name} ${keys.toSorted().join()}`, () =>
       typeof twin === 'string' ? this.session.umpire.clusters.get(twin) : this.create(discovered),
     );
     return registering.then((cluster) => {

@@ -99,7 +99,7 @@ export class ClustersController {
   async discover(@TheCaller() caller: Caller, @Body({ schema: newDiscovery }) body: NewDiscovery) {
     const found = await this.discovery.run(caller, body);
     const keys = found.nodes.map(({ hostKey }) => hostKey);
-    const registered = await this.duplicates.ofHosts(this.database.read, caller.scope, keys);
+    const registered = await this.duplicates.ofHosts(this.database.read, caller.scope, keys, found.name);
     return { ...found, findings: [...found.findings, ...registered] };
   }
 

@@ -7,6 +7,8 @@ import { plainRows } from '../../platform/database/plain-rows.ts';
 
 type Sighting = { readonly address: string; readonly fingerprint: string | null; readonly cluster_id: string | null };
 
+type HostSeen = Omit<Sighting, 'cluster_id'>;
+
 type Pair = Readonly<Record<'fingerprint' | 'cluster_id', string>>;
 
 /** A host that is also a node of another cluster. */
@@ -26,10 +28,19 @@ export class DuplicatesStore {
     return (id) => nodes.filter(({ cluster_id }) => cluster_id === id).flatMap(warn);
   }
 
-  /** The same for hosts that are about to be registered. */
-  async ofHosts(session: Session, scope: Scope, keys: readonly Omit<Sighting, 'cluster_id'>[]): Promise<Finding[]> {
+  /** The same for a cluster that is about to be registered. The warnings name another cluster only if it seems to be this one. */
+  async ofHosts(session: Session, scope: Scope, keys: readonly HostSeen[], name = ''): Promise<Finding[]> {
     const nodes = keys.map((key) => ({ ...key, cluster_id: null }));
-    return nodes.flatMap(await this.lookUp(session, scope, nodes));
+    const shared = nodes.flatMap(await this.lookUp(session, scope, nodes));
+    if (shared.length === 0) return [];
+    const clusterId = await this.sameCluster(session, scope, keys, name);
+    return shared.map(({ subject }) =>
+      warning(
+        'node_in_two_clusters',
+        subject,
+        clusterId ? { reason: 'same-host-key', clusterId } : { reason: 'clone' },
+      ),
+    );
   }
 
   /**
@@ -45,6 +56,21 @@ export class DuplicatesStore {
       JOIN customers u ON u.id = c.customer_id
       WHERE n.cluster_id = ? ORDER BY n.position`;
     return plainRows<SharedHost>(session, sql, [clusterId]);
+  }
+
+  /** Clones share keys, so the cluster also needs this name, or a node with the key at the same address. */
+  private async sameCluster(session: Session, scope: Scope, keys: readonly HostSeen[], name: string) {
+    const sql = `SELECT n.cluster_id FROM ${NODE_KEYS} JOIN clusters c ON c.id = n.cluster_id
+      WHERE (CAST(? AS varchar) IS NULL OR n.customer_id = ?)
+      AND (${keys.map(() => '(k.fingerprint = ? AND (n.address = ? OR c.name = ?))').join(' OR ')})
+      ORDER BY n.cluster_id LIMIT 1`;
+    const values = keys.flatMap(({ fingerprint, address }) => [fingerprint ?? '', address, name]);
+    const [row] = await plainRows<Pick<Pair, 'cluster_id'>>(session, sql, [
+      customerOf(scope),
+      customerOf(scope),
+      ...values,
+    ]);
+    return row?.cluster_id;
   }
 
   /** At least two clusters for each key that several share, but not all: thousands of cloned hosts may share one. */

@@ -92,7 +92,9 @@ export const RECORDS = {
     { remedy: 'Delete the duplicate. If it is none, give the host its own SSH host key, or rename the customer.' },
     {
       node_in_two_clusters: {
-        message: (subject: string, other: OtherCluster) => {
+        message: (subject: string, other: OtherCluster | { reason: 'clone' }) => {
+          if (other.reason === 'clone')
+            return `${subject} has the same SSH host key as a node of another cluster, so it is probably a clone. Give it a host key of its own.`;
           if (other.reason === 'same-host-key')
             return `${subject} has the same SSH host key as a node of cluster ${other.clusterId}. If it is the same machine, keep only one entry. If it is a clone, give it a host key of its own.`;
           const whose = other.detail ? `${other.detail.clusterName} (${other.detail.customerName})` : 'another cluster';
