@@ -78,6 +78,7 @@ const onboard = async (session: Session, names: string[], flags: ClusterFlags & 
     ? undefined
     : await findCluster(session, flags.customer ? `${flags.customer}/${name}` : name).catch((thrown: unknown) => {
         if (!(thrown instanceof Stop && thrown.code === 'not_found')) throw thrown;
+        if (flags.customer !== undefined && configuredLoginIn(name)?.alias) return undefined;
         throw new Stop(
           EXIT.usage,
           'not_found',

@@ -36,8 +36,8 @@ chmod --reference="$file" "$new"; chown --reference="$file" "$new"
 mv -f "$new" "$file" && echo umpire-key-removed || { rm -f "$new"; exit 1; }`;
 
 /**
- * Runs an edit on the usual file if sshd reads that one, and otherwise on the first of its `AuthorizedKeysFile`. Outside the home
- * directory that takes root, and the file must stay readable for the user, as whom sshd opens it.
+ * Runs an edit on the usual file if sshd reads that one, and otherwise on the first of its `AuthorizedKeysFile`. If that is not the
+ * user's own, it takes root, and the file must stay readable for the user, as whom sshd opens it.
  */
 const inKeysFile = (edit: string, publicKey: string): string => `PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 edit=${shellWord(`file=$1 key=$2\n${edit}`)} key=${shellWord(publicKey)} user=$(id -un) usual=$HOME/.ssh/authorized_keys chosen=
@@ -50,9 +50,9 @@ for pattern in $(as_root sshd -T -C "user=$user,host=$from,addr=$from" 2>/dev/nu
   if [ -z "$chosen" ] || [ "$file" = "$usual" ]; then chosen=$file; fi
 done
 case \${chosen:=$usual} in
-  "$HOME"/*) umask 077; sh -c "$edit" sh "$chosen" "$key" ;;
-  *) as_root sh -c "umask 022; $edit" sh "$chosen" "$key" ;;
-esac`;
+  "$HOME"/*) if [ -w "$chosen" ] || [ ! -e "$chosen" ]; then umask 077; exec sh -c "$edit" sh "$chosen" "$key"; fi ;;
+esac
+as_root sh -c "umask 022; $edit" sh "$chosen" "$key"`;
 
 /** The host has just answered the service. So if it turns ssh away, a limit is the likely reason: `MaxStartups`, or `ufw limit`. */
 const PAUSES = [
