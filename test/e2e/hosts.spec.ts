@@ -96,6 +96,7 @@ describe.skipIf(labObstacle() !== null)('Hosts as people have them', { timeout: 
 
   it('sudo that wants a terminal, or is missing, is named', async () => {
     const node = lab.host('pair-1');
+    await node.run('chown umpire /home/umpire/.ssh/authorized_keys');
     await node.writeFile('/etc/sudoers.d/tty', 'Defaults requiretty\n', 0o440);
     expect(failed(await onboard('Baker', `umpire@${node.address}`))).toMatch(/!requiretty.*you must have a tty/);
     await node.run('rm /etc/sudoers.d/tty && mv /usr/bin/sudo /usr/bin/sudo.away');
@@ -106,7 +107,9 @@ describe.skipIf(labObstacle() !== null)('Hosts as people have them', { timeout: 
   it('an arbiter without apt or systemd is refused before any job', async () => {
     const tools = ['/usr/bin/apt-get', '/usr/bin/systemctl'];
     for (const tool of tools) await lab.arbiter.run(['mv', tool, `${tool}.away`]);
-    expect(failed(await onboard('ACME', `root@${lab.host('duo-1').address}`))).toContain('has no apt and no systemd');
+    expect(failed(await onboard('ACME', `root@${lab.host('duo-1').address}`))).toMatch(
+      /has no apt and no systemd.*arbiter_system_unsupported/,
+    );
     expect(await user.json('jobs')).toMatchObject({ items: [] });
     for (const tool of tools) await lab.arbiter.run(['mv', `${tool}.away`, tool]);
   });

@@ -23,24 +23,26 @@ export interface Manner {
 const OUTCOME = /umpire-key-(added|present|removed)\n/;
 
 /** Appends in place, because on Proxmox VE the file is a link into /etc/pve. */
-const ADD_KEY = `mkdir -p "$(dirname "$file")" || exit
+const ADD_KEY = `file=$1 key=$2
+mkdir -p "$(dirname "$file")" || exit
 if grep -sv '^[[:space:]]*#' "$file" | grep -qF "$(echo "$key" | cut -d' ' -f2)"; then echo umpire-key-present; exit; fi
 [ ! -s "$file" ] || [ -z "$(tail -c 1 "$file")" ] || echo >>"$file"
 printf '%s\\n' "$key" >>"$file" && echo umpire-key-added`;
 
 /** Removes the line that `ADD_KEY` wrote. The file is replaced in one step, behind its link if it is one. */
-const REMOVE_KEY = `file=$(readlink -e "$file") && new=$(mktemp "$file.XXXXXX") || exit
+const REMOVE_KEY = `key=$2
+file=$(readlink -e "$1") && new=$(mktemp "$file.XXXXXX") || exit
 grep -vxF -- "$key" "$file" >"$new"
 [ $? -le 1 ] || { rm -f "$new"; exit 1; }
 chmod --reference="$file" "$new"; chown --reference="$file" "$new"
 mv -f "$new" "$file" && echo umpire-key-removed || { rm -f "$new"; exit 1; }`;
 
 /**
- * Runs an edit on the usual file if sshd reads that one, and otherwise on the first of its `AuthorizedKeysFile`. If that is not the
+ * Runs `$edit` with `$key` on the usual file if sshd reads that one, and otherwise on the first of its `AuthorizedKeysFile`. If that is not the
  * user's own, it takes root, and the file must stay readable for the user, as whom sshd opens it.
  */
-const inKeysFile = (edit: string, publicKey: string): string => `PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
-edit=${shellWord(`file=$1 key=$2\n${edit}`)} key=${shellWord(publicKey)} user=$(id -un) usual=$HOME/.ssh/authorized_keys chosen=
+const IN_KEYS_FILE = `PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
+user=$(id -un) usual=$HOME/.ssh/authorized_keys chosen=
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo -n "$@"; fi; }
 from=\${SSH_CONNECTION%% *}
 for pattern in $(as_root sshd -T -C "user=$user,host=$from,addr=$from" 2>/dev/null | sed -n 's/^authorizedkeysfile //p'); do
@@ -53,6 +55,9 @@ case \${chosen:=$usual} in
   "$HOME"/*) if [ -w "$chosen" ] || [ ! -e "$chosen" ]; then umask 077; exec sh -c "$edit" sh "$chosen" "$key"; fi ;;
 esac
 as_root sh -c "umask 022; $edit" sh "$chosen" "$key"`;
+
+const inKeysFile = (edit: string, publicKey: string): string =>
+  [`edit=${shellWord(edit)}`, `key=${shellWord(publicKey)}`, IN_KEYS_FILE].join('\n');
 
 /** The host has just answered the service. So if it turns ssh away, a limit is the likely reason: `MaxStartups`, or `ufw limit`. */
 const PAUSES = [

@@ -4,6 +4,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { usualAddress } from '../../kernel/names.ts';
 import { hostLabel } from './login.ts';
 import { algorithmsOf, asOptions, callSsh, type PinnedHost, type SshFlags } from './own-ssh.ts';
 import { inOwnHome, settingsOf, type SshSettings } from './ssh-config.ts';
@@ -47,7 +48,10 @@ const isCertified = async (host: PinnedHost, files: readonly string[], flags: Ss
 /** What the user's `known_hosts` files say about the key that a host presents. */
 export const inKnownHosts = async (host: PinnedHost, flags: SshFlags = {}): Promise<'same' | 'differs' | 'unknown'> => {
   const settings = settingsOf(host);
-  const [files, ownName] = [filesOf(settings), settings.get('hostkeyalias')];
+  const files = filesOf(settings);
+  // A node may use the alias of the one that was named, but not its host key.
+  const isBorrowed = host.alias !== undefined && usualAddress(settings.get('hostname') ?? '') !== host.address;
+  const ownName = isBorrowed ? undefined : settings.get('hostkeyalias');
   const lines = (await Promise.all(files.map((file) => linesFor(ownName ?? hostLabel(host), file)))).flat();
   const [type = ''] = host.publicKey.split(' ');
   const known = lines.filter((line) => !line.startsWith('@') && line.includes(` ${type} `));

@@ -44,7 +44,7 @@ export class Registrar {
 
   /** Lets the service in to the nodes that the user named, and asks the first of them about the cluster. */
   async discover({ wanted, hosts, ...surveyed }: Surveyed): Promise<Discovered> {
-    const [{ user, address, sshPort }, ...others] = hosts as [PinnedHost, ...PinnedHost[]];
+    const [{ user, address, sshPort, alias }, ...others] = hosts as [PinnedHost, ...PinnedHost[]];
     const customer = surveyed.customer ?? (await this.customer(wanted.customer, wanted.reference));
     await this.addReference(customer, wanted.reference);
     const credential = await this.credential(customer.id, user, wanted.credential);
@@ -68,7 +68,7 @@ export class Registrar {
     const obstacle = discovery.findings.find(({ severity }) => severity === 'error');
     if (obstacle) throw new Stop(EXIT.no, obstacle.code, obstacle.message);
     const unnamed = discovery.nodes.filter((node) => !hosts.some((host) => isAt(host, node)));
-    const peers = await Promise.all(unnamed.map((node) => this.pin(node, user)));
+    const peers = await Promise.all(unnamed.map((node) => this.pin(node, { user, alias })));
     return { asked, arbiter, credential, discovery, hosts, peers: peers.flatMap((host) => host ?? []) };
   }
 
@@ -142,11 +142,11 @@ export class Registrar {
   /** @returns null unless the node presents the key that was vouched for */
   private async pin(
     { address, sshPort, hostKey }: Discovery['nodes'][number],
-    user: string,
+    like: Pick<Login, 'user' | 'alias'>,
   ): Promise<PinnedHost | null> {
     if (hostKey.fingerprint === null) return null;
     if (hostKey.status === 'confirmed') this.trust.add([hostKey.fingerprint]);
-    const host = await this.trust.scan({ user, address, sshPort });
+    const host = await this.trust.scan({ ...like, address, sshPort });
     return host?.fingerprint === hostKey.fingerprint ? host : null;
   }
 
