@@ -87,7 +87,7 @@ set_tunnel_address() {
   cp -p "$SETTINGS" "$SETTINGS.before-install"
   trap restore_settings EXIT
   {
-    grep -vE '^[[:space:]]*(export[[:space:]]+)?UMPIRE_TUNNEL_ADDRESS[[:space:]]*=' "$SETTINGS.before-install" || :
+    grep -avE '^[[:space:]]*(export[[:space:]]+)?UMPIRE_TUNNEL_ADDRESS[[:space:]]*=' "$SETTINGS.before-install" || :
     printf 'UMPIRE_TUNNEL_ADDRESS=%s\n' "$tunnel_address"
   } >"$SETTINGS"
 }

@@ -85,7 +85,8 @@ export const SSH = {
   },
   tunnel_contested: {
     message: () => 'Two hosts with this node’s SSH host key keep replacing each other’s tunnel, so neither is used.',
-    remedy: 'One of them is a clone. Run `sh /etc/umpire-tunnel/remove` on it, and give it SSH host keys of its own.',
+    remedy:
+      'One of them is a clone. Run `sh /etc/umpire-tunnel/remove` on it, and give it SSH host keys of its own. The tunnel is used again within two minutes.',
   },
   tunnel_server_unreachable: {
     message: () => 'The node is reached through a tunnel, but the tunnel server is off or does not answer.',

@@ -119,7 +119,7 @@ answer=$(ask enrol "$(uname -n)" "$(main_address)" "${sshd_at##*:}" "$(cat "$etc
 mkdir -p "$etc" && printf '%s\n' "$answer" | sed -n 1p >"$etc/id" || exit
 authorize "$(printf '%s\n' "$answer" | sed -n 2p)"
 {
-  printf '%s\n' "$removal" >"$etc/remove" && write_client "$etc" node && write_unit && sync -f "$etc" &&
+  printf '%s\n' "$removal" >"$etc/remove" && write_client "$etc" node && write_unit && sync "$etc"/* "/etc/systemd/system/$unit" &&
     systemctl daemon-reload && systemctl enable --quiet "$unit" && systemctl restart "$unit"
 } || fail 'The tunnel could not be set up. Remove the cause, and run the line again.'
 

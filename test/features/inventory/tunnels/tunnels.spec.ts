@@ -1,8 +1,13 @@
 import { once } from 'node:events';
-import { appendFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { writeBackup } from '../../../../src/backups/make-backup.ts';
+import { restoreBackup } from '../../../../src/backups/restore-backup.ts';
+import { ENTITIES } from '../../../../src/entities.ts';
 import { HostsStore } from '../../../../src/inventory/hosts/hosts.store.ts';
 import { ReachHosts } from '../../../../src/inventory/hosts/reach-hosts.ts';
 import { Routes } from '../../../../src/inventory/hosts/routes.ts';
@@ -15,7 +20,8 @@ import { command } from '../../../../src/platform/ssh/command.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { IssuedInvitation, Tunnel } from '../../../../client/umpire.ts';
 import { freePort } from '../../../unit/platform/ssh/sshd.ts';
-import type { TestApp } from '../../app.ts';
+import { User } from '../../../cli/user.ts';
+import { ADMIN_TOKEN, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { CallingNode } from './calling-node.ts';
@@ -186,15 +192,58 @@ onEachDatabase('nodes that call in', (start) => {
     await app.admin.get(`/v1/invitations/${invitationId}`).expect(404);
   });
 
-  it('a node calls in again after a restart, also if the server then uses its second key', async () => {
+  it('the umpire command lists tunnels and deletes one, and a customer’s go with it', async () => {
+    await using first = await CallingNode.start('hydra-1');
+    await using second = await CallingNode.start('hydra-2');
+    const { customerId, lines } = await enrol(first, 'Hydra');
+    await second.paste(lines[1]!);
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect((await user.run('tunnels', 'Hydra')).out).toMatch(/^hydra-1 +Hydra +192\.168\.1\.11 +connected /m);
+    expect(await user.run('tunnels', 'delete', 'hydra-1', '--yes')).toMatchObject({ exitCode: 0 });
+    expect(await tunnelsOf(customerId)).toMatchObject([{ hostname: 'hydra-2' }]);
+    await app.admin.delete(`/v1/customers/${customerId}`).set('If-Match', '*').expect(204);
+    expect(await tunnelsOf(customerId)).toEqual([]);
+  });
+
+  it('another process reaches nodes through the one that runs the server', async () => {
+    await using node = await CallingNode.start('pve-1');
+    const { customerId, tunnel } = await enrol(node, 'Indus');
+    const { databaseUrl, kekFile } = app.config;
+    const other = mkdtempSync(join(tmpdir(), 'umpire-test-'));
+    // Only PostgreSQL can be shared. A copy serves as well, because nothing about a connection is stored.
+    if (databaseUrl === null) await writeBackup(app.config, join(other, 'umpire.sqlite'));
+    const server = { runs: 'elsewhere' as const, ...tunnels.address };
+    const config = { databaseUrl, kekFile, tunnels: { ...tunnels, server } };
+    const first = app;
+    app = await start({ dataDirectory: other, clock: app.clock, config });
+    try {
+      expect(await tunnelsOf(customerId)).toMatchObject([{ state: 'connected' }]);
+      expect(await logIn(node, tunnel)).toBe('here\n');
+    } finally {
+      await app.close();
+      app = first;
+    }
+  });
+
+  it('a node calls in again after a restore, once the server is on, also with its second key', async () => {
     await using node = await CallingNode.start('pve-1');
     const { customerId, tunnel } = await enrol(node, 'Gemini');
+    const { clock, config } = app;
+    const file = node.path('backup.sqlite');
+    await writeBackup(config, file);
     await app.stop();
-    const { dataDirectory, databaseUrl } = app.config;
-    const config = { databaseUrl, tunnels: { ...tunnels, key: 'second' as const } };
-    app = await start({ dataDirectory, clock: app.clock, config });
+    // PostgreSQL is only restarted: a restore needs an empty database.
+    if (config.databaseUrl === null) await restoreBackup({ ...config, file, entities: ENTITIES }, clock.now());
+    const restart = (changed: TunnelConfig | null): Promise<TestApp> =>
+      start({ dataDirectory: config.dataDirectory, clock, config: { ...config, tunnels: changed } });
+    app = await restart(null);
+    expect((await app.admin.post('/v1/invitations').send({ customerId }).expect(409)).body.code).toBe('tunnels_off');
+    await expect(logIn(node, tunnel)).rejects.toMatchObject({ code: 'tunnel_server_unreachable' });
+    await app.stop();
+    app = await restart({ ...tunnels, key: 'second' });
     await until(customerId, 'absent');
     await node.run('systemctl restart');
     expect(await logIn(node, tunnel, true)).toBe('here\n');
+    expect((await invite(customerId)).lines).toHaveLength(2);
   });
 });

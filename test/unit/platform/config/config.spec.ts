@@ -71,6 +71,29 @@ describe('the configuration', () => {
     });
   });
 
+  it('runs the tunnel server at the port that nodes call, unless another place or process is named', () => {
+    const address = { UMPIRE_TUNNEL_ADDRESS: 'Umpire.example' };
+    expect(config(address).tunnels).toEqual({
+      address: { host: 'umpire.example', port: 443 },
+      key: 'first',
+      server: { runs: 'here', port: 443 },
+    });
+    expect(config({ UMPIRE_TUNNEL_ADDRESS: '[2001:db8::1]:2222' }).tunnels?.server.port).toBe(2222);
+    const other = { ...address, UMPIRE_TUNNEL_SERVER: 'api:2222' };
+    expect(config(other).tunnels?.server).toEqual({ runs: 'elsewhere', host: 'api', port: 2222 });
+    const own = { ...other, UMPIRE_TUNNEL_LISTEN: '0.0.0.0:2222' };
+    expect(config(own).tunnels?.server).toEqual({ runs: 'here', host: '0.0.0.0', port: 2222 });
+  });
+
+  it.each([
+    [{ UMPIRE_TUNNEL_ADDRESS: 'https://umpire.example' }, 'UMPIRE_TUNNEL_ADDRESS must be NAME'],
+    [{ UMPIRE_TUNNEL_ADDRESS: "a';id:22" }, 'UMPIRE_TUNNEL_ADDRESS must be NAME'],
+    [{ UMPIRE_TUNNEL_LISTEN: '0.0.0.0:443' }, 'UMPIRE_TUNNEL_ADDRESS must be set'],
+    [{ UMPIRE_TUNNEL_ADDRESS: 'a.example', UMPIRE_ROLE: 'api', DATABASE_URL: 'postgres://a/b' }, 'in the one process'],
+  ])('refuses the tunnel settings %o', (env, problem) => {
+    expect(problems(env)).toEqual([expect.stringContaining(problem)]);
+  });
+
   it('treats an empty value as unset', () => {
     expect(config({ UMPIRE_DATA: '', DATABASE_URL: '', UMPIRE_ADMIN_TOKEN: '', UMPIRE_ROLE: '' })).toEqual(config({}));
   });

@@ -70,6 +70,8 @@ describe('the tunnel server', () => {
     for (let turn = 0; turn < 4; turn += 1) await callIn(test);
     expect(await test.server.states(['one', 'two'])).toEqual(['contested', 'absent']);
     await expect(test.server.open('one', PATIENTLY)).rejects.toThrow('tunnel_contested');
+    using _later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 120_000);
+    expect(await echoOf(await test.server.open('one', AT_ONCE))).toBe('hello');
   });
 
   it('gives a patient caller the new tunnel if the old one has gone silent', async () => {
