@@ -49,6 +49,7 @@ import { AuditByActor1764000057000 } from './1764000057000-audit-by-actor.ts';
 import { ChangedHostKeys1764000059000 } from './1764000059000-changed-host-keys.ts';
 import { Routes1764000060000 } from './1764000060000-routes.ts';
 import { Tunnels1764000062000 } from './1764000062000-tunnels.ts';
+import { Onboardings1764000063000 } from './1764000063000-onboardings.ts';
 import { VoteAddresses1764000064000 } from './1764000064000-vote-addresses.ts';
 import { Lines1764000065000 } from './1764000065000-lines.ts';
 
@@ -105,6 +106,7 @@ export const MIGRATIONS = [
   ChangedHostKeys1764000059000,
   Routes1764000060000,
   Tunnels1764000062000,
+  Onboardings1764000063000,
   VoteAddresses1764000064000,
   Lines1764000065000,
 ];

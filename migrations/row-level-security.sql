@@ -15,10 +15,11 @@ BEGIN
   FOR found IN
     -- A row either names its customer or is filtered through its parent row, under the policy of the parent table.
     SELECT c.table_name::text AS name, of_customer AS condition FROM information_schema.columns c
-      WHERE c.table_schema = current_schema() AND c.column_name = 'customer_id' AND c.table_name <> 'webhooks'
+      WHERE c.table_schema = current_schema() AND c.column_name = 'customer_id' AND c.table_name NOT IN ('webhooks', 'onboardings')
     UNION ALL VALUES
       -- A webhook that the provider has created is not the customer's, even if it is about that customer.
       ('webhooks', of_customer || ' AND NOT may_be_inside'),
+      ('onboardings', of_customer || ' AND by_customer'),
       ('customers', 'id = current_setting(''umpire.customer_id'', true)'),
       ('job_steps', 'EXISTS (SELECT FROM jobs j WHERE j.id = job_id)'),
       ('job_events', 'EXISTS (SELECT FROM jobs j WHERE j.id = job_id)'),

@@ -31,6 +31,7 @@ import { VotesModule } from './votes/votes.module.ts';
 import { DiagnosisModule } from './diagnosis/diagnosis.module.ts';
 import { FailoverModule } from './failover/failover.module.ts';
 import { BackupsModule } from './backups/backups.module.ts';
+import { OnboardingsModule } from './onboardings/onboardings.module.ts';
 import { OverviewModule } from './overview/overview.module.ts';
 
 /** The rooms, in dependency order. */
@@ -42,6 +43,7 @@ const ROOMS = [
     FreezeModule,
     ApprovalsModule,
     JobsModule,
+    OnboardingsModule,
     CampaignsModule,
     RenewalModule,
     FailoverModule,

@@ -43,6 +43,7 @@ import { ArbiterTest } from './failover/arbiter-test.entity.ts';
 import { Restore } from './backups/restore.entity.ts';
 import { Incident } from './alerts/incidents/incident.entity.ts';
 import { TicketRow } from './alerts/tickets/ticket.entity.ts';
+import { Onboarding } from './onboardings/onboarding.entity.ts';
 import { StatusPageRow } from './overview/status/status-page.entity.ts';
 
 /** Every table. */
@@ -67,6 +68,7 @@ export const ENTITIES = [
   ...[Tunnel, InvitationLine, TunnelKey],
   ...[Alert, PendingAlert, AlertRuleRow],
   Incident,
+  Onboarding,
   ...[Campaign, CampaignMember, Rollover],
   ...[RenewalPolicyRow, RotationSchedule, Renewal],
   ...[RevocationListRow, FoundRevocation, SightedCertificate, CertificateScan, ConformanceRow],
@@ -101,6 +103,7 @@ holds(QnetdInstance, 'arbiterId', Arbiter);
 holds(QnetdInstance, 'customerId', Customer);
 holds(Arbiter, 'credentialId', SshCredential);
 holds(Arbiter, 'hostKeyId', HostKey);
+holds(Onboarding, 'customerId', Customer);
 holds(Webhook, 'customerId', Customer);
 holds(MailRecipient, 'customerId', Customer);
 holds(ReportSchedule, 'customerId', Customer);

@@ -484,6 +484,32 @@ export const operationsOn = (connection: Connection) => ({
     signIn: (options?: CallOptions) =>
       connection.json<T.SignIn>('GET', '/v1/sign-in', { ...options }),
   },
+  onboardings: {
+    /** Approve the plan of an onboarding. Starts the job that gives the cluster its vote. If the plan has changed, the answer is 409 `plan_changed`: continue, and read the new one. Repeating it starts no second job. Needs the scope `operate`. */
+    approve: (id: Ref, body: T.OnboardingApproval, options?: CallOptions) =>
+      connection.json<T.Onboarding>('POST', '/v1/onboardings/{id}/approve', { ...options, refs: [id], body }),
+    /** Continue an onboarding. Reads the nodes, registers the cluster, starts the customer’s qnetd if there is none, and makes the plan, as far as that is possible now. Repeating it is harmless. Needs the scope `operate`. */
+    continue: (id: Ref, body: T.OnboardingInput = {}, options?: CallOptions) =>
+      connection.json<T.Onboarding>('POST', '/v1/onboardings/{id}/continue', { ...options, refs: [id], body }),
+    /** Begin to onboard a cluster. Give the address of a node, or ask for an invitation. A new customer needs the scope `admin`. If an unfinished onboarding has the same node or cluster, you get that one. Needs the scope `operate`. */
+    create: (body: T.NewOnboarding = {}, options?: CallOptions) =>
+      connection.json<T.Onboarding>('POST', '/v1/onboardings', { ...options, body }),
+    /** Delete an onboarding. Its customer, cluster, tunnels and job stay as they are. Needs the scope `operate`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/onboardings/{id}', { ...options, refs: [id] }),
+    /** Get an onboarding. Its `stage` says what it waits for. No host is contacted. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Onboarding>('GET', '/v1/onboardings/{id}', { ...options, refs: [id] }),
+    /** Get new lines for the missing nodes. For lines that were lost or have expired, or a cluster with more nodes than were invited. Needs the scope `operate`. */
+    invite: (id: Ref, body: T.FurtherLines = {}, options?: CallOptions) =>
+      connection.json<T.Onboarding>('POST', '/v1/onboardings/{id}/invite', { ...options, refs: [id], body }),
+    /** List onboardings. A customer’s token sees only those that the customer has begun. Needs the scope `read`. */
+    list: (query?: T.OnboardingsListData['query'], options?: CallOptions) =>
+      connection.json<T.OnboardingPage>('GET', '/v1/onboardings', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.OnboardingsListData['query'], options?: CallOptions) =>
+      connection.all<T.OnboardingPage['items'][number]>('/v1/onboardings', { ...options, query }),
+  },
   refusedSubjects: {
     /** Block a user of the identity provider. Takes effect at once, even if the user's token is still valid. Needs the scope `admin`. */
     create: (body: T.NewRefusedSubject, options?: CallOptions) =>

@@ -11,6 +11,7 @@ import { addCheck } from './commands/check.ts';
 import { addCompletion } from './commands/completion.ts';
 import { addFleet } from './commands/fleet.ts';
 import { addFreeze } from './commands/freeze.ts';
+import { addInvite } from './commands/invite.ts';
 import { addJobs } from './commands/jobs.ts';
 import { addLogin } from './commands/login.ts';
 import { addNotify } from './commands/notify.ts';
@@ -27,7 +28,7 @@ import { addVoteAddress } from './commands/vote-address.ts';
 
 const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
   'See what is going on:': [addStatus, addVote, addCheck, addWait, addCertificates],
-  'Add clusters:': [addOnboard, addFleet, addRecords, addTunnels, addVoteAddress],
+  'Add clusters:': [addInvite, addOnboard, addFleet, addRecords, addTunnels, addVoteAddress],
   'Change clusters:': [addChanges, addRemove, addCampaign, addJobs, addApprovals, addFreeze],
   'On call:': [addAlerts, addNotify],
   'Evidence:': [addReport, addAudit],

@@ -7,7 +7,7 @@ import { insertRows, lockIfShared } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { Customer, CustomerRef } from './customer.entity.ts';
-import { folded } from '../kernel/folded.ts';
+import { folded, nameKey } from '../kernel/folded.ts';
 
 export interface ExternalRef {
   readonly system: string;
@@ -48,6 +48,16 @@ export class CustomersStore {
     if (scope.kind === 'customer' || names.length === 0) return [];
     const lowered = names.map(() => 'LOWER(?)').join(', ');
     return plainRows(session, `SELECT id, name FROM customers WHERE LOWER(name) IN (${lowered}) ORDER BY id`, names);
+  }
+
+  /** The customers that a person means by this name. */
+  async called(session: Session, scope: Scope, name: string): Promise<Pick<Customer, 'id' | 'name'>[]> {
+    const all = await plainRows<{ id: string; name: string }>(
+      session,
+      'SELECT id, name FROM customers ORDER BY id',
+      [],
+    );
+    return all.filter((one) => covers(scope, one.id) && nameKey(one.name) === nameKey(name));
   }
 
   async namesOfOthers(session: Session, id: string): Promise<string[]> {

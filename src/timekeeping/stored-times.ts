@@ -123,6 +123,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   transcript_entries: { started_at: RECORD },
   leases: { expires_at: limited(JOB_LEASE_MS) },
   freezes: { since: RECORD },
+  onboardings: { created_at: RECORD },
 
   renewal_policies: { updated_at: AS_REASON },
   rotation_schedules: { created_at: RECORD },

@@ -39,6 +39,7 @@ const ORDER: readonly string[] = [
   'certificates',
   'votes',
   'changes',
+  'onboardings',
   'renewal',
   'failover',
   'conformance',

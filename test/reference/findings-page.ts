@@ -22,6 +22,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   SSH: { title: 'SSH' },
   TUNNELS: { title: 'Invitations and tunnels' },
   RECORDS: { title: 'Records', intro: 'See [records.md](../records.md).' },
+  ONBOARDINGS: { title: 'Onboardings', intro: 'See [onboarding.md](../onboarding.md#from-your-own-tools).' },
   STEPS: {
     title: 'Steps of a job',
     intro:

@@ -11,6 +11,7 @@ export { CampaignPage } from '../pages/jobs/campaign.tsx';
 export { JobPage } from '../pages/jobs/job.tsx';
 export { JobsPage } from '../pages/jobs/jobs.tsx';
 export { ArbiterPlanPage, ClusterPlanPage } from '../pages/jobs/plan-pages.tsx';
+export { InvitePage } from '../pages/onboarding/invite.tsx';
 export { OnboardPage } from '../pages/onboarding/onboard.tsx';
 export { ReportsPage } from '../pages/reports.tsx';
 export { SettingsPage } from '../pages/settings/settings.tsx';

@@ -35,6 +35,7 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/clusters/*': ClusterPage,
   '/clusters/*/plan/*': rare('ClusterPlanPage'),
   '/onboard': rare('OnboardPage'),
+  '/invite': rare('InvitePage'),
   '/arbiters': rare('ArbitersPage'),
   '/arbiters/new': rare('NewArbiterPage'),
   '/arbiters/*': rare('ArbiterPage'),

@@ -183,6 +183,9 @@ export const CustomerPage = ({ id: customerId }: { id: string }) => {
         <Action needs="operate" to={link('/onboard', { customerId })}>
           {t('Onboard a cluster')}
         </Action>
+        <Action needs="operate" to={link('/invite', { customerId })}>
+          {t('Invite a cluster')}
+        </Action>
         <Action to={link('/audit', { customerId })}>{t('Audit')}</Action>
         <Action needs="admin" opens={() => edit(customer)}>
           {t('Edit')}

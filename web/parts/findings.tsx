@@ -62,6 +62,13 @@ export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
   );
 };
 
+/** For an answer that is no error, but whose findings stop what the user asked for. */
+export class Blocked extends Error {
+  constructor(readonly findings: readonly Finding[]) {
+    super(findings[0]?.message);
+  }
+}
+
 const wordsFor = (error: unknown): string => {
   if (error instanceof Unreachable)
     return t('Umpire does not answer. If you asked for a change, check whether it was made before you try again.');
@@ -74,7 +81,8 @@ const wordsFor = (error: unknown): string => {
 export const Failure = ({ error }: { error: unknown }) => {
   if (error === undefined) return null;
   const problem = error instanceof UmpireError ? error.problem : null;
-  const findings = error instanceof UmpireError || error instanceof JobFailed ? error.findings : [];
+  const findings =
+    error instanceof UmpireError || error instanceof JobFailed || error instanceof Blocked ? error.findings : [];
   return (
     <div class="sheet call lost failure" role="alert">
       {findings.length > 0 ? (

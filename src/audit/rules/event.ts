@@ -115,6 +115,11 @@ const EVENTS = [
   events('job.cancelled', 'job.retried', 'job.undo-requested', 'job.abandoned').with<Job>(),
   events('job.taken-over').with<Job & { fence: number }>(),
   events('step.started', 'step.undo-started').with<{ jobId: string; step: string; subject: string; attempt: number }>(),
+  events('onboarding.created', 'onboarding.changed', 'onboarding.deleted').with<{
+    onboardingId: string;
+    nodes: readonly string[];
+    fingerprints: readonly string[];
+  }>(),
   events('maintenance.planned').with<Maintenance & { from: string; to: string }>(),
   events('maintenance.ended', 'maintenance.cancelled').with<Maintenance>(),
   events('freeze.set', 'freeze.released').with<{ reason: string }>(),

@@ -21,7 +21,9 @@ const SIGNS = { add: '+', change: '~', job: '!' };
 
 const runJobs = async (session: Session, { toOnboard, toMove }: Comparison, flags: OnboardFlags): Promise<ExitCode> => {
   const clusters = await Promise.all(toOnboard.map(({ id }) => session.umpire.clusters.get(id)));
-  const exitCodes = [(await new GiveVotes(session, new Trust(session, {}), flags).to(clusters, true)).exitCode];
+  const exitCodes = [
+    (await new GiveVotes(session, new Trust(session, { ssh: false }), flags).to(clusters, true)).exitCode,
+  ];
   for (const { cluster, arbiter } of toMove) {
     const { instances } = await session.umpire.arbiters.get(arbiter.id);
     const { customerId } = cluster;

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import type { Cluster } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop, worstOf, wrongUsage, type ExitCode } from '../exit.ts';
 import { findCluster, fullName } from '../find.ts';
@@ -95,7 +96,16 @@ const onboard = async (session: Session, names: string[], flags: ClusterFlags & 
   } = known
     ? { clusters: [known], mayPrepare: false }
     : await enrol(session, trust, [wantedAt(names, flags)], { isPlan: flags.plan === true, willOnboard: true });
-  if (!cluster) return EXIT.yes;
+  return cluster ? giveVote(session, trust, cluster, flags, mayPrepare) : EXIT.yes;
+};
+
+export const giveVote = async (
+  session: Session,
+  trust: Trust,
+  cluster: Cluster,
+  flags: OnboardFlags,
+  mayPrepare: boolean,
+): Promise<ExitCode> => {
   if (cluster.state === 'onboarded')
     return (session.terminal.done(`${fullName(cluster)} is already onboarded.`, cluster), EXIT.yes);
   const { exitCode, results } = await new GiveVotes(session, trust, flags).to([cluster], mayPrepare);

@@ -50,3 +50,6 @@ export const loginIn = (text: string): Login | null => validLogin(partsIn(text))
 
 export const hostLabel = ({ address, sshPort }: Login): string =>
   sshPort === 22 ? address : `[${address}]:${sshPort}`;
+
+/** Tells hosts apart: the same address is another host behind another route. */
+export const placeOf = (login: Login): string => `${login.via ?? ''} ${hostLabel(login)}`;

@@ -6,7 +6,7 @@ import { indented } from '../terminal/text.ts';
 import { addKey, removeKey, type KeyOutcome, type Manner } from './authorized-keys.ts';
 import { fingerprintsIn, fingerprintsInFile, HOW_TO_COMPARE } from './fingerprints.ts';
 import { inKnownHosts } from './known-hosts.ts';
-import { hostLabel, type Login } from './login.ts';
+import { hostLabel, placeOf, type Login } from './login.ts';
 import type { PinnedHost, SshFlags } from './own-ssh.ts';
 import { requireSilence } from './scan-failure.ts';
 
@@ -97,6 +97,11 @@ export class Trust {
   /** Adds the service's key to a trusted host, if the user's own keys open it. The service may have access anyway. */
   async letIn(host: PinnedHost, credential: Credential): Promise<void> {
     if (this.has(host) && !(await this.addKey(host, credential, false))) this.closed.set(host, credential);
+  }
+
+  /** Whether this command has tried to add a key to this host. */
+  hasTried(host: Login): boolean {
+    return [...this.outcomes.keys()].some((one) => placeOf(one) === placeOf(host));
   }
 
   /** Takes the service's key off the hosts that got it from this command but do not need it, and says so. */

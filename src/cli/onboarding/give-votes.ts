@@ -1,13 +1,15 @@
-import type { Arbiter, Cluster, Instance, Job, NewJob, Plan } from '../../../client/umpire.ts';
+import type { Arbiter, Cluster, Instance, Job, NewJob, Onboarding, Plan } from '../../../client/umpire.ts';
 import { exitCodeOf, failureText } from '../command.ts';
-import { EXIT, worstOf, type ExitCode } from '../exit.ts';
+import { EXIT, Stop, worstOf, type ExitCode } from '../exit.ts';
 import { fullName, pathOf, quoted } from '../find.ts';
 import type { Trust } from '../hosts/trust.ts';
 import { effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
 import { exitCodeOfJob, followJob, outcomeOf, showPlan, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
+import { findingsText } from '../terminal/terminal.ts';
 import { counted } from '../terminal/text.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
+import { RecordedAccess } from './recorded-access.ts';
 
 export interface OnboardFlags extends JobFlags {
   readonly acceptOddNodeRisk?: boolean;
@@ -25,7 +27,7 @@ interface Voter {
 
 interface Planned {
   readonly cluster: Cluster;
-  readonly request: NewJob;
+  readonly onboarding: Onboarding;
   readonly plan: Plan;
 }
 
@@ -35,8 +37,8 @@ export interface Outcome {
   readonly results: readonly (Job | Plan)[];
 }
 
-const jobFor = ({ arbiter, instance: { customerId } }: Voter, kind: 'prepare-arbiter' | 'firewall'): NewJob => ({
-  kind,
+const firewallJob = ({ arbiter, instance: { customerId } }: Voter): NewJob => ({
+  kind: 'firewall',
   arbiterId: arbiter.id,
   options: customerId === null ? {} : { customerId },
 });
@@ -44,15 +46,18 @@ const jobFor = ({ arbiter, instance: { customerId } }: Voter, kind: 'prepare-arb
 const firewallCommand = ({ arbiter, instance: { customerName } }: Voter): string =>
   `umpire firewall ${quoted(pathOf(arbiter))}${customerName ? ` --customer ${quoted(customerName)}` : ''}`;
 
-/** From registered clusters to votes: a qnetd where one is missing, one question about all plans, the jobs, a firewall on request. */
+/** Takes the onboardings of registered clusters to their end, with one question about all plans, and adds a firewall on request. */
 export class GiveVotes {
   private readonly failures: ExitCode[] = [];
+  private readonly access: RecordedAccess;
 
   constructor(
     private readonly session: Session,
-    private readonly trust: Trust,
+    trust: Trust,
     private readonly flags: OnboardFlags,
-  ) {}
+  ) {
+    this.access = new RecordedAccess(session, trust);
+  }
 
   async to(all: readonly Cluster[], mayPrepare: boolean): Promise<Outcome> {
     const { session, flags } = this;
@@ -113,7 +118,7 @@ export class GiveVotes {
 
   /** One after another, because the first one installs the packages. @returns those that are ready */
   private async prepare(voters: readonly Voter[], mayPrepare: boolean): Promise<Voter[]> {
-    const { umpire, terminal } = this.session;
+    const { terminal } = this.session;
     const ready = voters.filter(({ instance }) => instance.state === 'prepared');
     const missing = voters.filter((voter) => !ready.includes(voter));
     const label = ({ arbiter, instance }: Voter): string =>
@@ -123,30 +128,38 @@ export class GiveVotes {
         `${missing.map((voter) => `There is no ${label(voter)}.\n`).join('')}Start ${missing.length > 1 ? 'them' : 'it'}?`,
       );
     for (const voter of missing) {
-      const request = jobFor(voter, 'prepare-arbiter');
       terminal.say(`Starting ${label(voter)}…`);
-      await this.trust.withAccess([voter.arbiter], () => umpire.jobs.plan(request));
-      const [job] = await this.run(request, true);
+      const [job] = await this.run(() => this.startQnetd(voter), true);
       if (job?.state === 'done') ready.push(voter);
       else if (job) terminal.say(outcomeOf(job));
     }
     return ready;
   }
 
-  private async plan(cluster: Cluster): Promise<Planned> {
+  private async startQnetd({ arbiter, clusters }: Voter): Promise<Job> {
+    const { umpire } = this.session;
+    const begun = await this.begin(clusters[0] as Cluster);
+    const { jobId, findings } = await this.access.to([arbiter], () => umpire.onboardings.continue(begun, {}));
+    if (jobId === null) throw new Stop(EXIT.no, 'refused', findingsText(findings) || 'Run the same command again.');
+    return umpire.jobs.get(jobId);
+  }
+
+  /** Or finds the one that an earlier run has begun. */
+  private begin({ id: clusterId }: Cluster): Promise<Onboarding> {
     const { acceptOddNodeRisk, adjustSbd, option } = this.flags;
-    const planOf = async (kind: 'onboard' | 'reconcile'): Promise<Planned> => {
-      const request = { kind, clusterId: cluster.id, options: { acceptOddNodeRisk, adjustSbd, ...option } };
-      return {
-        cluster,
-        request,
-        plan: await this.trust.withAccess(cluster.nodes, () => this.session.umpire.jobs.plan(request)),
-      };
-    };
-    const planned = await planOf('onboard');
-    if (!planned.plan.findings.some(({ code }) => code === 'device_already_there')) return planned;
-    this.session.terminal.say(`${fullName(cluster)} already has a quorum device, which Umpire would take over.`);
-    return planOf('reconcile');
+    return this.session.umpire.onboardings.create({ clusterId, options: { acceptOddNodeRisk, adjustSbd, ...option } });
+  }
+
+  private async plan(cluster: Cluster): Promise<Planned> {
+    const { umpire, terminal } = this.session;
+    const begun = await this.begin(cluster);
+    const ask = () => umpire.onboardings.continue(begun, { startQnetd: false });
+    const onboarding = await (this.flags.plan ? ask() : this.access.to(cluster.nodes, ask));
+    if (onboarding.jobKind === 'reconcile')
+      terminal.say(`${fullName(cluster)} already has a quorum device, which Umpire would take over.`);
+    // There is no plan while a job of an earlier run is in the way. The refusal of another one says what to do about it.
+    const plan = onboarding.plan ?? (await umpire.jobs.plan({ kind: 'onboard', clusterId: cluster.id }));
+    return { cluster, onboarding, plan };
   }
 
   /** The instances whose ports are to be closed, as `--firewall` asks. A shared one is left alone, because that affects other customers. */
@@ -160,9 +173,14 @@ export class GiveVotes {
     return open.filter(({ instance }) => instance.customerId !== null);
   }
 
-  private async onboard({ cluster, request, plan }: Planned, isQuiet: boolean): Promise<Job[]> {
-    const jobs = await this.run({ ...request, confirmed: plan.outline }, isQuiet, this.flags.detach);
-    const { terminal } = this.session;
+  private async onboard({ cluster, onboarding, plan }: Planned, isQuiet: boolean): Promise<Job[]> {
+    const { umpire, terminal } = this.session;
+    const approve = async (): Promise<Job> => {
+      const { jobId } = await umpire.onboardings.approve(onboarding, { confirmed: plan.outline });
+      if (jobId === null) throw new Stop(EXIT.no, 'already_onboarded', `${fullName(cluster)} is already onboarded.`);
+      return umpire.jobs.get(jobId);
+    };
+    const jobs = await this.run(approve, isQuiet, this.flags.detach);
     for (const job of jobs) {
       const text = job.state === 'done' ? `${fullName(cluster)} has its vote: ${effectOf(job)}` : outcomeOf(job);
       if (terminal.format === 'text') terminal.print(text);
@@ -174,7 +192,7 @@ export class GiveVotes {
   /** Only now is it known from which addresses the nodes connect, so the warnings of this plan come last. */
   private async close(voter: Voter): Promise<void> {
     const { umpire, terminal } = this.session;
-    const request = jobFor(voter, 'firewall');
+    const request = firewallJob(voter);
     const port = `Port ${voter.instance.port} of ${voter.arbiter.name}`;
     try {
       const plan = await umpire.jobs.plan(request);
@@ -188,9 +206,9 @@ export class GiveVotes {
   }
 
   /** @returns the job, or nothing if it was refused */
-  private async run(request: NewJob, isQuiet: boolean, detach = false): Promise<Job[]> {
+  private async run(start: () => Promise<Job>, isQuiet: boolean, detach = false): Promise<Job[]> {
     try {
-      const started = await this.session.umpire.jobs.start(request);
+      const started = await start();
       if (detach) return [started];
       const job = await followJob(this.session, started, isQuiet);
       this.failures.push(exitCodeOfJob(job));

@@ -1,11 +1,11 @@
 import type { Arbiter, Credential, Customer, Umpire } from '../../../client/umpire.ts';
+import { nameKey } from '../../kernel/folded.ts';
 import { collect } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { loginIn } from '../hosts/login.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
 
-/** Names are the same if they differ only in letter case and spacing. */
-export const nameKey = (name: string): string => name.normalize('NFC').toLowerCase().replace(/\s+/g, ' ').trim();
+export { nameKey };
 
 export const referencesOf = ({ externalRefs }: Customer): string[] =>
   externalRefs.map(({ system, id }) => `${system}:${id}`);

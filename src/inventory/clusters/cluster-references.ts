@@ -12,6 +12,8 @@ import type { Caller } from '../../kernel/caller.ts';
 import { invalid, type Refusal } from '../../kernel/refusal.ts';
 import type { NewCluster } from './clusters.schema.ts';
 
+export type Owners = Pick<NewCluster, 'customerId' | 'arbiterId'>;
+
 /** Finds what a new cluster refers to: its customer, its arbiter and the credentials of its nodes. */
 @Injectable()
 export class ClusterReferences {
@@ -24,7 +26,7 @@ export class ClusterReferences {
   ) {}
 
   /** @throws a problem that names the first reference that does not exist for the caller */
-  async check(caller: Caller, asked: NewCluster): Promise<Arbiter> {
+  async check(caller: Caller, asked: Owners): Promise<Arbiter> {
     await this.demandCustomer(caller, asked.customerId);
     // A customer's token can use an arbiter that it cannot read: the provider tells the customer its id.
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, asked.arbiterId);

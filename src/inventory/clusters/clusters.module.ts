@@ -24,6 +24,6 @@ import { Nodes } from './nodes.ts';
     DiscoverCluster,
     DeleteUnusedInstance,
   ],
-  exports: [ClustersStore, DuplicatesStore, Clusters, Nodes, DeleteUnusedInstance],
+  exports: [ClustersStore, ClusterReferences, DiscoverCluster, DuplicatesStore, Clusters, Nodes, DeleteUnusedInstance],
 })
 export class ClustersModule {}

@@ -88,6 +88,12 @@ export class ClustersStore {
   }
 
   /** These clusters, in order of registration; deleted ones are left out. */
+  async ofCustomer(session: Session, scope: Scope, customerId: string): Promise<ClusterWithNodes[]> {
+    return covers(scope, customerId)
+      ? this.withNodes(session, await session.manager.findBy(Cluster, { customerId }))
+      : [];
+  }
+
   async findAll(session: Session, scope: Scope, ids: readonly string[]): Promise<ClusterWithNodes[]> {
     const clusters: ClusterWithNodes[] = [];
     for (let first = 0; first < ids.length; first += AT_ONCE) {

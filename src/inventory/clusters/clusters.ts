@@ -15,7 +15,7 @@ import { Database, type Session, type Transaction } from '../../platform/databas
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import type { Cluster } from './cluster.entity.ts';
-import { ClusterReferences } from './cluster-references.ts';
+import { ClusterReferences, type Owners } from './cluster-references.ts';
 import type { ClusterChange, NewCluster } from './clusters.schema.ts';
 import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
 import { DeleteUnusedInstance } from './delete-unused-instance.ts';
@@ -44,9 +44,16 @@ export class Clusters {
     caller: Caller,
     asked: NewCluster,
   ): Promise<{ cluster: ClusterWithNodes; findings: readonly Finding[] }> {
-    const { customerId, arbiterId } = asked;
-    const arbiter = await this.references.check(caller, asked);
-    const { name, kind, nodes: hosts, findings } = await this.draft(caller, asked);
+    await this.references.check(caller, asked);
+    const draft = await this.draft(caller, asked);
+    return { cluster: await this.store(caller, asked, draft), findings: draft.findings };
+  }
+
+  /** Registers a cluster that has been discovered. */
+  async store(caller: Caller, owners: Owners, draft: ClusterDraft): Promise<ClusterWithNodes> {
+    const { customerId, arbiterId } = owners;
+    const { name, kind, nodes: hosts, findings } = draft;
+    const arbiter = await this.references.check(caller, owners);
     if (hasError(findings)) throw refused(findings);
     const registering = this.database.write(async (tx) => {
       const instance = await this.references.instanceFor(tx, caller.actor, arbiter, customerId);
@@ -73,7 +80,7 @@ export class Clusters {
       await this.clusters.insert(tx, cluster, nodes);
       const data = { clusterId: cluster.id, arbiterId, name, nodes: nodes.map(({ address }) => address) };
       await this.audit.record(tx, caller.actor, customerId, { kind: 'cluster.registered', data });
-      return { cluster: { ...cluster, nodes }, findings };
+      return { ...cluster, nodes };
     });
     return registering.catch(explainTakenName(name));
   }

@@ -65,7 +65,7 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
       open: (address, _port, signal) => this.open(id, address, { isPatient, signal }),
     });
     const patient = { route: route(true), waitMs: PATIENCE_MS };
-    return { customerId: tunnel.customerId, route: { ...route(false), patient } };
+    return { customerId: tunnel.customerId, hostKey: tunnel.fingerprint, route: { ...route(false), patient } };
   }
 
   private async open(id: string, address: HostAddress, options: OpenOptions): Promise<Duplex> {

@@ -21,6 +21,7 @@ import { NODE_COUNT } from './node-count.ts';
 import { NODES } from './nodes.ts';
 import { NOTIFICATIONS } from './notifications.ts';
 import { OFFBOARDING } from './offboarding.ts';
+import { ONBOARDINGS } from './onboardings.ts';
 import { RECORDS } from './records.ts';
 import { REPORTS } from './reports.ts';
 import { RESTARTS } from './restarts.ts';
@@ -50,6 +51,7 @@ export const SUBJECTS = {
   SSH,
   TUNNELS,
   RECORDS,
+  ONBOARDINGS,
   STEPS,
   CAMPAIGNS,
   CONFORMANCE,

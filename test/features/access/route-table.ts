@@ -57,6 +57,12 @@ const NOBODY_REFUSED = '/v1/refused-subjects/01900000-0000-7000-8000-00000000000
 
 const statusPage: Row['at'] = ({ customerId }) => `/v1/customers/${customerId}/status-page`;
 
+const NEW_NODE = { nodes: [{ address: 'new.example' }] };
+const onboarding =
+  (action: string): Row['at'] =>
+  ({ onboardingId }) =>
+    `/v1/onboardings/${onboardingId}${action}`;
+
 const REST: Readonly<Record<string, Row>> = {
   'get /healthz': open('/healthz'),
   'get /readyz': open('/readyz'),
@@ -285,6 +291,22 @@ const REST: Readonly<Record<string, Row>> = {
   'get /v1/tunnels': read('/v1/tunnels'),
   'get /v1/tunnels/{id}': read(({ tunnelId }) => `/v1/tunnels/${tunnelId}`),
   'delete /v1/tunnels/{id}': operate(({ tunnelId }) => `/v1/tunnels/${tunnelId}`, { own: 204 }),
+
+  'post /v1/onboardings': operate('/v1/onboardings', {
+    own: 201,
+    body: ({ clusterId }) => ({ clusterId }),
+    naming: (own, { clusterId, customerId, credentialId, name, ref }) => [
+      { clusterId },
+      ...[{ customerId }, { customer: name }, { customer: `psa:${ref}` }].map((whose) => ({ ...whose, ...NEW_NODE })),
+      { customerId: own.customerId, credentialId, ...NEW_NODE },
+    ],
+  }),
+  'get /v1/onboardings': read('/v1/onboardings'),
+  'get /v1/onboardings/{id}': read(onboarding('')),
+  'post /v1/onboardings/{id}/continue': operate(onboarding('/continue')),
+  'post /v1/onboardings/{id}/invite': operate(onboarding('/invite'), { own: 409 }),
+  'post /v1/onboardings/{id}/approve': operate(onboarding('/approve'), { own: 409, body: () => ({ confirmed: [] }) }),
+  'delete /v1/onboardings/{id}': operate(onboarding(''), { own: 204 }),
 
   'get /v1/alerts': read('/v1/alerts'),
   'get /v1/alerts/{id}': read(({ alertId }) => `/v1/alerts/${alertId}`),

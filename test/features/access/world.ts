@@ -28,6 +28,7 @@ export interface Things extends OwnRows {
   readonly hostKeyId: string;
   readonly clusterId: string;
   readonly windowId: string;
+  readonly onboardingId: string;
   readonly scheduleId: string;
   readonly webhookId: string;
   readonly recipientId: string;
@@ -121,6 +122,11 @@ const thingsOf = async (app: TestApp, name: string, arbiterId: string): Promise<
   const [node] = shown.nodes;
   const [from, to] = [HOUR_MS, 2 * HOUR_MS].map((ms) => iso(plus(app.clock.now(), ms)));
   const windowId = await created(admin, '/v1/maintenance-windows', { clusterId, from, to, reason: `${low} moves` });
+  const { agent: operator } = await app.tokenFor({ scopes: ['operate'], customerId });
+  const onboardingId = await created(operator, '/v1/onboardings', {
+    customerId,
+    nodes: [{ address: `${low}-3.example` }],
+  });
   const weekly = { cron: '30 2 * * 6', timeZone: 'Europe/Paris', durationMinutes: 120, reason: `${low} sleeps` };
   const scheduleId = await created(admin, '/v1/rotation-schedules', { customerId, ...weekly });
   const hook = { name: `${low}-hook`, url: `http://127.0.0.1:65000/${low}`, customerId };
@@ -147,6 +153,7 @@ const thingsOf = async (app: TestApp, name: string, arbiterId: string): Promise<
     clusterId,
     arbiterId,
     windowId,
+    onboardingId,
     scheduleId,
     webhookId,
     recipientId,

@@ -18,6 +18,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   ],
   'another operation does the same': [
     'clusters.delete',
+    'invitations.create',
     'jobs.create',
     'jobs.events',
     'renewalPolicies.update',

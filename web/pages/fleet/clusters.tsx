@@ -140,6 +140,9 @@ export const ClustersPage = () => (
       <Action needs="operate" to="/onboard">
         {t('Onboard a cluster')}
       </Action>
+      <Action needs="operate" to="/invite">
+        {t('Invite a cluster')}
+      </Action>
     </Heading>
     <ClusterList />
     <Terminal args={['clusters']} />

@@ -55,6 +55,9 @@ const Welcome = () => (
       <Action needs="operate" class="primary" to="/onboard">
         {t('Onboard a cluster')}
       </Action>
+      <Action needs="operate" to="/invite">
+        {t('Invite a cluster')}
+      </Action>
     </div>
   </>
 );

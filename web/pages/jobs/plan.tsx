@@ -13,11 +13,22 @@ import { Effects, rowsOf, Steps } from './steps.tsx';
 const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
 const DANGEROUS = ['offboard', 'revoke', 'retire-instance', 'distrust-ca'];
 
+/** Where a plan comes from, and what starts it. */
+export interface Planner {
+  plan(request: NewJob, options: { signal: AbortSignal }): Promise<Plan>;
+  start(request: NewJob & { confirmed: Plan['outline'] }): Promise<Job>;
+}
+
+const JOBS: Planner = { plan: umpire.jobs.plan, start: umpire.jobs.start };
+/** Somebody has changed the hosts, or planned again, since the plan was shown. */
+const OUTDATED = ['plan_changed', 'wrong_stage'];
+
 interface PlanProps {
   readonly request: NewJob;
   /** Of the cluster or the arbiter. */
   readonly name: string;
   readonly nodes?: Cluster['nodes'];
+  readonly planner?: Planner;
   readonly above: ComponentChildren;
   readonly onStart: (job: Job) => void;
   /** Shown below the heading. */
@@ -38,12 +49,16 @@ const titleOf = (plan: Plan | undefined, name: string, kind: NewJob['kind']): st
 };
 
 /** Planning logs in to the hosts, so it happens only when the request changes or the user asks. */
-const usePlan = (request: NewJob, round: number): { plan?: Plan; error?: unknown; isCurrent: boolean } => {
+const usePlan = (
+  planner: Planner,
+  request: NewJob,
+  round: number,
+): { plan?: Plan; error?: unknown; isCurrent: boolean } => {
   const key = JSON.stringify([request, round]);
   const [answer, setAnswer] = useState<{ key?: string; plan?: Plan; error?: unknown }>({});
   useEffect(() => {
     const stop = new AbortController();
-    umpire.jobs.plan(request, { signal: stop.signal }).then(
+    planner.plan(request, { signal: stop.signal }).then(
       (plan) => setAnswer({ key, plan }),
       (error: unknown) => stop.signal.aborted || setAnswer({ key, error }),
     );
@@ -53,7 +68,7 @@ const usePlan = (request: NewJob, round: number): { plan?: Plan; error?: unknown
 };
 
 /** What a job would do. The button starts exactly the plan that is shown. */
-export const PlanView = ({ request: bare, name, nodes, above, onStart, children }: PlanProps) => {
+export const PlanView = ({ request: bare, name, nodes, planner = JOBS, above, onStart, children }: PlanProps) => {
   const fields = JOB_OPTIONS[bare.kind];
   const [options, setOptions] = useState<object>(
     Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))),
@@ -64,13 +79,13 @@ export const PlanView = ({ request: bare, name, nodes, above, onStart, children 
   const leaving = removesKey ? { removeKey: true } : {};
   const risk = accepted.length === ODD_RISKS.length ? { acceptOddNodeRisk: true } : {};
   const request = { ...bare, options: { ...bare.options, ...options, ...risk, ...leaving } } as NewJob;
-  const { plan, error, isCurrent } = usePlan(request, round);
+  const { plan, error, isCurrent } = usePlan(planner, request, round);
   const [outdated, setOutdated] = useState<UmpireError>();
   const start = async (confirmed: Plan['outline']): Promise<void> => {
     try {
-      onStart(await umpire.jobs.start({ ...request, confirmed }));
+      onStart(await planner.start({ ...request, confirmed }));
     } catch (thrown) {
-      if (!(thrown instanceof UmpireError) || thrown.code !== 'plan_changed') throw thrown;
+      if (!(thrown instanceof UmpireError) || !OUTDATED.includes(thrown.code)) throw thrown;
       setOutdated(thrown);
       setRound(round + 1);
     }

@@ -1,18 +1,19 @@
+import { useState } from 'preact/hooks';
 import { go, link, query } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
-import { Waiting } from '../../parts/findings.tsx';
+import { Blocked, Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { CustomerLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
 import { isMsp, may } from '../../service/session.ts';
-import { umpire, type Cluster, type Instance, type Job, type NewJob } from '../../service/umpire.ts';
+import { JobFailed, umpire, type Cluster, type Instance, type Job, type Onboarding } from '../../service/umpire.ts';
 import { dayAndTime } from '../../words/format.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { JobView } from '../jobs/job.tsx';
-import { PlanView } from '../jobs/plan.tsx';
+import { PlanView, type Planner } from '../jobs/plan.tsx';
 import { HostsStep } from './hosts.tsx';
 import { WhereStep } from './where.tsx';
 
@@ -28,14 +29,32 @@ const Way = ({ at }: { at: number }) => (
   </ol>
 );
 
+const startQnetd = async (clusterId: string): Promise<void> => {
+  const { jobId, findings } = await umpire.onboardings.continue(await umpire.onboardings.create({ clusterId }), {});
+  if (jobId === null && findings.length > 0) throw new Blocked(findings);
+  const job = jobId === null ? null : await umpire.jobs.follow(jobId);
+  if (job && job.state !== 'done') throw new JobFailed(job);
+};
+
+/** The service decides between onboarding and taking over a device. */
+const plannerFor = (clusterId: string, onPlan: (onboarding: Onboarding) => void, shown?: Onboarding): Planner => ({
+  async plan(request, call) {
+    const begun = await umpire.onboardings.create({ clusterId, options: { ...request.options } }, call);
+    const onboarding = await umpire.onboardings.continue(begun, { startQnetd: false }, call);
+    onPlan(onboarding);
+    // There is no plan while an earlier job is in the way. The refusal of another one says what to do about it.
+    return onboarding.plan ?? umpire.jobs.plan(request, call);
+  },
+  async start({ confirmed }) {
+    const { jobId } = await umpire.onboardings.approve(shown?.id ?? '', { confirmed });
+    if (jobId === null) throw new Error(t('This cluster already has its vote.'));
+    return umpire.jobs.get(jobId);
+  },
+});
+
 /** The customer's qnetd must run before a plan can be made. */
 const StartQnetd = ({ cluster, instance }: { cluster: Cluster; instance: Instance }) => {
   const names = { customer: cluster.customerName, arbiter: cluster.arbiterName, port: String(instance.port) };
-  const request: NewJob = {
-    kind: 'prepare-arbiter',
-    arbiterId: cluster.arbiterId,
-    options: { customerId: instance.customerId ?? undefined },
-  };
   return (
     <>
       <Heading
@@ -51,7 +70,7 @@ const StartQnetd = ({ cluster, instance }: { cluster: Cluster; instance: Instanc
             names,
           )}
           button={JOB_KINDS['prepare-arbiter']}
-          submit={() => umpire.jobs.run(request)}
+          submit={() => startQnetd(cluster.id)}
         />
       </div>
     </>
@@ -67,6 +86,7 @@ const useClusterAndInstance = (clusterId: string) =>
 
 const PlanStep = ({ clusterId }: { clusterId: string }) => {
   const { value, error } = useClusterAndInstance(clusterId);
+  const [onboarding, setOnboarding] = useState<Onboarding>();
   if (!value) return <Waiting error={error} />;
   const { cluster, instance } = value;
   if (instance?.state === 'unprepared') return <StartQnetd cluster={cluster} instance={instance} />;
@@ -75,10 +95,14 @@ const PlanStep = ({ clusterId }: { clusterId: string }) => {
       request={{ kind: 'onboard', clusterId }}
       name={cluster.name}
       nodes={cluster.nodes}
+      planner={plannerFor(clusterId, setOnboarding, onboarding)}
       above={<CustomerLink of={cluster} />}
       onStart={({ id }) => go(link('/onboard', { clusterId, jobId: id }), 'replaceState')}
     >
       <Way at={2} />
+      {onboarding?.jobKind === 'reconcile' && (
+        <p class="sheet section">{t('The cluster already has a quorum device, which Umpire takes over.')}</p>
+      )}
     </PlanView>
   );
 };

@@ -1,5 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { go, link, query } from '../../frame/address.ts';
+import { Action } from '../../parts/action.tsx';
+import type { Field } from '../../parts/field.tsx';
 import { Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -19,7 +21,7 @@ interface Where {
 }
 
 /** A customer's token sees no arbiters, but knows those of its own clusters. */
-const readArbiters = async (): Promise<Record<string, string>> => {
+export const readArbiters = async (): Promise<Record<string, string>> => {
   if (!isMsp())
     return Object.fromEntries(
       (await umpire.clusters.list()).items.map(({ arbiterId, name }) => [
@@ -30,6 +32,13 @@ const readArbiters = async (): Promise<Record<string, string>> => {
   const { items } = await firstOf(Infinity, umpire.arbiters.list);
   return Object.fromEntries(items.filter(({ standbyFor }) => standbyFor === null).map(({ id, name }) => [id, name]));
 };
+
+export const customerNameField = (): Field => ({
+  name: 'customer',
+  label: t('Customer'),
+  suggests: 'customer',
+  hint: may('admin') ? t('A new name creates the customer.') : undefined,
+});
 
 const customerCalled = async (name: string): Promise<string> => {
   const [known, namesake] = (await umpire.search.find({ q: name, type: 'customer' })).items.filter(
@@ -57,17 +66,14 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
     );
   return (
     <>
-      <Heading title={t('Where is the cluster?')} lead={t('Umpire changes nothing until you have read the plan.')} />
+      <Heading title={t('Where is the cluster?')} lead={t('Umpire changes nothing until you have read the plan.')}>
+        <Action to={link('/invite', { customerId: entered['customerId'] })}>{t('Behind a router? Invite it')}</Action>
+      </Heading>
       {way}
       <div class="sheet section form">
         <Form<Where>
           fields={[
-            !givenId && {
-              name: 'customer',
-              label: t('Customer'),
-              suggests: 'customer',
-              hint: may('admin') ? t('A new name creates the customer.') : undefined,
-            },
+            !givenId && customerNameField(),
             { name: 'arbiterId', label: t('Arbiter'), options: arbiters, value: entered['arbiterId'] },
             {
               name: 'address',

@@ -6,11 +6,10 @@ export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Co
 
 \`umpire onboard\` does all of this in one line. Download the command from [/cli](/cli).
 
-1. \`customers.create\`, and \`credentials.create\`. Add the public key to \`authorized_keys\` on the arbiter and the nodes.
-2. \`hostKeys.scan\`, and compare the fingerprints on the hosts. Send them in the next step.
-3. \`arbiters.create\`, and \`clusters.create\` with the address of one node.
-4. \`jobs.create\` with the kind \`prepare-arbiter\`, then \`onboard\`. Follow each with \`jobs.events\`.
-5. \`votes.get\` says \`ok\`.
+1. Once: \`credentials.create\`, and add its public key to \`authorized_keys\` on the arbiter. Then \`arbiters.create\` with the host's fingerprint.
+2. \`onboardings.create\` with the customer's name, and either the address of one node or an invitation.
+3. Do what its \`stage\` asks for, and call \`onboardings.continue\`, until the stage is \`plan\`.
+4. \`onboardings.approve\`. When the stage is \`done\`, \`votes.get\` says \`ok\`.
 
 ### Conventions
 
@@ -27,6 +26,7 @@ export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Co
 /** In the order of reading. */
 export const NOUNS: Readonly<Record<string, string>> = {
   clusters: 'The Corosync clusters of your customers, and their nodes.',
+  onboardings: 'The way of a cluster from an address or an invitation to its vote.',
   votes: 'Whether a cluster has its external vote, and whether it would survive the next failure.',
   jobs: 'Changes on hosts. Each has a plan, named steps and an undo.',
   alerts: 'Problems that have lasted long enough to tell somebody.',

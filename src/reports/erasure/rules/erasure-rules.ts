@@ -82,6 +82,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'node_outages', action: 'delete', where: 'cluster_id = ?', each: OWN_CLUSTERS },
   { table: 'vote_transitions', action: 'delete', where: 'cluster_id = ?', each: OWN_CLUSTERS },
   { table: 'maintenance_windows', action: 'delete', where: OWN },
+  { table: 'onboardings', action: 'delete', where: OWN },
   { table: 'renewals', action: 'delete', where: OWN },
   { table: 'renewal_policies', action: 'delete', where: OWN },
   { table: 'rotation_schedules', action: 'delete', where: OWN },

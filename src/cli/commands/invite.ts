@@ -1,0 +1,86 @@
+import { InvalidArgumentError, type Command } from 'commander';
+import type { Onboarding } from '../../../client/umpire.ts';
+import { action, collect } from '../command.ts';
+import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
+import { idOf } from '../find.ts';
+import { Trust } from '../hosts/trust.ts';
+import { awaitJob } from '../jobs/run-job.ts';
+import { awaitCalls, showLines } from '../onboarding/await-calls.ts';
+import type { OnboardFlags } from '../onboarding/give-votes.ts';
+import { Records } from '../onboarding/records.ts';
+import type { Session } from '../session.ts';
+import { giveVote, withOnboardFlags } from './onboard.ts';
+
+interface InviteFlags extends OnboardFlags {
+  readonly customer?: string;
+  readonly arbiter?: string;
+  readonly nodes?: number;
+  readonly proxy?: string;
+  readonly new?: boolean;
+  /** false with `--no-wait`. */
+  readonly wait: boolean;
+}
+
+const aCount = (text: string): number => {
+  if (!/^\d{1,3}$/.test(text)) throw new InvalidArgumentError('Give the number of nodes.');
+  return Number(text);
+};
+
+/** With new lines if nodes are missing, because the earlier ones are not stored. */
+const begin = async (session: Session, flags: InviteFlags): Promise<Onboarding> => {
+  const { umpire, terminal } = session;
+  const { nodes, proxy } = flags;
+  const name = flags.customer?.trim();
+  if (!name) throw wrongUsage('Say with --customer whose cluster this is.');
+  const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
+  const customer = (await Records.of(umpire)).customer(name);
+  const earlier = customer && !flags.new ? await collect(umpire.onboardings.all({ customerId: customer.id })) : [];
+  const unfinished = earlier.find(({ invited, stage }) => invited && stage !== 'done' && stage !== 'removed');
+  if (!unfinished) {
+    const whose = customer ? { customerId: customer.id } : { customer: name };
+    const created = await umpire.onboardings.create({ ...whose, arbiterId, invitation: { nodes, proxy } });
+    if (!customer) terminal.say(`Added the customer ${name}.`);
+    return created;
+  }
+  terminal.say(`Continuing with ${unfinished.name ?? 'the last invitation'}. For another cluster, add --new.`);
+  const isRegistered = unfinished.clusterId !== null;
+  const current = isRegistered
+    ? unfinished
+    : await umpire.onboardings.continue(unfinished, { arbiterId, startQnetd: false });
+  return current.missingNodes > 0 ? umpire.onboardings.invite(current, { proxy }) : current;
+};
+
+const invite = async (session: Session, flags: InviteFlags): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const begun = await begin(session, flags);
+  showLines(session, begun);
+  if (!flags.wait) {
+    terminal.say('When the nodes have run their lines, run this command again without --no-wait.');
+    if (terminal.format === 'json') terminal.json(begun);
+    return EXIT.yes;
+  }
+  const { clusterId, stage, jobId } = await awaitCalls(session, begun, flags.proxy);
+  if (jobId !== null && (stage === 'running' || stage === 'preparing') && !flags.plan) {
+    const job = await umpire.jobs.get(jobId);
+    if (stage === 'running') return awaitJob(session, job, flags);
+    await umpire.jobs.follow(job);
+  }
+  // The user's own ssh has no way to these nodes.
+  return giveVote(session, new Trust(session, { ssh: false }), await umpire.clusters.get(clusterId), flags, true);
+};
+
+export const addInvite = (program: Command): void => {
+  withOnboardFlags(program.command('invite'))
+    .summary('give a cluster behind a router its vote')
+    .description(
+      'Prints one line for the root shell of each node. The nodes then call in, and their cluster gets its vote. If it is interrupted, run it again.',
+    )
+    .option('--customer <name>', 'the owner; added if it is new')
+    .option('--arbiter <name>', "by default that of the customer's other clusters, or the only one")
+    .option('--nodes <count>', 'how many lines to print at first; by default 2', aCount)
+    .option('--proxy <url>', 'the HTTP proxy that the nodes have to call through')
+    .option('--new', 'invite another cluster, instead of continuing with an unfinished one')
+    .option('--no-wait', 'only print the lines')
+    .addHelpText('after', '\nExample:\n  umpire invite --customer "ACME GmbH"')
+    .action(action(invite));
+};

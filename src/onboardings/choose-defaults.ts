@@ -1,0 +1,76 @@
+import { Injectable } from '@nestjs/common';
+import { mayDo } from '../access/rules/permission.ts';
+import { CustomersStore } from '../customers/customers.store.ts';
+import { Customers } from '../customers/customers.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { ClusterReferences } from '../inventory/clusters/cluster-references.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { SshCredentials } from '../inventory/hosts/ssh-credentials.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { error } from '../kernel/finding.ts';
+import { forbidden, invalid } from '../kernel/refusal.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import { Database } from '../platform/database/database.ts';
+import type { NewOnboarding } from './onboardings.schema.ts';
+
+const REFERENCE = /^([a-z0-9][a-z0-9-]*):(\S+)$/;
+
+/** Finds what a new onboarding names, and chooses what it leaves out. */
+@Injectable()
+export class ChooseDefaults {
+  constructor(
+    private readonly database: Database,
+    private readonly customers: CustomersStore,
+    private readonly newCustomers: Customers,
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
+    private readonly references: ClusterReferences,
+    private readonly credentials: SshCredentials,
+  ) {}
+
+  /** @returns null for a new name */
+  async customerId(caller: Caller, { customerId, customer: text = '' }: NewOnboarding): Promise<string | null> {
+    const { read } = this.database;
+    if (customerId !== undefined) {
+      await this.references.demandCustomer(caller, customerId);
+      return customerId;
+    }
+    const [named, namesake] = await this.customers.called(read, caller.scope, text);
+    if (namesake) throw invalid(error('onboarding_unclear', 'customer', { reason: 'namesakes' }));
+    if (named) return named.id;
+    const [, system, id] = REFERENCE.exec(text) ?? [];
+    if (system === undefined || id === undefined) return null;
+    const referred = await this.customers.findByRef(read, caller.scope, { system, id });
+    if (!referred) throw invalid(error('reference_not_found', 'customer', { what: 'customer' }));
+    return referred.id;
+  }
+
+  /** Needs the same scope as adding a customer by itself. */
+  async addCustomer(caller: Caller, name: string): Promise<string> {
+    if (!mayDo(caller.scopes, 'admin')) throw forbidden('missing_scope', { scope: 'admin' });
+    return (await this.newCustomers.register(caller, { name, externalRefs: [], requiresApproval: false })).id;
+  }
+
+  /** The named one, or else that of the customer's other clusters, or else the only one. A customer's token sees no others. */
+  async arbiterId({ scope }: Caller, customerId: string | null, named: string | undefined): Promise<string> {
+    const { read } = this.database;
+    if (named !== undefined) {
+      const arbiter = await this.arbiters.find(read, EVERYTHING, named);
+      if (arbiter?.standbyFor === null) return named;
+      throw invalid(error('reference_not_found', 'arbiterId', { what: 'arbiter' }));
+    }
+    const clusters = customerId === null ? [] : await this.clusters.ofCustomer(read, scope, customerId);
+    const used = [...new Set(clusters.map(({ arbiterId }) => arbiterId))];
+    const all = scope.kind === 'all' ? await this.arbiters.all(read) : [];
+    const active = all.filter(({ standbyFor }) => standbyFor === null).map(({ id }) => id);
+    const [only, another] = used.length > 0 ? used : active;
+    if (only !== undefined && another === undefined) return only;
+    const hasChoice = only !== undefined || scope.kind === 'customer';
+    throw invalid(error('onboarding_unclear', 'arbiterId', { reason: hasChoice ? 'arbiters' : 'no-arbiter' }));
+  }
+
+  async credentialId(caller: Caller, customerId: string, { credentialId, user }: NewOnboarding): Promise<string> {
+    if (credentialId !== undefined) return this.references.credential(caller, customerId, credentialId);
+    return (await this.credentials.defaultFor(caller, customerId, user)).id;
+  }
+}

@@ -1,0 +1,122 @@
+import { Injectable } from '@nestjs/common';
+import { instanceOptions } from '../changes/instance-of-job.ts';
+import { presentPlan } from '../changes/jobs.schema.ts';
+import { RequestJob } from '../changes/request-job.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { conflict } from '../kernel/refusal.ts';
+import { onlyCustomer } from '../kernel/scope.ts';
+import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { Database } from '../platform/database/database.ts';
+import { findingsOfConflict } from './findings-of-conflict.ts';
+import type { Onboarding, Progress } from './onboarding.entity.ts';
+import { OnboardingsStore } from './onboardings.store.ts';
+import { ReadOnboarding } from './read-onboarding.ts';
+import { RegisterCluster } from './register-cluster.ts';
+import { isOver, stageAfter } from './rules/stage.ts';
+
+const READY: Progress = { stage: 'ready', findings: [] };
+
+/**
+ * Takes an onboarding as far as it can go. Nothing happens between calls, so every step has the rights of a caller, and is in the audit
+ * log under their name. Each step looks first whether it is done.
+ */
+@Injectable()
+export class ContinueOnboarding {
+  constructor(
+    private readonly database: Database,
+    private readonly onboardings: OnboardingsStore,
+    private readonly read: ReadOnboarding,
+    private readonly registration: RegisterCluster,
+    private readonly clusters: ClustersStore,
+    private readonly arbiters: ArbitersStore,
+    private readonly requestJob: RequestJob,
+  ) {}
+
+  /** Registers the cluster, starts its qnetd or makes the plan. It changes no cluster. */
+  async run(asker: Caller, id: string, startQnetd: boolean): Promise<void> {
+    const state = await this.read.withId(asker.scope, id);
+    const { onboarding, stage, cluster, job } = state;
+    if (isOver(stage) || stage === 'preparing' || stage === 'running' || job?.state === 'frozen') return;
+    if (job) {
+      await this.store(onboarding, { jobId: randomUUIDv7(), progress: READY });
+      return this.run(asker, id, startQnetd);
+    }
+    const caller = callerFor(asker, onboarding);
+    if (onboarding.clusterId === null) {
+      const outcome = await this.registration.run(caller, state);
+      if (!('clusterId' in outcome)) return this.store(onboarding, { progress: outcome });
+      const { arbiterId } = await this.clusters.demand(this.database.read, caller.scope, outcome.clusterId);
+      await this.store(onboarding, { ...outcome, arbiterId, progress: READY });
+      return this.run(asker, id, startQnetd);
+    }
+    if (!cluster) return;
+    // A customer's qnetd is the provider's to start. The plan says so.
+    const prepared = startQnetd && caller.scope.kind === 'all' ? await this.prepare(caller, cluster) : null;
+    await this.store(onboarding, { progress: prepared ?? (await this.plan(caller, onboarding, cluster)) });
+  }
+
+  /**
+   * Starts the job, unless it has been started.
+   * @throws a refusal: 409 if there is no plan, or it has changed (invariant 36)
+   */
+  async approve(asker: Caller, id: string, confirmed: string[]): Promise<void> {
+    const { onboarding, stage, job } = await this.read.withId(asker.scope, id);
+    if (stage === 'done' || (job && job.kind !== 'prepare-arbiter')) return;
+    const { clusterId, given, progress } = onboarding;
+    if (stage !== 'plan' || !progress.planned || clusterId === null)
+      throw conflict('wrong_stage', { reason: 'no-plan' });
+    const request = { kind: progress.planned.kind, clusterId, options: given.options, dryRun: false, confirmed };
+    await this.requestJob.run(callerFor(asker, onboarding), request).catch(async (thrown: unknown) => {
+      await this.store(onboarding, { progress: READY });
+      throw thrown;
+    });
+  }
+
+  /** @returns null if the cluster's qnetd has been started before */
+  private async prepare(caller: Caller, cluster: ClusterWithNodes): Promise<Progress | null> {
+    const instance = await this.arbiters.findInstance(this.database.read, cluster.instanceId);
+    if (instance?.state !== 'unprepared') return null;
+    const options = instanceOptions(instance);
+    try {
+      await this.requestJob.run(caller, {
+        kind: 'prepare-arbiter',
+        arbiterId: cluster.arbiterId,
+        options,
+        dryRun: false,
+      });
+      return READY;
+    } catch (thrown) {
+      return { stage: 'blocked', findings: findingsOfConflict(thrown) };
+    }
+  }
+
+  /** A device that the cluster already has is taken over. */
+  private async plan(caller: Caller, { given }: Onboarding, cluster: ClusterWithNodes): Promise<Progress> {
+    const planOf = async (kind: 'onboard' | 'reconcile') => {
+      const request = { kind, clusterId: cluster.id, options: given.options, dryRun: true };
+      const requested = await this.requestJob.run(caller, request);
+      return requested.kind === 'plan' ? { kind, plan: presentPlan(requested.plan) } : null;
+    };
+    const first = await planOf('onboard');
+    const hasDevice = first?.plan.findings.some(({ code }) => code === 'device_already_there');
+    const planned = hasDevice ? await planOf('reconcile') : first;
+    // Another call has started the job meanwhile.
+    if (!planned) return READY;
+    const { allowed, findings } = planned.plan;
+    if (allowed) return { stage: 'plan', findings: [], planned };
+    return { stage: stageAfter(findings, cluster.nodes, true), findings, planned };
+  }
+
+  private store(onboarding: Onboarding, change: Partial<Onboarding>): Promise<void> {
+    return this.database.write((tx) => this.onboardings.update(tx, onboarding, change));
+  }
+}
+
+/** The hosts and keys that a customer has named never count as the provider's word, whoever continues. */
+const callerFor = (caller: Caller, { byCustomer, customerId, jobId }: Onboarding): Caller => ({
+  ...caller,
+  scope: byCustomer ? onlyCustomer(customerId) : caller.scope,
+  newResourceId: jobId,
+});

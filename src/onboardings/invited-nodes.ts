@@ -1,0 +1,64 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { Invitations, type NewInvitation } from '../inventory/tunnels/invitations.ts';
+import { TunnelsStore } from '../inventory/tunnels/tunnels.store.ts';
+import { Tunnels } from '../inventory/tunnels/tunnels.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { conflict } from '../kernel/refusal.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import type { Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Database } from '../platform/database/database.ts';
+
+/** A node that has run its line. */
+export interface InvitedNode {
+  readonly address: string;
+  readonly sshPort: number;
+  /** Its tunnel. */
+  readonly via: string;
+  /** The node has proven that it holds this host key, so nobody has to compare it. */
+  readonly fingerprint: string;
+  readonly credentialId: string;
+  readonly isConnected: boolean;
+}
+
+/** The invitations of an onboarding, taken together. */
+@Injectable()
+export class InvitedNodes {
+  constructor(
+    private readonly database: Database,
+    private readonly invitations: Invitations,
+    private readonly tunnels: Tunnels,
+    private readonly store: TunnelsStore,
+    @Inject(CONFIG) private readonly config: Config,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  requireTunnels(): void {
+    if (!this.config.tunnels) throw conflict('tunnels_off');
+  }
+
+  async invite(caller: Caller, asked: NewInvitation): Promise<{ id: string; lines: string[] }> {
+    const { id, lines } = await this.invitations.create(caller, asked);
+    return { id, lines: lines.map((line) => line.reveal()) };
+  }
+
+  async of(invitationIds: readonly string[]): Promise<{ enrolled: InvitedNode[]; unusedLines: number }> {
+    const { read } = this.database;
+    const tunnels = await Promise.all(invitationIds.map((invitationId) => this.store.matching(read, { invitationId })));
+    const lines = await Promise.all(invitationIds.map((id) => this.store.linesOf(read, EVERYTHING, id)));
+    const all = tunnels.flat();
+    const withStates = all.length > 0 ? await this.tunnels.withStates(all) : [];
+    return {
+      enrolled: withStates.map(({ id: via, address, sshPort, fingerprint, credentialId, state }) => ({
+        address,
+        sshPort,
+        via,
+        fingerprint,
+        credentialId,
+        isConnected: state === 'connected',
+      })),
+      unusedLines: lines.flat().filter(({ tunnelId, expiresAt }) => !tunnelId && expiresAt > this.clock.now()).length,
+    };
+  }
+}

@@ -1,0 +1,74 @@
+import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
+import type { presentPlan } from '../changes/jobs.schema.ts';
+import type { Place } from '../inventory/hosts/rules/place.ts';
+import type { Finding } from '../kernel/finding.ts';
+import type { Instant } from '../kernel/time.ts';
+import { count, flag, id, instant, json } from '../platform/database/columns.ts';
+import type { StoredStage } from './rules/stage.ts';
+
+/** What the user has said so far. */
+export interface Given {
+  /** Empty if the nodes are invited, or the cluster was registered before. */
+  readonly nodes: readonly Required<Place>[];
+  /** null if the nodes are invited: their tunnels name it. */
+  readonly credentialId: string | null;
+  readonly hostKeys: readonly string[];
+  readonly invitationIds: readonly string[];
+  /** How many nodes are expected to call in, until the first one names them all. */
+  readonly invitedNodes: number;
+  /** For the job. */
+  readonly options: Readonly<Record<string, unknown>>;
+}
+
+export interface FoundNode extends Required<Place> {
+  readonly name: string | null;
+}
+
+/** What the last attempt to continue has found. */
+export interface Progress {
+  readonly stage: StoredStage;
+  readonly findings: readonly Finding[];
+  /** As its first node describes it, until it is registered. */
+  readonly found?: { readonly name: string; readonly nodes: readonly FoundNode[] };
+  /** The tunnels that were connected. */
+  readonly tunnelIds?: readonly string[];
+  readonly planned?: { readonly kind: 'onboard' | 'reconcile'; readonly plan: ReturnType<typeof presentPlan> };
+}
+
+/** The way of one cluster from an address or an invitation to its vote. */
+@Entity('onboardings')
+export class Onboarding {
+  @PrimaryColumn(id())
+  id!: string;
+
+  @Index()
+  @Column(id({ name: 'customer_id' }))
+  customerId!: string;
+
+  /** Whether a customer's token created it. Only then does the customer see it, and nobody continues it with more than their rights. */
+  @Column(flag({ name: 'by_customer' }))
+  byCustomer!: boolean;
+
+  @Column(id({ name: 'arbiter_id' }))
+  arbiterId!: string;
+
+  @Column(id({ name: 'cluster_id', nullable: true }))
+  clusterId!: string | null;
+
+  /** Of its current job, or of the next one. Because it is stored first, a repeated request cannot start a second job. */
+  @Column(id({ name: 'job_id' }))
+  jobId!: string;
+
+  @Column(json())
+  given!: Given;
+
+  @Column(json())
+  progress!: Progress;
+
+  /** Counts the changes of `given`. */
+  @Column(count())
+  version!: number;
+
+  @Column(instant({ name: 'created_at' }))
+  createdAt!: Instant;
+}

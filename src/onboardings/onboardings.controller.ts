@@ -1,0 +1,151 @@
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
+import type { z } from 'zod';
+import type { Caller } from '../kernel/caller.ts';
+import { Database } from '../platform/database/database.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
+import { TheCaller } from '../platform/http/caller.ts';
+import { withEtag } from '../platform/http/etag.ts';
+import { pageRequest, presentPage } from '../platform/http/paging.ts';
+import { Requires } from '../platform/http/requires.ts';
+import { idParam } from '../platform/http/schemas.ts';
+import { ContinueOnboarding } from './continue-onboarding.ts';
+import {
+  furtherLines,
+  newOnboarding,
+  onboardingApproval,
+  onboardingInput,
+  onboardingPageSchema,
+  onboardingQuery,
+  onboardingSchema,
+  presentOnboarding,
+  type FurtherLines,
+  type NewOnboarding,
+  type OnboardingInput,
+} from './onboardings.schema.ts';
+import { OnboardingsStore } from './onboardings.store.ts';
+import { Onboardings } from './onboardings.ts';
+import { ReadOnboarding } from './read-onboarding.ts';
+
+@Controller('v1/onboardings')
+export class OnboardingsController {
+  constructor(
+    private readonly database: Database,
+    private readonly store: OnboardingsStore,
+    private readonly onboardings: Onboardings,
+    private readonly read: ReadOnboarding,
+    private readonly next: ContinueOnboarding,
+  ) {}
+
+  @Post()
+  @Operation(
+    'onboardings.create',
+    'Begin to onboard a cluster',
+    'Give the address of a node, or ask for an invitation. A new customer needs the scope `admin`. If an unfinished onboarding has the same node or cluster, you get that one.',
+  )
+  @Requires('operate')
+  @Answers(201, 'The onboarding. No host was contacted.', onboardingSchema)
+  async create(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newOnboarding }) body: NewOnboarding,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    const { id, lines } = await this.onboardings.create(caller, body);
+    response.setHeader('Location', `/v1/onboardings/${id}`);
+    return withEtag(response, await this.present(caller, id, lines));
+  }
+
+  @Get()
+  @Operation('onboardings.list', 'List onboardings', 'A customer’s token sees only those that the customer has begun.')
+  @Requires('read')
+  @Answers(200, 'The onboardings, newest first.', onboardingPageSchema)
+  async list(
+    @TheCaller() { scope }: Caller,
+    @Query({ schema: onboardingQuery }) { limit, cursor, ...filter }: z.output<typeof onboardingQuery>,
+  ) {
+    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+    const items = [];
+    for (const onboarding of page.items) items.push(presentOnboarding(await this.read.of(onboarding)));
+    return presentPage({ ...page, items });
+  }
+
+  @Get(':id')
+  @Operation('onboardings.get', 'Get an onboarding', 'Its `stage` says what it waits for. No host is contacted.')
+  @Requires('read')
+  @Answers(200, 'The onboarding.', onboardingSchema)
+  async one(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return withEtag(response, await this.present(caller, id));
+  }
+
+  @Post(':id/continue')
+  @Operation(
+    'onboardings.continue',
+    'Continue an onboarding',
+    'Reads the nodes, registers the cluster, starts the customer’s qnetd if there is none, and makes the plan, as far as that is possible now. Repeating it is harmless.',
+  )
+  @Requires('operate')
+  @Answers(200, 'The onboarding, with what it waits for next. No cluster was changed.', onboardingSchema)
+  async continue(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: onboardingInput }) body: OnboardingInput | undefined,
+  ) {
+    await this.onboardings.addInput(caller, id, body ?? {});
+    await this.next.run(caller, id, body?.startQnetd ?? true);
+    return this.present(caller, id);
+  }
+
+  @Post(':id/invite')
+  @Operation(
+    'onboardings.invite',
+    'Get new lines for the missing nodes',
+    'For lines that were lost or have expired, or a cluster with more nodes than were invited.',
+  )
+  @Requires('operate')
+  @Answers(200, 'The onboarding, with one line for each node that has not run one.', onboardingSchema)
+  async invite(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: furtherLines }) body: FurtherLines | undefined,
+  ) {
+    const { lines } = await this.onboardings.invite(caller, id, body ?? {});
+    return this.present(caller, id, lines);
+  }
+
+  @Post(':id/approve')
+  @Operation(
+    'onboardings.approve',
+    'Approve the plan of an onboarding',
+    'Starts the job that gives the cluster its vote. If the plan has changed, the answer is 409 `plan_changed`: continue, and read the new one. Repeating it starts no second job.',
+  )
+  @Requires('operate')
+  @Answers(200, 'The onboarding, with the id of its job.', onboardingSchema)
+  async approve(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: onboardingApproval }) { confirmed }: z.output<typeof onboardingApproval>,
+  ) {
+    await this.next.approve(caller, id, confirmed);
+    return this.present(caller, id);
+  }
+
+  @Delete(':id')
+  @Operation('onboardings.delete', 'Delete an onboarding', 'Its customer, cluster, tunnels and job stay as they are.')
+  @Requires('operate')
+  @Answers(204, 'The onboarding was deleted.')
+  async remove(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+  ): Promise<void> {
+    await this.onboardings.delete(caller, id, ifMatch);
+  }
+
+  private async present({ scope }: Caller, id: string, lines?: readonly string[]) {
+    return presentOnboarding(await this.read.withId(scope, id), lines);
+  }
+}

@@ -1,0 +1,30 @@
+import { Module } from '@nestjs/common';
+import { JobsModule } from '../changes/jobs.module.ts';
+import { CustomersModule } from '../customers/customers.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
+import { ChooseDefaults } from './choose-defaults.ts';
+import { ContinueOnboarding } from './continue-onboarding.ts';
+import { InvitedNodes } from './invited-nodes.ts';
+import { OnboardingsController } from './onboardings.controller.ts';
+import { OnboardingsStore } from './onboardings.store.ts';
+import { Onboardings } from './onboardings.ts';
+import { ReadOnboarding } from './read-onboarding.ts';
+import { RegisterCluster } from './register-cluster.ts';
+
+@Module({
+  imports: [CustomersModule, HostsModule, TunnelsModule, ArbitersModule, ClustersModule, JobsModule],
+  controllers: [OnboardingsController],
+  providers: [
+    OnboardingsStore,
+    Onboardings,
+    ReadOnboarding,
+    ChooseDefaults,
+    InvitedNodes,
+    RegisterCluster,
+    ContinueOnboarding,
+  ],
+})
+export class OnboardingsModule {}

@@ -1,0 +1,168 @@
+import { z } from 'zod';
+import { jobSchema, planSchema } from '../changes/jobs.schema.ts';
+import { newNode } from '../inventory/clusters/clusters.schema.ts';
+import { MAX_NODES } from '../inventory/clusters/rules/discovery.ts';
+import { fingerprintField, newCredential } from '../inventory/hosts/hosts.schema.ts';
+import { newInvitation } from '../inventory/tunnels/tunnels.schema.ts';
+import { iso } from '../kernel/time.ts';
+import { pageOf, pageQuery } from '../platform/http/paging.ts';
+import { resource } from '../platform/http/resource.ts';
+import { confirmed, findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
+import type { OnboardingState } from './read-onboarding.ts';
+import { closedNodesIn, STAGES, unconfirmedKeysIn } from './rules/stage.ts';
+
+const nodes = z
+  .array(newNode.pick({ address: true, sshPort: true, via: true }))
+  .min(1)
+  .max(MAX_NODES)
+  .describe('One node is enough, unless the others have addresses or ports that it does not know.');
+
+const hostKeys = z
+  .array(fingerprintField)
+  .max(MAX_NODES)
+  .describe('The fingerprints that you compared on the nodes, in any order.');
+
+const options = z
+  .record(z.string(), z.unknown())
+  .describe('The options of the `onboard` job, such as `acceptOddNodeRisk`.');
+
+const WAYS = ['nodes', 'invitation', 'clusterId'] as const;
+
+export const newOnboarding = z
+  .strictObject({
+    customerId: uuid,
+    customer: label.describe('Instead of `customerId`: a name, or a reference such as psa:4711. A new name is added.'),
+    arbiterId: uuid.describe('By default the arbiter of the customer’s other clusters, or else the only one.'),
+    nodes,
+    invitation: newInvitation.omit({ customerId: true }).describe('Instead of `nodes`: let the nodes call in.'),
+    clusterId: uuid.describe('Instead of `nodes` and a customer: a cluster that is registered.'),
+    user: newCredential.shape.user,
+    credentialId: uuid.describe('By default as in `credentials.defaultFor`.'),
+    hostKeys,
+    options,
+  })
+  .partial()
+  .superRefine((body, context) => {
+    const has = (field: keyof typeof body): boolean => body[field] !== undefined;
+    const refuse = (field: string, message: string): void =>
+      context.addIssue({ code: 'custom', path: [field], message });
+    if (WAYS.filter(has).length !== 1) refuse('nodes', 'give exactly one of nodes, invitation and clusterId');
+    for (const field of (['user', 'credentialId', 'hostKeys'] as const).filter(has))
+      if (!has('nodes')) refuse(field, 'is only for nodes');
+    if (has('user') && has('credentialId')) refuse('user', 'give either user or credentialId');
+    if (has('clusterId'))
+      for (const field of (['customerId', 'customer', 'arbiterId'] as const).filter(has))
+        refuse(field, 'is already on record for this cluster');
+    else if (has('customerId') === has('customer')) refuse('customer', 'give either customer or customerId');
+  })
+  .meta({ id: 'NewOnboarding' });
+export type NewOnboarding = z.output<typeof newOnboarding>;
+
+export const onboardingInput = z
+  .strictObject({
+    hostKeys: hostKeys.describe('Further fingerprints that you compared on the nodes.'),
+    nodes: nodes.describe('Replaces the nodes that you named, until the cluster is registered.'),
+    arbiterId: uuid.describe('Replaces the arbiter, until the cluster is registered.'),
+    options: options.describe('Replaces the options of the job.'),
+    startQnetd: z.boolean().describe('With false, a missing qnetd is not started, and the plan is refused for it.'),
+  })
+  .partial()
+  .optional()
+  .meta({ id: 'OnboardingInput' });
+export type OnboardingInput = NonNullable<z.output<typeof onboardingInput>>;
+
+export const furtherLines = newInvitation.pick({ proxy: true }).optional().meta({ id: 'FurtherLines' });
+export type FurtherLines = NonNullable<z.output<typeof furtherLines>>;
+
+export const onboardingApproval = z
+  .strictObject({ confirmed: confirmed.unwrap().describe('The `outline` of the plan that you have read.') })
+  .meta({ id: 'OnboardingApproval' });
+
+export const onboardingQuery = pageQuery.extend({ customerId: uuid.optional() });
+
+const stage = z
+  .enum(STAGES)
+  .describe(
+    [
+      '`ready`: call `onboardings.continue`.',
+      '`calling-in`, `preparing`, `running`: wait for the nodes, the qnetd or the job.',
+      '`host-keys`: compare `unconfirmedKeys`, and continue with them.',
+      '`access`: add `login` to `nodesWithoutKey`, and continue.',
+      '`plan`: call `onboardings.approve`.',
+      '`blocked`: fix what `findings` says, and continue.',
+      '`done`: the cluster has its vote. `removed`: it was deleted before that.',
+    ].join(' '),
+  );
+
+export const onboardingSchema = resource('Onboarding', {
+  id: uuid,
+  customerId: uuid,
+  arbiterId: uuid,
+  clusterId: uuid.nullable().describe('null until the cluster is registered.'),
+  stage,
+  invited: z.boolean().describe('Whether its nodes call in.'),
+  name: z.string().nullable().describe('The name of the cluster; null until a node has been asked.'),
+  nodes: z.array(
+    resource('OnboardingNode', {
+      name: z.string().nullable(),
+      address: z.string(),
+      sshPort: z.int(),
+      via: uuid.nullable().describe('Its jump host or tunnel; null if it is reached directly, or has not called in.'),
+    }),
+  ),
+  missingNodes: z.int().describe('How many invited nodes have not run their line yet.'),
+  unusedLines: z.int().describe('How many of its lines can still be used.'),
+  lines: z
+    .array(z.string())
+    .describe(
+      'One for the root shell of each node. Only in the answers of `onboardings.create` and `onboardings.invite`.',
+    ),
+  unconfirmedKeys: z.array(z.object({ address: z.string(), fingerprint: z.string() })),
+  nodesWithoutKey: z.array(z.string()).describe('The addresses of the nodes that refuse `login`.'),
+  login: z
+    .object({ user: z.string(), publicKey: z.string() })
+    .nullable()
+    .describe('The key that the nodes need in `authorized_keys` of this user. null if a line adds it.'),
+  findings: z.array(findingSchema).describe('Why it cannot go on.'),
+  jobKind: z
+    .enum(['onboard', 'reconcile'])
+    .nullable()
+    .describe('Of the plan: `reconcile` takes over a quorum device that the cluster already has.'),
+  plan: planSchema.nullable(),
+  jobId: jobSchema.shape.id.nullable().describe('The job that runs, or that has just ended.'),
+  version: z.int(),
+  createdAt: time,
+});
+export const onboardingPageSchema = pageOf(onboardingSchema);
+
+export const presentOnboarding = (state: OnboardingState, lines: readonly string[] = []) => {
+  const { onboarding, cluster, job, credential, missingNodes, unusedLines } = state;
+  const { id, customerId, arbiterId, clusterId, given, progress, version } = onboarding;
+  const shown = cluster?.nodes ?? progress.found?.nodes ?? given.nodes.map((node) => ({ ...node, name: null }));
+  const isWaiting = !job && state.stage === progress.stage;
+  const findings = isWaiting ? progress.findings : job?.finding && state.stage === 'blocked' ? [job.finding] : [];
+  const planned = isWaiting ? progress.planned : undefined;
+  return {
+    id,
+    customerId,
+    arbiterId,
+    clusterId,
+    stage: state.stage,
+    invited: given.invitationIds.length > 0,
+    name: cluster?.name ?? progress.found?.name ?? null,
+    nodes: shown,
+    missingNodes,
+    unusedLines,
+    lines,
+    unconfirmedKeys: state.stage === 'host-keys' ? unconfirmedKeysIn(findings) : [],
+    nodesWithoutKey: state.stage === 'access' ? closedNodesIn(findings, shown) : [],
+    login: credential && { user: credential.user, publicKey: credential.publicKey },
+    // Their advice is for a cluster that is registered.
+    findings: findings.filter(({ code }) => state.stage !== 'host-keys' || code !== 'host_key_unconfirmed'),
+    jobKind: planned?.kind ?? null,
+    plan: planned?.plan ?? null,
+    jobId: job?.id ?? null,
+    version,
+    createdAt: iso(onboarding.createdAt),
+  };
+};

@@ -1,0 +1,63 @@
+import { Injectable } from '@nestjs/common';
+import { notFound } from '../kernel/refusal.ts';
+import { ownedBy, type Scope } from '../kernel/scope.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
+import { pageInScope, type Filter } from '../platform/database/filters.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
+import { insertRows, lockIfShared, updateRow } from '../platform/database/rows.ts';
+import { Onboarding } from './onboarding.entity.ts';
+
+/** The findings of the provider's onboardings may name its arbiters and its other customers. */
+const visibleIn = (scope: Scope) => (scope.kind === 'customer' ? { ...ownedBy(scope), byCustomer: true } : {});
+
+@Injectable()
+export class OnboardingsStore {
+  find(session: Session, scope: Scope, id: string): Promise<Onboarding | null> {
+    return session.manager.findOneBy(Onboarding, { id, ...visibleIn(scope) });
+  }
+
+  /** @throws a refusal: 404 */
+  async require(session: Session, scope: Scope, id: string): Promise<Onboarding> {
+    const onboarding = await this.find(session, scope, id);
+    if (!onboarding) throw notFound('onboarding');
+    return onboarding;
+  }
+
+  /** Reads it, and locks it until this transaction ends. @throws a refusal: 404 */
+  async hold(tx: Transaction, scope: Scope, id: string): Promise<Onboarding> {
+    const onboarding = await tx.manager.findOne(Onboarding, {
+      where: { id, ...visibleIn(scope) },
+      ...lockIfShared(tx),
+    });
+    if (!onboarding) throw notFound('onboarding');
+    return onboarding;
+  }
+
+  page(
+    session: Session,
+    scope: Scope,
+    filter: Filter<Onboarding, 'customerId'>,
+    request: PageRequest,
+  ): Promise<Page<Onboarding>> {
+    return pageInScope(session, Onboarding, scope, { ...visibleIn(scope), ...filter }, request);
+  }
+
+  /** Those that the caller's side, the customer or the provider, has created for this customer. Newest first. */
+  createdIn(session: Session, scope: Scope, customerId: string): Promise<Onboarding[]> {
+    const where = { customerId, byCustomer: false, ...visibleIn(scope) };
+    return session.manager.find(Onboarding, { where, order: { id: 'DESC' } });
+  }
+
+  insert(tx: Transaction, onboarding: Onboarding): Promise<void> {
+    return insertRows(tx, Onboarding, onboarding);
+  }
+
+  /** Changes nothing if the onboarding has been given another job or other input since it was read. */
+  update(tx: Transaction, { id, jobId, version }: Onboarding, change: Partial<Onboarding>): Promise<void> {
+    return updateRow(tx, Onboarding, { id, jobId, version }, change);
+  }
+
+  async delete(tx: Transaction, where: { id: string } | { customerId: string }): Promise<void> {
+    await tx.manager.delete(Onboarding, where);
+  }
+}

@@ -1,0 +1,194 @@
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { AuditStore } from '../audit/audit.store.ts';
+import { Customers } from '../customers/customers.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { isSamePlace, type Place } from '../inventory/hosts/rules/place.ts';
+import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
+import { demandMatch } from '../kernel/expected-version.ts';
+import { conflict } from '../kernel/refusal.ts';
+import type { Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { Database, type Transaction } from '../platform/database/database.ts';
+import { ChooseDefaults } from './choose-defaults.ts';
+import { InvitedNodes } from './invited-nodes.ts';
+import type { Given, Onboarding } from './onboarding.entity.ts';
+import type { FurtherLines, NewOnboarding, OnboardingInput } from './onboardings.schema.ts';
+import { OnboardingsStore } from './onboardings.store.ts';
+import { ReadOnboarding } from './read-onboarding.ts';
+import { isOver } from './rules/stage.ts';
+
+/** With the lines for its nodes, which are not stored. */
+export interface WithLines {
+  readonly id: string;
+  readonly lines: readonly string[];
+}
+
+type Subject = Pick<Onboarding, 'customerId' | 'arbiterId' | 'clusterId'>;
+
+/** Repeated calls must not let the list grow without end. */
+const MAX_HOST_KEYS = 200;
+
+/** As in a discovery, the jump host of the first node also serves the others. */
+const placesOf = (nodes: NewOnboarding['nodes'] = []): Given['nodes'] =>
+  nodes.map(({ address, sshPort, via = nodes[0]?.via ?? null }) => ({ address, sshPort, via }));
+
+/** The entries of onboardings. Nothing here contacts a host. */
+@Injectable()
+export class Onboardings implements OnModuleInit {
+  constructor(
+    private readonly database: Database,
+    private readonly store: OnboardingsStore,
+    private readonly read: ReadOnboarding,
+    private readonly defaults: ChooseDefaults,
+    private readonly invited: InvitedNodes,
+    private readonly clusters: ClustersStore,
+    private readonly customers: Customers,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  onModuleInit(): void {
+    this.customers.beforeDelete((tx, _actor, customerId) => this.store.delete(tx, { customerId }));
+  }
+
+  /** A request for the same first node or the same cluster as an unfinished onboarding goes to that one. */
+  async create(caller: Caller, asked: NewOnboarding): Promise<WithLines> {
+    const before = await findFromEarlierAttempt(caller, (scope, id) => this.store.find(this.database.read, scope, id));
+    if (before) return { id: before.id, lines: [] };
+    if (asked.invitation) this.invited.requireTunnels();
+    const subject = await this.subjectOf(caller, asked);
+    const nodes = placesOf(asked.nodes);
+    const credentialId = asked.nodes ? await this.defaults.credentialId(caller, subject.customerId, asked) : null;
+    const unfinished = await this.findUnfinished(caller, subject, nodes);
+    if (unfinished) {
+      const edit = (given: Given): Given => ({
+        ...withInput(given, asked),
+        credentialId: credentialId ?? given.credentialId,
+      });
+      await this.change(caller, unfinished.id, edit, subject.arbiterId);
+      return { id: unfinished.id, lines: [] };
+    }
+    const invitation =
+      asked.invitation && (await this.invited.invite(caller, { ...asked.invitation, customerId: subject.customerId }));
+    const lines = invitation?.lines ?? [];
+    const onboarding: Onboarding = {
+      id: caller.newResourceId ?? randomUUIDv7(),
+      ...subject,
+      byCustomer: caller.scope.kind === 'customer',
+      jobId: randomUUIDv7(),
+      given: {
+        nodes,
+        credentialId,
+        hostKeys: asked.hostKeys ?? [],
+        invitationIds: invitation ? [invitation.id] : [],
+        invitedNodes: lines.length,
+        options: asked.options ?? {},
+      },
+      progress: { stage: invitation ? 'calling-in' : 'ready', findings: [] },
+      version: 1,
+      createdAt: this.clock.now(),
+    };
+    await this.database.write(async (tx) => {
+      await this.store.insert(tx, onboarding);
+      await this.record(tx, caller, 'created', onboarding);
+    });
+    return { id: onboarding.id, lines };
+  }
+
+  /** @throws a refusal: 409 for nodes, if they are invited */
+  async addInput(caller: Caller, id: string, input: OnboardingInput): Promise<void> {
+    const edit = (given: Given): Given => {
+      if (input.nodes && given.nodes.length === 0) throw conflict('wrong_stage', { reason: 'no-addresses' });
+      return withInput(given, input);
+    };
+    await this.change(
+      caller,
+      id,
+      edit,
+      input.arbiterId && (await this.defaults.arbiterId(caller, null, input.arbiterId)),
+    );
+  }
+
+  /** New lines for the nodes that are missing. The earlier ones stay valid. */
+  async invite(caller: Caller, id: string, { proxy }: FurtherLines): Promise<WithLines> {
+    const { onboarding, missingNodes: nodes } = await this.read.withId(caller.scope, id);
+    if (nodes === 0) throw conflict('wrong_stage', { reason: 'none-missing' });
+    const invitation = await this.invited.invite(caller, { customerId: onboarding.customerId, nodes, proxy });
+    await this.change(caller, id, (given) => ({ ...given, invitationIds: [...given.invitationIds, invitation.id] }));
+    return { id, lines: invitation.lines };
+  }
+
+  async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
+    await this.database.write(async (tx) => {
+      const onboarding = await this.store.hold(tx, caller.scope, id);
+      demandMatch(ifMatch, onboarding.version);
+      await this.store.delete(tx, { id });
+      await this.record(tx, caller, 'deleted', onboarding);
+    });
+  }
+
+  /** The customer is added last, so that a request that is refused leaves none behind. */
+  private async subjectOf(caller: Caller, asked: NewOnboarding): Promise<Subject> {
+    if (asked.clusterId !== undefined) {
+      const { customerId, arbiterId, id } = await this.clusters.demand(
+        this.database.read,
+        caller.scope,
+        asked.clusterId,
+      );
+      return { customerId, arbiterId, clusterId: id };
+    }
+    const knownId = await this.defaults.customerId(caller, asked);
+    const arbiterId = await this.defaults.arbiterId(caller, knownId, asked.arbiterId);
+    const customerId = knownId ?? (await this.defaults.addCustomer(caller, asked.customer ?? ''));
+    return { customerId, arbiterId, clusterId: null };
+  }
+
+  private async findUnfinished(
+    { scope }: Caller,
+    { customerId, clusterId }: Subject,
+    [first]: readonly Place[],
+  ): Promise<Onboarding | null> {
+    const isSame = ({ given: { nodes }, ...other }: Onboarding): boolean =>
+      first ? nodes.some((node) => isSamePlace(node, first)) : clusterId !== null && other.clusterId === clusterId;
+    for (const onboarding of (await this.store.createdIn(this.database.read, scope, customerId)).filter(isSame))
+      if (!isOver((await this.read.of(onboarding)).stage)) return onboarding;
+    return null;
+  }
+
+  /** Whatever was planned with the earlier input is discarded. */
+  private async change(
+    caller: Caller,
+    id: string,
+    edit: (given: Given) => Given,
+    newArbiterId?: string,
+  ): Promise<void> {
+    await this.database.write(async (tx) => {
+      const before = await this.store.hold(tx, caller.scope, id);
+      const given = edit(before.given);
+      const arbiterId = before.clusterId === null ? (newArbiterId ?? before.arbiterId) : before.arbiterId;
+      if (arbiterId === before.arbiterId && JSON.stringify(given) === JSON.stringify(before.given)) return;
+      const { stage, found } = before.progress;
+      const progress = stage === 'calling-in' ? before.progress : { stage: 'ready' as const, findings: [], found };
+      await this.store.update(tx, before, { given, arbiterId, progress, version: before.version + 1 });
+      await this.record(tx, caller, 'changed', { ...before, given });
+    });
+  }
+
+  private async record(
+    tx: Transaction,
+    { actor }: Caller,
+    what: 'created' | 'changed' | 'deleted',
+    { id, customerId, given }: Onboarding,
+  ): Promise<void> {
+    const data = { onboardingId: id, nodes: given.nodes.map(({ address }) => address), fingerprints: given.hostKeys };
+    await this.audit.record(tx, actor, customerId, { kind: `onboarding.${what}`, data });
+  }
+}
+
+const withInput = (given: Given, { nodes, hostKeys = [], options = given.options }: OnboardingInput): Given => ({
+  ...given,
+  nodes: nodes ? placesOf(nodes) : given.nodes,
+  hostKeys: [...new Set([...given.hostKeys, ...hostKeys])].slice(-MAX_HOST_KEYS),
+  options,
+});

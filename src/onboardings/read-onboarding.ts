@@ -1,0 +1,66 @@
+import { Injectable } from '@nestjs/common';
+import type { Job } from '../changes/job.entity.ts';
+import { JobsStore } from '../changes/jobs.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { HostsStore } from '../inventory/hosts/hosts.store.ts';
+import type { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
+import { EVERYTHING, type Scope } from '../kernel/scope.ts';
+import { Database } from '../platform/database/database.ts';
+import { InvitedNodes, type InvitedNode } from './invited-nodes.ts';
+import type { Onboarding } from './onboarding.entity.ts';
+import { OnboardingsStore } from './onboardings.store.ts';
+import { stageOf, type Stage } from './rules/stage.ts';
+
+/** An onboarding with everything that it refers to, as it is now. */
+export interface OnboardingState {
+  readonly onboarding: Onboarding;
+  readonly stage: Stage;
+  readonly cluster: ClusterWithNodes | null;
+  readonly job: Job | null;
+  readonly credential: SshCredential | null;
+  /** Those that are connected, until the cluster is registered. */
+  readonly calledIn: readonly InvitedNode[];
+  readonly missingNodes: number;
+  readonly unusedLines: number;
+}
+
+/** Contacts no host, and changes nothing. */
+@Injectable()
+export class ReadOnboarding {
+  constructor(
+    private readonly database: Database,
+    private readonly onboardings: OnboardingsStore,
+    private readonly clusters: ClustersStore,
+    private readonly jobs: JobsStore,
+    private readonly hosts: HostsStore,
+    private readonly invited: InvitedNodes,
+  ) {}
+
+  /** @throws a refusal: 404 */
+  async withId(scope: Scope, id: string): Promise<OnboardingState> {
+    return this.of(await this.onboardings.require(this.database.read, scope, id));
+  }
+
+  async of(onboarding: Onboarding): Promise<OnboardingState> {
+    const { read } = this.database;
+    const { clusterId, jobId, given, progress } = onboarding;
+    const cluster = clusterId === null ? null : await this.clusters.find(read, EVERYTHING, clusterId);
+    // After the cluster, which is recorded as onboarded before its job ends.
+    const job = await this.jobs.find(read, EVERYTHING, jobId);
+    const credential = given.credentialId
+      ? await this.hosts.findCredential(read, EVERYTHING, given.credentialId)
+      : null;
+    const isInviting = clusterId === null && given.invitationIds.length > 0;
+    const { enrolled, unusedLines } = await this.invited.of(isInviting ? given.invitationIds : []);
+    const calledIn = enrolled.filter(({ isConnected }) => isConnected);
+    const expected = isInviting ? (progress.found?.nodes.length ?? given.invitedNodes) : 0;
+    const stage = stageOf({
+      stored: progress.stage,
+      cluster: clusterId === null ? null : (cluster?.state ?? 'removed'),
+      job,
+      hasNewCalls: calledIn.map(({ via }) => via).join() !== (progress.tunnelIds ?? []).join(),
+    });
+    const missingNodes = Math.max(0, expected - enrolled.length);
+    return { onboarding, stage, cluster, job, credential, calledIn, missingNodes, unusedLines };
+  }
+}

@@ -1,0 +1,65 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { HOUR_MS } from '../../../src/kernel/time.ts';
+import { User, type Running } from '../../cli/user.ts';
+import { ADMIN_TOKEN } from '../app.ts';
+import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { CLUSTER_NAME } from '../fake-cluster.ts';
+import { runLine, startUnregistered } from '../onboardings/onboardings-app.ts';
+import { shown } from '../records/requests.ts';
+
+const INVITE = ['invite', '--customer', 'ACME GmbH'];
+
+describe('umpire invite', () => {
+  let app: JobsApp;
+  afterEach(() => app.close());
+  const aUser = (): User => new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+  const linesOf = async (running: Running, count: number): Promise<string[]> => {
+    const lines = (): string[] => running.out.match(/^.*User \w+.*\n/gm) ?? [];
+    await running.says(new RegExp(String.raw`(User \w+[^]*){${count}}\n`));
+    expect(lines()).toHaveLength(count);
+    return lines();
+  };
+
+  it('shows the nodes as they call in, continues after Ctrl-C, and gives the vote after one question', async () => {
+    app = await startUnregistered();
+    using user = aUser();
+    const first = user.start(...INVITE);
+    await runLine(app, (await linesOf(first, 2))[0]!, 1);
+    await first.says(new RegExp(`${CLUSTER_NAME}: \\S+ has called in\\. Waiting for \\S+…`));
+    expect(await first.stop('SIGINT')).toMatchObject({ exitCode: 130, err: expect.stringContaining('same command') });
+
+    const second = user.type(...INVITE);
+    await runLine(app, (await linesOf(second, 1))[0]!, 2);
+    await second.says(/Onboard it\?/);
+    expect(app.hosts.changes).toEqual([]);
+    await second.answer(/Onboard it\?/, 'y');
+    const { exitCode, out } = await second.ended();
+    expect([exitCode, out]).toEqual([
+      0,
+      expect.stringMatching(/have called in\.[^]*\(ACME GmbH\) has its vote: .*■■│◆/),
+    ]);
+    expect((await shown(app.admin, '/v1/onboardings')).items).toMatchObject([{ stage: 'done' }]);
+  });
+
+  it('prints further lines for a larger cluster, and stops when they have expired', async () => {
+    app = await startUnregistered({ nodeCount: 4 });
+    using user = aUser();
+    const running = user.start(...INVITE, '--nodes', '1', '--yes');
+    await runLine(app, (await linesOf(running, 1))[0]!, 1);
+    await linesOf(running, 4);
+    app.clock.advance(HOUR_MS);
+    expect(await running.ended()).toMatchObject({ exitCode: 1, err: expect.stringContaining('lines have expired') });
+    const other = await user.json(...INVITE, '--new', '--no-wait');
+    expect(other).toMatchObject({ name: null, lines: [expect.any(String), expect.any(String)] });
+  });
+
+  it('says that the tunnel server is off, and adds no customer', async () => {
+    app = await startJobsApp();
+    using user = aUser();
+    expect(await user.run(...INVITE)).toMatchObject({
+      exitCode: 1,
+      err: expect.stringContaining('UMPIRE_TUNNEL_ADDRESS'),
+    });
+    expect((await shown(app.admin, '/v1/customers')).items).toHaveLength(1);
+  });
+});

@@ -1,0 +1,188 @@
+import { signal } from '@preact/signals';
+import { go, link, query } from '../../frame/address.ts';
+import { Action } from '../../parts/action.tsx';
+import { Copyable, Terminal } from '../../parts/command.tsx';
+import { Findings, Waiting } from '../../parts/findings.tsx';
+import { askToDelete, Form } from '../../parts/form.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { CustomerLink } from '../../parts/links.tsx';
+import { Age, Section } from '../../parts/section.tsx';
+import { State } from '../../parts/state.tsx';
+import { readAgain } from '../../service/changes.ts';
+import { useLive } from '../../service/live.ts';
+import { may, me } from '../../service/session.ts';
+import { umpire, type Onboarding } from '../../service/umpire.ts';
+import { t } from '../../words/translate.ts';
+import { NewArbiterForm } from '../arbiters/new-arbiter.tsx';
+import { customerNameField, readArbiters } from './where.tsx';
+
+const EVERY_MS = 1_000;
+
+/** The service shows them only once, and they are secrets, so they are in neither the address nor the browser's storage. */
+const issued = signal<(Pick<Onboarding, 'id' | 'lines'> & { proxy?: string }) | null>(null);
+
+const PROXY = { name: 'proxy', label: t('HTTP proxy that the nodes have to use'), isOptional: true };
+
+interface Invitation {
+  readonly customer?: string;
+  readonly arbiterId: string;
+  readonly nodes: number;
+  readonly proxy?: string;
+}
+
+const Unfinished = ({ customerId }: { customerId: string | undefined }) => {
+  const { value } = useLive(() => umpire.onboardings.list({ customerId }), [customerId]);
+  const items = value?.items.filter(({ invited, clusterId }) => invited && clusterId === null) ?? [];
+  if (items.length === 0) return null;
+  return (
+    <Section title={t('Unfinished invitations')}>
+      {items.map((one) => (
+        <p class="row">
+          <a href={link('/invite', { id: one.id })}>{[one.customerName, one.name].filter(Boolean).join('/')}</a>
+          <Age of={one.createdAt} />
+          <Action run={() => umpire.onboardings.delete(one)}>{t('Delete')}</Action>
+        </p>
+      ))}
+    </Section>
+  );
+};
+
+const InviteStep = () => {
+  const { value: arbiters, error } = useLive(readArbiters, []);
+  const customerId = me.value?.customerId ?? query()['customerId'];
+  if (!arbiters) return <Waiting error={error} />;
+  if (Object.keys(arbiters).length === 0)
+    return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
+  const invite = async ({ customer, arbiterId, nodes, proxy }: Invitation): Promise<void> => {
+    const { id, lines } = await umpire.onboardings.create({
+      customer,
+      customerId,
+      arbiterId,
+      invitation: { nodes, proxy },
+    });
+    issued.value = { id, lines, proxy };
+    go(link('/invite', { id }));
+  };
+  return (
+    <>
+      <Heading
+        title={t('Invite a cluster')}
+        lead={t('Each node runs one line, and calls Umpire. The customer’s router needs no open port.')}
+      />
+      <div class="sheet section form">
+        <Form<Invitation>
+          fields={[
+            !customerId && customerNameField(),
+            { name: 'arbiterId', label: t('Arbiter'), options: arbiters },
+            { name: 'nodes', label: t('Number of nodes'), type: 'number', value: 2 },
+          ]}
+          rarely={[PROXY]}
+          button={t('Show the lines')}
+          submit={invite}
+        />
+      </div>
+      <Unfinished customerId={customerId} />
+    </>
+  );
+};
+
+/** Has the service ask each node that has called in. Once the cluster is registered, its plan follows. */
+const follow = async (id: string, options: { signal: AbortSignal }): Promise<Onboarding> => {
+  const stored = await umpire.onboardings.get(id, options);
+  const isDue = stored.stage === 'ready' && stored.clusterId === null;
+  const now = isDue ? await umpire.onboardings.continue(id, { startQnetd: false }, options) : stored;
+  if (now.clusterId !== null && query()['id'] === id)
+    go(link('/onboard', { clusterId: now.clusterId }), 'replaceState');
+  return now;
+};
+
+const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: Onboarding }) => {
+  const own = issued.value?.id === id ? issued.value : null;
+  const renew = async ({ proxy }: Pick<Invitation, 'proxy'>): Promise<void> => {
+    issued.value = { id, lines: (await umpire.onboardings.invite(id, { proxy })).lines, proxy };
+    readAgain();
+  };
+  if (missingNodes === 0) return null;
+  return (
+    <div class="sheet section form">
+      {own && unusedLines > 0 && (
+        <div class="stack">
+          <p>
+            {t(
+              'Run one line as root on each node. Each works once, within an hour, and gives Umpire root access to that node.',
+            )}
+          </p>
+          {own.lines.map((line) => (
+            <Copyable key={line} text={line} />
+          ))}
+        </div>
+      )}
+      {(!own || unusedLines < missingNodes) && (
+        <Form
+          rarely={[{ ...PROXY, value: own?.proxy }]}
+          button={t('Show new lines for the missing nodes')}
+          submit={renew}
+        />
+      )}
+    </div>
+  );
+};
+
+/** For a line that was pasted on the wrong host. The service refuses to delete a tunnel that a cluster uses. */
+const Tunnels = ({ customerId }: { customerId: string }) => {
+  const { value } = useLive(() => umpire.tunnels.list({ customerId }), [customerId]);
+  return (
+    <Section title={t('The hosts of this customer that call in')}>
+      {value?.items.map((tunnel) => (
+        <p class="row">
+          {tunnel.hostname} ({tunnel.address})
+          <Action opens={() => askToDelete(tunnel.hostname, () => umpire.tunnels.delete(tunnel))}>{t('Delete')}</Action>
+        </p>
+      ))}
+    </Section>
+  );
+};
+
+const CallsStep = ({ id }: { id: string }) => {
+  const { value: onboarding, error } = useLive((options) => follow(id, options), [id], { everyMs: EVERY_MS });
+  if (!onboarding) return <Waiting error={error} />;
+  const { name, nodes, findings, customerName } = onboarding;
+  return (
+    <>
+      <Heading
+        above={<CustomerLink of={onboarding} />}
+        name={name ?? undefined}
+        title={findings.length > 0 ? t('Umpire cannot continue yet') : t('Waiting for the nodes to call in')}
+        lead={t('Umpire changes nothing until you have read the plan.')}
+      />
+      {error !== undefined && <Waiting error={error} />}
+      <Lines onboarding={onboarding} />
+      {(nodes.length > 0 || findings.length > 0) && (
+        <Section title={t('Nodes')}>
+          <ul class="findings hosts" aria-live="polite">
+            {nodes.map((node) => (
+              <li>
+                <State is={node.via === null ? 'missing' : 'ok'}>
+                  {node.via === null ? t('has not called in') : t('has called in')}
+                </State>
+                <strong class="label">{node.name ?? node.address}</strong>
+              </li>
+            ))}
+          </ul>
+          <Findings of={findings} />
+          {findings.length > 0 && (
+            <Action run={() => umpire.onboardings.continue(id, { startQnetd: false })}>{t('Check again')}</Action>
+          )}
+        </Section>
+      )}
+      {findings.length > 0 && <Tunnels customerId={onboarding.customerId} />}
+      <Terminal args={['invite', '--customer', customerName ?? '']} />
+    </>
+  );
+};
+
+export const InvitePage = () => {
+  const { id } = query();
+  if (!may('operate')) return <Heading title={t('There is no such page')} />;
+  return id ? <CallsStep id={id} /> : <InviteStep />;
+};
