@@ -125,24 +125,24 @@ export const ARBITER = {
     remedy: "qnetd runs as root. Restore Debian's unit, which has `User=coroqnetd`.",
   },
   qnetd_timeout: {
-    message: (_subject: string, _params: { port: number; deadlineMs: number }) =>
-      'qnetd did not answer in time. Check that all firewalls between this service and the arbiter allow the port.',
+    message: (_subject: string, { port }: { port: number; deadlineMs: number }) =>
+      `qnetd did not answer in time on port ${port}. Check that all firewalls between this service and the arbiter allow the port.`,
     remedy:
       "The service cannot reach qnetd's port on the arbiter (5410 and up, or 5403 if shared). Open it in every firewall, for the service and for the nodes.",
   },
   qnetd_refused: {
-    message: (_subject: string, _params: { port: number }) =>
-      'Nothing listens on this port. Check that corosync-qnetd is running.',
+    message: (_subject: string, { port }: { port: number }) =>
+      `Nothing listens on port ${port}, or a firewall rejects it. Check that corosync-qnetd is running.`,
     remedy: 'Nothing listens on the port. `systemctl status corosync-qnetd`.',
   },
   qnetd_unreachable: {
-    message: (_subject: string, _params: { port: number; cause: string }) =>
-      'qnetd cannot be reached. Check the address of the arbiter and the network.',
+    message: (_subject: string, { port }: { port: number; cause: string }) =>
+      `qnetd cannot be reached on port ${port}. Check the address of the arbiter and the network.`,
     remedy: "The arbiter's name does not resolve, or there is no route to it.",
   },
   qnetd_closed: {
-    message: (_subject: string, _params: { port: number }) =>
-      'qnetd closed the connection without an answer. Check its journal.',
+    message: (_subject: string, { port }: { port: number }) =>
+      `qnetd closed the connection to port ${port} without an answer. Check its journal.`,
     remedy: 'qnetd closed the connection. See its journal, and check any firewall or proxy in between.',
   },
   qnetd_error: {

@@ -87,7 +87,7 @@ export class SimulatedHosts {
     channel.on('data', (chunk: Buffer) => {
       input += chunk.toString('latin1');
       if (!input.endsWith(END_OF_SCRIPT)) return;
-      channel.write(report(this.answer(host, command, input), nonce));
+      channel.write(asScript(report(this.answer(host, command, input), nonce)));
       channel.exit(0);
       channel.end();
     });
