@@ -24,7 +24,7 @@ onEachDatabasePreferringPostgres('the lines to the arbiter', (start) => {
   let app: JobsApp;
   let healthy: Awaited<ReturnType<typeof newest>>;
   let minute = 0;
-  const { rows, newest, saying, keep } = sourcesOf(() => app);
+  const { rows, newest, saying, keep, sweep } = sourcesOf(() => app);
 
   beforeEach(async () => {
     app = await startWellApp(start);
@@ -48,6 +48,10 @@ onEachDatabasePreferringPostgres('the lines to the arbiter', (start) => {
     }
   };
   const vote = async (): Promise<Vote> => (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200)).body;
+  const seriesOfSecondNode = async () => {
+    const { text } = await app.nobody.get('/metrics').expect(200);
+    return text.match(/^umpire_line.*node_id="2".*$/gm)?.map((line) => line.replace(/\{.*\}/, ''));
+  };
   const reconnections = async () => (await vote()).lines.map((line) => line.reconnections);
 
   it('are shown for each node, and cost no write while they are steady', async () => {
@@ -73,12 +77,15 @@ onEachDatabasePreferringPostgres('the lines to the arbiter', (start) => {
         { code: 'line_loses_packets', params: { retransmittedPercent: 25 } },
       ],
     ]);
-    const { text } = await app.nobody.get('/metrics').expect(200);
-    expect(text.match(/^umpire_line.*node_id="2".*$/gm)?.map((line) => line.replace(/\{.*\}/, ''))).toEqual([
-      'umpire_line_round_trip_seconds 0.8',
-      'umpire_line_retransmitted_ratio 0.25',
-      'umpire_line_reconnections 0',
-    ]);
+    // A vote whose freshness was not extended yet has no figures in the metrics.
+    await sweep();
+    await expect
+      .poll(seriesOfSecondNode)
+      .toEqual([
+        'umpire_line_round_trip_seconds 0.8',
+        'umpire_line_retransmitted_ratio 0.25',
+        'umpire_line_reconnections 0',
+      ]);
   });
 
   it('count reconnections, but not those after a job, an outage of the arbiter or a restart of qnetd', async () => {
