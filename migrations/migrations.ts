@@ -51,6 +51,7 @@ import { Routes1764000060000 } from './1764000060000-routes.ts';
 import { Tunnels1764000062000 } from './1764000062000-tunnels.ts';
 import { Onboardings1764000063000 } from './1764000063000-onboardings.ts';
 import { VoteAddresses1764000064000 } from './1764000064000-vote-addresses.ts';
+import { Redirects1764000064100 } from './1764000064100-redirects.ts';
 import { Lines1764000065000 } from './1764000065000-lines.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
@@ -108,5 +109,6 @@ export const MIGRATIONS = [
   Tunnels1764000062000,
   Onboardings1764000063000,
   VoteAddresses1764000064000,
+  Redirects1764000064100,
   Lines1764000065000,
 ];

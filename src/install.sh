@@ -16,10 +16,11 @@ package=$(cd "$(dirname "$0")/.." && pwd -P)
 
 usage() {
   cat <<'TEXT'
-umpire install [--tunnel-address NAME[:PORT]]
+umpire install [--arbiter NAME] [--tunnel-address NAME[:PORT]]
 umpire install --rollback
 
 Installs this version as the system service "umpire", or upgrades the installed one. Needs root and systemd.
+--arbiter         makes this server the arbiter too, which nodes dial by this name
 --tunnel-address  lets nodes behind a router call in at this name, by default on port 443
 --rollback        returns to the previous version, and to its database if the upgrade has migrated it
 TEXT
@@ -214,17 +215,34 @@ link_command() {
   chmod 755 /usr/local/bin/umpire
 }
 
+# The token goes by the environment, because other users can read a list of arguments.
+add_arbiter() {
+  [ -n "$arbiter" ] || return 0
+  UMPIRE_URL=$url UMPIRE_TOKEN=$(with_settings service /bin/sh -c 'printenv UMPIRE_ADMIN_TOKEN || :') \
+    "$release/node" "$release/dist/umpire.cjs" add local-arbiter -- "$arbiter" ||
+    fail 'Umpire is installed, but this server is not its arbiter yet. Fix the cause, and run this again.'
+}
+
 remove_other_releases() {
   for one in "$BASE"/releases/*; do
     [ "$one" = "$(readlink "$BASE/current")" ] || [ "$one" = "$(readlink "$BASE/previous")" ] || rm -rf "$one"
   done
 }
 
-tunnel_address=
-case $#:${1:-} in
-  2:--tunnel-address) tunnel_address=${2:?needs a name} ;;
-  1:--tunnel-address=?*) tunnel_address=${1#*=} ;;
-  0: | 1:--rollback) ;;
+tunnel_address=''
+arbiter=''
+while :; do
+  case ${1:-} in
+    --tunnel-address) tunnel_address=${2:?needs a name} && shift ;;
+    --tunnel-address=?*) tunnel_address=${1#*=} ;;
+    --arbiter) arbiter=${2:?needs a name} && shift ;;
+    --arbiter=?*) arbiter=${1#*=} ;;
+    *) break ;;
+  esac
+  shift
+done
+case $#:${1:-}$tunnel_address$arbiter in
+  0:* | 1:--rollback) ;;
   1:-h | 1:--help) usage && exit 0 ;;
   *) usage >&2 && exit 2 ;;
 esac
@@ -251,3 +269,4 @@ if [ -e "$BASE/current" ]; then upgrade; else first_start; fi
 confirm_tunnel_address
 link_command
 remove_other_releases
+add_arbiter

@@ -45,6 +45,8 @@ const IN_SUITES = Object.entries({
   'reconcile.spec.ts': 'awaiting_replacement',
   'recovery.spec.ts': 'qnetd_starts_at_boot device_starts_at_boot',
   'records.spec.ts': 'authorized_keys_not_written key_not_removed key_left_on_node',
+  'redirect.spec.ts': `redirect_needs_sources redirect_port_taken redirect_source_taken redirect_misses_node
+    redirect_in_use clusters_use_old_port`,
   'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
   'regained-trust.spec.ts': 'trust_restorable',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
@@ -71,7 +73,7 @@ const FOLLOWED = [
 /** These only describe something. */
 const WITHOUT_ADVICE = wordsOf(`already_onboarded already_prepared already_there change_planned nothing_to_do
   device_already_removed two_node_already_back two_node_left_out qdevice_strongly_recommended qdevice_recommended
-  qdevice_single_point_of_failure last_node_overload ceph_stops_without_majority firewall_admits no_firewall ssh_aborted
+  qdevice_single_point_of_failure last_node_overload ceph_stops_without_majority firewall_admits redirect_planned no_firewall ssh_aborted
   rollover_rests awaits_renewal phase_not_reached vote_not_watched vote_watched_no_more restart_keeps_quorum
   quorum_lost_already refusal_cannot_be_tried certificate_not_revocable sbd_timeout_raised sbd_timeout_restored
   sbd_timeout_kept split_brain_suspected device_in_hand_over ha_disarmed_meanwhile ha_stays_armed ha_already_disarmed already_revoked address_taken

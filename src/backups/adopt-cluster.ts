@@ -19,7 +19,7 @@ import { deviceFor } from '../votes/rules/arithmetic.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import { AdoptDependencies } from './adopt-dependencies.ts';
 import { adopted, differs } from './rules/differences.ts';
-import { configuredQnetd } from './rules/named-qnetds.ts';
+import { configuredQnetd, qnetdFor } from './rules/named-qnetds.ts';
 import type { SeenCluster, SeenNode } from './survey-hosts.ts';
 
 /** An instance with the address of its present host. */
@@ -47,14 +47,16 @@ export class AdoptCluster {
     const { name } = cluster;
     const { view } = first;
     const where = configuredQnetd(view);
+    const instanceAt = (qnetd: string | null): PlacedInstance | undefined =>
+      instances.get(qnetdFor(cluster.customerId, qnetd)) ?? instances.get(qnetd ?? '');
     // Nodes that name the old and the new host of one instance are between two steps of following it.
-    const meant = (qnetd: string | null): string | null => instances.get(qnetd ?? '')?.id ?? qnetd;
+    const meant = (qnetd: string | null): string | null => instanceAt(qnetd)?.id ?? qnetd;
     if (nodes.some((node) => meant(configuredQnetd(node.view)) !== meant(where)))
       return [
         differs(name, 'Its nodes disagree on the device. Make corosync.conf the same on all, and compare again.'),
       ];
     if (where === null) return cluster.state === 'onboarded' ? this.offboard(tx, cluster) : [];
-    const instance = instances.get(where);
+    const instance = instanceAt(where);
     const isOurs =
       instance &&
       [null, cluster.customerId].includes(instance.customerId) &&

@@ -5,7 +5,7 @@ import { isLeftBehind, type Dependency } from '../inventory/arbiters/rules/depen
 import type { Finding } from '../kernel/finding.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { leftBehind } from './rules/differences.ts';
-import { namedQnetds, qnetdAt } from './rules/named-qnetds.ts';
+import { namedQnetds, namesInstance } from './rules/named-qnetds.ts';
 import type { SeenCluster } from './survey-hosts.ts';
 
 /** Makes the records say which former hosts of its instance a cluster still needs: each one that any of its nodes may name. */
@@ -18,10 +18,10 @@ export class AdoptDependencies {
     const { cluster, nodes, unread } = seen;
     const named = namedQnetds(nodes);
     const needed = instance.formerHosts.filter(
-      (host) => host.kind === 'left' && host.address !== address && named.has(qnetdAt(host.address, instance.port)),
+      (host) => host.kind === 'left' && host.address !== address && namesInstance(named, host.address, instance),
     );
     const isOver = (one: Dependency): boolean =>
-      isLeftBehind(one, instance.id) && unread.length === 0 && !named.has(qnetdAt(one.address, instance.port));
+      isLeftBehind(one, instance.id) && unread.length === 0 && !namesInstance(named, one.address, instance);
     await this.dependencies.change(tx, cluster.id, (before) => [
       ...before.filter((one) => !isOver(one)),
       ...needed

@@ -10,7 +10,7 @@ import type { Finding, Result } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
 import { adopted } from './rules/differences.ts';
-import { namedQnetds, qnetdAt } from './rules/named-qnetds.ts';
+import { namedQnetds, namesInstance } from './rules/named-qnetds.ts';
 import { wasPromoted, type HostEvidence } from './rules/promotion.ts';
 import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
 import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
@@ -86,11 +86,12 @@ export class AdoptPromotion {
     const digests = servers.map(({ sha256 }) => sha256);
     const known = await this.certificates.withFingerprints(this.database.read, EVERYTHING, digests);
     const used = known.filter(({ state }) => state === 'installed' || state === 'superseded');
-    const isNewUser = ({ cluster: { dependencies }, nodes }: SeenCluster): boolean =>
+    const isNewUser = ({ cluster: { customerId, dependencies }, nodes }: SeenCluster): boolean =>
       instances.some(
-        ({ id, port }) =>
-          namedQnetds(nodes).has(qnetdAt(address, port)) &&
-          !dependencies.some((dependency) => isLeftBehind(dependency, id) && dependency.address === address),
+        (instance) =>
+          [null, customerId].includes(instance.customerId) &&
+          namesInstance(namedQnetds(nodes), address, instance) &&
+          !dependencies.some((dependency) => isLeftBehind(dependency, instance.id) && dependency.address === address),
       );
     return {
       serves: servers.length > 0,

@@ -17,6 +17,7 @@ import { RestoresStore } from './restores.store.ts';
 import { adopted, differs, unknownHost } from './rules/differences.ts';
 import type { SeenArbiter, SeenCluster } from './survey-hosts.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
+import { portsOf } from '../inventory/arbiters/rules/redirect.ts';
 
 /** Follows a rebuild that is newer than the backup. Only a person can confirm the key of its host, so this takes two comparisons. */
 @Injectable()
@@ -96,7 +97,8 @@ export class AdoptRebuild {
       const nodes = clusters.filter(({ cluster }) => cluster.arbiterId === id).flatMap((seen) => seen.nodes);
       for (const { view, certificate } of nodes) {
         const net = view.quorum.device?.net;
-        if (!certificate || net?.port !== instance.port || known.includes(net.host.toLowerCase())) continue;
+        if (!certificate || !net || !portsOf(instance).includes(net.port) || known.includes(net.host.toLowerCase()))
+          continue;
         if (await this.certificates.issuerOf(session, instance.id, certificate)) return net.host.toLowerCase();
       }
     }

@@ -29,7 +29,7 @@ import { AdoptRevocations } from './adopt-revocations.ts';
 import type { Restore } from './restore.entity.ts';
 import { RestoresStore } from './restores.store.ts';
 import { adopted, listed, NOT_ON_HOSTS, notCompared } from './rules/differences.ts';
-import { qnetdAt } from './rules/named-qnetds.ts';
+import { keysOf } from './rules/named-qnetds.ts';
 import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
@@ -170,10 +170,9 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
     const addresses = new Map((await this.arbiters.all(this.database.read)).map((one) => [one.id, voteAddressOf(one)]));
     const prepared = await this.arbiters.preparedInstances(this.database.read);
     const placed = prepared.map((instance) => ({ ...instance, address: addresses.get(instance.arbiterId) ?? '' }));
-    const former = placed.flatMap((one) =>
-      one.formerHosts.map(({ address }) => [qnetdAt(address, one.port), one] as const),
-    );
-    return new Map([...former, ...placed.map((one) => [qnetdAt(one.address, one.port), one] as const)]);
+    const at = (address: string, one: PlacedInstance) => keysOf(address, one).map((key) => [key, one] as const);
+    const former = placed.flatMap((one) => one.formerHosts.flatMap(({ address }) => at(address, one)));
+    return new Map([...former, ...placed.flatMap((one) => at(one.address, one))]);
   }
 
   private failed(subject: string, thrown: unknown): Finding[] {

@@ -23,6 +23,7 @@ import type { HandedNode } from './hand-over/node-orders.ts';
 import type { HeldClients } from './rotate/restart-in-hand-over.ts';
 import { trialOf, tryIfReached } from './steps/try-certificate.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../inventory/arbiters/rules/redirect.ts';
 
 type SessionOf = (hostId: string, subject: string) => HostSession;
 
@@ -132,7 +133,7 @@ export class ConnectedClients {
         }),
       );
     const nodes = await Promise.all(tried);
-    const qnetd = { host: voteAddressOf(arbiter), port: instance.port, tls: 'required' } as const;
+    const qnetd = { host: voteAddressOf(arbiter), port: votePortOf(instance), tls: 'required' } as const;
     return nodes.length > 0 && nodes.every((node) => node !== null) ? { nodes, qnetd } : null;
   }
 

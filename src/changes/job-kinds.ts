@@ -18,12 +18,14 @@ import { Verify } from './verify/verify.ts';
 import { Reconcile } from './reconcile/reconcile.ts';
 import { ProveArbiter } from './prove-arbiter/prove-arbiter.ts';
 import { SyncStandby } from './standby/sync-standby.ts';
+import { RedirectKind } from './redirect/redirect.ts';
 
 /** A new kind of job gets a folder of its own and a line here. */
 const KINDS: Readonly<Record<JobKindName, Type<JobKind>>> = {
   'prepare-arbiter': PrepareArbiter,
   'retire-instance': RetireInstance,
   firewall: Firewall,
+  redirect: RedirectKind,
   'prove-arbiter': ProveArbiter,
   'sync-standby': SyncStandby,
   onboard: Onboard,

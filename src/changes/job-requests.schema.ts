@@ -20,6 +20,7 @@ export const JOB_KINDS = [
   'reconcile',
   'prove-arbiter',
   'sync-standby',
+  'redirect',
 ] as const;
 export type JobKindName = (typeof JOB_KINDS)[number];
 

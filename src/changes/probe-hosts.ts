@@ -17,6 +17,7 @@ import { databaseUnreadable, seenCertificates } from '../certificates/seen-certi
 import type { CaStanding } from '../certificates/rules/rollover-authority.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../inventory/arbiters/rules/redirect.ts';
 
 type OpenHost = PlanRequest<unknown>['openHost'];
 
@@ -44,7 +45,7 @@ export const probeArbiter = async (
   const read = (sections: Sections, at: Instant) => arbiterFacts(sections, at, name);
   const found = await gatherFacts(openHost(id, arbiter.address), SCRIPTS.gatherArbiter, clock, read, [place.key]);
   const address = voteAddressOf(arbiter);
-  return { id, name, address, port: instance.port, prepared: instance.state === 'prepared', place, found };
+  return { id, name, address, port: votePortOf(instance), prepared: instance.state === 'prepared', place, found };
 };
 
 /** Gathers facts about a cluster and its arbiter. @param nodes the nodes to contact, unless it is all of them */

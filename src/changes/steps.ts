@@ -54,6 +54,7 @@ import { ParkInstance, ReachStandby, RecordStandby, TryInstance } from './standb
 import { RecordArrival } from './former-hosts/record-arrival.ts';
 import { RefuseFormerHosts, RefuseNewHost } from './former-hosts/refuse-other-host.ts';
 import { StopOldHost } from './former-hosts/stop-old-host.ts';
+import { RecordRedirect, SetRedirect } from './redirect/redirect-steps.ts';
 
 export const STEP_PROVIDERS = [
   InstallPackages,
@@ -123,6 +124,8 @@ export const STEP_PROVIDERS = [
   DropFirewall,
   AdmitNodes,
   RecordFirewall,
+  SetRedirect,
+  RecordRedirect,
   ...[RenewSettings, ProveVote, ParkInstance, TryInstance, ReachStandby, RecordStandby],
   ...[RefuseFormerHosts, RefuseNewHost, RecordArrival, StopOldHost],
   ...WATCHDOG_STEPS,

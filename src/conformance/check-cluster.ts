@@ -16,6 +16,7 @@ import { gatherFacts } from '../changes/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../inventory/arbiters/rules/redirect.ts';
 
 export type SessionTo = (host: { readonly id: string; readonly address: string }) => HostSession;
 
@@ -77,7 +78,7 @@ export class CheckCluster {
         probe: found.facts,
         now: this.clock.now(),
         database: await this.installed.read(session, database),
-        instance: { host: voteAddressOf(entry), port: instance.port },
+        instance: { host: voteAddressOf(entry), port: votePortOf(instance) },
         rotation: clusterJob('rotate', cluster.id),
         repair: clusterJob('reconcile', cluster.id),
       },

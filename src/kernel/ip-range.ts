@@ -41,3 +41,9 @@ export const isWithin = (address: string, ranges: readonly string[]): boolean =>
   const { family, value } = asked;
   return ranges.map(ipRange).some((range) => range?.family === family && range.first <= value && value <= range.last);
 };
+
+/** Whether two addresses or ranges have an address in common. */
+export const overlaps = (one: string, other: string): boolean => {
+  const [a, b] = [ipRange(one), ipRange(other)];
+  return a !== null && a.family === b?.family && a.first <= b.last && b.first <= a.last;
+};

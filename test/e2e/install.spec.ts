@@ -1,14 +1,11 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, readFileSync, realpathSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../src/platform/version.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
-import { pack } from '../package/package.ts';
 import { hasVote, printedKeysOf } from './arbiter-life.ts';
+import { INSTALL, PACKAGE, unpackPackage } from './unpacked-package.ts';
 
-const PACKAGE = '/run/umpire-lab/package';
 /** A later version, whose migration the present one does not know. */
 const MIGRATION = `export class Later9999999999999 { async up(runner) { await runner.query('ALTER TABLE customers DROP COLUMN folded_name'); } }`;
 
@@ -18,18 +15,11 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () =
   beforeAll(async () => {
     lab = await Lab.attach();
     host = lab.spareArbiter;
-    execFileSync('tar', ['-xzf', pack(host.shared), '-C', host.shared]);
-    // The host has no network, so it gets the Node that it would otherwise download.
-    const node = realpathSync(process.execPath);
-    const modules = join(host.shared, 'package/node_modules');
-    cpSync(node, join(modules, '.node/bin/node'));
-    if (node.includes('/.node/'))
-      cpSync(join(dirname(node), '../lib'), join(modules, '.node/lib'), { recursive: true, verbatimSymlinks: true });
-    await host.run(`mkdir -p ${PACKAGE}/node_modules/.bin; ln -s ../.node/bin/node ${PACKAGE}/node_modules/.bin/node`);
+    await unpackPackage(host);
   });
 
   const run = (line: string) => host.run(line, { allowFailure: true, timeoutMs: 300_000 });
-  const install = (flags = '') => run(`${PACKAGE}/node_modules/.bin/node ${PACKAGE}/dist/umpire.cjs install ${flags}`);
+  const install = (flags = '') => run(`${INSTALL} ${flags}`);
   const umpire = async (args: string): Promise<string> => (await host.run(`/usr/local/bin/umpire ${args}`)).stdout;
   const running = async (): Promise<string> => JSON.parse(await umpire('api GET /healthz')).version;
 

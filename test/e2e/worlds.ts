@@ -81,6 +81,8 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   freeze: { clusters: ['duo:2'], arbiter: 'fresh' },
   'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   'vote-address': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
+  redirect: { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
+  'one-server': { clusters: ['duo:2'], arbiter: 'fresh' },
   install: { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare' },
 };
@@ -122,6 +124,7 @@ export const QUICK: readonly string[] = [
   'command-line',
   'firewall',
   'vote-address',
+  'redirect',
   'dashboard',
   'strangers',
   'hosts',

@@ -31,6 +31,7 @@ describe('The kinds of the matrix', () => {
       caId: 'ca-2',
       customerId: 'customer-1',
       on: false,
+      sources: ['10.77.0.0/16'],
       to: 'shared',
     });
   });

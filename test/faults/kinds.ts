@@ -1,13 +1,15 @@
 /**
  * The state of a cluster or the arbiter before and after a job. A cluster that is `reporting` has an agent on each node, one that is
  * `overlapping` trusts two generations of the CA, one that is `moved` is served by its customer's own qnetd. An arbiter that is
- * `isolated` has a dedicated qnetd and no shared one; `firewalled` is one whose port admits only nodes.
+ * `isolated` has a dedicated qnetd and no shared one; `firewalled` is one whose port admits only nodes;
+ * `redirected` is one whose qnetd is also reached on port 443.
  */
 export type Stage =
   | 'fresh'
   | 'prepared'
   | 'isolated'
   | 'firewalled'
+  | 'redirected'
   | 'plain'
   | 'onboarded'
   | 'moved'
@@ -74,6 +76,23 @@ export const KINDS: readonly JobKindRow[] = [
     asks: 'firewall',
     on: 'arbiter',
     from: 'firewalled',
+    to: 'isolated',
+    givesVote: false,
+    options: ({ customerId }) => ({ customerId, on: false }),
+  },
+  {
+    kind: 'redirect',
+    on: 'arbiter',
+    from: 'isolated',
+    to: 'redirected',
+    givesVote: false,
+    options: ({ customerId }) => ({ customerId, sources: ['10.77.0.0/16'] }),
+  },
+  {
+    kind: 'redirect-off',
+    asks: 'redirect',
+    on: 'arbiter',
+    from: 'redirected',
     to: 'isolated',
     givesVote: false,
     options: ({ customerId }) => ({ customerId, on: false }),

@@ -11,6 +11,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   },
   ARBITER: { title: 'The arbiter' },
   FAILOVER: { title: 'Failover' },
+  REDIRECTS: { title: 'Port 443' },
   COROSYNC_CONF: {
     title: 'corosync.conf',
     intro:

@@ -17,6 +17,7 @@ const PURPOSES: Readonly<Record<Kind, string>> = {
   offboard: t('The cluster then runs without an arbiter.'),
   'prepare-arbiter': t('Also repairs one that has stopped.'),
   firewall: t('Only for sites with fixed addresses.'),
+  redirect: t('Only for sites with fixed addresses.'),
   'prove-arbiter': t('Connects to it as a node would.'),
   'sync-standby': t('Copies its certificates and settings to the standby.'),
   'retire-instance': t('Once no cluster uses it.'),

@@ -65,6 +65,7 @@ export const JOB_KINDS: Readonly<Record<JobSummary['kind'], string>> = {
   offboard: t('Take the vote away'),
   'prepare-arbiter': t('Start a qnetd'),
   firewall: t('Set the firewall'),
+  redirect: t('Use port 443'),
   'prove-arbiter': t('Test the qnetd'),
   'sync-standby': t('Update the standby'),
   'retire-instance': t('Retire a qnetd'),

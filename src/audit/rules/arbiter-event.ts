@@ -16,6 +16,7 @@ export const ARBITER_EVENTS = [
   events('instance.created', 'instance.deleted').with<Instance & { port: number }>(),
   events('instance.unprepared').with<Instance>(),
   events('instance.firewalled', 'instance.opened').with<Instance & { port: number }>(),
+  events('instance.redirected').with<Instance & { port: number; votePort: number; sources: readonly string[] }>(),
   events('ca.created').with<{
     caId: string;
     instanceId: string;

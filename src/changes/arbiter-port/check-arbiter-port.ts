@@ -14,6 +14,7 @@ import { refusal, type Plan } from '../rules/jobs/plan.ts';
 import { addressesToAdmit } from '../steps/firewall.ts';
 import { loopbackAddress, portClosed, portFirewalled, type Attempt } from './rules/findings.ts';
 import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
 
 type OpenHost = PlanRequest<unknown>['openHost'];
 
@@ -64,7 +65,7 @@ export class CheckArbiterPort {
     { to: { arbiter, instance }, nodes }: NewClients,
     openHost: OpenHost,
   ): Promise<Finding | null> {
-    const attempt = { subject, name, address: voteAddressOf(arbiter), port: instance.port };
+    const attempt = { subject, name, address: voteAddressOf(arbiter), port: votePortOf(instance) };
     const result = (await testPort(session, attempt))?.result ?? 'unclear';
     if (result === 'connected' || result === 'unclear') return null;
     if (result === 'loopback') return loopbackAddress(attempt);

@@ -25,7 +25,7 @@ import { forgetPackages, installPackages } from '../steps/install-packages.ts';
 const MAX_NAMED = 100;
 const RANGE =
   'write an IPv4 or IPv6 address, or a range by its first address and prefix length, such as 198.51.100.0/24';
-const ranges = z
+export const ranges = z
   .array(z.string().refine((text) => ipRange(text) !== null, RANGE))
   .max(MAX_NAMED)
   .optional();

@@ -75,7 +75,7 @@ export class PlanNewHost {
         .filter((caId) => !former.caIds.includes(caId))
         .map((caId) => [trustAuthority(name, id, { ...place, caId })]),
       ...(await this.contents.revocationStages(instance, arbiter)),
-      await this.contents.firewallStage(request, arbiter),
+      ...(await this.contents.portStages(request, arbiter)),
       [proveQnetd(name, id, { ...probedPort(arbiter, instance), keptCertificateId: certificate.id })],
       [recordPreparation(name, { instanceId, keptCertificateId: certificate.id, replacedId })],
     );

@@ -24,6 +24,7 @@ import { putFirewall } from '../steps/firewall.ts';
 import { installCertificate, issueCertificate, requestKey } from '../steps/host-certificate.ts';
 import { forgetPackages, installPackages } from '../steps/install-packages.ts';
 import { publishRevocations } from '../steps/publish-revocations.ts';
+import { setRedirect } from '../redirect/redirect-steps.ts';
 
 /** What it takes to give a host an instance, up to the start of its qnetd. */
 export interface InstanceStages {
@@ -50,13 +51,15 @@ export class InstanceContents {
 
   /** Changes whenever a copy of the instance has to. */
   async digestOf(instance: QnetdInstance): Promise<string> {
-    const { id, firewalled, admit } = instance;
+    const { id, firewalled, admit, redirect } = instance;
     const session = this.database.read;
     const { trusted, listed, revoked } = await this.trustOf(instance);
     const issuer = await this.certificates.issuerOf(session, id);
     const served = firewalled ? await this.clusters.namesAtInstance(session, EVERYTHING, id) : [];
     const ids = [revoked, served].map((rows) => rows.map((row) => row.id).toSorted());
-    return sha256(JSON.stringify([issuer?.id, trusted, listed, ids, firewalled, admit]));
+    // Copies that earlier releases made stay up to date.
+    const redirects = redirect ? [redirect] : [];
+    return sha256(JSON.stringify([issuer?.id, trusted, listed, ids, firewalled, admit, ...redirects]));
   }
 
   /** The certificate in the host's database, if it is not on record as installed: that of a standby, or of a job that was given up. */
@@ -68,7 +71,11 @@ export class InstanceContents {
   async plan(request: PlanRequest<unknown>, host: Arbiter, facts: ArbiterFacts): Promise<InstanceStages> {
     const { jobId, target } = request;
     const { instance } = target;
-    const needed = ['corosync-qnetd', 'libnss3-tools', ...(instance.firewalled ? ['nftables'] : [])];
+    const needed = [
+      'corosync-qnetd',
+      'libnss3-tools',
+      ...(instance.firewalled || instance.redirect ? ['nftables'] : []),
+    ];
     const packages = needed.filter((name) => !facts.packages.has(name));
     const record = `/var/lib/umpire/packages-${jobId}`;
     const digest = await this.digestOf(instance);
@@ -78,7 +85,7 @@ export class InstanceContents {
       packages: packages.length > 0 ? [installPackages(host.name, host.id, { packages, record })] : [],
       contents: [
         ...(keptCertificateId === null ? await this.databaseStages(request, host) : []),
-        await this.firewallStage(request, host),
+        ...(await this.portStages(request, host)),
       ],
       tidying: packages.length > 0 ? [forgetPackages(host.name, host.id, { record })] : [],
       digest,
@@ -119,7 +126,13 @@ export class InstanceContents {
     ];
   }
 
-  async firewallStage({ target }: PlanRequest<unknown>, { id, name }: Arbiter): Promise<Stage> {
+  async portStages(request: PlanRequest<unknown>, host: Arbiter): Promise<Stage[]> {
+    const { instance } = request.target;
+    const redirecting = instance.redirect ? [setRedirect(host, instance, instance.redirect)] : [];
+    return [await this.firewallStage(request, host), redirecting];
+  }
+
+  private async firewallStage({ target }: PlanRequest<unknown>, { id, name }: Arbiter): Promise<Stage> {
     const { firewalled, port, admit, serviceAddresses } = target.instance;
     if (!firewalled) return [];
     const further = [...admit, ...serviceAddresses];

@@ -81,7 +81,7 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     const replacedId = instance.state === 'prepared' ? instance.serverCertificateId : null;
     return inStages(
       ...(await this.contents.revocationStages(instance, arbiter)),
-      await this.contents.firewallStage(request, arbiter),
+      ...(await this.contents.portStages(request, arbiter)),
       beforeStart,
       [proveQnetd(name, id, { ...probedPort(arbiter, instance), keptCertificateId })],
       enabling(arbiter),

@@ -28,6 +28,7 @@ import { proveHandshake } from '../steps/prove-handshake.ts';
 import type { ConfigEdit, DeviceWork } from './rules/situation.ts';
 import type { WatchdogPlan } from '../watchdogs/watchdogs.ts';
 import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
 
 /** The cluster and the instance that is to serve it. */
 export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: number }> {
@@ -56,7 +57,7 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
     instanceId: instance.id,
     commonName: cluster.name,
   } as const;
-  const trial = { address: voteAddressOf(arbiter), port: instance.port, clusterName: cluster.name };
+  const trial = { address: voteAddressOf(arbiter), port: votePortOf(instance), clusterName: cluster.name };
   const addition = edit?.how === 'add' ? changeOf(scene, edit, work.votes) : null;
   // In the middle of a rename, one node has no device.
   const isComplete = nodes.every(({ facts }) => (facts.runningName ?? cluster.name) === cluster.name);

@@ -24,6 +24,7 @@ import type { ReconcileOptions } from './reconcile-options.ts';
 import { nameOf } from './rules/membership.ts';
 import type { ReconcilingSituation } from './rules/situation.ts';
 import type { ReadConfig } from '../rules/gates/node-config.ts';
+import { portsOf } from '../../inventory/arbiters/rules/redirect.ts';
 
 export interface Inspection {
   readonly situation: ReconcilingSituation;
@@ -91,13 +92,9 @@ export class InspectCluster {
     { view }: ReadConfig,
   ): Promise<ArbiterFound | null> {
     const port = view.quorum.device?.net?.port ?? instance.port;
-    if (to.instance.id === instance.id && port === instance.port) return null;
-    return probeArbiter(
-      arbiter,
-      port === instance.port ? instance : { ...instance, customerId: null, port },
-      openHost,
-      this.clock,
-    );
+    const isRecorded = portsOf(instance).includes(port);
+    if (to.instance.id === instance.id && isRecorded) return null;
+    return probeArbiter(arbiter, isRecorded ? instance : { ...instance, customerId: null, port }, openHost, this.clock);
   }
 
   private async certificatesOf(

@@ -23,6 +23,7 @@ import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
 import { parkInstance, reachStandby, recordStandby, tryInstance } from './standby-steps.ts';
 import { probedPort } from '../steps/probed-port.ts';
 import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
 
 const options = z.strictObject(customerOption);
 type Request = PlanRequest<z.output<typeof options>>;
@@ -79,7 +80,7 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
       facts,
     );
     const parked = { instances: all.map((instance) => placeOf(instance).key) };
-    const there = { address: voteAddressOf(standby), port: target.instance.port };
+    const there = { address: voteAddressOf(standby), port: votePortOf(target.instance) };
     const isNew = keptCertificateId === null;
     const steps = inStages(
       packages,

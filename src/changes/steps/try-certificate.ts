@@ -9,6 +9,7 @@ import type { JobTarget } from '../job-kind.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import { passedOn, planned, StepFailure, type PassedOn, type Step, type StepWork } from '../step.ts';
 import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
 
 /** Where to test a certificate, and for which cluster. */
 export interface TrialInput {
@@ -23,7 +24,7 @@ type Input = TrialInput;
 /** Tests against the qnetd instance of the job. */
 export const trialOf = ({ arbiter, instance, cluster }: JobTarget): TrialInput => ({
   address: voteAddressOf(arbiter),
-  port: instance.port,
+  port: votePortOf(instance),
   clusterName: cluster?.name ?? '',
 });
 

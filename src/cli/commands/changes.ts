@@ -104,6 +104,24 @@ const firewall = async (session: Session, name: string, flags: FirewallFlags) =>
   return runJob(session, fullName(arbiter), { kind: 'firewall', arbiterId: arbiter.id, options }, flags);
 };
 
+interface RedirectFlags extends JobFlags {
+  readonly customer: string;
+  readonly from?: string[];
+  readonly port?: number;
+  readonly off?: boolean;
+}
+
+const redirect = async (session: Session, name: string, flags: RedirectFlags) => {
+  const arbiter = await find(session, name, 'arbiter');
+  const options = {
+    customerId: (await find(session, flags.customer, 'customer')).id,
+    on: flags.off ? false : undefined,
+    port: flags.port,
+    sources: flags.from,
+  };
+  return runJob(session, fullName(arbiter), { kind: 'redirect', arbiterId: arbiter.id, options }, flags);
+};
+
 /** A job that takes no option but the customer whose qnetd is meant. */
 const simple = (kind: NewJob['kind'], ...about: ('cluster' | 'arbiter')[]) =>
   action(async (session, name: string, flags: JobFlags & { customer?: string }) => {
@@ -156,4 +174,10 @@ export const addChanges = (program: Command): void => {
     .option('--admit-only <addresses>', 'the same, but instead of those admitted earlier', several)
     .addOption(new Option('--off', 'remove the firewall').conflicts(['admit', 'admitOnly']))
     .action(action(firewall));
+  job('redirect <arbiter>', "let a customer's nodes reach their qnetd on port 443")
+    .requiredOption('--customer <name>', 'whose qnetd is meant')
+    .option('--from <addresses>', "the fixed addresses or CIDR ranges of the customer's sites", several)
+    .option('--port <port>', 'another port than 443', Number)
+    .addOption(new Option('--off', "go back to the qnetd's own port").conflicts(['from', 'port']))
+    .action(action(redirect));
 };

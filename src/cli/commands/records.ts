@@ -13,6 +13,7 @@ import { Records, referenceIn, referencesOf } from '../onboarding/records.ts';
 import { Registrar } from '../onboarding/register.ts';
 import type { Session } from '../session.ts';
 import { loginOf, wantedAt, withClusterFlags, withTrustFlags, type ClusterFlags } from './onboard.ts';
+import { addLocalArbiter } from './local-arbiter.ts';
 
 const addCustomer = async (
   { umpire, terminal }: Session,
@@ -165,6 +166,10 @@ export const addRecords = (program: Command): void => {
     .option('--shared', 'one qnetd for all customers, instead of one for each')
     .option('--standby-for <arbiter>', 'keep it ready to replace that arbiter')
     .action(action(addArbiter));
+  add
+    .command('local-arbiter <vote-address>')
+    .description('make the server on which Umpire runs an arbiter; needs root there')
+    .action(action(addLocalArbiter));
   withClusterFlags(add.command('cluster <[user@]address...>'))
     .description('add a cluster by the address of one node')
     .action(action(addCluster));

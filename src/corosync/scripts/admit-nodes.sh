@@ -3,7 +3,7 @@
 # jobs cannot block each other's nodes. Prints this service's source address.
 # Arguments: PORT. Payload: the addresses, one per line.
 firewall_of "$1"
-[ -e "$firewall_rules" ] || exit 0
+[ -e "$rules_file" ] || exit 0
 service=$(service_address)
 before=$(firewall_admitted)
 admitted=$(printf '%s\n%s\n%s\n' "$before" "$PAYLOAD_ADMITTED" "$service" | sed '/^$/d' | sort -u)

@@ -9,4 +9,6 @@ rm -rf "$qnetd_home"
 rmdir /var/lib/private/umpire-qnetd /var/lib/umpire-qnetd 2>/dev/null || true
 # The next customer may get this port, and has other nodes.
 firewall_of "$1"
-drop_firewall
+drop_rules
+redirect_of "$1"
+drop_rules

@@ -1,4 +1,4 @@
 # shellcheck shell=sh
 # Removes the firewall of a qnetd's port. Arguments: PORT
 firewall_of "$1"
-drop_firewall
+drop_rules

@@ -14,6 +14,9 @@ done
 rm -f "/etc/systemd/system/multi-user.target.wants/$qnetd_unit"
 systemctl stop "$qnetd_unit" "umpire-test-$1.timer" 2>/dev/null
 ! systemctl -q is-active "$qnetd_unit" || refuse qnetd_not_stopped "systemctl stop $qnetd_unit failed"
+# Each test and each promotion loads it again, so one that has ended meanwhile does not stay.
+redirect_of "$1"
+drop_rules
 if [ "$1" = stock ]; then put_defaults; else put_template; fi
 shift
 case " $* " in *' stock '*) ;; *) quiet_stock || exit ;; esac

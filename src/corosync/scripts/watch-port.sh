@@ -6,7 +6,7 @@ firewall_of "$2"
 # Nothing is dropped unless the rules are loaded.
 loaded() {
   nft list tables >/dev/null || return 1
-  if nft list table inet "umpire_qnetd_$firewall_port" >/dev/null 2>&1; then echo yes; else echo no; fi
+  if nft list table inet "umpire_qnetd_$rules_port" >/dev/null 2>&1; then echo yes; else echo no; fi
 }
 
 # A packet socket (packet(7)) sees packets before nftables does, so the rules need not record what they drop. Only the headers of
@@ -75,6 +75,6 @@ for my $address (sort keys %seen) {
 PERL
 }
 
-section attempts attempts "$firewall_port" "$3"
+section attempts attempts "$rules_port" "$3"
 section loaded loaded
 section admitted firewall_admitted

@@ -2,6 +2,7 @@ import { Column, Entity, Index, PrimaryColumn, Unique } from 'typeorm';
 import type { Instant } from '../../kernel/time.ts';
 import { count, flag, id, instant, json, word } from '../../platform/database/columns.ts';
 import type { FormerHost } from './rules/former-host.ts';
+import type { Redirect } from './rules/redirect.ts';
 
 /** A host that runs corosync-qnetd. It belongs to the MSP and serves many customers. */
 @Entity('arbiters')
@@ -87,6 +88,9 @@ export class QnetdInstance {
   /** The addresses from which the service itself connects. Each process may have its own. */
   @Column(json({ name: 'service_addresses', default: '[]' }))
   serviceAddresses!: readonly string[];
+
+  @Column(json({ nullable: true }))
+  redirect!: Redirect | null;
 
   @Column(id({ name: 'ca_id', nullable: true }))
   caId!: string | null;

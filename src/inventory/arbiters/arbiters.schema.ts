@@ -7,6 +7,7 @@ import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { resource } from '../../platform/http/resource.ts';
 import { isLoopback } from './rules/vote-address.ts';
+import { votePortOf } from './rules/redirect.ts';
 
 const VOTE_ADDRESS = 'The address that nodes dial for their vote; null if that is `address`.';
 
@@ -46,6 +47,15 @@ const instanceSchema = resource('Instance', {
   customerId: uuid.nullable().describe('The customer whose clusters it serves; null for the shared instance.'),
   name: z.string(),
   port: z.int(),
+  votePort: z.int().describe('The port that nodes are to dial: `port`, or that of its redirect.'),
+  redirect: z
+    .object({
+      port: z.int(),
+      sources: z.array(z.string()).describe('The fixed addresses and CIDR ranges whose connections are redirected.'),
+      isEnding: z.boolean().describe('Whether it stays only for clusters that have not gone back to `port` yet.'),
+    })
+    .nullable()
+    .describe('Another port that leads to this instance, as configured by the last `redirect` job.'),
   unit: z.string().describe('Its systemd unit on the arbiter.'),
   state: z.enum(['unprepared', 'prepared']),
   firewalled: z.boolean().describe('Whether a firewall restricts its port to the nodes of its clusters.'),
@@ -76,6 +86,10 @@ export const arbiterPageSchema = pageOf(arbiterSchema);
 
 export const presentArbiter = (arbiter: Arbiter, instances: readonly QnetdInstance[]) => ({
   ...arbiter,
-  instances: instances.map((instance) => ({ ...instance, unit: placeOf(instance).unit })),
+  instances: instances.map((instance) => ({
+    ...instance,
+    votePort: votePortOf(instance),
+    unit: placeOf(instance).unit,
+  })),
   createdAt: iso(arbiter.createdAt),
 });

@@ -128,7 +128,11 @@ export class ArbitersStore {
     if (instance) await tx.manager.update(QnetdInstance, port, { ...port, ...change(instance) });
   }
 
-  /** Leaves out the columns that `occupy`, `release` and `changeAdmitted` maintain. */
+  async storeRedirect(tx: Transaction, id: string, redirect: QnetdInstance['redirect']): Promise<void> {
+    await tx.manager.update(QnetdInstance, { id }, { redirect });
+  }
+
+  /** Leaves out the columns that `occupy`, `release`, `changeAdmitted` and `storeRedirect` maintain. */
   async updateInstance(tx: Transaction, instance: QnetdInstance): Promise<void> {
     const { id, customerId, name, port, state, firewalled, caId, serverCertificateId } = instance;
     const values = { customerId, name, port, state, firewalled, caId, serverCertificateId };

@@ -21,6 +21,7 @@ export const newInstance = (arbiterId: string, { customerId, port }: InstanceIde
   firewalled: false,
   admit: [],
   serviceAddresses: [],
+  redirect: null,
   caId: null,
   serverCertificateId: null,
   formerHosts: [],

@@ -23,6 +23,7 @@ const QNETD_COMMANDS = {
   'prepare-arbiter': 'prepare',
   rotate: 'rotate',
   firewall: 'firewall',
+  redirect: 'redirect',
   'prove-arbiter': 'test-arbiter',
   'sync-standby': 'test-standby',
 } as const;

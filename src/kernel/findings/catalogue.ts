@@ -23,6 +23,7 @@ import { NOTIFICATIONS } from './notifications.ts';
 import { OFFBOARDING } from './offboarding.ts';
 import { ONBOARDINGS } from './onboardings.ts';
 import { RECORDS } from './records.ts';
+import { REDIRECTS } from './redirects.ts';
 import { REPORTS } from './reports.ts';
 import { RESTARTS } from './restarts.ts';
 import { REVOCATION } from './revocation.ts';
@@ -45,6 +46,7 @@ export const SUBJECTS = {
   DEPARTURE,
   ARBITER,
   FAILOVER,
+  REDIRECTS,
   COROSYNC_CONF,
   NODE_COUNT,
   HOSTS,

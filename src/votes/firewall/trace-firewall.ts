@@ -10,6 +10,7 @@ import { SECOND_MS } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { evaluateTrace } from './rules/trace.ts';
 import { testPort } from './test-port.ts';
+import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
 
 /** A node's test takes five seconds. */
 const TEST_SECONDS = 6;
@@ -39,7 +40,7 @@ export class TraceFirewall {
    */
   async run(target: TracedPort, nodes: readonly (HostSession | null)[]): Promise<FirewallTrace[]> {
     const { instance, address, arbiter } = target;
-    const { port } = instance;
+    const port = votePortOf(instance);
     // All logins come first, so that the tests and the observation begin together.
     const [observer, ...testers] = await Promise.all([arbiter, ...nodes].map(opened));
     if (!observer) return nodes.map(() => ({ result: 'unknown' }));
@@ -52,7 +53,9 @@ export class TraceFirewall {
     return tests.map((test) => evaluateTrace(test, traffic, isShared));
   }
 
-  private async servesSeveralCustomers({ id, customerId }: QnetdInstance): Promise<boolean> {
+  private async servesSeveralCustomers({ id, customerId, redirect }: QnetdInstance): Promise<boolean> {
+    // Packets are observed before they are redirected, so those of other customers are among them.
+    if (redirect !== null) return true;
     if (customerId !== null) return false;
     const served = await this.clusters.atInstance(this.database.read, EVERYTHING, id);
     return new Set(served.flatMap(({ nodes }) => nodes.map((node) => node.customerId))).size > 1;

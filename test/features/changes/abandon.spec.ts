@@ -71,6 +71,7 @@ const REQUESTS: Readonly<Record<Exclude<JobKindName, 'onboard'>, () => object | 
   },
   'retire-instance': async () => ofArbiter('retire-instance', await ownInstance(await app.customer('Going'))),
   firewall: () => ofArbiter('firewall'),
+  redirect: async () => ofArbiter('redirect', { ...(await ownInstance(app.customerId)), on: false }),
   'prove-arbiter': () => ofArbiter('prove-arbiter'),
   'sync-standby': async () => {
     const { credentialId, arbiterId: standbyFor } = app;

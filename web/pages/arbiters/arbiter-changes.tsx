@@ -53,7 +53,7 @@ export const chooseInstanceChange = ({ id, name }: Arbiter, { customerId, custom
       <JobChoices title={t('Change')} kinds={['firewall', 'rotate', 'retire-instance']} planOf={planOf} />
       <JobChoices
         title={t('Rarely needed')}
-        kinds={['sync-standby', 'trust-ca', 'distrust-ca']}
+        kinds={[...(customerId ? (['redirect'] as const) : []), 'sync-standby', 'trust-ca', 'distrust-ca']}
         planOf={planOf}
         isFolded
       />

@@ -154,7 +154,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
                   t('Customer'),
                   (instance) => (instance.customerId ? <CustomerLink of={instance} /> : t('all customers')),
                 ],
-                [t('Port'), ({ port }) => port],
+                [t('Port'), ({ port, votePort }) => (votePort === port ? port : `${votePort} → ${port}`)],
                 [t('Firewall'), ({ firewalled }) => (firewalled ? t('on') : t('off')), 'wide'],
                 may('operate') && [
                   t('Actions'),

@@ -65,6 +65,10 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
     optional('alsoAdmit', t('Fixed addresses or ranges to add, such as 198.51.100.0/24'), { type: 'words' }),
     optional('admit', t('Addresses or ranges that replace those added earlier'), { type: 'words' }),
   ],
+  redirect: [
+    { ...check('on', t('The nodes dial port 443')), value: true },
+    optional('sources', t('Fixed addresses or ranges of the customer’s sites'), { type: 'words' }),
+  ],
   'retire-instance': [ARBITER_GONE],
   'trust-ca': [CA],
   'distrust-ca': [CA],

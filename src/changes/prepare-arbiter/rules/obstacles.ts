@@ -28,7 +28,9 @@ export const mayServeClusters = (facts: ArbiterFacts, unit: string): boolean =>
 export const unknownCertificate = (name: string): Finding =>
   error('arbiter_in_use', name, { reason: 'unknown-certificate' });
 
-const wanted = ({ place, port }: ArbiterFound) => ({ isShared: place.key === STOCK_INSTANCE.key, port });
+/** The key of a customer's instance is its own port, whichever its nodes dial. */
+const wanted = ({ place: { key }, port }: ArbiterFound) =>
+  key === STOCK_INSTANCE.key ? { isShared: true, port } : { isShared: false, port: Number(key) };
 
 const neededByStockClusters = ({ certifiedByStockTools: clusters }: ArbiterFacts, found: ArbiterFound): Finding =>
   error('arbiter_in_use', found.name, {

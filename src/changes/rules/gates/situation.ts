@@ -16,7 +16,7 @@ export interface NodeFound {
 export interface ArbiterFound {
   readonly id: string;
   readonly name: string;
-  /** The one that nodes dial. */
+  /** The address and the port that nodes dial. */
   readonly address: string;
   readonly port: number;
   /** Whether a `prepare-arbiter` job has prepared it. */

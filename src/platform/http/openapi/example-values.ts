@@ -123,6 +123,8 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   ...same('arb-fra-1', 'arbiter', 'arbiterName', 'Arbiter.name', 'ChangedArbiter.name', 'ArbiterTests.name'),
   ...same('192.0.2.2', 'Arbiter.address', 'ChangedArbiter.address'),
   voteAddress: 'votes.example.net',
+  votePort: 443,
+  ...same(['203.0.113.7'], 'Instance.sources', 'NewJob.sources'),
   ...same('all hosts', 'credentialName', 'Credential.name'),
   ...same('night shift', 'tokenName', 'Me.name', 'Token.name', 'IssuedToken.name'),
   ...same('ticket system', 'Webhook.name', 'WebhookWithSecret.name'),

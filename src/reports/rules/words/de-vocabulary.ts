@@ -29,6 +29,7 @@ export const DE_VOCABULARY = {
     reconcile: 'An geänderten Cluster anpassen',
     move: 'Zu anderem qnetd umziehen',
     firewall: 'Firewall für qnetd einrichten',
+    redirect: 'Port zu qnetd umleiten',
     'retire-instance': 'qnetd-Instanz stilllegen',
   },
   purposes: { server: 'Server', client: 'Client', ca: 'CA', unknown: 'unbekannt' },

@@ -30,6 +30,7 @@ export const EN_VOCABULARY = {
     reconcile: 'Adapt to a changed cluster',
     move: 'Move to another qnetd',
     firewall: 'Configure qnetd firewall',
+    redirect: 'Redirect a port to qnetd',
     'retire-instance': 'Retire qnetd instance',
   },
   purposes: { server: 'server', client: 'client', ca: 'CA', unknown: 'unknown' },

@@ -30,6 +30,7 @@ export const FR_VOCABULARY = {
     reconcile: 'Adapter à un cluster modifié',
     move: 'Déplacer vers un autre qnetd',
     firewall: 'Configurer le pare-feu d’un qnetd',
+    redirect: 'Rediriger un port vers un qnetd',
     'retire-instance': 'Retirer une instance qnetd',
   },
   purposes: { server: 'serveur', client: 'client', ca: 'AC', unknown: 'inconnu' },

@@ -46,6 +46,8 @@ describe('arbiters', () => {
         customerName: null,
         name: 'shared',
         port: 5403,
+        votePort: 5403,
+        redirect: null,
         unit: 'corosync-qnetd.service',
         state: 'unprepared',
         firewalled: false,

@@ -4,13 +4,20 @@ import { SCRIPTS, UMPIRE_DEVICE } from '../../../../src/corosync/scripts.ts';
 describe('what the scripts do to daemons', () => {
   /**
    * Scripts that run on an arbiter. The first and the third count its clients first, the database scripts and stop-arbiter.sh compare
-   * the clients with those that were checked, try-instance.sh runs on a standby, and the last five touch only the firewall or something that has already stopped.
+   * the clients with those that were checked, the next two run on a standby, and the last six touch only nft rules or something that has already stopped.
    */
   const ON_THE_ARBITER = [
     ...['start-qnetd.sh', 'stop-qnetd.sh', 'start-instance.sh', 'stop-instance.sh'],
     ...['replace-qnetd-database.sh', 'restore-qnetd-database.sh'],
-    ...['stop-arbiter.sh', 'try-instance.sh'],
-    ...['watch-port.sh', 'put-firewall.sh', 'admit-nodes.sh', 'drop-firewall.sh', 'delete-instance.sh'],
+    ...['stop-arbiter.sh', 'try-instance.sh', 'park-instance.sh'],
+    ...[
+      'watch-port.sh',
+      'put-firewall.sh',
+      'admit-nodes.sh',
+      'drop-firewall.sh',
+      'set-redirect.sh',
+      'delete-instance.sh',
+    ],
   ];
   /** Scripts that end a device when quorum does not need its vote, and how: in a hand-over, or to disconnect a revoked one. */
   const ENDINGS = {

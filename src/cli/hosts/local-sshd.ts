@@ -1,0 +1,43 @@
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { userInfo } from 'node:os';
+import { join } from 'node:path';
+import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { fingerprintsIn } from './fingerprints.ts';
+
+/* The SSH server of the machine on which the command runs. */
+
+const SSHD = '/usr/sbin/sshd';
+
+const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+
+const unfit = (message: string): Stop => new Stop(EXIT.no, 'ssh_unreachable', message);
+
+/** @throws Stop unless it lets root log in from this machine with a key */
+export const localSshd = (): { sshPort: number; fingerprints: string[] } => {
+  if (userInfo().uid !== 0) throw wrongUsage('This needs root.');
+  const asRoot = ['-T', '-C', 'user=root,host=localhost,addr=127.0.0.1'];
+  const { status, stdout, stderr, error } = spawnSync(SSHD, asRoot, { encoding: 'utf8' });
+  if (error) throw unfit('Umpire manages an arbiter by SSH, also on its own server. Install openssh-server.');
+  if (status !== 0) throw unfit(`sshd does not show its settings. Make sure that it runs. It says: ${stderr.trim()}`);
+  const valuesOf = (name: string): string[] =>
+    stdout.split('\n').flatMap((line) => (line.startsWith(`${name} `) ? line.split(' ').slice(1) : []));
+  if (['no', 'forced-commands-only'].includes(valuesOf('permitrootlogin')[0] ?? ''))
+    throw unfit(
+      'sshd does not let root log in. Add "Match Address 127.0.0.1" and "PermitRootLogin prohibit-password" as two lines at the end of /etc/ssh/sshd_config, and reload it.',
+    );
+  return {
+    sshPort: Number(valuesOf('port')[0]),
+    fingerprints: valuesOf('hostkey').flatMap((path) => fingerprintsIn(textOf(`${path}.pub`))),
+  };
+};
+
+/** Lets a key log in as this user, but only from this machine. */
+export const authoriseLocally = (publicKey: string): void => {
+  const directory = join(userInfo().homedir, '.ssh');
+  const file = join(directory, 'authorized_keys');
+  const [line, before] = [`restrict,from="127.0.0.1" ${publicKey.trim()}`, textOf(file)];
+  if (before.split('\n').includes(line)) return;
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  appendFileSync(file, `${before === '' || before.endsWith('\n') ? '' : '\n'}${line}\n`, { mode: 0o600 });
+};

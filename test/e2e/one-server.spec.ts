@@ -1,0 +1,69 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { Lab, labObstacle } from '../lab/lab.ts';
+import { hasVote, printedKeysOf } from './arbiter-life.ts';
+import { INSTALL, unpackPackage } from './unpacked-package.ts';
+
+const NAME = 'votes.example';
+
+describe.skipIf(labObstacle() !== null)('One server that is both Umpire and the arbiter', () => {
+  let lab: Lab;
+  const run = (line: string) => lab.arbiter.run(line, { allowFailure: true, timeoutMs: 300_000 });
+  const umpire = (args: string) => run(`/usr/local/bin/umpire ${args}`);
+
+  beforeAll(async () => {
+    lab = await Lab.attach();
+    await unpackPackage(lab.arbiter);
+    for (const node of lab.cluster('duo').nodes) await node.run(`echo '${lab.arbiter.address} ${NAME}' >>/etc/hosts`);
+    // As on a cloud machine, the name leads to no interface of the server itself.
+    await lab.arbiter.run(`echo '10.77.200.9 ${NAME}' >>/etc/hosts`);
+  });
+
+  it('is installed by one command, which says that it needs the heartbeat', async () => {
+    expect(await run(`${INSTALL} --arbiter`)).toMatchObject({ exitCode: 2 });
+    expect(await run(`${INSTALL} --arbiter ${NAME} --tunnel-address ${NAME}`)).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/is the arbiter votes\.example[^]*UMPIRE_HEARTBEAT_URL/),
+    });
+    expect(await umpire(`add local-arbiter ${NAME}`)).toMatchObject({ exitCode: 0 });
+    expect(await umpire('add local-arbiter other.example')).toMatchObject({ exitCode: 2 });
+    expect((await run('grep -c \'^restrict,from="127.0.0.1" \' /root/.ssh/authorized_keys')).stdout).toBe('1\n');
+  });
+
+  it('gives a cluster its vote under the public name', async () => {
+    const { nodes } = lab.cluster('duo');
+    await lab.arbiter.writeFile('/root/.ssh/id_ed25519', readFileSync(lab.privateKey), 0o600);
+    await lab.arbiter.writeFile('/root/keys', printedKeysOf(nodes));
+    expect(
+      await umpire(`onboard --customer ACME root@${nodes[0]?.address} --host-keys /root/keys --yes`),
+    ).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringContaining('duo (ACME) has its vote'),
+    });
+    for (const node of nodes) {
+      expect(await hasVote(node), node.name).toBe(true);
+      expect(await node.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${NAME}`);
+    }
+  });
+
+  it('has its vote address in the command and in the fleet file', async () => {
+    expect((await umpire(`vote-address ${NAME}`)).stdout).toBe(`${NAME}\n`);
+    expect((await umpire(`vote-address ${NAME} localhost`)).stderr).toContain('cannot be loopback');
+    await umpire('export >/root/fleet.yaml');
+    await umpire(`vote-address ${NAME} ${lab.arbiter.address}`);
+    expect((await umpire(`vote-address ${NAME}`)).stdout).toBe(`${lab.arbiter.address}\n`);
+    expect(await umpire('apply /root/fleet.yaml --yes')).toMatchObject({ exitCode: 0 });
+    expect((await umpire(`vote-address ${NAME}`)).stdout).toBe(`${NAME}\n`);
+  });
+
+  it('leaves port 443 to its tunnel server, and redirects another one', async () => {
+    const from = lab.cluster('duo').nodes.map(({ address }) => address);
+    const redirect = `redirect ${NAME} --customer ACME --from ${from.join(',')} --yes`;
+    const refused = await umpire(redirect);
+    expect(refused.exitCode).toBe(1);
+    expect(refused.stdout + refused.stderr).toMatch(/already has\s+port\s+443[^]*tunnel\s+server/);
+    expect(await umpire(`${redirect} --port 80`)).toMatchObject({ exitCode: 0 });
+    expect(await umpire('reconcile duo --yes')).toMatchObject({ exitCode: 0 });
+    expect(await lab.cluster('duo').nodes[0]?.readFile('/etc/corosync/corosync.conf')).toContain('port: 80\n');
+  });
+});

@@ -1,0 +1,121 @@
+import { expect, it } from 'vitest';
+import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from './arbiter-life.ts';
+import type { JobView } from './client.ts';
+import { SiteRouter } from './site-router.ts';
+import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
+
+const [SITE, ELSEWHERE, SECOND_ADDRESS] = ['10.77.201.1', '10.77.202.1', '10.77.200.2'];
+const PATIENTLY = { timeout: 300_000, interval: 500 };
+
+const done = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done');
+
+describeWorld('A customer whose nodes may only go out on port 443', { isolation: 'per-customer' }, (world) => {
+  let clusterId: string;
+  const nodes = () => world().lab.cluster('duo').nodes;
+  const request = (options: object) => {
+    const { arbiterId, customerId } = world().inventory;
+    return { kind: 'redirect', arbiterId, options: { customerId, ...options } };
+  };
+  const planned = async (job: object): Promise<string[]> =>
+    codesOf((await world().client.post<Replacement>('/v1/jobs', { ...job, dryRun: true })).findings);
+  const redirect = async (options: object): Promise<void> => done(await world().client.run(request(options)));
+  const reconcile = async (): Promise<void> => {
+    const [{ client }, job] = [world(), { kind: 'reconcile', clusterId }];
+    // After the reboot, qnetd has to run for a minute first.
+    const plan = () => client.post<Replacement>('/v1/jobs', { ...job, dryRun: true });
+    await expect.poll(plan, { ...PATIENTLY, interval: 5_000 }).toMatchObject({ allowed: true });
+    await watched(world(), ['duo'], async () => done(await client.run(job)));
+  };
+  const dialled = async (): Promise<string | undefined> =>
+    /device \{[^]*?\bport: (\d+)/.exec((await nodes()[0]?.readFile('/etc/corosync/corosync.conf')) ?? '')?.[1];
+  /** The source ports of the site's connections to its qnetd. */
+  const connections = async (): Promise<string[]> => {
+    const list = 'corosync-qnetd-tool -p /run/umpire-qnetd/5410/qnetd.sock -l';
+    const { stdout } = await world().lab.arbiter.run(list, { allowFailure: true });
+    return (stdout.match(new RegExp(`(?<=${SITE}:)\\d+`, 'g')) ?? []).toSorted();
+  };
+  const listenOn = (address: string) =>
+    world().lab.arbiter.run(`systemctl stop web 2>/dev/null
+      systemd-run -q --collect --unit web python3 -c 'import socket, time; s = socket.create_server(("${address}", 443)); time.sleep(3600)'
+      until ss -Hltn 'sport = :443' | grep -q .; do sleep 0.1; done`);
+
+  it('is refused while another program has the port at the vote address, or another customer the site’s address', async () => {
+    const { lab, inventory } = world();
+    await new SiteRouter(lab.spareArbiter, lab.arbiter).assign(nodes(), SITE);
+    for (const node of nodes())
+      await node.run(
+        `nft 'table ip only443 { chain out { type filter hook output priority 0; tcp dport 1024-9999 tcp flags syn reject; }; }'`,
+      );
+    done(await inventory.prepareArbiter());
+    clusterId = await inventory.register('duo');
+    expect(await planned({ kind: 'onboard', clusterId })).toContain('arbiter_port_closed');
+    expect(await planned(request({}))).toEqual(['redirect_needs_sources']);
+
+    await lab.arbiter.run(`ip addr add ${SECOND_ADDRESS}/16 dev eth0`);
+    for (const address of ['0.0.0.0', lab.arbiter.address]) {
+      await listenOn(address);
+      expect(await planned(request({ sources: [SITE] }))).toEqual(['redirect_port_taken']);
+    }
+    await listenOn(SECOND_ADDRESS);
+    const other = await inventory.another('Neighbour');
+    done(await other.prepareArbiter());
+    await redirect({ customerId: other.customerId, sources: ['10.77.201.0/24'] });
+    expect(await planned(request({ sources: [SITE] }))).toEqual(['redirect_source_taken']);
+    await redirect({ customerId: other.customerId, sources: [ELSEWHERE] });
+  });
+
+  it('gets its vote on port 443, and keeps it while the list changes (invariant 34)', async () => {
+    const { client, inventory } = world();
+    await redirect({ sources: [SITE] });
+    done(await inventory.onboard(clusterId));
+    expect(await dialled()).toBe('443');
+    expect(await planned(request({ sources: ['10.77.203.1'] }))).toEqual(['redirect_misses_node']);
+    const before = await connections();
+    await redirect({ sources: [SITE, '2001:db8::/48'] });
+    done(await client.run({ kind: 'rotate', clusterId }));
+    expect(before).toHaveLength(2);
+    expect(await connections()).toEqual(before);
+    expect(await planned({ kind: 'reconcile', clusterId })).toContain('nothing_to_do');
+  });
+
+  it('has its vote again after a reboot of the arbiter, also with a firewall', async () => {
+    const { lab, client } = world();
+    done(await client.run({ ...request({ admit: [SITE] }), kind: 'firewall' }));
+    await lab.arbiter.powerOff();
+    await lab.arbiter.powerOn();
+    await expect.poll(connections, PATIENTLY).toHaveLength(2);
+    await untilVoted(nodes());
+    expect((await lab.arbiter.run('nft list tables')).stdout).toContain('umpire_qnetd_5410');
+  });
+
+  it('keeps the rule until no node dials the port, and hands the cluster over each way (invariant 1)', async () => {
+    const rules = async () => (await world().lab.arbiter.run('nft list tables')).stdout;
+    for (const node of nodes()) await node.run('nft delete table ip only443');
+    expect(await planned(request({ on: false }))).toEqual(['redirect_in_use']);
+    await redirect({ on: false });
+    expect(await rules()).toContain('umpire_redirect_5410');
+    await reconcile();
+    expect(await dialled()).toBe('5410');
+    await redirect({ on: false });
+    expect(await rules()).not.toContain('umpire_redirect_5410');
+
+    const again = { sources: [SITE, ...nodes().map(({ address }) => address)] };
+    expect(await planned(request(again))).toContain('clusters_use_old_port');
+    await redirect(again);
+    await reconcile();
+    expect(await dialled()).toBe('443');
+  });
+
+  it('gets the port on a standby that is promoted', async () => {
+    const { lab, client, inventory } = world();
+    const path = `/v1/arbiters/${inventory.arbiterId}`;
+    const standby = { name: 'standby', standbyFor: inventory.arbiterId, credentialId: inventory.credentialId };
+    await client.post('/v1/arbiters', { ...standby, ...hostOf(lab.spareArbiter) });
+    await expect.poll(async () => (await client.get<TestsView>(`${path}/tests`)).standby?.ready, PATIENTLY).toBe(true);
+    await lab.arbiter.powerOff();
+    await campaignDone(client, (await client.post<Replacement>(`${path}/promote-standby`, {})).campaignId);
+    await untilVoted(nodes());
+    expect(await dialled()).toBe('443');
+    expect(await nodes()[0]?.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${lab.spareArbiter.address}`);
+  });
+});
