@@ -99,4 +99,26 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () =
     expect(JSON.parse(await umpire('api GET freeze'))).toMatchObject({ frozen: true });
     expect((await install('--rollback')).exitCode).toBe(1);
   });
+
+  it('lets nodes call in on port 443 with one flag, and drops a setting that does not work', async () => {
+    const [node] = lab.cluster('duo').nodes as [LabHost];
+    const switchOn = (address: string) => run(`/usr/local/bin/umpire install --tunnel-address ${address}`);
+    expect(await switchOn(`${host.address}:22`)).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining('port 22'),
+    });
+    expect(await run('grep TUNNEL /etc/umpire.env')).toMatchObject({ exitCode: 1 });
+    expect(await switchOn(host.address)).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('can call in') });
+
+    const { id } = JSON.parse(await umpire('add customer Calling --json'));
+    const { lines } = JSON.parse(await umpire(`api POST invitations customerId=${id}`));
+    expect((await node.run(['bash', '-c', lines[0]])).stdout).toContain('has called in');
+    expect(await umpire('tunnels')).toMatch(new RegExp(`${node.address} +connected`));
+    await host.run('systemctl restart umpire');
+    await expect.poll(() => umpire('tunnels'), { timeout: 90_000, interval: 1_000 }).toContain('connected');
+    await node.run('sh /etc/umpire-tunnel/remove');
+    await expect.poll(() => umpire('tunnels'), { timeout: 90_000, interval: 1_000 }).toContain('absent');
+    const left = 'systemctl list-units --all --no-legend "umpire-tunnel*"; find /etc -name "umpire-tunnel*"';
+    await expect.poll(async () => (await node.run(left)).stdout, { timeout: 90_000 }).toBe('');
+  });
 });
