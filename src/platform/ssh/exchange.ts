@@ -1,6 +1,7 @@
 import { constants } from 'node:os';
 import type { Client } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
+import { isUsable } from '../tunnel/channel-stream.ts';
 import type { CapturedOutput } from './captured-output.ts';
 import { excerpt } from './quoting.ts';
 import { SshFailure } from './ssh-failure.ts';
@@ -17,7 +18,7 @@ export interface Request {
 /**
  * Opens a session channel, runs the line in it and keeps what it prints.
  * @returns the exit code, once the host has closed the channel.
- * @throws SshFailure `ssh_command_refused`, `ssh_output_too_large`, or `ssh_connection_lost` without an exit status
+ * @throws SshFailure `ssh_command_refused`, `ssh_protocol_error`, `ssh_output_too_large`, or `ssh_connection_lost` without an exit status
  */
 export const exchange = (client: Client, request: Request, output: CapturedOutput): Promise<number> =>
   new Promise((resolve, reject) => {
@@ -28,6 +29,7 @@ export const exchange = (client: Client, request: Request, output: CapturedOutpu
         reject(new SshFailure('ssh_command_refused', host, { reason: excerpt(refusal.message) }));
         return;
       }
+      if (!isUsable(channel)) return reject(new SshFailure('ssh_protocol_error', host));
       let exitCode: number | undefined;
       channel.on('data', (chunk: Buffer) => output.keepStdout(chunk) || tooLarge());
       channel.stderr.on('data', (chunk: Buffer) => output.keepStderr(chunk) || tooLarge());

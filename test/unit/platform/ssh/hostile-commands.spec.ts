@@ -37,6 +37,18 @@ describe('a hostile command (invariant 28)', () => {
     expect(tookMs).toBeLessThan(2_000);
   });
 
+  it('gets no input if the host asks for packets of no size, which ssh2 would send for ever', async () => {
+    const onLogin = (connection: Connection): void => {
+      const protocol = Reflect.get(connection, '_protocol') as { channelOpenConfirm(...fields: number[]): void };
+      const confirm = protocol.channelOpenConfirm.bind(protocol);
+      protocol.channelOpenConfirm = (remote, local, window) => confirm(remote, local, window, 0);
+    };
+    await using server = await HostileServer.start({ onLogin, onCommand: () => undefined });
+    const connection = await ssh.connect(server.target, DEADLINE);
+    const { code } = await failing(connection.run(look, { timeoutMs: 10_000, stdin: 'input' }));
+    expect(code).toBe('ssh_protocol_error');
+  });
+
   it('with endless error output is cut off at the same cap', async () => {
     const { code } = await failingCommand((channel) => flood(channel.stderr), {
       timeoutMs: 10_000,
