@@ -48,6 +48,7 @@ import { PacesAndLabels1764000054000 } from './1764000054000-paces-and-labels.ts
 import { AuditByActor1764000057000 } from './1764000057000-audit-by-actor.ts';
 import { ChangedHostKeys1764000059000 } from './1764000059000-changed-host-keys.ts';
 import { Routes1764000060000 } from './1764000060000-routes.ts';
+import { JumpHosts1764000061000 } from './1764000061000-jump-hosts.ts';
 import { Tunnels1764000062000 } from './1764000062000-tunnels.ts';
 import { Onboardings1764000063000 } from './1764000063000-onboardings.ts';
 import { VoteAddresses1764000064000 } from './1764000064000-vote-addresses.ts';
@@ -106,6 +107,7 @@ export const MIGRATIONS = [
   AuditByActor1764000057000,
   ChangedHostKeys1764000059000,
   Routes1764000060000,
+  JumpHosts1764000061000,
   Tunnels1764000062000,
   Onboardings1764000063000,
   VoteAddresses1764000064000,

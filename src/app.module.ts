@@ -2,6 +2,7 @@ import { Module, type DynamicModule } from '@nestjs/common';
 import { AccessModule } from './access/access.module.ts';
 import { AlertsModule } from './alerts/alerts.module.ts';
 import { ApprovalsModule } from './access/approvals/approvals.module.ts';
+import { JumpHostsModule } from './inventory/jump-hosts/jump-hosts.module.ts';
 import { ArbitersModule } from './inventory/arbiters/arbiters.module.ts';
 import { AuditModule } from './audit/audit.module.ts';
 import { RecordsModule } from './records/records.module.ts';
@@ -37,7 +38,7 @@ import { OverviewModule } from './overview/overview.module.ts';
 /** The rooms, in dependency order. */
 const ROOMS = [
   ...[AuditModule, CustomersModule, AccessModule, SealingModule, HostsModule, ArbitersModule],
-  TunnelsModule,
+  ...[JumpHostsModule, TunnelsModule],
   ...[ClustersModule, CertificatesModule, VotesModule, MaintenanceModule, RiskModule, AvailabilityModule],
   ...[
     FreezeModule,

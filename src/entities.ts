@@ -19,6 +19,7 @@ import { Cluster, Node } from './inventory/clusters/cluster.entity.ts';
 import { ConformanceRow } from './conformance/conformance.entity.ts';
 import { Customer, CustomerRef } from './customers/customer.entity.ts';
 import { Freeze } from './changes/freeze/freeze.entity.ts';
+import { JumpHost } from './inventory/jump-hosts/jump-host.entity.ts';
 import { HostKey } from './inventory/hosts/host-key.entity.ts';
 import { InstallationRow } from './inventory/hosts/installation.entity.ts';
 import { SshCredential } from './inventory/hosts/ssh-credential.entity.ts';
@@ -60,7 +61,7 @@ export const ENTITIES = [
     Approval,
   ],
   ...[AuditEventRow, AuditTreeRow, AuditNodeRow, AuditLogKeyRow, AuditCheckpointRow],
-  ...[InstallationRow, SshCredential, HostKey, Arbiter, QnetdInstance, Cluster, Node],
+  ...[InstallationRow, SshCredential, HostKey, JumpHost, Arbiter, QnetdInstance, Cluster, Node],
   ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, Lease, Freeze],
   ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, NodeOutage, MaintenanceWindowRow],
   ...[Webhook, ClearWebhookUrl, MailRecipient, MailUsage, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
@@ -92,6 +93,9 @@ holds(AgentToken, 'customerId', Customer);
 holds(AgentToken, 'clusterId', Cluster);
 holds(AgentToken, 'nodeId', Node);
 holds(SshCredential, 'customerId', Customer);
+holds(JumpHost, 'customerId', Customer);
+holds(JumpHost, 'credentialId', SshCredential);
+holds(JumpHost, 'hostKeyId', HostKey);
 holds(Cluster, 'customerId', Customer);
 holds(Node, 'customerId', Customer);
 holds(Node, 'clusterId', Cluster);

@@ -32,6 +32,9 @@ const IN_SUITES = Object.entries({
     standby_in_use standby_has_address room_left runs_steadily split_decided standby_ready standby_test_failed
     uses_former_host old_hosts_harmless`,
   '../features/failover/former-hosts.spec.ts': 'old_host_certificate_ends new_host_certificate_ends',
+  '../features/inventory/hosts/jump-hosts.spec.ts': `jump_host_failed ssh_forwarding_refused jump_host_in_use
+    jump_host_name_taken`,
+  '../features/inventory/hosts/routes.spec.ts': 'route_missing node_not_called_in',
   'firewall.spec.ts': `firewall_drops_node firewall_may_drop_node firewall_behind_nat firewall_addresses_fixed
     firewall_list_full`,
   'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',

@@ -421,6 +421,26 @@ export const operationsOn = (connection: Connection) => ({
     undo: (id: Ref, options?: CallOptions) =>
       connection.json<T.Job>('POST', '/v1/jobs/{id}/undo', { ...options, refs: [id] }),
   },
+  jumpHosts: {
+    /** Register a jump host. Afterwards, give its id as `via` to the hosts behind it. Needs the scope `admin`. */
+    create: (body: T.NewJumpHost, options?: CallOptions) =>
+      connection.json<T.JumpHost>('POST', '/v1/jump-hosts', { ...options, body }),
+    /** Delete a jump host. Refused while a host is reached through it. Needs the scope `admin`. */
+    delete: (id: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/jump-hosts/{id}', { ...options, refs: [id] }),
+    /** Get a jump host. For its SSH host key, use `hostKeys.get`. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.JumpHost>('GET', '/v1/jump-hosts/{id}', { ...options, refs: [id] }),
+    /** List jump hosts. Each serves one customer, or only arbiters. Needs the scope `read`. */
+    list: (query?: T.JumpHostsListData['query'], options?: CallOptions) =>
+      connection.json<T.JumpHostPage>('GET', '/v1/jump-hosts', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.JumpHostsListData['query'], options?: CallOptions) =>
+      connection.all<T.JumpHostPage['items'][number]>('/v1/jump-hosts', { ...options, query }),
+    /** Change a jump host. The hosts behind it need no change. Needs the scope `admin`. */
+    update: (id: Ref, body: T.JumpHostChange = {}, options?: CallOptions) =>
+      connection.json<T.JumpHost>('PATCH', '/v1/jump-hosts/{id}', { ...options, refs: [id], body }),
+  },
   mailRecipients: {
     /** Add a mail recipient. Needs a mail server in `UMPIRE_SMTP_URL`. Needs the scope `admin`. */
     create: (body: T.NewMailRecipient, options?: CallOptions) =>

@@ -24,9 +24,10 @@ type OpenHost = PlanRequest<unknown>['openHost'];
 /** Gathers facts about these nodes in parallel. */
 export const probeNodes = (nodes: readonly Node[], openHost: OpenHost, clock: Clock): Promise<NodeFound[]> =>
   Promise.all(
-    nodes.map(async ({ id, address }) => ({
+    nodes.map(async ({ id, address, via }) => ({
       id,
       address,
+      isRouted: via !== null,
       found: await gatherFacts(openHost(id, address), SCRIPTS.gatherNode, clock, (sections, at) =>
         nodeFacts(sections, at, address),
       ),

@@ -21,6 +21,7 @@ const TRANSIENT = new Set([
   'tunnel_server_unreachable',
   'ssh_turned_away',
   'ssh_unreachable',
+  'jump_host_failed',
   'ssh_command_refused',
 ]);
 

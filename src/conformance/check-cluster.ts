@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
@@ -46,11 +47,11 @@ export class CheckCluster {
     );
     const versions = nodes.map(({ node, probed }) => {
       const version = 'seen' in probed ? probed.seen.probe.packages.get('corosync-qdevice') : undefined;
-      return [node.address, version ?? null] as const;
+      return [subjectOf(node, served.cluster.nodes), version ?? null] as const;
     });
     const unreachable = nodes.flatMap(({ probed }) => ('unreachable' in probed ? probed.unreachable : []))[0] ?? null;
     return [
-      ...nodes.flatMap(({ node, probed }) => runChecks(NODE_CHECKS, node.address, probed)),
+      ...nodes.flatMap(({ node, probed }) => runChecks(NODE_CHECKS, subjectOf(node, served.cluster.nodes), probed)),
       ...runChecks(CLUSTER_CHECKS, served.cluster.name, { seen: { versions: new Map(versions), unreachable } }),
     ];
   }
@@ -64,7 +65,7 @@ export class CheckCluster {
 
   private async node(
     { cluster, arbiter: entry, instance }: ServedCluster,
-    { address }: Node,
+    { address, via }: Node,
     arbiter: NodeSeen['arbiter'],
     session: HostSession,
   ): Promise<Probed<NodeSeen>> {
@@ -74,6 +75,7 @@ export class CheckCluster {
     return {
       seen: {
         address,
+        isRouted: via !== null,
         arbiter,
         probe: found.facts,
         now: this.clock.now(),

@@ -5,16 +5,16 @@ import { QNETD_PORT } from '../corosync/qnetd/nss.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
 import { NamesStore } from '../inventory/names/names.store.ts';
-import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
-import { isCutOff, isFallingSilent, type Login } from './rules/access.ts';
+import { isCutOff, isFallingSilent, isJumpHostFailure, type Login } from './rules/access.ts';
 import { assessArbiter } from './rules/arbiter-causes.ts';
 import { assessCluster } from './rules/assess-cluster.ts';
 import type { Assessment } from './rules/cause.ts';
-import type { ClusterFacts, KnownNode, Vote } from './rules/cluster-facts.ts';
+import { reasonOf, type ClusterFacts, type KnownNode, type Vote } from './rules/cluster-facts.ts';
 
 export interface ClusterAndVote {
   readonly cluster: ClusterWithNodes;
@@ -55,7 +55,7 @@ export class Assess {
         kind,
         vote,
         customer: { id: customerId, name: customers.get(customerId) ?? '' },
-        nodes: await Promise.all(cluster.nodes.map((node) => this.knownNode(node, vote.findings, refusedIds))),
+        nodes: await Promise.all(cluster.nodes.map((node) => this.knownNode(node, { cluster, vote }, refusedIds))),
         arbiter: { id: arbiterId, name: arbiters.get(arbiterId) ?? '' },
         qnetd: { port: instance?.port ?? QNETD_PORT, unit: (instance ? placeOf(instance) : STOCK_INSTANCE).unit },
         job: await this.jobOn(cluster, instance),
@@ -108,15 +108,17 @@ export class Assess {
 
   private async knownNode(
     node: Node,
-    findings: readonly Finding[],
+    { cluster, vote }: ClusterAndVote,
     refusedIds: ReadonlySet<string>,
   ): Promise<KnownNode> {
-    const { id, address, name, credentialId } = node;
-    const isRefusing = findings.some(
-      ({ subject, params }) => subject === address && params['reason'] === LOGIN_REFUSED,
-    );
-    const login: Login | null = isRefusing ? await this.store.login(this.database.read, credentialId) : null;
-    return { address, name: name ?? address, isRefused: refusedIds.has(id), login };
+    const { id, address, via, name, credentialId } = node;
+    const session = this.database.read;
+    const subject = subjectOf(node, cluster.nodes);
+    const reasons = vote.findings.filter((finding) => finding.subject === subject).map(reasonOf);
+    const login: Login | null = reasons.includes(LOGIN_REFUSED) ? await this.store.login(session, credentialId) : null;
+    const failed = via !== null && reasons.some(isJumpHostFailure) ? [via] : [];
+    const [jumpHost] = (await this.names.of(session, EVERYTHING, 'jumpHost', failed)).values();
+    return { subject, name: name ?? address, jumpHost, isRefused: refusedIds.has(id), login };
   }
 
   private async jobOn(cluster: ClusterWithNodes, instance: QnetdInstance | undefined): Promise<ClusterFacts['job']> {

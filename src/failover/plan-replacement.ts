@@ -57,7 +57,7 @@ export class PlanReplacement {
     const { entry, hostKey = oldKey, standby } = host;
     const [instance] = instances;
     if (!instance) return fail(nothingToRebuild(arbiter.name));
-    const place = { address: entry.address, port: entry.sshPort, fingerprint: hostKey };
+    const place = { address: entry.address, port: entry.sshPort, via: entry.via, fingerprint: hostKey };
     const other = await this.arbiters.onSameHost(session, place, [arbiter.id, standby?.id ?? '']);
     if (other) throw hostTaken(other);
     const found = await this.inspect(entry, hostKey, instance);

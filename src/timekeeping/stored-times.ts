@@ -68,6 +68,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   installation: { created_at: RECORD },
   ssh_credentials: { created_at: RECORD },
   host_keys: { created_at: RECORD, seen_at: RECORD, confirmed_at: RECORD },
+  jump_hosts: { created_at: RECORD },
   arbiters: { created_at: RECORD },
   clusters: { created_at: RECORD, updated_at: past("state = 'registered'") },
   maintenance_windows: { created_at: RECORD, from_at: GIVEN, to_at: GIVEN },

@@ -152,6 +152,7 @@ export const inventoryOf = (cluster: ClusterWithNodes): Inventory => ({
     id: node.id,
     nodeId: node.nodeId === null ? null : nodeId(node.nodeId),
     address: node.address,
+    isRouted: node.via !== null,
     ...(node.name === null ? {} : { name: node.name }),
   })),
   device: cluster.device,

@@ -1,5 +1,4 @@
 import { basename } from 'node:path';
-import { readRevocationList } from '../../src/certificates/rules/revocation-list-reading.ts';
 import type { ToolOutput } from '../../src/kernel/tool-output.ts';
 import type { Clock } from '../../src/kernel/time.ts';
 import type { HostAddress } from '../../src/kernel/names.ts';
@@ -18,6 +17,7 @@ import type {
 import { report } from '../unit/corosync/facts/frames.ts';
 import { certificateDatabaseWith } from '../unit/certificates/x509/nss-database.ts';
 import { ARBITER_ADDRESS, FakeCluster, instanceIn, sha256, told, versionIn, type FakeNode } from './fake-cluster.ts';
+import { listIn, textOf } from './fake-payloads.ts';
 import { handOverFiles, obey, startDevice } from './fake-device.ts';
 
 /** One script that was run on one host. */
@@ -120,6 +120,7 @@ export class FakeHosts {
       },
       run: () => Promise.reject(new Error('the service runs scripts only')),
       script: (script, args, limits) => this.script(target, options, script, args, limits),
+      forward: () => Promise.reject(new Error('no fake host is a jump host')),
       close,
       [Symbol.asyncDispose]: close,
     });
@@ -434,13 +435,3 @@ export class FakeHosts {
     }
   }
 }
-
-const listIn = (payload: Payload): NonNullable<FakeCluster['revocations']> => {
-  const der = Buffer.from(textOf(payload['PAYLOAD_CRL']), 'base64');
-  const read = readRevocationList(der, 'list');
-  if (!read.ok) throw new Error('the arbiter was given an invalid list');
-  return { ...read.value, der };
-};
-
-const textOf = (value: Payload[`PAYLOAD_${string}`] | undefined): string =>
-  typeof value === 'string' ? value : (value?.reveal() ?? '');

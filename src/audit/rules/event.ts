@@ -76,6 +76,13 @@ const EVENTS = [
   }>(),
   events('node.key-removed').with<{ clusterId: string; nodeId: string; address: string }>(),
   events('node.access-left').with<{ clusterId: string; address: string; code: string; command: string }>(),
+  events('jump-host.registered', 'jump-host.changed', 'jump-host.deleted').with<{
+    jumpHostId: string;
+    name: string;
+    address: string;
+    sshPort: number;
+    credentialId: string;
+  }>(),
   events('host-key.seen', 'host-key.confirmed').with<{
     hostKeyId: string;
     address: string;

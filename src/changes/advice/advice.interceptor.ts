@@ -1,5 +1,6 @@
 import { Injectable, type CallHandler, type ExecutionContext, type NestInterceptor } from '@nestjs/common';
 import { catchError, mergeMap, type Observable } from 'rxjs';
+import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { actionFor } from '../../kernel/findings/catalogue.ts';
 import { Refusal } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
@@ -71,7 +72,7 @@ const completeFinding = ({ advice, ...place }: PlacedAdvice, nodes: readonly Nam
   // A conformance check has no parameters, and brings its own action.
   if (!params) return;
   const name = nameAt(subject, nodes);
-  const isAboutNode = nodes.some(({ address }) => address === subject);
+  const isAboutNode = nodes.some((node) => [node.address, subjectOf(node, nodes)].includes(subject));
   advice.subjectName = name;
   advice.message &&= withNodeNames(advice.message, nodes);
   advice.action = actionFor(code, { ...place, subject: name ?? subject, isAboutNode, params });

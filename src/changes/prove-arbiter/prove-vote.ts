@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { unwrap } from '../../certificates/authorities.ts';
 import { IssueCertificate } from '../../certificates/issue-certificate.ts';
+import { Routes } from '../../inventory/hosts/routes.ts';
 import { splitStandIns } from '../../corosync/probe/split-stand-ins.ts';
 import { standInName } from '../../corosync/qnetd/voting.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
-import { chooseAddress, type ProbedPort } from '../steps/probed-port.ts';
+import { chooseTarget, type ProbedPort } from '../steps/probed-port.ts';
 
 type Input = ProbedPort;
 
@@ -20,7 +21,10 @@ export const proveVote = (subject: string, input: Input) => planned('prove-vote'
 export class ProveVote implements Step<Input, Output> {
   readonly name = 'prove-vote';
 
-  constructor(private readonly certificates: IssueCertificate) {}
+  constructor(
+    private readonly certificates: IssueCertificate,
+    private readonly routes: Routes,
+  ) {}
 
   async do(work: StepWork<Input, Output>): Promise<Output> {
     const { job, subject, input } = work;
@@ -37,7 +41,7 @@ export class ProveVote implements Step<Input, Output> {
       subject,
     });
     const cluster = { name, certificate: pem, privateKey, trustedCas: [caPem, ...otherCas.map((ca) => ca.pem)] };
-    const outcome = await splitStandIns({ host: await chooseAddress(input), port: input.port }, cluster);
+    const outcome = await splitStandIns(await chooseTarget(input, this.routes), cluster);
     await this.undo(work);
     return { winner: unwrap(outcome) };
   }

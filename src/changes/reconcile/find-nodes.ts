@@ -94,7 +94,11 @@ export class FindNodes {
   }
 
   /** @returns the visits to addresses from the request first, because these replace recorded ones */
-  private async search(request: Request, { name, nodes }: ClusterWithNodes, keys: KeysByNode): Promise<Visit[]> {
+  private async search(
+    request: Request,
+    { name, customerId, nodes }: ClusterWithNodes,
+    keys: KeysByNode,
+  ): Promise<Visit[]> {
     const tried = new Set(nodes.map(placeKey));
     const untried = (hosts: readonly HostRef[]): HostRef[] =>
       hosts.filter((host) => !tried.has(placeKey(host)) && tried.add(placeKey(host)));
@@ -111,8 +115,12 @@ export class FindNodes {
     const { witness } = soFar;
     const isTunnel = (await this.routes.onlyHostKey(witness.host.via)) !== null;
     const lookFor = async (node: ListedNode): Promise<Visit[]> => {
-      if (isTunnel) return nodes.some(({ nodeId }) => nodeId === node.nodeId) ? [] : [notCalledIn(node)];
-      const hosts = untried(node.candidates.map((address) => ({ ...witness.host, address })));
+      const likely = isTunnel
+        ? await this.routes.tunnelsTo(customerId, node.hostKeys)
+        : node.candidates.map((address) => ({ address }));
+      const isOnRecord = nodes.some(({ nodeId }) => nodeId === node.nodeId);
+      if (isTunnel && likely.length === 0 && !isOnRecord) return [notCalledIn(node)];
+      const hosts = untried(likely.map((place) => ({ ...witness.host, ...place })));
       return Promise.all(hosts.map((host) => this.visitListed(request, node, host, witness.address, keys)));
     };
     const found = await Promise.all((await unreachedAsListed(soFar)).map(lookFor));

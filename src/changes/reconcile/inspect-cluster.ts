@@ -70,7 +70,12 @@ export class InspectCluster {
     const situation: ReconcilingSituation = {
       ...options,
       cluster: { name, kind, onboarded },
-      nodes: members.map(({ id, address, facts }) => ({ id, address, found: { facts } })),
+      nodes: members.map(({ id, address, record, facts }) => ({
+        id,
+        address,
+        isRouted: record.via !== null,
+        found: { facts },
+      })),
       absent: dead.map((node) => ({ id: '', address: nameOf(node), nodeId: node.nodeId })),
       arbiter: { ...arbiter, isNext: arbiter.id !== cluster.arbiterId },
       config,

@@ -8,6 +8,7 @@ import type { SshCredential } from '../../inventory/hosts/ssh-credential.entity.
 import type { Actor } from '../../kernel/actor.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Visit } from '../host-work.ts';
+import type { KeyUser } from './key-users.store.ts';
 
 type Key = Pick<SshCredential, 'publicKey' | 'fingerprint'>;
 
@@ -44,9 +45,10 @@ export class AuthorizedKeys {
   }
 }
 
-/** Whether a new login can run a script as root. @throws SshFailure if the host cannot tell */
-export const accepts = async (visit: Visit, host: HostRef): Promise<boolean> => {
+/** Whether a new login can run a script as root; on a jump host, whether it succeeds. @throws SshFailure if the host cannot tell */
+export const accepts = async (visit: Visit, host: HostRef & Partial<Pick<KeyUser, 'kind'>>): Promise<boolean> => {
   try {
+    if (host.kind === 'jump-host') return await visit(host, (session) => session.open().then(() => true));
     return answer(await visit(host, (session) => session.read(SCRIPTS.lookLogin)), 'user') === '0';
   } catch (thrown) {
     if (hostFailure(thrown).code === 'ssh_authentication_failed') return false;

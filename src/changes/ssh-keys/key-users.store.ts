@@ -3,17 +3,19 @@ import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { plainRows } from '../../platform/database/plain-rows.ts';
 
-/** A node or an arbiter that a credential logs in to. */
+/** A host that a credential logs in to. */
 export interface KeyUser extends HostRef {
-  /** Its cluster, or the arbiter itself. The hosts of one group may share their authorized_keys. */
+  readonly kind: 'node' | 'arbiter' | 'jump-host';
+  /** Its cluster, or else the host itself. The hosts of one group may share their authorized_keys. */
   readonly groupId: string;
 }
 
 const HOSTS = `WITH hosts AS (
-  SELECT id, cluster_id AS group_id, customer_id, address, ssh_port, via, credential_id, host_key_id FROM nodes
-  UNION ALL SELECT id, id, NULL, address, ssh_port, via, credential_id, host_key_id FROM arbiters)`;
+  SELECT 'node' AS kind, id, cluster_id AS group_id, customer_id, address, ssh_port, via, credential_id, host_key_id FROM nodes
+  UNION ALL SELECT 'arbiter', id, id, NULL, address, ssh_port, via, credential_id, host_key_id FROM arbiters
+  UNION ALL SELECT 'jump-host', id, id, customer_id, address, ssh_port, NULL, credential_id, host_key_id FROM jump_hosts)`;
 
-const USERS = `${HOSTS} SELECT id, group_id AS "groupId", customer_id AS "customerId", address, via,
+const USERS = `${HOSTS} SELECT kind, id, group_id AS "groupId", customer_id AS "customerId", address, via,
   CAST(ssh_port AS integer) AS "sshPort", credential_id AS "credentialId", host_key_id AS "hostKeyId" FROM hosts WHERE credential_id = ? ORDER BY id`;
 
 /** Machines are compared by host key, because one may be registered twice. */

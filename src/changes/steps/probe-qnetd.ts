@@ -1,11 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { IssueCertificate } from '../../certificates/issue-certificate.ts';
+import { Routes } from '../../inventory/hosts/routes.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
 import { probeQnetd, type QnetdProbe } from '../../corosync/probe/qnetd-probe.ts';
 import { planned, StepFailure, type Step, type StepWork } from '../step.ts';
-import { chooseAddress, type ProbedPort } from './probed-port.ts';
+import { chooseTarget, type ProbedPort } from './probed-port.ts';
 
 interface Input extends ProbedPort {
   /** The certificate to expect, if the job has not issued one. */
@@ -29,13 +30,16 @@ export class ProbeQnetd implements Step<Input, null> {
   readonly name = 'probe-qnetd';
   readonly undo = null;
 
-  constructor(private readonly certificates: IssueCertificate) {}
+  constructor(
+    private readonly certificates: IssueCertificate,
+    private readonly routes: Routes,
+  ) {}
 
   async do({ hostId, subject, input, outputOf, signal }: StepWork<Input, null>): Promise<null> {
     const certificateId = input.keptCertificateId ?? (outputOf('issue-certificate', hostId) as Issued).certificateId;
     const expected = await this.certificates.issued(certificateId);
     for (let tries = 1; ; tries += 1) {
-      const probed = await probeQnetd({ host: await chooseAddress(input), port: input.port });
+      const probed = await probeQnetd(await chooseTarget(input, this.routes));
       const finding = probed.ok ? differenceOf(probed.value, expected.sha256, subject) : (probed.findings[0] ?? null);
       if (finding === null) return null;
       if (tries === TRIES) throw new StepFailure(finding);

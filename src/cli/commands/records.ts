@@ -12,6 +12,7 @@ import { enrol } from '../onboarding/enrol.ts';
 import { Records, referenceIn, referencesOf } from '../onboarding/records.ts';
 import { Registrar } from '../onboarding/register.ts';
 import type { Session } from '../session.ts';
+import { addJumpHosts, through } from './jump-hosts.ts';
 import { loginOf, wantedAt, withClusterFlags, withTrustFlags, type ClusterFlags } from './onboard.ts';
 import { addLocalArbiter } from './local-arbiter.ts';
 
@@ -29,10 +30,11 @@ const addCustomer = async (
 const addArbiter = async (
   session: Session,
   text: string,
-  flags: TrustFlags & { name?: string; voteAddress?: string; shared?: boolean; standbyFor?: string },
+  flags: TrustFlags & { name?: string; voteAddress?: string; shared?: boolean; standbyFor?: string; via?: string },
 ): Promise<void> => {
-  const [login, trust, records] = [loginOf(text), new Trust(session, flags), await Records.of(session.umpire)];
-  const twin = records.arbiters.find(({ address, sshPort }) => address === login.address && sshPort === login.sshPort);
+  const login = flags.via === undefined ? loginOf(text) : await through(session, flags.via, null, loginOf(text));
+  const [trust, records] = [new Trust(session, flags), await Records.of(session.umpire)];
+  const twin = records.arbiters.find((one) => hostLabel(one) === hostLabel(login) && one.via === (login.via ?? null));
   if (twin) throw new Stop(EXIT.no, 'host_taken', `${login.address} is already the arbiter "${twin.name}".`);
   const standbyFor = await idOf(session, flags.standbyFor, 'arbiter');
   const host = await trust.scan(login);
@@ -112,7 +114,7 @@ const confirmKeys = async (
   const wanted = keys.some(({ changedTo }) => changedTo) ? keys.filter(isOpen) : keys;
   const items = await aFewAtOnce(wanted, async (key) => {
     const host = { address: key.address, sshPort: key.port };
-    const { fingerprint, publicKey } = await umpire.hostKeys.scan(host);
+    const { fingerprint, publicKey } = await umpire.hostKeys.scan({ ...host, via: key.via });
     if (fingerprint === null) return { ...key, verdict: 'does not answer' };
     const known = compared
       ? compared.includes(fingerprint)
@@ -153,7 +155,9 @@ const listKeys = async (session: Session, name: string | undefined): Promise<voi
 };
 
 export const addRecords = (program: Command): void => {
-  const add = program.command('add').description('register a customer, an arbiter, a cluster or an SSH login');
+  const add = program
+    .command('add')
+    .description('register a customer, an arbiter, a cluster, a jump host or an SSH login');
   add
     .command('customer <name>')
     .description('add a customer')
@@ -165,6 +169,7 @@ export const addRecords = (program: Command): void => {
     .option('--name <name>', 'by default the address that nodes dial')
     .option('--shared', 'one qnetd for all customers, instead of one for each')
     .option('--standby-for <arbiter>', 'keep it ready to replace that arbiter')
+    .option('--via <jump host>', 'reach it through this jump host')
     .action(action(addArbiter));
   add
     .command('local-arbiter <vote-address>')
@@ -180,6 +185,7 @@ export const addRecords = (program: Command): void => {
     .option('--key <file>', 'a private key; by default one is generated')
     .option('--customer <name>', "only for this customer's nodes")
     .action(action(addLogin));
+  addJumpHosts(program, add);
 
   const keys = program
     .command('keys [name]')

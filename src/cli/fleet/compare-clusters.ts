@@ -22,10 +22,12 @@ export const compareCluster = (
   const present = ofCustomer.find((one) => nameKey(one.name) === nameKey(name));
   const create = () => {
     const credentials = nodes.map(({ credential }) => fleet.credentialNamed(credential, customer));
+    const routes = nodes.map(({ via }) => fleet.routeNamed(via, customer));
     const listed = () =>
       nodes.map(({ address, sshPort, hostKey }, at) => ({
         address,
         sshPort,
+        via: routes[at]?.id,
         hostKeyFingerprint: hostKey,
         credentialId: credentials[at]?.id,
       }));
@@ -47,7 +49,7 @@ export const compareCluster = (
   fleet.changes.push({ action: 'job', what, details: 'onboard' });
 };
 
-/** A node is recognised by its address or, if that has changed, by its host key. */
+/** A node is recognised by its address, port and route or, if these have changed, by its host key. */
 const compareNodes = (
   fleet: Comparison,
   what: string,
@@ -58,9 +60,11 @@ const compareNodes = (
   if (onboarded === false && present.state === 'onboarded')
     throw wrongUsage(`The ${what} is onboarded. A file never takes a vote away: use "umpire offboard".`);
   const pairs = nodes.map((node) => {
-    const byAddress = present.nodes.find(
+    const alike = present.nodes.filter(
       ({ address, sshPort }) => address === node.address && sshPort === (node.sshPort ?? sshPort),
     );
+    const route = fleet.routeNamed(node.via, customer);
+    const byAddress = alike.length > 1 ? alike.find(({ via }) => via === route.id) : alike[0];
     return [
       node,
       byAddress ??

@@ -5,6 +5,7 @@ import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
 import { nameKey, referencesOf } from '../onboarding/records.ts';
 import { compareCluster } from './compare-clusters.ts';
+import { compareJumpHost } from './compare-jump-hosts.ts';
 import { differences, type Comparison } from './comparison.ts';
 import type { Fleet } from './fleet-file.ts';
 import { clustersByCustomer, type FleetState } from './fleet-state.ts';
@@ -19,6 +20,7 @@ export const compareFleet = (fleet: Comparison, file: Fleet): Comparison => {
   requireDistinctNodes(file, matches, fleet.state);
   for (const [customer, present] of matches) compareCustomer(fleet, customer, present);
   for (const credential of file.credentials) compareCredential(fleet, credential);
+  for (const jumpHost of file.jumpHosts) compareJumpHost(fleet, jumpHost);
   for (const arbiter of standbysLast) compareArbiter(fleet, arbiter);
   for (const { name, clusters: wanted } of file.customers)
     for (const cluster of wanted)
@@ -79,12 +81,14 @@ const compareArbiter = (
       standbyFor ? fleet.named('arbiter', standbyFor) : undefined,
     ];
     const { address, sshPort, hostKey: hostKeyFingerprint } = host;
+    const route = fleet.routeNamed(host.via);
     return void fleet.add(`arbiter ${name}`, () =>
       arbiters.create({
         name,
         address,
         voteAddress,
         sshPort,
+        via: route.id,
         hostKeyFingerprint,
         isolation,
         credentialId: credential.id,

@@ -1,10 +1,10 @@
-import type { Arbiter, Cluster, HostChange, Node } from '../../../client/umpire.ts';
+import type { Arbiter, Cluster, HostChange, JumpHost, Node } from '../../../client/umpire.ts';
 import { wrongUsage } from '../exit.ts';
 import { pathOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import type { FleetHost } from './fleet-file.ts';
-import { confirmedKey, type FleetState } from './fleet-state.ts';
+import { confirmedKey, routeName, type FleetState } from './fleet-state.ts';
 
 /** One difference between the file and the service, and how to remove it. */
 export interface Change {
@@ -35,6 +35,9 @@ export const differences = <Fields extends Record<string, unknown>>(
   );
   return { fields, details: details.join(', ') };
 };
+
+const DIRECT = 'direct';
+const TUNNEL_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** What `apply` would do, in the order in which it can be done. It never deletes anything. */
 export class Comparison {
@@ -89,20 +92,39 @@ export class Comparison {
     return found;
   }
 
-  hostChange(wanted: FleetHost, present: Arbiter | Node, customer?: string) {
-    const { address, sshPort, credential, hostKey } = wanted;
+  /** @returns an id of null for a direct connection, and undefined if the file names no route */
+  routeNamed(name: string | undefined, customer?: string): { readonly id: string | null | undefined } {
+    if (name === undefined) return { id: undefined };
+    const customerId = customer === undefined ? null : this.named('customer', customer).id;
+    const jumpHost =
+      this.known.get(nameKey(`jump host ${customer ?? ''}/${name}`)) ??
+      this.state.jumpHosts.find((one) => one.customerId === customerId && nameKey(one.name) === nameKey(name));
+    if (jumpHost) return jumpHost;
+    if (nameKey(name) === DIRECT) return { id: null };
+    if (TUNNEL_ID.test(name)) return { id: name };
+    throw wrongUsage(
+      `The jump host "${name}" for ${customer ?? 'arbiters'} is neither in the file nor in the service.`,
+    );
+  }
+
+  hostChange(wanted: FleetHost, present: Arbiter | JumpHost | Node, customer?: string) {
+    const { address, sshPort, via, credential, hostKey } = wanted;
+    const route = this.routeNamed(via, customer);
+    const presentRoute = 'via' in present ? present.via : null;
     const named = credential === undefined ? undefined : this.credentialNamed(credential, customer);
     const now = {
       ...present,
+      via: route.id === presentRoute ? via : (routeName(this.state, presentRoute) ?? DIRECT),
       credential: named?.id === present.credentialId ? credential : present.credentialName,
       hostKey: confirmedKey(this.state, present),
     };
     const body = (): HostChange => ({
       address,
       sshPort,
+      via: route.id,
       credentialId: named?.id,
       hostKeyFingerprint: hostKey === now.hostKey ? undefined : hostKey,
     });
-    return { ...differences({ address, sshPort, credential, hostKey }, now), body };
+    return { ...differences({ address, sshPort, via, credential, hostKey }, now), body };
   }
 }

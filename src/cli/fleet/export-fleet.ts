@@ -1,7 +1,7 @@
-import type { Arbiter, Node } from '../../../client/umpire.ts';
+import type { Arbiter, JumpHost, Node } from '../../../client/umpire.ts';
 import { pathOf } from '../find.ts';
 import { referencesOf } from '../onboarding/records.ts';
-import { clustersByCustomer, confirmedKey, type FleetState } from './fleet-state.ts';
+import { clustersByCustomer, confirmedKey, routeName, type FleetState } from './fleet-state.ts';
 
 const byName = <Thing extends { name: string }>(things: readonly Thing[]): Thing[] =>
   things.toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
@@ -13,18 +13,25 @@ export const exportFleet = (state: FleetState): object => {
     clustersByCustomer(state),
     new Map(records.customers.map(({ id, name }) => [id, name])),
   ];
-  const hostOf = (host: Arbiter | Node) => ({
+  const hostOf = (host: Arbiter | JumpHost | Node) => ({
     address: host.address,
     sshPort: host.sshPort === 22 ? undefined : host.sshPort,
+    via: 'via' in host ? routeName(state, host.via) : undefined,
     credential: host.credentialName ?? undefined,
     hostKey: confirmedKey(state, host),
   });
+  const jumpHosts = byName(state.jumpHosts).map((jumpHost) => ({
+    name: jumpHost.name,
+    customer: jumpHost.customerName ?? undefined,
+    ...hostOf(jumpHost),
+  }));
   return {
     credentials: byName(records.credentials).map(({ name, user, customerName }) => ({
       name,
       user,
       customer: customerName ?? undefined,
     })),
+    jumpHosts: jumpHosts.length > 0 ? jumpHosts : undefined,
     arbiters: byName(records.arbiters).map((arbiter) => ({
       name: arbiter.name,
       ...hostOf(arbiter),

@@ -58,7 +58,9 @@ const host = {
   credential: text.optional(),
   hostKey: text.regex(/^SHA256:[A-Za-z0-9+/]{43}$/, 'must be a fingerprint, as ssh-keygen -lf prints it').optional(),
 };
-const node = z.preprocess((value) => (typeof value === 'string' ? { address: value } : value), entry(host));
+/** The name of a jump host, the id of a tunnel, or `direct`. */
+const via = text.optional();
+const node = z.preprocess((value) => (typeof value === 'string' ? { address: value } : value), entry({ ...host, via }));
 
 const cluster = entry({
   name: label,
@@ -70,11 +72,13 @@ const cluster = entry({
 
 const fleet = entry({
   credentials: unique(entry({ name: label, user: text, customer: text.optional(), privateKeyFile: text.optional() })),
+  jumpHosts: unique(entry({ name: label, customer: text.optional(), ...host })),
   arbiters: unique(
     entry({
       name: label,
       ...host,
       voteAddress: host.address.optional(),
+      via,
       isolation: word(['shared', 'per-customer']).optional(),
       standbyFor: text.optional(),
     }),

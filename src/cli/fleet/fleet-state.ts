@@ -2,6 +2,7 @@ import {
   UmpireError,
   type ClusterWithVote,
   type HostKey,
+  type JumpHost,
   type MaintenanceWindow,
   type Umpire,
   type Webhook,
@@ -13,6 +14,7 @@ import { Records } from '../onboarding/records.ts';
 export interface FleetState {
   readonly records: Records;
   readonly clusters: ClusterWithVote[];
+  readonly jumpHosts: readonly JumpHost[];
   readonly hostKeys: ReadonlyMap<string, HostKey>;
   /** Only those that are not over. */
   readonly windows: readonly MaintenanceWindow[];
@@ -22,9 +24,10 @@ export interface FleetState {
 
 export const readFleetState = async (umpire: Umpire): Promise<FleetState> => {
   const limit = 500;
-  const [records, clusters, hostKeys, windows, webhooks] = await Promise.all([
+  const [records, clusters, jumpHosts, hostKeys, windows, webhooks] = await Promise.all([
     Records.of(umpire),
     collect(umpire.clusters.all({ limit })),
+    collect(umpire.jumpHosts.all({ limit })),
     collect(umpire.hostKeys.all({ limit })),
     collect(umpire.maintenanceWindows.all({ limit })),
     collect(umpire.webhooks.all({ limit })).catch((thrown: unknown) => {
@@ -33,13 +36,24 @@ export const readFleetState = async (umpire: Umpire): Promise<FleetState> => {
     }),
   ]);
   const current = windows.filter(({ to }) => Date.parse(to) > Date.now());
-  return { records, clusters, hostKeys: new Map(hostKeys.map((key) => [key.id, key])), windows: current, webhooks };
+  return {
+    records,
+    clusters,
+    jumpHosts,
+    hostKeys: new Map(hostKeys.map((key) => [key.id, key])),
+    windows: current,
+    webhooks,
+  };
 };
 
 export const confirmedKey = ({ hostKeys }: FleetState, { hostKeyId }: { hostKeyId: string }): string | undefined => {
   const key = hostKeys.get(hostKeyId);
   return key?.status === 'confirmed' ? (key.fingerprint ?? undefined) : undefined;
 };
+
+/** As the file has it: the name of a jump host, or the id of a tunnel. undefined for a direct connection. */
+export const routeName = ({ jumpHosts }: FleetState, via: string | null | undefined): string | undefined =>
+  jumpHosts.find(({ id }) => id === via)?.name ?? via ?? undefined;
 
 /** By the id of their customer. */
 export const clustersByCustomer = ({ clusters }: FleetState): Map<string, ClusterWithVote[]> => {

@@ -107,13 +107,14 @@ export class Registrar {
     }: { name?: string; voteAddress?: string; isolation?: 'shared'; standbyFor?: string } = {},
   ): Promise<Arbiter> {
     return this.once(`arbiter ${host.fingerprint}`, async () => {
-      const { address, sshPort, fingerprint: hostKeyFingerprint } = host;
+      const { address, sshPort, via, fingerprint: hostKeyFingerprint } = host;
       const credential = await this.credential(null, host.user);
       await this.trust.letIn(host, credential);
       const arbiter = await this.session.umpire.arbiters.create({
         name,
         address,
         sshPort,
+        via,
         hostKeyFingerprint,
         credentialId: credential.id,
         ...more,

@@ -19,6 +19,8 @@ import type { NodeProbe } from './node-probe.ts';
 /** The input of the checks of a node. */
 export interface NodeSeen {
   readonly address: string;
+  /** If so, it is in another network than the arbiter, which may use the same private addresses. */
+  readonly isRouted?: boolean;
   readonly probe: NodeProbe;
   readonly database: CertificateDatabase;
   /** The address and port that the device must use. */
@@ -105,14 +107,14 @@ const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): Verd
         { file: `${database.path}/key4.db`, mode: keyMode },
       );
 
-const isNotTheArbiter = ({ address, probe, arbiter, instance }: NodeSeen): Verdict => {
+const isNotTheArbiter = ({ address, isRouted, probe, arbiter, instance }: NodeSeen): Verdict => {
   if ('unreachable' in arbiter) return unreached(arbiter.unreachable);
   const guest = arbiterAmong(probe.guests ?? [], arbiter.hardwareIds);
   if (guest !== null) return failed(describeGuestArbiter(guest), { guest });
   if (arbiter.machineId === null || probe.machineId === null || probe.addresses.length === 0)
     return unknown({ why: 'the machine id or the addresses of the node or the arbiter could not be read' });
   const own = new Set([instance.host, ...arbiter.addresses].map(plainAddress));
-  const shared = probe.addresses.map(plainAddress).filter((address) => own.has(address));
+  const shared = isRouted ? [] : probe.addresses.map(plainAddress).filter((address) => own.has(address));
   const isApart = shared.length === 0 && probe.machineId !== arbiter.machineId;
   if (isApart && probe.isPveClusterStopped) return unreached(pveClusterStopped(address));
   if (isApart && (probe.guests === null || (probe.guests.length > 0 && arbiter.hardwareIds.length === 0)))

@@ -1,14 +1,19 @@
 import { once } from 'node:events';
 import { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import type { HostAddress } from '../../kernel/names.ts';
+import { DIRECT, type Route } from '../../platform/ssh/route.ts';
+import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import { parsePreinitReply, preinitMessage, startTlsMessage, type PreinitReply } from '../qnetd/probe.ts';
 import { receiveMessage } from './receive-message.ts';
 
 export interface ProbeTarget {
   readonly host: HostAddress;
   readonly port: number;
+  /** Direct by default. */
+  readonly route?: Route;
 }
 
 export interface ProbeOptions {
@@ -34,44 +39,53 @@ const PROBE_NAME = '__probe__';
  *   `qnetd_error`, `not_qnetd`, `qnetd_tls_failed`
  */
 export const probeQnetd = (target: ProbeTarget, options: ProbeOptions = {}): Promise<Result<QnetdProbe>> =>
-  talkTo(target, options, (connect) => converse(connect()));
+  talkTo(target, options, async (connect) => converse(await connect()));
 
 /** Lets the conversation open connections to a qnetd, closes them afterwards, and turns their failures into findings. */
 export const talkTo = async <T>(
   target: ProbeTarget,
   { deadlineMs = DEADLINE_MS }: ProbeOptions,
-  conversation: (connect: () => Socket) => Promise<Result<T>>,
+  conversation: (connect: () => Promise<Duplex>) => Promise<Result<T>>,
 ): Promise<Result<T>> => {
   const deadline = AbortSignal.timeout(deadlineMs);
   const isOver = once(deadline, 'abort').then(() => fail(timedOut(target, deadlineMs)));
-  const sockets: Socket[] = [];
-  const connect = (): Socket => {
+  const { host, port, route = DIRECT } = target;
+  const opened: Promise<Duplex>[] = [];
+  const connect = async (): Promise<Duplex> => {
     // Errors while the connection closes, after the last answer, do not matter.
-    const socket = new Socket().on('error', () => undefined);
-    sockets.push(socket);
-    return socket.connect({ host: target.host, port: target.port }).setNoDelay();
+    const opening = route.open(host, port, deadline).then((stream) => stream.on('error', () => undefined));
+    opened.push(opening);
+    const stream = await opening;
+    if (stream instanceof Socket && stream.connecting) await once(stream, 'connect');
+    return stream;
   };
   try {
     return await Promise.race([isOver, conversation(connect)]);
   } catch (thrown) {
     return fail(transportFailure(thrown, target));
   } finally {
-    for (const socket of sockets) {
-      if (deadline.aborted) socket.destroy();
-      else socket.destroySoon();
-    }
+    for (const opening of opened)
+      void opening.then(
+        (stream) => hangUp(stream, deadline),
+        () => undefined,
+      );
   }
 };
 
+/** Sends what was written first, if there is time left. */
+const hangUp = (stream: Duplex, deadline: AbortSignal): void => {
+  if (stream instanceof Socket && !deadline.aborted) stream.destroySoon();
+  else stream.destroy();
+};
+
 /** Names a cluster, and learns whether TLS must follow. */
-export const greet = async (socket: Socket, clusterName: string): Promise<Result<PreinitReply>> => {
-  await once(socket, 'connect');
+export const greet = async (socket: Duplex, clusterName: string): Promise<Result<PreinitReply>> => {
   socket.write(preinitMessage(1, clusterName));
   const answer = await receiveMessage(socket);
   return answer.ok ? parsePreinitReply(answer.value, 1) : answer;
 };
 
-const converse = async (socket: Socket): Promise<Result<QnetdProbe>> => {
+const converse = async (socket: Duplex): Promise<Result<QnetdProbe>> => {
   const reply = await greet(socket, PROBE_NAME);
   if (!reply.ok) return reply;
   if (reply.value.tls === 'off') return succeed({ ...reply.value, certificate: null });
@@ -83,7 +97,7 @@ const converse = async (socket: Socket): Promise<Result<QnetdProbe>> => {
 };
 
 /** Does not verify the certificate; the caller does. */
-const fetchCertificate = async (socket: Socket): Promise<Uint8Array | undefined> => {
+const fetchCertificate = async (socket: Duplex): Promise<Uint8Array | undefined> => {
   const secure = connectTls({ socket, rejectUnauthorized: false, minVersion: 'TLSv1.2' });
   secure.on('error', () => undefined);
   try {
@@ -95,7 +109,8 @@ const fetchCertificate = async (socket: Socket): Promise<Uint8Array | undefined>
   return secure.getPeerX509Certificate()?.raw;
 };
 
-const timedOut = ({ host, port }: ProbeTarget, deadlineMs: number): Finding =>
+const timedOut = ({ host, port, route }: ProbeTarget, deadlineMs: number): Finding =>
+  route?.timedOut?.(host)?.finding ??
   error('qnetd_timeout', host, {
     port,
     deadlineMs,
@@ -103,7 +118,8 @@ const timedOut = ({ host, port }: ProbeTarget, deadlineMs: number): Finding =>
 
 const transportFailure = (thrown: unknown, { host, port }: ProbeTarget): Finding => {
   const cause = codeOf(thrown);
-  if (cause === 'ECONNREFUSED') {
+  if (thrown instanceof SshFailure && cause === 'jump_host_failed') return thrown.finding;
+  if (cause === 'ECONNREFUSED' || cause === 'ssh_connection_refused') {
     return error('qnetd_refused', host, {
       port,
     });

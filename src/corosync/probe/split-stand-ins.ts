@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
@@ -36,7 +36,9 @@ export const splitStandIns = (target: ProbeTarget, cluster: StandInCluster): Pro
   talkTo(target, { deadlineMs: DEADLINE_MS }, async (connect) => {
     const failed = (what: string) => fail(error('proof_failed', target.host, { port: target.port, detail: what }));
     try {
-      const devices = await Promise.all(WHOLE.nodeIds.map((nodeId) => StandIn.join(connect(), cluster, nodeId)));
+      const devices = await Promise.all(
+        WHOLE.nodeIds.map(async (nodeId) => StandIn.join(await connect(), cluster, nodeId)),
+      );
       const together = await Promise.all(devices.map((device) => device.voteIn(WHOLE)));
       if (together.includes(false)) return failed('gave no vote to a healthy cluster');
       const apart = await Promise.all(devices.map((device) => device.voteIn({ number: 2, nodeIds: [device.nodeId] })));
@@ -64,7 +66,7 @@ class StandIn {
     this.answers = answersOn(socket);
   }
 
-  static async join(socket: Socket, cluster: StandInCluster, nodeId: number): Promise<StandIn> {
+  static async join(socket: Duplex, cluster: StandInCluster, nodeId: number): Promise<StandIn> {
     const reply = await greet(socket, cluster.name);
     if (!reply.ok || reply.value.tls !== 'required') throw new Rebuffed('does not answer that it requires TLS');
     socket.write(startTlsMessage(2));
@@ -98,7 +100,7 @@ class StandIn {
   }
 }
 
-const secure = async (socket: Socket, { certificate, privateKey, trustedCas }: StandInCluster): Promise<TLSSocket> => {
+const secure = async (socket: Duplex, { certificate, privateKey, trustedCas }: StandInCluster): Promise<TLSSocket> => {
   const secured = connectTls({
     socket,
     cert: certificate,

@@ -1,5 +1,5 @@
 import { onHosts, umpireCommand } from '../../kernel/action.ts';
-import { authorizeKey, isNetworkFailure } from './access.ts';
+import { authorizeKey, isJumpHostFailure, isUnanswered } from './access.ts';
 import { KEYS, type Cause } from './cause.ts';
 import {
   findingsOf,
@@ -25,7 +25,7 @@ const unreachableBecause = (facts: ClusterFacts, isReason: (code: string) => boo
 
 /** Whether SSH gets through to no node. */
 const isSilent = (facts: ClusterFacts): boolean =>
-  unreachableBecause(facts, isNetworkFailure).length === facts.nodes.length;
+  unreachableBecause(facts, isUnanswered).length === facts.nodes.length;
 
 /** The nodes connect to the arbiter by themselves, so its list tells a dark site from one that only Umpire cannot reach. */
 const silentSite = (facts: ClusterFacts): Cause =>
@@ -33,6 +33,12 @@ const silentSite = (facts: ClusterFacts): Cause =>
     key: KEYS.site(facts.customer.id),
     culprits: namesOf(facts.nodes),
   });
+
+/** One incident for all clusters of the customer. */
+const failedJumpHosts = (facts: ClusterFacts, nodes: readonly KnownNode[]): Cause[] =>
+  [...Map.groupBy(nodes, ({ jumpHost = '' }) => jumpHost)].flatMap(([detail, behind]) =>
+    ofNodes(facts, 'jump_host_failed', behind, { key: KEYS.site(facts.customer.id), detail }),
+  );
 
 /** Without pve-cluster, /etc/pve is empty, and with it the file of root's keys. */
 const refusedLogins = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {
@@ -48,11 +54,13 @@ const refusedLogins = (facts: ClusterFacts, nodes: readonly KnownNode[], key: st
 
 /** Why Umpire cannot see nodes that may be fine. */
 export const unseenHosts: CauseRule = (facts) => {
-  if (isSilent(facts)) return [silentSite(facts)];
+  const behind = unreachableBecause(facts, isJumpHostFailure);
+  // At a dark site, the jump host is only one more machine that is off.
+  if (isSilent(facts) && (behind.length === 0 || has(facts, 'cluster_absent_at_arbiter'))) return [silentSite(facts)];
   const key = KEYS.access(facts.id);
   const changed = unreachableBecause(facts, (code) => code === 'host_key_mismatch');
   const refusing = unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
-  const explained = [...changed, ...refusing, ...nodesWith(facts, 'node_offline')];
+  const explained = [...behind, ...changed, ...refusing, ...nodesWith(facts, 'node_offline')];
   const closed = without(
     unreachableBecause(facts, (code) => code === 'ssh_connection_refused'),
     explained,
@@ -63,6 +71,7 @@ export const unseenHosts: CauseRule = (facts) => {
     ...nodesWith(facts, 'device_not_alive'),
   ]);
   return [
+    ...failedJumpHosts(facts, behind),
     ...ofNodes(facts, 'host_key_changed', changed, { key, action: confirm }),
     ...refusedLogins(facts, refusing, key),
     ...ofNodes(facts, 'ssh_refused', closed, { key, action: onHosts(namesOf(closed), 'systemctl start ssh') }),

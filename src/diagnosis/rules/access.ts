@@ -19,6 +19,11 @@ const NETWORK_FAILURES = [
 
 export const isNetworkFailure = (code: string): boolean => NETWORK_FAILURES.includes(code);
 
+export const isJumpHostFailure = (code: string): boolean => code === 'jump_host_failed';
+
+/** Whether Umpire has heard nothing from the host itself. */
+export const isUnanswered = (code: string): boolean => isNetworkFailure(code) || isJumpHostFailure(code);
+
 /** The file may lack its last line break. */
 export const authorizeKey = ({ user, publicKey }: Login): string =>
   `printf '\\n%s\\n' ${quoted(publicKey)} >> ~${user}/.ssh/authorized_keys`;

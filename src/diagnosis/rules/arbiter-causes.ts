@@ -1,6 +1,6 @@
 import { onHosts, umpireCommand } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import { authorizeKey, CUT_OFF, isNetworkFailure, type Login } from './access.ts';
+import { authorizeKey, CUT_OFF, isNetworkFailure, isUnanswered, type Login } from './access.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode } from './cause.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
 
@@ -79,7 +79,7 @@ export const assessArbiter = (facts: ArbiterFacts): Assessment | null => {
       .filter((one) => one.severity !== 'info' && !strangers.includes(one))
       .map(({ code }) => ({ reason: code, unit })),
   );
-  if (facts.isUmpireCutOff && failures.some(({ reason }) => isNetworkFailure(reason))) return CUT_OFF;
+  if (facts.isUmpireCutOff && failures.some(({ reason }) => isUnanswered(reason))) return CUT_OFF;
   const causes = [...arbiterCauses(facts, failures), ...(strangers.length > 0 ? [unknownClientAt(facts)] : [])];
   const [first] = causes;
   if (!first) return null;

@@ -34,6 +34,7 @@ export const CAUSE_CODES = [
   'umpire_cut_off',
   'site_dark',
   'site_unreachable',
+  'jump_host_failed',
   'host_key_changed',
   'login_refused',
   'pve_login_refused',

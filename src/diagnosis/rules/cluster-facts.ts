@@ -14,8 +14,11 @@ export interface Vote {
 }
 
 export interface KnownNode {
-  readonly address: string;
+  /** Of the findings about it. */
+  readonly subject: string;
   readonly name: string;
+  /** The name of its jump host; only known while that fails. */
+  readonly jumpHost?: string;
   /** Whether qnetd refuses its certificate at a handshake. */
   readonly isRefused: boolean;
   /** Umpire's SSH login there; only known while the node refuses it. */
@@ -47,7 +50,7 @@ export const has = (facts: ClusterFacts, ...codes: readonly VoteFindingCode[]): 
   findingsOf(facts, ...codes).length > 0;
 
 export const nodesIn = ({ nodes }: ClusterFacts, findings: readonly Finding[]): KnownNode[] =>
-  nodes.filter(({ address }) => findings.some(({ subject }) => subject === address));
+  nodes.filter((node) => findings.some(({ subject }) => subject === node.subject));
 
 export const nodesWith = (facts: ClusterFacts, ...codes: readonly VoteFindingCode[]): KnownNode[] =>
   nodesIn(facts, findingsOf(facts, ...codes));

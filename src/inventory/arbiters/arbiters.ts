@@ -7,6 +7,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import { Routes } from '../hosts/routes.ts';
+import { isSamePlace } from '../hosts/rules/place.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
@@ -148,16 +149,16 @@ export class Arbiters {
     if (other) throw hostTaken(other);
   }
 
-  /** An arbiter with this address and port, or with this host key. */
+  /** An arbiter with this address, port and route, or with this host key. */
   async onSameHost(
     session: Session,
-    { address, port, fingerprint }: Pick<HostKey, 'address' | 'port' | 'fingerprint'>,
+    { address, port, via, fingerprint }: Pick<HostKey, 'address' | 'port' | 'via' | 'fingerprint'>,
     exceptIds: readonly string[] = [],
   ): Promise<Arbiter | null> {
     for (const other of await this.arbiters.all(session)) {
       const key = await this.hosts.findHostKey(session, EVERYTHING, other.hostKeyId);
       const isSame =
-        (other.address === address && other.sshPort === port) ||
+        isSamePlace(other, { address, sshPort: port, via }) ||
         (fingerprint !== null && key?.fingerprint === fingerprint);
       if (isSame && !exceptIds.includes(other.id)) return other;
     }

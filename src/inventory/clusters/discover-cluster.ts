@@ -75,8 +75,12 @@ export class DiscoverCluster {
     };
     const { cluster, named } = await readNamed(first, others, open);
     const isTunnel = (await this.routes.onlyHostKey(via)) !== null;
-    const keysOf = ({ candidates }: ListedNode): Promise<HostKey[]> =>
-      Promise.all(isTunnel ? [] : candidates.map((at) => keyAt({ address: at })));
+    const keysOf = async ({ candidates, hostKeys }: ListedNode): Promise<HostKey[]> => {
+      if (!isTunnel) return Promise.all(candidates.map((at) => keyAt({ address: at })));
+      const tunnels = await this.routes.tunnelsTo(customerId, hostKeys);
+      // Clones share their keys, and only one of them can have a tunnel.
+      return Promise.all(tunnels.filter((place) => !named.some(({ key }) => key.via === place.via)).map(keyAt));
+    };
     const peers = await Promise.all(
       cluster.nodes
         .filter((node) => !named.some(({ nodeId }) => nodeId === node.nodeId))

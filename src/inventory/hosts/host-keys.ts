@@ -28,6 +28,8 @@ interface HostToRegister {
 }
 
 const READ_MS = 5_000;
+/** The route may have to log in first. */
+const ROUTED_READ_MS = 10_000;
 
 /** Decides which host keys are trusted. A key becomes confirmed only through `trust`, or by inheriting from an earlier confirmation. */
 @Injectable()
@@ -72,7 +74,7 @@ export class HostKeys {
   /**
    * Confirms a key on the word of a caller. The provider's credentials also open the hosts of other customers, so a customer must not
    * choose the hosts on which they are used.
-   * @param credentialId what would log in to the host; null if it is not a node
+   * @param credentialId what would log in to the host; null for an arbiter
    */
   async trust(scope: Scope, hostKey: HostKey, credentialId: string | null): Promise<Result<HostKey>> {
     const byCustomer = scope.kind === 'customer';
@@ -148,7 +150,8 @@ export class HostKeys {
 
   async offeredBy(host: HostPlace): Promise<Result<OfferedHostKey>> {
     try {
-      const options = { deadlineMs: READ_MS, route: await this.routes.to(host, host.customerId) };
+      const deadlineMs = host.via === null ? READ_MS : ROUTED_READ_MS;
+      const options = { deadlineMs, route: await this.routes.to(host, host.customerId) };
       return succeed(await this.ssh.readHostKey(host.address as HostAddress, host.port, options));
     } catch (thrown) {
       return fail(hostFailure(thrown));
@@ -178,10 +181,10 @@ export class HostKeys {
     if (expected !== undefined && expected !== seen.fingerprint) throw differs(seen, expected);
     const isUpgraded = known.byCustomer && scope.kind === 'all';
     if (seen.status === 'confirmed' && renewed === null && !isUpgraded) return seen;
-    const credentialId = await this.hosts.credentialIdOfNode(this.database.read, id);
+    const credentialId = await this.hosts.credentialIdOfHost(this.database.read, id);
     const confirmed = { ...(await this.requireTrust(scope, seen, credentialId)), version: known.version + 1 };
     return this.database.write(async (tx) => {
-      const isSameLogin = credentialId === (await this.hosts.credentialIdOfNode(tx, id));
+      const isSameLogin = credentialId === (await this.hosts.credentialIdOfHost(tx, id));
       if (!isSameLogin || !(await this.hosts.updateHostKey(tx, confirmed, known.version)))
         throw conflict('changed_meanwhile', { reason: 'host-key-changed' });
       await this.record(tx, actor, confirmed);

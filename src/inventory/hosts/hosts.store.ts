@@ -77,10 +77,11 @@ export class HostsStore {
       .map(({ data }) => ({ fingerprint: String(data['fingerprint']), byCustomer: data['byCustomer'] === true }));
   }
 
-  /** The credential of the node that has this key. null for any other host. */
-  async credentialIdOfNode(session: Session, hostKeyId: string): Promise<string | null> {
-    const sql = 'SELECT credential_id AS id FROM nodes WHERE host_key_id = ?';
-    const [credential] = await plainRows<{ id: string }>(session, sql, [hostKeyId]);
+  /** The credential of the node or the jump host that has this key. null for an arbiter. */
+  async credentialIdOfHost(session: Session, hostKeyId: string): Promise<string | null> {
+    const sql = `SELECT credential_id AS id FROM nodes WHERE host_key_id = ?
+      UNION ALL SELECT credential_id FROM jump_hosts WHERE host_key_id = ?`;
+    const [credential] = await plainRows<{ id: string }>(session, sql, [hostKeyId, hostKeyId]);
     return credential?.id ?? null;
   }
 

@@ -27,7 +27,7 @@ export class ReadHostKeys {
 
   private async readOne(hostKey: HostKey): Promise<void> {
     const { version } = hostKey;
-    const credentialId = await this.hosts.credentialIdOfNode(this.database.read, hostKey.id);
+    const credentialId = await this.hosts.credentialIdOfHost(this.database.read, hostKey.id);
     const seen = await this.hostKeys.withPresentedKey({ ...hostKey, version: version + 1 }, credentialId);
     if (seen.fingerprint === null) return;
     await this.database.write(async (tx) => {

@@ -4,6 +4,7 @@ import { invalid } from '../../kernel/refusal.ts';
 import { covers, type Scope } from '../../kernel/scope.ts';
 import { DIRECT, type Route } from '../../platform/ssh/route.ts';
 import { HostRefusal } from './host-session.ts';
+import type { Place } from './rules/place.ts';
 
 export interface OwnedRoute {
   readonly route: Route;
@@ -17,6 +18,8 @@ export interface OwnedRoute {
 export interface RouteSource {
   /** @returns null if it has none with this id */
   find(id: string): Promise<OwnedRoute | null>;
+  /** For routes that lead to one host each: where this customer's host with this key is. */
+  placeOf?(customerId: string, hostKey: string): Promise<Required<Place> | null>;
 }
 
 export interface RoutedHost {
@@ -63,6 +66,12 @@ export class Routes {
   /** The key of the only host that the route leads to; null if it leads to a network. */
   async onlyHostKey(via: string | null): Promise<string | null> {
     return (via ? (await this.find(via))?.hostKey : null) ?? null;
+  }
+
+  /** The customer's tunnels whose hosts hold one of these keys. */
+  async tunnelsTo(customerId: string, hostKeys: readonly string[]): Promise<Required<Place>[]> {
+    const places = this.sources.flatMap((source) => hostKeys.map(async (key) => source.placeOf?.(customerId, key)));
+    return (await Promise.all(places)).flatMap((place) => place ?? []);
   }
 
   private async find(id: string): Promise<OwnedRoute | null> {

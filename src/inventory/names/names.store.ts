@@ -8,6 +8,7 @@ const ROWS = {
   customer: 'SELECT id, name, id AS owner FROM customers',
   cluster: 'SELECT id, name, customer_id AS owner FROM clusters',
   arbiter: 'SELECT id, name, NULL AS owner FROM arbiters',
+  jumpHost: 'SELECT id, name, customer_id AS owner FROM jump_hosts',
   credential: 'SELECT id, name, customer_id AS owner FROM ssh_credentials',
   token: `SELECT * FROM (SELECT id, name, customer_id AS owner FROM tokens
     UNION ALL SELECT id, name, customer_id FROM revoked_tokens) AS ever`,

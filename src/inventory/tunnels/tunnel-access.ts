@@ -18,6 +18,7 @@ import {
 } from '../../platform/tunnel/tunnel-hub.ts';
 import { TunnelServer } from '../../platform/tunnel/tunnel-server.ts';
 import { Routes, type OwnedRoute, type RouteSource } from '../hosts/routes.ts';
+import type { Place } from '../hosts/rules/place.ts';
 import { EnrolHosts } from './enrol-hosts.ts';
 import { TunnelKeys } from './tunnel-keys.ts';
 import { TunnelsStore } from './tunnels.store.ts';
@@ -66,6 +67,12 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
     });
     const patient = { route: route(true), waitMs: PATIENCE_MS };
     return { customerId: tunnel.customerId, hostKey: tunnel.fingerprint, route: { ...route(false), patient } };
+  }
+
+  async placeOf(customerId: string, hostKey: string): Promise<Required<Place> | null> {
+    const tunnel = await this.store.withKey(this.database.read, hostKey);
+    if (tunnel?.customerId !== customerId) return null;
+    return { address: tunnel.address, sshPort: tunnel.sshPort, via: tunnel.id };
   }
 
   private async open(id: string, address: HostAddress, options: OpenOptions): Promise<Duplex> {

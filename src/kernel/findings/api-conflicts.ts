@@ -37,7 +37,7 @@ export const API_CONFLICTS = {
   customer_in_use: {
     refusal: refusalByReason({
       'not-deletable':
-        'This customer still has clusters, a qnetd instance, SSH credentials, tokens, webhooks, mail recipients or report schedules. Delete them first.',
+        'This customer still has clusters, a qnetd instance, jump hosts, SSH credentials, tokens, webhooks, mail recipients or report schedules. Delete them first.',
       'not-erasable': 'This customer still has resources in use. Remove them first.',
       'in-use-again':
         'New resources were created for this customer after its erasure began, and part of its history is already erased. Remove them, then repeat the request.',

@@ -127,8 +127,17 @@ export const RECORDS = {
       `Onboarded clusters still connect to ${address}. Run "umpire reconcile" for each, or a move campaign for all, which rewrites "host:" in corosync.conf. Keep the old address reachable until then.`,
     remedy: 'Run `umpire reconcile` for each cluster of this arbiter, or `umpire campaign move` for all.',
   },
+  jump_host_in_use: {
+    refusal: ({ name, address }: { name: string; address: string }) =>
+      `${address} is still reached through the jump host "${name}".`,
+    remedy: 'Give its hosts another route first, or remove them.',
+  },
+  jump_host_name_taken: {
+    refusal: ({ name }: { name: string }) => `A jump host of the same owner is already named "${name}".`,
+    remedy: 'Choose another name.',
+  },
   credential_in_use: {
-    refusal: () => 'Nodes or arbiters still use this credential. Give them another one first.',
+    refusal: () => 'Nodes, arbiters or jump hosts still use this credential. Give them another one first.',
     remedy: 'Give its hosts another credential first.',
   },
   ...sharing(

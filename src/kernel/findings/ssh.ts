@@ -139,6 +139,19 @@ export const SSH = {
     remedy: "The host's SSH credential no longer exists. Give the host another one.",
     see: ['records.md#correct'],
   },
+  jump_host_failed: {
+    message: (subject: string, { jumpHost, said }: { jumpHost: string; reason: string; said: string }) =>
+      `Umpire cannot get through the jump host "${jumpHost}" to ${subject}. On the jump host: ${said}`,
+    remedy:
+      'Repair the jump host, or correct its record. The hosts behind it may be fine, and their votes do not depend on it.',
+    see: ['reach.md#through-a-jump-host'],
+  },
+  ssh_forwarding_refused: {
+    message: (_subject: string, { address, port }: { address: string; port: number }) =>
+      `sshd does not forward connections to ${address}, port ${port}. Check AllowTcpForwarding and PermitOpen in sshd_config, and the options of Umpire’s key in authorized_keys.`,
+    remedy: "Allow local TCP forwarding to that address and port for Umpire's user on the jump host.",
+    see: ['reach.md#through-a-jump-host'],
+  },
   route_missing: {
     message: (subject: string) => `The jump host or tunnel that leads to ${subject} no longer exists.`,
     remedy: 'Give the host another route. Umpire never connects directly instead.',

@@ -69,7 +69,7 @@ export const handshake = async (dial: Dial, limits: Limits): Promise<Ssh2Client>
   client.on('error', () => undefined);
   const failed = new AbortController();
   try {
-    await within(limits, dialEndings(dial.address), async () =>
+    await within(limits, dialEndings(dial), async () =>
       untilReady(client, await openStream(dial, failed.signal), dial),
     );
     return client;
@@ -80,8 +80,8 @@ export const handshake = async (dial: Dial, limits: Limits): Promise<Ssh2Client>
   }
 };
 
-const dialEndings = (host: HostAddress) => ({
-  timedOut: () => new SshFailure('ssh_connect_timeout', host),
+const dialEndings = ({ address: host, route }: Dial) => ({
+  timedOut: () => route?.timedOut?.(host) ?? new SshFailure('ssh_connect_timeout', host),
   aborted: () => new SshFailure('ssh_aborted', host),
 });
 

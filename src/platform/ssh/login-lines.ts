@@ -7,7 +7,7 @@ import type { SshTarget } from './ssh.ts';
 const AT_ONCE = 4;
 
 /** Those who wait would meet the same failure, one after another. */
-const NO_ANSWER: readonly SshFailureCode[] = ['ssh_connect_timeout', 'ssh_unreachable'];
+const NO_ANSWER: readonly SshFailureCode[] = ['ssh_connect_timeout', 'ssh_unreachable', 'jump_host_failed'];
 
 /** Only a line that never moves takes this long. */
 const MAX_WAIT_MS = 120_000;

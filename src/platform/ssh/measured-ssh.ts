@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import type { Counter, Gauge, Histogram } from 'prom-client';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { Metrics } from '../metrics/metrics.ts';
@@ -118,6 +119,10 @@ class MeasuredConnection implements SshConnection {
 
   async script(script: Script, args: readonly string[], options: ScriptOptions): Promise<FinishedCommand> {
     return this.measure(script.name, () => this.connection.script(script, args, options));
+  }
+
+  forward(address: HostAddress, port: number): Promise<Duplex> {
+    return this.connection.forward(address, port);
   }
 
   async close(): Promise<void> {

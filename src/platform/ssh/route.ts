@@ -1,6 +1,7 @@
 import { connect } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { HostAddress } from '../../kernel/names.ts';
+import type { SshFailure } from './ssh-failure.ts';
 
 /** A way to hosts. It grants reach, never trust: the login inside its stream checks the pinned host key as on any other. */
 export interface Route {
@@ -13,6 +14,8 @@ export interface Route {
   open(address: HostAddress, port: number, signal: AbortSignal): Promise<Duplex>;
   /** For jobs: the same route, which waits up to `waitMs` for a host that has just lost it. */
   readonly patient?: { readonly route: Route; readonly waitMs: number };
+  /** Asked when `open` has not returned by the caller's deadline. @returns null unless the route itself is what does not answer */
+  timedOut?(address: HostAddress): SshFailure | null;
 }
 
 export const DIRECT: Route = {

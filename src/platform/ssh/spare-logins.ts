@@ -59,6 +59,7 @@ export class SpareLogins {
       },
       run: (...args) => use(() => connection.run(...args)),
       script: (...args) => use(() => connection.script(...args)),
+      forward: (...args) => use(() => connection.forward(...args)),
       close,
       [Symbol.asyncDispose]: close,
     };

@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
 import type { HostAddress, HostKeyFingerprint, UserName } from '../../kernel/names.ts';
 import type { Instant } from '../../kernel/time.ts';
@@ -76,6 +77,9 @@ export interface SshConnection extends AsyncDisposable {
    * (see `scriptInput`).
    */
   script(script: Script, args: readonly string[], options: ScriptOptions): Promise<FinishedCommand>;
+
+  /** Has the host open a TCP connection. There is no deadline, and a failure does not end the login. */
+  forward(address: HostAddress, port: number): Promise<Duplex>;
 
   /** Disconnects within a second. Never rejects. */
   close(): Promise<void>;

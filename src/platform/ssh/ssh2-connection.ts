@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import type { Client } from 'ssh2';
 import type { HostAddress, UserName } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -8,6 +9,7 @@ import { CapturedOutput } from './captured-output.ts';
 import { commandLine, shown, type Command } from './command.ts';
 import { within, type Limits } from './deadline.ts';
 import { exchange } from './exchange.ts';
+import { forward } from './forward.ts';
 import { excerpt, quoted, visible } from './quoting.ts';
 import { hasBegun, scriptOutput } from './script-output.ts';
 import { scriptCommand, scriptInput, type Script } from './script.ts';
@@ -92,6 +94,10 @@ export class Ssh2Connection implements SshConnection {
       limits: options,
       maxOutputBytes: options.maxOutputBytes ?? script.maxOutputBytes ?? DEFAULT_MAX_OUTPUT_BYTES,
     });
+  }
+
+  forward(address: HostAddress, port: number): Promise<Duplex> {
+    return forward({ client: this.#client, host: this.host }, address, port);
   }
 
   async close(): Promise<void> {

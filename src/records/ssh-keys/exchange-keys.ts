@@ -52,14 +52,14 @@ export class ExchangeKeys {
   }
 
   /** Logs in with one key to add the second. Only a login with the second counts, so a person may also have added it. */
-  private async install(visit: Visit, credential: Rotating, host: HostRef): Promise<Finding | null> {
+  private async install(visit: Visit, credential: Rotating, host: KeyUser): Promise<Finding | null> {
     const failure = await this.edit(visit, credential, host, 'add').catch(hostFailure);
     const isAccepted = await accepts(visit, { ...host, withOtherKey: !host.withOtherKey });
     return isAccepted ? null : (failure ?? notAccepted(host));
   }
 
   /** The key that goes is removed through a login with the key that stays, so this cannot lock the service out. */
-  private async remove(visit: Visit, credential: Rotating, host: HostRef): Promise<Finding | null> {
+  private async remove(visit: Visit, credential: Rotating, host: KeyUser): Promise<Finding | null> {
     const withOther = { ...host, withOtherKey: true };
     // The host may have been registered, or restored from a snapshot, since the new key was installed.
     const failure = (await accepts(visit, host)) ? null : await this.install(visit, credential, withOther);
@@ -68,8 +68,10 @@ export class ExchangeKeys {
       return failure.code === 'ssh_authentication_failed' && credential.rotation.phase === 'withdrawing'
         ? null
         : failure;
-    await this.edit(visit, credential, host, 'remove');
-    return (await accepts(visit, withOther)) ? stillAccepted(host) : null;
+    const notEdited = await this.edit(visit, credential, host, 'remove').catch(hostFailure);
+    // The account on a jump host may not be allowed to run anything. A person then removes the key.
+    if (notEdited && host.kind !== 'jump-host') return notEdited;
+    return (await accepts(visit, withOther)) ? (notEdited ?? stillAccepted(host)) : null;
   }
 
   /** Adds or removes the key that this login does not use. */

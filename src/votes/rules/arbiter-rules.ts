@@ -93,7 +93,10 @@ const isTranslated = (world: World, node: NodeEvidence): boolean => {
 export const clientComesFromItsNode: NodeRule = (world, node) => {
   const elsewhere = clientsOf(world, node).filter((client) => comesFrom(client, node.addresses) === false);
   if (world.inventory.device === null || elsewhere.length === 0) return null;
-  const finding = isTranslated(world, node) ? voteInfo : voteWarning;
+  const isExplained = isTranslated(world, node);
+  // A node that needs a route is expected to be behind a router.
+  if (isExplained && node.isRouted) return null;
+  const finding = isExplained ? voteInfo : voteWarning;
   const addresses = elsewhere.map((client) => client.address).toSorted();
   return finding('client_from_elsewhere', about(node), { addresses });
 };

@@ -1,3 +1,4 @@
+import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { warning, type Finding } from '../../kernel/finding.ts';
 import type { NodeId } from '../../kernel/names.ts';
 import type { Period } from '../../kernel/time.ts';
@@ -36,6 +37,9 @@ export interface NodeEvidence {
   /** The id in the database. */
   readonly id: string;
   readonly address: string;
+  /** Of the findings about it. */
+  readonly subject: string;
+  readonly isRouted: boolean;
   readonly name: string;
   readonly nodeId: NodeId | null;
   readonly quorum: Seen<QuorumStatus>;
@@ -88,7 +92,7 @@ const settleQuorum = ({ quorum, device, address }: ReadingView): Seen<QuorumStat
   return { kind: 'unreadable', finding: warning('corosync_out_of_reach', address) };
 };
 
-type Sight = Omit<NodeEvidence, 'id' | 'address' | 'name' | 'nodeId' | 'addresses'>;
+type Sight = Omit<NodeEvidence, 'id' | 'address' | 'subject' | 'isRouted' | 'name' | 'nodeId' | 'addresses'>;
 
 const both = (seen: Seen<never>): Sight => ({
   quorum: seen,
@@ -155,6 +159,8 @@ const nodeEvidence = (node: InventoryNode, evidence: VoteEvidence): NodeEvidence
   return {
     id: node.id,
     address: node.address,
+    subject: subjectOf(node, evidence.inventory.nodes),
+    isRouted: node.isRouted ?? false,
     name: node.name ?? node.address,
     nodeId: node.nodeId ?? (found === null ? (valueOf(sight.quorum)?.nodeId ?? null) : null),
     ...(found === null ? sight : both({ kind: 'foreign', found })),

@@ -1,3 +1,4 @@
+import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { fewerLosses } from './losses.ts';
 import type { Presence } from './presence.ts';
@@ -61,17 +62,18 @@ const includes = ({ findings }: VoteState, { code, subject }: VoteFinding): bool
 
 /** Checks the agents themselves, by the newest report of each registered node. */
 const agentFindings = (pushes: readonly NodeView[], { inventory, at, limits }: VoteEvidence): VoteFinding[] =>
-  inventory.nodes.flatMap(({ id, address }) => {
-    const last = pushes.filter((view) => view.id === id).toSorted((a, b) => b.at - a.at)[0];
+  inventory.nodes.flatMap((node) => {
+    const subject = subjectOf(node, inventory.nodes);
+    const last = pushes.filter((view) => view.id === node.id).toSorted((a, b) => b.at - a.at)[0];
     if (!last) return [];
-    if (!isFresh(last, at, limits.nodeFreshMs)) return [silent(address, ageMs(last, at))];
+    if (!isFresh(last, at, limits.nodeFreshMs)) return [silent(subject, ageMs(last, at))];
     const offsetMs = last.clockOffsetMs ?? 0;
-    return Math.abs(offsetMs) > MAX_SKEW_MS ? [clockDiffers(address, offsetMs)] : [];
+    return Math.abs(offsetMs) > MAX_SKEW_MS ? [clockDiffers(subject, offsetMs)] : [];
   });
 
-const silent = (address: string, forMs: number): VoteFinding => voteInfo('agent_silent', address, { ageMs: forMs });
+const silent = (subject: string, forMs: number): VoteFinding => voteInfo('agent_silent', subject, { ageMs: forMs });
 
-const clockDiffers = (address: string, offsetMs: number): VoteFinding => {
+const clockDiffers = (subject: string, offsetMs: number): VoteFinding => {
   const seconds = Math.round(offsetMs / SECOND_MS);
-  return voteInfo('node_clock_differs', address, { seconds });
+  return voteInfo('node_clock_differs', subject, { seconds });
 };

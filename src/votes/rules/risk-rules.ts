@@ -72,7 +72,7 @@ export const survivesOneMoreFailure: ClusterRule = (world) => {
   if (nodes.length + arbiter.length === 0) return null;
   const names = [...nodes.map(({ name }) => name), ...arbiter];
   return voteError('one_failure_from_loss', world.inventory.clusterName, {
-    failures: [...nodes.map(({ address }) => address).toSorted(), ...arbiter],
+    failures: [...nodes.map(({ subject }) => subject).toSorted(), ...arbiter],
     online: fatal.online,
     quorum: fatal.quorum,
     detail: { names, stopsAll: fatal.stopsAll },

@@ -14,7 +14,7 @@ export type NodeRule = (world: World, node: NodeEvidence) => VoteFinding | null;
 export const called = ({ nodeId, address }: NodeEvidence): string =>
   nodeId === null ? `the node at ${address}` : `node ${nodeId} (${address})`;
 
-export const about = (node: NodeEvidence): CalledSubject => ({ subject: node.address, called: called(node) });
+export const about = (node: NodeEvidence): CalledSubject => ({ subject: node.subject, called: called(node) });
 
 /** The known ids of the registered nodes, ascending. */
 export const inventoryIds = (world: World): readonly NodeId[] =>

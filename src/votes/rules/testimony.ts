@@ -12,19 +12,19 @@ export interface Testimony {
   readonly configVersion: string | null;
 }
 
-const ofNode = ({ address, quorum }: NodeEvidence): Testimony[] => {
+const ofNode = ({ subject, quorum }: NodeEvidence): Testimony[] => {
   const status = valueOf(quorum);
   if (status === null) return [];
   const membership = status.members.map((member) => member.nodeId);
-  return [{ by: address, membership, ringId: status.ringId, configuredNodes: null, configVersion: null }];
+  return [{ by: subject, membership, ringId: status.ringId, configuredNodes: null, configVersion: null }];
 };
 
-const ofDevice = ({ address, device }: NodeEvidence): Testimony[] => {
+const ofDevice = ({ subject, device }: NodeEvidence): Testimony[] => {
   const daemon = valueOf(device);
   if (daemon === null) return [];
   const { membership, ringId, configVersion } = daemon;
   const configuredNodes = daemon.configuredNodes.map((node) => node.nodeId);
-  return [{ by: `qdevice of ${address}`, membership, ringId, configuredNodes, configVersion }];
+  return [{ by: `qdevice of ${subject}`, membership, ringId, configuredNodes, configVersion }];
 };
 
 const atArbiter = (world: World): Testimony[] =>

@@ -104,5 +104,5 @@ export const isProvenQuorate: ClusterRule = (world) => {
   const heard = world.nodes.filter((node) => valueOf(node.quorum) !== null || node.quorum.kind === 'down');
   return heard.length === 0
     ? voteWarning('no_fresh_node_view', clusterName, { hasDevice: world.inventory.device !== null })
-    : voteWarning('quorum_unproven', clusterName, { heard: heard.map((node) => node.address) });
+    : voteWarning('quorum_unproven', clusterName, { heard: heard.map((node) => node.subject) });
 };

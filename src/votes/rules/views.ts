@@ -17,6 +17,8 @@ export interface InventoryNode {
   /** null until the node has first been read. */
   readonly nodeId: NodeId | null;
   readonly address: string;
+  /** Whether it is reached through a jump host or a tunnel. */
+  readonly isRouted?: boolean;
   /** `nodelist.node.name`; if missing, the address is used. */
   readonly name?: string;
 }

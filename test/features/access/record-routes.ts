@@ -1,9 +1,11 @@
-import { admin, operate, type Row } from './route-row.ts';
+import { randomUUID } from 'node:crypto';
+import { admin, operate, read, type Row } from './route-row.ts';
 import type { Things } from './world.ts';
 
 const nodePath = ({ clusterId, nodeId }: Things) => `/v1/clusters/${clusterId}/nodes/${nodeId}`;
 const credentialPath = ({ credentialId }: Things) => `/v1/ssh-credentials/${credentialId}`;
 const arbiterPath = ({ arbiterId }: Things) => `/v1/arbiters/${arbiterId}`;
+const jumpHostPath = ({ jumpHostId }: Things) => `/v1/jump-hosts/${jumpHostId}`;
 const dryRun = () => ({ dryRun: true });
 
 /** The rows of `route-table.ts` for correcting and removing records. */
@@ -16,6 +18,21 @@ export const RECORD_ROUTES: Readonly<Record<string, Row>> = {
   'delete /v1/ssh-credentials/{id}': admin(credentialPath, { own: 409 }),
   'post /v1/ssh-credentials/{id}/rotation': admin((things) => `${credentialPath(things)}/rotation`, { own: 202 }),
   'delete /v1/ssh-credentials/{id}/rotation': admin((things) => `${credentialPath(things)}/rotation`, { own: 202 }),
+  'post /v1/jump-hosts': admin('/v1/jump-hosts', {
+    own: 201,
+    body: ({ customerId, credentialId }) => ({ name: randomUUID(), customerId, address: 'jump.example', credentialId }),
+    naming: (own, { customerId, credentialId }) => [
+      { name: 'other', customerId, address: 'jump.example', credentialId: own.credentialId },
+      { name: 'other', customerId: own.customerId, address: 'jump.example', credentialId },
+    ],
+  }),
+  'get /v1/jump-hosts': read('/v1/jump-hosts'),
+  'get /v1/jump-hosts/{id}': read(jumpHostPath),
+  'patch /v1/jump-hosts/{id}': admin(jumpHostPath, {
+    body: () => ({ sshPort: 2222 }),
+    naming: (_, { credentialId }) => [{ credentialId }],
+  }),
+  'delete /v1/jump-hosts/{id}': admin(jumpHostPath, { own: 204 }),
   'patch /v1/arbiters/{id}': admin(arbiterPath, { own: 404, msp: 200, body: () => ({ name: 'north' }) }),
   'delete /v1/arbiters/{id}': admin(arbiterPath, { own: 404, msp: 409 }),
   'post /v1/arbiters/{id}/forget': admin((things) => `${arbiterPath(things)}/forget`, { own: 404, body: dryRun }),
@@ -27,7 +44,8 @@ export const RECORD_ROUTES: Readonly<Record<string, Row>> = {
   'post /v1/clusters/discovery': operate('/v1/clusters/discovery', {
     own: 409,
     body: ({ customerId, credentialId }) => ({ customerId, credentialId, address: 'away.example' }),
-    naming: (own, { customerId, credentialId }) => [
+    naming: (own, { customerId, credentialId, jumpHostId }) => [
+      { customerId: own.customerId, address: 'away.example', via: jumpHostId },
       { customerId, address: 'away.example' },
       { customerId: own.customerId, credentialId, address: 'away.example' },
     ],
@@ -35,11 +53,14 @@ export const RECORD_ROUTES: Readonly<Record<string, Row>> = {
   'post /v1/clusters/{id}/nodes': operate(({ clusterId }) => `/v1/clusters/${clusterId}/nodes`, {
     own: 201,
     body: () => ({ address: 'third.example' }),
-    naming: (_, { credentialId }) => [{ address: 'third.example', credentialId }],
+    naming: (_, { credentialId, jumpHostId }) => [
+      { address: 'third.example', credentialId },
+      { address: 'third.example', via: jumpHostId },
+    ],
   }),
   'patch /v1/clusters/{id}/nodes/{nodeId}': operate(nodePath, {
     body: () => ({ sshPort: 2222 }),
-    naming: (_, { credentialId }) => [{ credentialId }],
+    naming: (_, { credentialId, jumpHostId }) => [{ credentialId }, { via: jumpHostId }],
   }),
   'delete /v1/clusters/{id}/nodes/{nodeId}': operate(nodePath),
 };

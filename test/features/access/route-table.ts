@@ -73,7 +73,10 @@ const REST: Readonly<Record<string, Row>> = {
   'get /v1/me': anybody('/v1/me'),
   'get /v1/search': read('/v1/search?q=a'),
   'get /v1/events': read('/v1/events', { streams: true }),
-  'post /v1/host-keys/scan': operate('/v1/host-keys/scan', { body: () => ({ address: 'new.example' }) }),
+  'post /v1/host-keys/scan': operate('/v1/host-keys/scan', {
+    body: () => ({ address: 'new.example' }),
+    naming: (_, { jumpHostId }) => [{ address: 'new.example', via: jumpHostId }],
+  }),
   'get /metrics': read('/metrics', { alsoWithout: true }),
 
   'post /v1/customers': admin('/v1/customers', { own: 403, msp: 201, body: () => ({ name: 'Another' }) }),

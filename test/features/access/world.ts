@@ -26,6 +26,7 @@ export interface Things extends OwnRows {
   readonly tokenId: string;
   readonly credentialId: string;
   readonly hostKeyId: string;
+  readonly jumpHostId: string;
   readonly clusterId: string;
   readonly windowId: string;
   readonly onboardingId: string;
@@ -112,6 +113,8 @@ const thingsOf = async (app: TestApp, name: string, arbiterId: string): Promise<
   const { id: tokenId } = await app.tokenFor({ scopes: ['read'], customerId });
   const key = { name: `${low}-key`, user: 'root', generate: true, customerId };
   const credentialId = await created(admin, '/v1/ssh-credentials', key);
+  const jumpHost = { name: `${low}-bastion`, customerId, address: `${low}-bastion.example`, credentialId };
+  const jumpHostId = await created(admin, '/v1/jump-hosts', jumpHost);
   const nodes = [1, 2].map((number) => ({ address: `${low}-${number}.example`, credentialId }));
   for (const { address } of nodes) app.ssh.shown.set(address, FINGERPRINT);
   const cluster = { customerId, arbiterId, name: `${low}-cluster`, kind: 'corosync', nodes };
@@ -149,6 +152,7 @@ const thingsOf = async (app: TestApp, name: string, arbiterId: string): Promise<
     ref,
     tokenId,
     credentialId,
+    jumpHostId,
     hostKeyId: node?.hostKeyId ?? '',
     clusterId,
     arbiterId,

@@ -2,11 +2,12 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
 import { Alert } from '../../../src/alerts/alert.entity.ts';
 import { WatchedStore } from '../../../src/alerts/watched.store.ts';
-import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
+import { Cluster, Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import type { Finding, Params } from '../../../src/kernel/finding.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { VoteStateRow } from '../../../src/votes/vote.entity.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
+import { created } from '../changes/jobs-app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
 
@@ -230,6 +231,20 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
       { key: `site:${app.customerId}`, diagnosis: { cause: 'site_dark' }, affected: { customers: 1, clusters: 2 } },
     ]);
     expect(toProvider()).toHaveLength(1);
+  });
+
+  it('a failed jump host is one incident for the clusters behind it, and calls no node down', async () => {
+    const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'j', user: 'jump', generate: true });
+    const jumpHost = { name: 'bastion', customerId: app.customerId, address: 'bastion.example', credentialId };
+    const via = await created(app.admin, '/v1/jump-hosts', jumpHost);
+    await app.database.write((tx) => tx.manager.update(Node, { customerId: app.customerId }, { via }));
+    for (const name of ['duo', 'pair']) {
+      const unreachable = onBoth(name, 'node_unreachable', { reason: 'jump_host_failed' });
+      await vote(name, { ...silent(name), findings: [found('no_fresh_node_view', name), ...unreachable] });
+    }
+    await minutes(10);
+    const what = expect.stringMatching(/^Umpire cannot get through the jump host bastion to (?=.*duo-1)(?=.*pair-2)/);
+    expect(await open()).toMatchObject([{ diagnosis: { cause: 'jump_host_failed', what }, affected: { clusters: 2 } }]);
   });
 
   it('if no host answers, the incident is about Umpire, also for the arbiter that timed out first', async () => {

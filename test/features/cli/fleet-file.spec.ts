@@ -83,6 +83,24 @@ describe('the fleet as a file', () => {
     expect((await other.run('export')).out).toBe(out);
   });
 
+  it('adds a jump host, and changes the routes of nodes that share an address', async () => {
+    const other = await anotherService();
+    const run = (text: string) => other.feed(text, 'apply', '-', '--yes');
+    const file = `${FLEET}jumpHosts: [{ name: bastion, customer: NO, address: 198.51.100.20, hostKey: ${key('E')} }]`
+      .replace('credential: own }', 'credential: own, via: Bastion }')
+      .replace('10.0.0.2', '10.0.0.1')
+      .replace('sshPort: 2222', 'via: direct');
+    expect(await run(file)).toMatchObject({ exitCode: 0, out: 'Applied 9 changes.\n' });
+    const { out } = await other.run('export');
+    expect(out).toContain('via: bastion');
+    expect([(await run(file)).out, (await run(out)).out]).toEqual(['Nothing to change.\n', 'Nothing to change.\n']);
+    expect((await other.run('jump-hosts')).out).toMatch(/bastion +198\.51\.100\.20 +NO/);
+    expect((await run(file.replace('via: direct', 'via: bastoin'))).err).toContain('The jump host "bastoin" for NO is');
+    expect((await run(file.replace('via: direct', 'via: bastion, sshPort: 2222'))).err).toContain(
+      'via: direct → bastion',
+    );
+  });
+
   it('changes what differs, and recognises a renamed customer and readdressed nodes', async () => {
     const changed = FLEET.replaceAll('NO', 'Norway')
       .replaceAll('10.0.0.', '10.9.0.')

@@ -21,7 +21,7 @@ const diagnose = (...findings: VoteFinding[]) => {
     name: 'duo',
     kind: 'corosync',
     customer: { id: 'k1', name: 'Acme' },
-    nodes: [ONE, TWO].map((address, index) => ({ address, name: `duo-${index + 1}`, isRefused: false, login: null })),
+    nodes: [ONE, TWO].map((subject, index) => ({ subject, name: `duo-${index + 1}`, isRefused: false, login: null })),
     arbiter: { id: 'a1', name: 'fra-1' },
     qnetd: { port: 5410, unit: 'umpire-qnetd@5410.service' },
     vote: { state: 'at-risk', presence: 'degraded', arbiterVote: 'ack', findings },

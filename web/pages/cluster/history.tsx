@@ -60,7 +60,7 @@ export const History = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => 
       return spanOf(change.at, changes[at - 1]?.at ?? null, tone === 'ok' ? 'plain' : tone, word);
     });
   const laneOf = ({ name, address }: Node) => {
-    const own = outages.filter((outage) => outage.address === address);
+    const own = outages.filter((outage) => outage.address === address || outage.address === name);
     return [name ?? address, own.map((outage) => spanOf(outage.from, outage.to, 'risk', t('down')))] as const;
   };
   const ofNodes = cluster.nodes

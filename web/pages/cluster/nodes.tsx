@@ -22,6 +22,16 @@ const editNode = (cluster: Cluster, node: Node): void =>
     submit: (change) => umpire.clusters.updateNode(cluster, node.id, change),
   });
 
+const changeRoute = async (cluster: Cluster, node: Node): Promise<void> => {
+  const { items } = await umpire.jumpHosts.list({ customerId: cluster.customerId });
+  const jumpHosts = Object.fromEntries(items.map(({ id, name }) => [id, name]));
+  const options = { direct: t('Directly'), ...(node.via && { [node.via]: t('Through its tunnel') }), ...jumpHosts };
+  ask<{ via: string }>(node.name ?? node.address, {
+    fields: [{ name: 'via', label: t('Route'), options, value: node.via ?? 'direct' }],
+    submit: ({ via }) => umpire.clusters.updateNode(cluster, node.id, { via: via === 'direct' ? null : via }),
+  });
+};
+
 export const Nodes = ({ cluster }: { cluster: Cluster }) => (
   <Section
     title={t('Nodes')}
@@ -42,6 +52,7 @@ export const Nodes = ({ cluster }: { cluster: Cluster }) => (
           (node) => (
             <>
               <Action opens={() => editNode(cluster, node)}>{t('Edit')}</Action>
+              <Action run={() => changeRoute(cluster, node)}>{t('Route')}</Action>
               <Action
                 opens={() => askToDelete(node.name ?? node.address, () => umpire.clusters.deleteNode(cluster, node.id))}
               >

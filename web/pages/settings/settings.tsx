@@ -7,6 +7,7 @@ import { MailRecipients, Webhooks } from './notifications.tsx';
 import { AlertRules, RenewalPolicies } from './rules.tsx';
 import { MaintenanceWindows, RotationSchedules } from './schedules.tsx';
 import { Backups, FreezeSwitch, Restores, SealingKeys } from './service.tsx';
+import { JumpHosts } from './jump-hosts.tsx';
 import { Credentials, HostKeys } from './ssh.tsx';
 
 interface Tab {
@@ -20,7 +21,7 @@ const TABS: Readonly<Record<string, Tab>> = {
   notifications: { name: t('Notifications'), sections: [Webhooks, MailRecipients], isOffered: () => may('admin') },
   maintenance: { name: t('Maintenance'), sections: [MaintenanceWindows] },
   renewal: { name: t('Renewal'), sections: [RenewalPolicies, RotationSchedules] },
-  ssh: { name: 'SSH', sections: [Credentials, HostKeys] },
+  ssh: { name: 'SSH', sections: [Credentials, JumpHosts, HostKeys] },
   access: { name: t('Access'), sections: [Tokens, BlockedUsers], isOffered: () => may('admin') },
   service: {
     name: t('Service'),

@@ -114,7 +114,7 @@ const confirmKey = (key: HostKey): void =>
     fields: [{ name: 'printed', label: t('Paste what it printed'), type: 'lines' }],
     button: t('Compare'),
     submit: async ({ printed }) => {
-      const { fingerprint } = await umpire.hostKeys.scan({ address: key.address, sshPort: key.port });
+      const { fingerprint } = await umpire.hostKeys.scan({ address: key.address, sshPort: key.port, via: key.via });
       const verdict = verdictOn(fingerprint ?? '', null, printedKeysIn(printed));
       if (fingerprint && verdict.is === 'matches') return umpire.hostKeys.confirm(key, { fingerprint });
       return <ComparedHosts hosts={[{ name: key.address, presented: fingerprint, verdict }]} />;

@@ -1,3 +1,4 @@
+import { subjectOf } from '../../../inventory/clusters/rules/node-subject.ts';
 import { ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-causes.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from '../../../diagnosis/rules/cause.ts';
 import { pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
@@ -106,7 +107,9 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
     const ownCode = alert.rule === 'arbiter_unreachable' ? 'arbiter_down' : 'arbiter_misconfigured';
     return ofArbiter(subject, code === 'views_differ' ? ownCode : code, { key, action });
   }
-  const named = subject.nodes.filter(({ address }) => alert.findings.some((finding) => finding.subject === address));
+  const named = subject.nodes.filter((node) =>
+    alert.findings.some((finding) => finding.subject === subjectOf(node, subject.nodes)),
+  );
   const culprits = named.map(({ name, address }) => name ?? address);
   return { code, key, culprits, subject: subject.name, isAboutArbiter: false, action };
 };

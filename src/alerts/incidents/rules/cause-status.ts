@@ -10,12 +10,12 @@ export const statusIn = (key: string, assessment: Assessment | null): CauseStatu
   return narrowTo(key, assessment) ?? (BLIND.includes(assessment.meaning) ? 'unknown' : 'over');
 };
 
-/** A site may have several clusters. Each kind of fault appears once, with the nodes of all clusters that have it. */
+/** A site may have several clusters. Each kind of fault, and each jump host, appears once, with the nodes of all clusters that have it. */
 const combined = (first: Assessment, all: readonly Assessment[]): Assessment => {
   if (!first.key.startsWith(KEYS.site(''))) return first;
   const byCode = Map.groupBy(
     all.flatMap(({ causes }) => causes),
-    ({ code }) => code,
+    ({ code, detail }) => (code === 'jump_host_failed' ? `${code} ${detail}` : code),
   );
   const causes = [...byCode.values()].flatMap((alike) => {
     const culprits = [...new Set(alike.flatMap((cause) => cause.culprits))];

@@ -32,6 +32,7 @@ const WHILE_RECONNECTING: readonly CauseCode[] = [
   'views_differ',
   'not_read_yet',
   'site_unreachable',
+  'jump_host_failed',
 ];
 
 /** These also freeze a job, and fail the test of an arbiter. */
@@ -42,6 +43,7 @@ const HOST_AWAY: readonly CauseCode[] = [
   'arbiter_down',
   'site_dark',
   'site_unreachable',
+  'jump_host_failed',
   'umpire_cut_off',
 ];
 const FAILED_WORK: readonly Member['rule'][] = ['job_frozen', 'arbiter_unproven', 'standby_not_ready'];

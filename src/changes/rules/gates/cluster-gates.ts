@@ -69,12 +69,11 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
     check: ({ nodes, arbiter }) => {
       const facts = seenArbiter(arbiter);
       const own = new Set([arbiter.address, ...(facts?.addresses ?? [])]);
-      const inside = seenNodes(nodes).find(
-        (node) =>
-          own.has(node.address) ||
-          node.facts.addresses.some((address) => own.has(address)) ||
-          (facts?.machineId && node.facts.machineId === facts.machineId),
-      );
+      // The network behind a route may use the same private addresses as the arbiter's.
+      const direct = seenNodes(nodes.filter(({ isRouted }) => !isRouted));
+      const inside =
+        direct.find((node) => [node.address, ...node.facts.addresses].some((address) => own.has(address))) ??
+        seenNodes(nodes).find((node) => facts?.machineId && node.facts.machineId === facts.machineId);
       if (!inside) return NO_FINDINGS;
       return [error('arbiter_is_a_node', arbiter.name, { node: inside.address })];
     },

@@ -10,6 +10,8 @@ export interface NodeFound {
   /** The inventory id. */
   readonly id: string;
   readonly address: string;
+  /** Whether it is reached through a jump host or a tunnel. */
+  readonly isRouted?: boolean;
   readonly found: Found<NodeFacts>;
 }
 

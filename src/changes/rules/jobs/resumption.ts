@@ -10,6 +10,7 @@ const HOST_AWAY: ReadonlySet<string> = new Set([
   'tunnel_server_unreachable',
   'ssh_connection_lost',
   'ssh_unreachable',
+  'jump_host_failed',
   'ssh_turned_away',
   'ssh_command_timeout',
   'node_absent',

@@ -112,6 +112,10 @@ export const DE: Words = {
       what: `Umpire erreicht ${hosts} nicht.`,
       next: 'Prüfen Sie VPN, Routen und SSH-Ports zwischen Umpire und dem Standort.',
     }),
+    jump_host_failed: ({ hosts, detail }) => ({
+      what: `Umpire kommt über den Jump-Host ${detail} nicht zu ${hosts}.`,
+      next: 'Prüfen Sie den Jump-Host. Die Befunde nennen, was dort fehlschlug.',
+    }),
     host_key_changed: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'zeigen' : 'zeigt'} einen anderen SSH-Hostschlüssel als den bestätigten.`,
       next: 'Wenn Sie den Host neu installiert oder seinen Schlüssel ersetzt haben, bestätigen Sie den neuen. Sonst fängt vielleicht jemand die Verbindung ab.',

@@ -112,6 +112,10 @@ export const EN: Words = {
       what: `Umpire cannot reach ${hosts}.`,
       next: 'Check the VPN, the routes and the SSH ports between Umpire and the site.',
     }),
+    jump_host_failed: ({ hosts, detail }) => ({
+      what: `Umpire cannot get through the jump host ${detail} to ${hosts}.`,
+      next: 'Check the jump host. The findings say what failed there.',
+    }),
     host_key_changed: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'show' : 'shows'} another SSH host key than the confirmed one.`,
       next: 'If you reinstalled the host or replaced its key, confirm the new one. Otherwise somebody may be intercepting the connection.',

@@ -112,6 +112,10 @@ export const FR: Words = {
       what: `Umpire ne peut pas joindre ${hosts}.`,
       next: 'Vérifiez le VPN, les routes et les ports SSH entre Umpire et le site.',
     }),
+    jump_host_failed: ({ hosts, detail }) => ({
+      what: `Umpire ne peut pas joindre ${hosts} par l’hôte de rebond ${detail}.`,
+      next: 'Vérifiez l’hôte de rebond. Les constats indiquent ce qui y a échoué.',
+    }),
     host_key_changed: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'présentent' : 'présente'} une autre clé d’hôte SSH que celle qui a été confirmée.`,
       next: 'Si vous avez réinstallé l’hôte ou remplacé sa clé, confirmez la nouvelle. Sinon, quelqu’un intercepte peut-être la connexion.',

@@ -1,4 +1,5 @@
 import { DIAGNOSIS } from './example-diagnosis.ts';
+import { TEXTS } from './example-texts.ts';
 
 /* The examples of the API document. They tell one story: a bakery with a two-node Proxmox VE cluster. */
 
@@ -34,6 +35,7 @@ export const REQUESTS: Readonly<Record<string, object>> = {
   ForgetCluster: { dryRun: true },
   HostChange: { address: '192.0.2.21' },
   HostKeyConfirmation: { fingerprint },
+  JumpHostChange: { address: '198.51.100.21' },
   NewArbiter: { name: 'arb-fra-1', address: '192.0.2.2', credentialId, hostKeyFingerprint: fingerprint },
   NewCampaign: { kind: 'rotation', selector: { customerId }, reason: 'An administrator has left', dryRun: true },
   NewCluster: { customerId, arbiterId, address, hostKeys: [fingerprint] },
@@ -44,6 +46,7 @@ export const REQUESTS: Readonly<Record<string, object>> = {
   NewFreeze: { reason: 'Network maintenance in Frankfurt (Anna)' },
   NewInvitation: { customerId, nodes: 2 },
   NewJob: { kind: 'onboard', clusterId, dryRun: true },
+  NewJumpHost: { name: 'bastion', customerId, address: '198.51.100.20', credentialId, hostKeyFingerprint: fingerprint },
   NewMailRecipient: { address: 'noc@msp.example' },
   NewMaintenanceWindow: {
     clusterId,
@@ -205,6 +208,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   seconds: 2_592_000,
   validityMinutes: 129_600,
   renewBeforeMinutes: 43_200,
+  'JumpHost.name': 'bastion',
   'Health.version': '1.0.0',
   'MailRecipient.address': 'noc@msp.example',
   'Tunnel.hostname': 'pve-1',
@@ -228,32 +232,5 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   clientId: 'umpire',
   command: 'systemctl start corosync-qdevice',
   dedupKey: `vote_lost:${clusterId}`,
-  diff: '@@ -20,4 +20,10 @@\n quorum {\n   provider: corosync_votequorum\n-  two_node: 1\n+  device {\n+    model: net\n…',
-  fileName: 'availability-2026-11.pdf',
-  issuer: 'CN=QNet CA',
-  key: 'P-256',
-  leaf: '{"kind":"customer.created",…}',
-  nickname: 'Cluster Cert',
-  origin: 'umpire/5e1f7c40',
-  path: '/etc/pve/corosync.conf',
-  pem: '-----BEGIN CERTIFICATE-----\nMIIBkTCCATegAwIBAgIQ…\n-----END CERTIFICATE-----\n',
-  publicKey: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGb4…',
-  reason: 'Planned maintenance',
-  remoteAddress: '198.51.100.7',
-  secret: 'whsec_…',
-  signature: 'Az3grlgtzPICa5OS8npVmf1M…',
-  source: 'corosync-qdevice(8)',
-  stderr: '',
-  stdout: 'active\n',
-  summary: 'hansen-pve has lost quorum',
-  system: 'psa',
-  table: 'audit_events',
-  title: 'Start corosync-qdevice',
-  token: 'ump_…',
-  trust: 'u,u,u',
-  undo: 'Stop it, if the cluster has quorum without it',
-  unit: 'umpire-qnetd@5410.service',
-  user: 'root',
-  vkey: 'umpire/5e1f7c40+3f9a6c01+AZ8sakHQ…',
-  why: 'Without quorum, no virtual machine can be started.',
+  ...TEXTS,
 };

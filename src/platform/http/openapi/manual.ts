@@ -36,6 +36,7 @@ export const NOUNS: Readonly<Record<string, string>> = {
   events: 'One stream of everything that changes.',
   customers: 'The owners of clusters.',
   arbiters: 'The hosts that run corosync-qnetd and cast the votes.',
+  jumpHosts: 'The SSH servers through which the service reaches hosts in other networks.',
   credentials: 'The SSH users and keys with which the service logs in to hosts.',
   invitations: 'The lines with which nodes behind a router set up their tunnels.',
   tunnels: 'The connections that such nodes keep to the service.',

@@ -139,6 +139,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
     action: 'keep',
     because: 'a session names a person and their groups; it expires after 12 hours, and the next sign-in deletes it',
   },
+  { table: 'jump_hosts', action: 'delete', where: OWN },
   { table: 'ssh_credentials', action: 'delete', where: OWN },
   { table: 'host_keys', action: 'delete', where: OWN },
   { table: 'conformance_results', action: 'delete', where: OWN },

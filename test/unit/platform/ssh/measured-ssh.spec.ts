@@ -34,6 +34,7 @@ describe('work over SSH is measured', () => {
       },
       run: () => answer(),
       script: () => answer(),
+      forward: () => Promise.reject(new Error('not in this test')),
     };
     ssh = new MeasuredSsh(
       {

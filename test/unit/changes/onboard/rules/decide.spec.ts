@@ -4,7 +4,7 @@ import { removeDevice, withConfigVersion } from '../../../../../src/corosync/con
 import { print } from '../../../../../src/corosync/conf/print.ts';
 import { decideOnboarding, type OnboardingDecision } from '../../../../../src/changes/onboard/rules/decide.ts';
 import { parsed, valueOf } from '../../../corosync/conf/real-files.ts';
-import { configText, healthy, type Wish } from './situations.ts';
+import { configText, healthy, onArbiter, type Wish } from './situations.ts';
 
 const decided = (wish: Wish = {}): OnboardingDecision => {
   const { decision, findings } = decideOnboarding(healthy(wish));
@@ -28,6 +28,18 @@ const FFSPLIT = [
   '',
 ].join('\n');
 const LMS = FFSPLIT.replace('ffsplit', 'lms').replace('    votes: 1\n', '');
+
+describe('nodes behind a jump host or a tunnel', () => {
+  const direct = healthy();
+  const routed = { ...direct, nodes: direct.nodes.map((node) => ({ ...node, isRouted: true })) };
+  const codesWith = (arbiter: Parameters<typeof onArbiter>[0]): string[] =>
+    decideOnboarding(onArbiter(arbiter)(routed)).findings.map(({ code }) => code);
+
+  it('may have a private address of the arbiter, but not its machine id', () => {
+    expect(codesWith({ addresses: ['10.77.0.2', '10.77.1.2'] })).not.toContain('arbiter_is_a_node');
+    expect(codesWith({ machineId: '2'.padStart(32, '0') })).toContain('arbiter_is_a_node');
+  });
+});
 
 describe('the onboarding of a healthy cluster of two nodes', () => {
   const { after, before, restored, setAside, device } = decided();

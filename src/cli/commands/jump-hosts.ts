@@ -1,0 +1,84 @@
+import type { Command } from 'commander';
+import type { Credential } from '../../../client/umpire.ts';
+import { action, collect } from '../command.ts';
+import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { idOf } from '../find.ts';
+import { hostLabel, type Login } from '../hosts/login.ts';
+import { Trust, type TrustFlags } from '../hosts/trust.ts';
+import { nameKey, Records } from '../onboarding/records.ts';
+import type { Session } from '../session.ts';
+import { loginOf, withTrustFlags } from './onboard.ts';
+
+const credentialFor = async (
+  { umpire }: Session,
+  customerId: string | undefined,
+  user: string,
+): Promise<Credential> => {
+  if (customerId !== undefined) return umpire.credentials.defaultFor({ customerId, user });
+  const known = (await Records.of(umpire)).credentialFor(null, user);
+  return known ?? umpire.credentials.create({ name: `umpire (${user})`, user, generate: true });
+};
+
+/** The same host, reached through the jump host with this name, both by the service and by the user's own `ssh`. */
+export const through = async (
+  { umpire }: Session,
+  name: string,
+  customerId: string | null,
+  login: Login,
+): Promise<Login> => {
+  const all = await collect(umpire.jumpHosts.all());
+  const found = all.find((one) => one.customerId === customerId && nameKey(one.name) === nameKey(name));
+  if (!found) throw wrongUsage(`There is no jump host "${name}" for this host. Add it with "umpire add jump-host".`);
+  const { user } = await umpire.credentials.get(found.credentialId);
+  return { ...login, via: found.id, jump: { user, address: found.address, sshPort: found.sshPort } };
+};
+
+const addJumpHost = async (
+  session: Session,
+  text: string,
+  flags: TrustFlags & { name?: string; customer?: string },
+): Promise<void> => {
+  const [login, trust] = [loginOf(text), new Trust(session, flags)];
+  const customerId = await idOf(session, flags.customer, 'customer');
+  const host = await trust.scan(login);
+  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
+  const { user, address, sshPort, fingerprint: hostKeyFingerprint } = host;
+  if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${user}@${hostLabel(host)}?`);
+  const credential = await credentialFor(session, customerId, user);
+  const jumpHost = await session.umpire.jumpHosts.create({
+    name: flags.name ?? address,
+    customerId,
+    address,
+    sshPort,
+    hostKeyFingerprint,
+    credentialId: credential.id,
+  });
+  await trust.letIn(host, credential);
+  await trust.openAll();
+  session.terminal.done(`Added the jump host ${jumpHost.name}.`, jumpHost);
+};
+
+const listJumpHosts = async ({ umpire, terminal }: Session): Promise<void> => {
+  const items = await collect(umpire.jumpHosts.all());
+  terminal.show({
+    json: { items },
+    rows: items,
+    columns: {
+      name: ({ name }) => name,
+      address: hostLabel,
+      for: ({ customerName }) => customerName ?? 'arbiters',
+      id: ({ id }) => id,
+    },
+    none: 'There are no jump hosts.',
+  });
+};
+
+/** @param add the command `umpire add` */
+export const addJumpHosts = (program: Command, add: Command): void => {
+  withTrustFlags(add.command('jump-host <[user@]address>'))
+    .description('add an SSH server through which the service reaches other hosts')
+    .option('--name <name>', 'by default its address')
+    .option('--customer <name>', "for this customer's nodes; without it, for arbiters")
+    .action(action(addJumpHost));
+  program.command('jump-hosts').description('list jump hosts').action(action(listJumpHosts));
+};

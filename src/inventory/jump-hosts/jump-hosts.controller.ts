@@ -1,0 +1,94 @@
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
+import type { z } from 'zod';
+import { type Caller } from '../../kernel/caller.ts';
+import { Database } from '../../platform/database/database.ts';
+import { mapPage } from '../../platform/database/page.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
+import { TheCaller } from '../../platform/http/caller.ts';
+import { withEtag } from '../../platform/http/etag.ts';
+import { pageRequest, presentPage } from '../../platform/http/paging.ts';
+import { Requires } from '../../platform/http/requires.ts';
+import { idParam } from '../../platform/http/schemas.ts';
+import {
+  jumpHostChange,
+  jumpHostPageSchema,
+  jumpHostQuery,
+  jumpHostSchema,
+  newJumpHost,
+  presentJumpHost,
+  type JumpHostChange,
+  type NewJumpHost,
+} from './jump-hosts.schema.ts';
+import { JumpHostsStore } from './jump-hosts.store.ts';
+import { JumpHosts } from './jump-hosts.ts';
+
+@Controller('v1/jump-hosts')
+export class JumpHostsController {
+  constructor(
+    private readonly database: Database,
+    private readonly store: JumpHostsStore,
+    private readonly jumpHosts: JumpHosts,
+  ) {}
+
+  @Post()
+  @Operation('jumpHosts.create', 'Register a jump host', 'Afterwards, give its id as `via` to the hosts behind it.')
+  @Requires('admin')
+  @Answers(201, 'The jump host. The host was not changed.', jumpHostSchema)
+  async create(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newJumpHost }) body: NewJumpHost,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    const jumpHost = await this.jumpHosts.register(caller, body);
+    response.setHeader('Location', `/v1/jump-hosts/${jumpHost.id}`);
+    return withEtag(response, presentJumpHost(jumpHost));
+  }
+
+  @Get()
+  @Operation('jumpHosts.list', 'List jump hosts', 'Each serves one customer, or only arbiters.')
+  @Requires('read')
+  @Answers(200, 'The jump hosts, newest first.', jumpHostPageSchema)
+  async list(@TheCaller() { scope }: Caller, @Query({ schema: jumpHostQuery }) query: z.output<typeof jumpHostQuery>) {
+    const page = await this.store.page(this.database.read, scope, query.customerId, pageRequest(query));
+    return presentPage(mapPage(page, presentJumpHost));
+  }
+
+  @Get(':id')
+  @Operation('jumpHosts.get', 'Get a jump host', 'For its SSH host key, use `hostKeys.get`.')
+  @Requires('read')
+  @Answers(200, 'The jump host.', jumpHostSchema)
+  async one(
+    @TheCaller() { scope }: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return withEtag(response, presentJumpHost(await this.jumpHosts.require(this.database.read, scope, id)));
+  }
+
+  @Patch(':id')
+  @Operation('jumpHosts.update', 'Change a jump host', 'The hosts behind it need no change.')
+  @Requires('admin')
+  @Answers(200, 'The jump host as it is now. No host was changed.', jumpHostSchema)
+  async change(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+    @Body({ schema: jumpHostChange }) change: JumpHostChange,
+    @Res({ passthrough: true }) response: Response,
+  ) {
+    return withEtag(response, presentJumpHost(await this.jumpHosts.change(caller, id, ifMatch, change)));
+  }
+
+  @Delete(':id')
+  @Operation('jumpHosts.delete', 'Delete a jump host', 'Refused while a host is reached through it.')
+  @Requires('admin')
+  @Answers(204, 'The jump host was deleted here. The service’s key is still in its `authorized_keys`.')
+  async remove(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+  ) {
+    await this.jumpHosts.delete(caller, id, ifMatch);
+  }
+}

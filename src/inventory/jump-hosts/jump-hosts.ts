@@ -1,0 +1,122 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { AuditStore } from '../../audit/audit.store.ts';
+import { CustomersStore } from '../../customers/customers.store.ts';
+import type { Actor } from '../../kernel/actor.ts';
+import { ownerFor, type Caller } from '../../kernel/caller.ts';
+import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
+import { error } from '../../kernel/finding.ts';
+import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
+import type { Scope } from '../../kernel/scope.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
+import { HostKeys } from '../hosts/host-keys.ts';
+import { HostsStore } from '../hosts/hosts.store.ts';
+import type { JumpHost } from './jump-host.entity.ts';
+import type { JumpHostChange, NewJumpHost } from './jump-hosts.schema.ts';
+import { JumpHostsStore } from './jump-hosts.store.ts';
+
+/** The entries of jump hosts. Nothing here logs in to one. */
+@Injectable()
+export class JumpHosts {
+  constructor(
+    private readonly database: Database,
+    private readonly store: JumpHostsStore,
+    private readonly customers: CustomersStore,
+    private readonly hosts: HostsStore,
+    private readonly hostKeys: HostKeys,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async require(session: Session, scope: Scope, id: string): Promise<JumpHost> {
+    const jumpHost = await this.store.find(session, scope, id);
+    if (!jumpHost) throw notFound('jump host');
+    return jumpHost;
+  }
+
+  async register(caller: Caller, asked: NewJumpHost): Promise<JumpHost> {
+    const { scope, actor } = caller;
+    const { name, address, sshPort, credentialId } = asked;
+    const customerId = ownerFor(caller, asked.customerId ?? undefined);
+    if (customerId !== null && !(await this.customers.find(this.database.read, scope, customerId)))
+      throw notFound('customer');
+    await this.requireCredential(scope, customerId, credentialId);
+    const hostKey = await this.hostKeys.prepare(scope, customerId, asked);
+    const jumpHost: JumpHost = {
+      id: randomUUIDv7(),
+      name,
+      customerId,
+      address,
+      sshPort,
+      credentialId,
+      hostKeyId: hostKey.id,
+      version: 1,
+      createdAt: this.clock.now(),
+    };
+    await this.database.write(async (tx) => {
+      await this.requireFreeName(tx, scope, jumpHost);
+      await this.hostKeys.insert(tx, actor, hostKey);
+      await this.store.insert(tx, jumpHost);
+      await this.record(tx, actor, 'registered', jumpHost);
+    });
+    return jumpHost;
+  }
+
+  async change(
+    { scope, actor }: Caller,
+    id: string,
+    ifMatch: string | undefined,
+    { hostKeyFingerprint, ...change }: JumpHostChange,
+  ): Promise<JumpHost> {
+    const before = await this.require(this.database.read, scope, id);
+    demandMatch(ifMatch, before.version);
+    const jumpHost = { ...before, ...change, version: before.version + 1 };
+    await this.requireCredential(scope, jumpHost.customerId, jumpHost.credentialId);
+    const hostKey = await this.hostKeys.prepareChange(scope, before.hostKeyId, { ...jumpHost, hostKeyFingerprint });
+    await this.database.write(async (tx) => {
+      await this.requireFreeName(tx, scope, jumpHost);
+      demandWritten(await this.store.update(tx, jumpHost, before.version));
+      if (hostKey) await this.hostKeys.update(tx, actor, hostKey);
+      await this.record(tx, actor, 'changed', jumpHost);
+    });
+    return jumpHost;
+  }
+
+  async delete({ scope, actor }: Caller, id: string, ifMatch: string | undefined): Promise<void> {
+    await this.database.write(async (tx) => {
+      const jumpHost = await this.require(tx, scope, id);
+      demandMatch(ifMatch, jumpHost.version);
+      const address = await this.store.anyUser(tx, id);
+      if (address !== null) throw conflict('jump_host_in_use', { name: jumpHost.name, address });
+      await this.store.delete(tx, id);
+      await this.hosts.deleteHostKey(tx, jumpHost.hostKeyId);
+      await this.record(tx, actor, 'deleted', jumpHost);
+    });
+  }
+
+  /** As for nodes, the provider's credential fits every customer, but a customer's token cannot see it. */
+  private async requireCredential(scope: Scope, customerId: string | null, id: string): Promise<void> {
+    const credential = await this.hosts.findCredential(this.database.read, scope, id);
+    if (credential && [null, customerId].includes(credential.customerId)) return;
+    const what = customerId === null ? 'SSH credential of the provider' : 'SSH credential of this customer';
+    throw invalid(error('reference_not_found', 'credentialId', { what }));
+  }
+
+  private async requireFreeName(tx: Transaction, scope: Scope, { id, name, customerId }: JumpHost): Promise<void> {
+    const others = await this.store.ofOwner(tx, scope, customerId);
+    if (others.some((other) => other.id !== id && other.name.toLowerCase() === name.toLowerCase()))
+      throw conflict('jump_host_name_taken', { name });
+  }
+
+  private async record(
+    tx: Transaction,
+    actor: Actor,
+    what: 'registered' | 'changed' | 'deleted',
+    { id: jumpHostId, customerId, name, address, sshPort, credentialId }: JumpHost,
+  ): Promise<void> {
+    const data = { jumpHostId, name, address, sshPort, credentialId };
+    await this.audit.record(tx, actor, customerId, { kind: `jump-host.${what}`, data });
+  }
+}

@@ -1,0 +1,72 @@
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { probeQnetd } from '../../../src/corosync/probe/qnetd-probe.ts';
+import { JumpRoute } from '../../../src/inventory/jump-hosts/jump-route.ts';
+import { instant } from '../../../src/kernel/time.ts';
+import { HostConnections } from '../../../src/platform/ssh/host-connections.ts';
+import { Ssh2Connector } from '../../../src/platform/ssh/ssh2-connector.ts';
+import { makeAuthority } from '../certificates/x509/authority.ts';
+import { QNETD, startQnetd } from '../corosync/probe/real-qnetd.ts';
+import { freePort, LOOPBACK, Sshd } from '../platform/ssh/sshd.ts';
+
+const DEADLINE = { deadlineMs: 30_000 };
+
+describe('the route through a real sshd', () => {
+  const ssh = new Ssh2Connector({ now: () => instant(0) });
+  const line = new Set<Socket>();
+  /** Stands between the service and the jump host, so that a test can cut the line. */
+  const relay = createServer((near) => {
+    const far = connect(jumpHost.target.port, LOOPBACK);
+    for (const socket of [near, far]) line.add(socket.on('error', () => undefined));
+    near.pipe(far).pipe(near);
+  });
+  let jumpHost: Sshd;
+  let route: JumpRoute;
+
+  const routeAt = (port: number): JumpRoute =>
+    new JumpRoute(
+      { id: 'jump', name: 'bastion', address: LOOPBACK },
+      () => new HostConnections(() => ssh.connect({ ...jumpHost.target, port }, DEADLINE)),
+    );
+
+  beforeAll(async () => {
+    jumpHost = await Sshd.start();
+    await once(relay.listen(0, LOOPBACK), 'listening');
+    route = routeAt((relay.address() as AddressInfo).port);
+  });
+  afterAll(async () => {
+    await route.close();
+    relay.close();
+    await jumpHost[Symbol.asyncDispose]();
+  });
+
+  it('grants no trust: the host behind it must show its own key', async () => {
+    await using node = await Sshd.start();
+    const login = ssh.connect({ ...node.target, hostKey: jumpHost.target.hostKey, route }, DEADLINE);
+    await expect(login).rejects.toMatchObject({ code: 'host_key_mismatch' });
+  });
+
+  it('ends the logins inside it when its line is cut, and logs in again', async () => {
+    await using node = await Sshd.start();
+    const before = await ssh.connect({ ...node.target, route }, DEADLINE);
+    for (const socket of line) socket.destroy();
+    await expect.poll(() => before.isOpen, { timeout: 30_000 }).toBe(false);
+    await using after = await ssh.connect({ ...node.target, route }, DEADLINE);
+    expect(after.isOpen).toBe(true);
+  });
+
+  it.skipIf(!existsSync(QNETD))('carries the probe of a qnetd', async () => {
+    const qnetd = await startQnetd(await makeAuthority('p256'), 'req');
+    const target = { host: LOOPBACK, port: qnetd.port };
+    const probed = await probeQnetd({ ...target, route }, DEADLINE).finally(() => qnetd.stop());
+    expect(probed).toMatchObject({ ok: true, value: { tls: 'required', certificate: expect.any(Uint8Array) } });
+    expect((await probeQnetd({ ...target, route }, DEADLINE)).findings).toMatchObject([{ code: 'qnetd_refused' }]);
+  });
+
+  it('is what a probe blames if the jump host is away', async () => {
+    const { findings } = await probeQnetd({ host: LOOPBACK, port: 5403, route: routeAt(await freePort()) }, DEADLINE);
+    expect(findings).toMatchObject([{ code: 'jump_host_failed', params: { reason: 'ssh_connection_refused' } }]);
+  });
+});
