@@ -2165,7 +2165,7 @@ export type OffboardJob = {
          */
         removePackages?: boolean;
         /**
-         * At the end, remove the SSH key of the service from the nodes. It cannot log in to them afterwards.
+         * At the end, remove the SSH key of the service and any tunnel from the nodes. It cannot log in to them afterwards.
          */
         removeKey?: boolean;
         /**

@@ -51,19 +51,21 @@ import { PlanNewHost } from './former-hosts/plan-new-host.ts';
 import { RecordUnfinishedMove } from './former-hosts/record-unfinished-move.ts';
 import { ServerCertificates } from './former-hosts/server-certificates.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
-import { PlanDeparture } from './offboard/departure.ts';
+import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
+import { Departure } from './offboard/departure.ts';
+import { RemoveTunnel } from './offboard/remove-tunnel.ts';
 import { AuthorizedKeys } from './ssh-keys/authorized-keys.ts';
 import { KeyUsersStore } from './ssh-keys/key-users.store.ts';
 import { RemoveKey } from './ssh-keys/remove-key.ts';
 
-const SSH_KEYS = [AuthorizedKeys, KeyUsersStore, RemoveKey];
+const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveTunnel, Departure];
 
 @Module({
   imports: [
     NamesModule,
     AdviceModule,
     ...[AccessModule, ApprovalsModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule],
-    ...[CertificatesModule, VotesModule, FreezeModule],
+    ...[CertificatesModule, VotesModule, FreezeModule, TunnelsModule],
   ],
   controllers: [JobsController, RevokeCertificateController],
   providers: [
@@ -87,7 +89,7 @@ const SSH_KEYS = [AuthorizedKeys, KeyUsersStore, RemoveKey];
     ...[CaTrust, PlanClusterRotation, PlanServerRotation, ConnectedClients, InspectCluster, FindNodes, FollowCluster],
     ...[InstanceContents, AbandonJob, HostWork, CheckArbiterPort],
     ...[ServerCertificates, CheckDeparture, PlanNewHost, RecordUnfinishedMove],
-    ...[...SSH_KEYS, PlanDeparture],
+    ...NODE_ACCESS,
     JobKinds,
     FirewallRules,
     ...STEP_PROVIDERS,
@@ -109,7 +111,7 @@ const SSH_KEYS = [AuthorizedKeys, KeyUsersStore, RemoveKey];
     InstanceContents,
     AbandonJob,
     HostWork,
-    ...SSH_KEYS,
+    ...NODE_ACCESS,
     ServerCertificates,
   ],
 })

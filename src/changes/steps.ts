@@ -24,7 +24,7 @@ import { PublishRevocations } from './steps/publish-revocations.ts';
 import { ProbeQnetd } from './steps/probe-qnetd.ts';
 import { ProveCertificate } from './rotate/prove-certificate.ts';
 import { RecordMove } from './move/record-move.ts';
-import { RemoveKeyStep } from './offboard/departure.ts';
+import { RemoveKeyStep, RemoveTunnelStep } from './offboard/remove-access-steps.ts';
 import { RecordOffboarding } from './offboard/record-offboarding.ts';
 import { RecordOnboarding } from './onboard/record-onboarding.ts';
 import { RecordPreparation } from './prepare-arbiter/record-preparation.ts';
@@ -86,6 +86,7 @@ export const STEP_PROVIDERS = [
   RecordOffboarding,
   ClearLeftovers,
   RemoveKeyStep,
+  RemoveTunnelStep,
   InstallAgent,
   StartAgent,
   RevokeAgents,

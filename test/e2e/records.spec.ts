@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Finding } from '../../client/umpire.ts';
+import type { Finding, Tunnel } from '../../client/umpire.ts';
+import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
 const KEYS = '/root/.ssh/authorized_keys';
@@ -167,7 +168,50 @@ describeWorld('Records', {}, (world) => {
     await untilQuorate('Yes');
     await lab.host('pve-2').run(findings[1]?.action?.command ?? 'false');
     await expectKeys('ssh-ed25519 AAAAother root@pve-1\n');
+  });
 
+  it('nodes that call in lose the key, then their tunnels; a tunnel that stays is named', async () => {
+    const { client, inventory, lab, service } = world();
+    const { nodes } = lab.cluster('pve');
+    const { customerId } = await inventory.another('Behind a router');
+    await service.restart({ UMPIRE_TUNNEL_ADDRESS: `${CONTROLLER_ADDRESS}:2222` });
+    const tunnels = async () => (await client.get<{ items: Tunnel[] }>('/v1/tunnels')).items;
+    const callIn = async (): Promise<string> => {
+      const { lines } = await client.post<{ lines: string[] }>('/v1/invitations', { customerId });
+      for (const [at, node] of nodes.entries()) await node.run(lines[at] ?? 'false');
+      const listed = (await tunnels()).toReversed().map(({ id, address, fingerprint, credentialId }) => ({
+        via: id,
+        address,
+        credentialId,
+        hostKeyFingerprint: fingerprint,
+      }));
+      return inventory.register('pve', { customerId, nodes: listed });
+    };
+    const expectGone = async (): Promise<void> => {
+      expect(await tunnels()).toEqual([]);
+      await expectKeys('ssh-ed25519 AAAAother root@pve-1\n');
+      const traces = 'systemctl is-active umpire-tunnel; ls /etc /etc/systemd/system | grep umpire-tunnel || :';
+      for (const node of nodes)
+        await expect.poll(async () => (await node.run(traces)).stdout, PATIENCE).toBe('inactive\n');
+    };
+
+    const clusterId = await callIn();
+    const job = await inventory.offboard(clusterId, { removeKey: true });
+    const steps = ['remove-key', 'remove-key', 'remove-tunnel', 'remove-tunnel'];
+    expect(job.steps, stepsOf(job)).toMatchObject(steps.map((name) => ({ name, state: 'done', finding: null })));
+    await expectGone();
+    expect(await client.post(`/v1/clusters/${clusterId}/removal`)).toMatchObject({ findings: [] });
+
+    const removal = `/v1/clusters/${await callIn()}/removal`;
+    await lab.host('pve-2').run('systemctl stop umpire-tunnel');
+    const { findings } = await client.post<{ findings: Finding[] }>(removal);
+    expect(codesOf(findings)).toEqual(['key_left_on_node', 'tunnel_left_on_node']);
+    for (const { action } of findings) await lab.host('pve-2').run(action?.command ?? 'false');
+    await expectGone();
+  });
+
+  it('a cluster that has left can be onboarded again', async () => {
+    const { client } = world();
     await authorize();
     cluster = await client.get(`/v1/clusters/${await register()}`);
     await expectDone({ kind: 'onboard', clusterId: cluster.id });

@@ -1,83 +1,76 @@
 import { Injectable } from '@nestjs/common';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
-import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
-import { theJob } from '../../kernel/actor.ts';
+import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { info, type Finding } from '../../kernel/finding.ts';
-import { EVERYTHING } from '../../kernel/scope.ts';
-import { Database } from '../../platform/database/database.ts';
-import { inStages, isAllowed, type Plan, type Stage } from '../rules/jobs/plan.ts';
+import type { WhyLeft } from '../../kernel/findings/departure.ts';
+import { inStages, isAllowed, type Plan } from '../rules/jobs/plan.ts';
 import { RemoveKey } from '../ssh-keys/remove-key.ts';
-import { passedOn, planned, type PassedOn, type Step, type StepWork } from '../step.ts';
-
-interface Input {
-  readonly clusterId: string;
-}
+import type { Access } from './access.ts';
+import { removeAccess } from './remove-access-steps.ts';
+import { RemoveTunnel } from './remove-tunnel.ts';
 
 interface Options {
   readonly removeKey?: boolean;
   readonly absentNodes: readonly string[];
 }
 
-interface Departure {
-  readonly stages: readonly Stage[];
-  /** What is known to stay behind. */
-  readonly findings: readonly Finding[];
+export interface AccessToNode {
+  readonly access: Access;
+  readonly node: Node;
 }
 
-const lasting = (name: string, { id, address, clusterId }: Node): Stage => [
-  { ...planned<Input>(name, address, id, { clusterId }), lasting: true },
-];
-
-/** Plans the end of an off-boarding after which the service cannot log in any more. */
-@Injectable()
-export class PlanDeparture {
-  constructor(private readonly keys: RemoveKey) {}
-
-  async appendTo(plan: Plan, cluster: ClusterWithNodes, { removeKey, absentNodes }: Options): Promise<Plan> {
-    if (!isAllowed(plan)) return plan;
-    if (!removeKey && cluster.state !== 'onboarded') return plan;
-    if (!removeKey) return { ...plan, findings: [...plan.findings, info('key_not_removed', cluster.name)] };
-    const { stages, findings } = await this.decide(cluster, absentNodes.length > 0);
-    const next = (plan.steps.at(-1)?.stage ?? -1) + 1;
-    const last = inStages(...stages).map((step) => ({ ...step, stage: step.stage + next }));
-    return { ...plan, steps: [...plan.steps, ...last], findings: [...plan.findings, ...findings] };
-  }
-
-  /** An absent node is cleaned up when it is back, which takes a login to it and to the others. */
-  private async decide({ nodes }: ClusterWithNodes, hasAbsentNodes: boolean): Promise<Departure> {
-    if (hasAbsentNodes) {
-      const findings = await Promise.all(nodes.map((node) => this.keys.untouched(node, { reason: 'leftovers' })));
-      return { stages: [], findings: findings.filter((finding) => finding !== null) };
-    }
-    const verdicts = await Promise.all(nodes.map(async (node) => ({ node, ...(await this.keys.evaluate(node)) })));
-    const withKey = verdicts.filter(({ removable }) => removable.length > 0);
-    return {
-      stages: withKey.map(({ node }) => lasting('remove-key', node)),
-      findings: verdicts.flatMap(({ left }) => left ?? []),
-    };
-  }
+export interface DepartureVerdict {
+  /** In the order in which they go, one after another. */
+  readonly removable: readonly AccessToNode[];
+  /** What stays even if the nodes answer. */
+  readonly left: readonly Finding[];
 }
 
-/** Removes the service's SSH key from a node. What stays is a warning, because the cluster is off-boarded anyway. */
+/** Decides what the service takes off the nodes of a cluster that leaves for good, and names what stays. */
 @Injectable()
-export class RemoveKeyStep implements Step<Input, PassedOn> {
-  readonly name = 'remove-key';
-  readonly undo = null;
-
+export class Departure {
   constructor(
-    private readonly database: Database,
-    private readonly clusters: ClustersStore,
     private readonly keys: RemoveKey,
+    private readonly tunnels: RemoveTunnel,
   ) {}
 
-  async do({ job, host, hostId, hostOf, input, signal }: StepWork<Input, PassedOn>): Promise<PassedOn> {
-    const { nodes } = await this.clusters.demand(this.database.read, EVERYTHING, input.clusterId);
-    const node = nodes.find(({ id }) => id === hostId);
-    if (!node) return {};
-    await Promise.allSettled(nodes.filter((other) => other !== node).map(({ id }) => hostOf(id).open()));
-    const left = nodes.some(({ leftovers }) => leftovers !== null)
-      ? await this.keys.untouched(node, { reason: 'leftovers' })
-      : await this.keys.run(node, { actor: theJob(job.id), session: host(), signal });
-    return left ? passedOn(left) : {};
+  /** The removal of a key is tested through the tunnel, so all keys go before the first tunnel. */
+  allOn(nodes: readonly Node[]): AccessToNode[] {
+    return [this.keys, this.tunnels].flatMap((access) => nodes.map((node) => ({ access, node })));
+  }
+
+  async evaluate(nodes: readonly Node[]): Promise<DepartureVerdict> {
+    const verdicts = await Promise.all(
+      this.allOn(nodes).map(async (one) => ({ ...one, ...(await one.access.evaluate(one.node)) })),
+    );
+    return {
+      removable: verdicts.filter(({ isRemovable }) => isRemovable),
+      left: verdicts.flatMap(({ left }) => left ?? []),
+    };
+  }
+
+  async untouched(nodes: readonly Node[], why: WhyLeft): Promise<Finding[]> {
+    const findings = await Promise.all(this.allOn(nodes).map(({ access, node }) => access.untouched(node, why)));
+    return findings.filter((finding) => finding !== null);
+  }
+
+  /** With this, a person ends the service's access to the node. */
+  async commandFor(node: Node): Promise<string> {
+    const commands = await Promise.all(this.allOn([node]).map(({ access }) => access.commandFor(node)));
+    return commands.filter((command) => command !== null).join('; ');
+  }
+
+  /** Adds the last steps to the plan of an off-boarding, or says that the key stays. */
+  async appendTo(plan: Plan, cluster: ClusterWithNodes, { removeKey, absentNodes }: Options): Promise<Plan> {
+    if (!isAllowed(plan)) return plan;
+    const adding = (findings: readonly Finding[]): Plan => ({ ...plan, findings: [...plan.findings, ...findings] });
+    if (!removeKey) return cluster.state === 'onboarded' ? adding([info('key_not_removed', cluster.name)]) : plan;
+    // An absent node is cleaned up when it is back, which takes a login to it and to the others.
+    if (absentNodes.length > 0) return adding(await this.untouched(cluster.nodes, { reason: 'leftovers' }));
+    const { removable, left } = await this.evaluate(cluster.nodes);
+    const stages = removable.map(({ access, node }) => [removeAccess(access.step, node)]);
+    const next = (plan.steps.at(-1)?.stage ?? -1) + 1;
+    const last = inStages(...stages).map((step) => ({ ...step, stage: step.stage + next }));
+    return { ...adding(left), steps: [...plan.steps, ...last] };
   }
 }

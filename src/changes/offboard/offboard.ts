@@ -24,7 +24,7 @@ import { clearLeftovers } from '../steps/clear-leftovers.ts';
 import { awaitConfig, guardConfig, writeConfig } from '../steps/corosync-config.ts';
 import { reloadConfig } from '../steps/reload-config.ts';
 import { distrustCertificates } from '../steps/distrust-certificates.ts';
-import { PlanDeparture } from './departure.ts';
+import { Departure } from './departure.ts';
 import { recordOffboarding } from './record-offboarding.ts';
 import { keepConfig } from '../steps/restore-timer.ts';
 import { revokeAgents } from '../steps/revoke-agents.ts';
@@ -39,7 +39,9 @@ const options = z.strictObject({
   removeKey: z
     .boolean()
     .optional()
-    .describe('At the end, remove the SSH key of the service from the nodes. It cannot log in to them afterwards.'),
+    .describe(
+      'At the end, remove the SSH key of the service and any tunnel from the nodes. It cannot log in to them afterwards.',
+    ),
   absentNodes: z
     .array(z.uuid().toLowerCase())
     .max(32)
@@ -77,7 +79,7 @@ export class Offboard implements JobKind<Options> {
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
     private readonly agents: AgentTokensStore,
-    private readonly departure: PlanDeparture,
+    private readonly departure: Departure,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
-import { hostFailure, type HostSession } from '../../inventory/hosts/host-session.ts';
+import { hostFailure } from '../../inventory/hosts/host-session.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
 import { ReadHosts } from '../../inventory/hosts/read-hosts.ts';
 import type { SshCredential } from '../../inventory/hosts/ssh-credential.entity.ts';
@@ -11,22 +11,14 @@ import type { WhyLeft } from '../../kernel/findings/departure.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Visit } from '../host-work.ts';
+import type { Access, AccessVerdict, Attempt } from '../offboard/access.ts';
 import { accepts, AuthorizedKeys } from './authorized-keys.ts';
 import { KeyUsersStore } from './key-users.store.ts';
 import { keyLeft, keysOf, removalCommand, type KeyOnNode } from './rules/keys-on-node.ts';
 
-/** Who removes something from a node, and over which login. */
-export interface Attempt {
-  readonly actor: Actor;
-  readonly session: HostSession;
-  readonly signal: AbortSignal;
-}
-
-export interface KeyVerdict {
+interface KeyVerdict extends AccessVerdict {
   readonly credential: SshCredential;
   readonly removable: readonly KeyOnNode[];
-  /** What stays even if the node answers. */
-  readonly left: Finding | null;
 }
 
 /**
@@ -34,7 +26,9 @@ export interface KeyVerdict {
  * nodes of Proxmox VE share the file, so the first removal ends new logins to all of them.
  */
 @Injectable()
-export class RemoveKey {
+export class RemoveKey implements Access {
+  readonly step = 'remove-key';
+
   constructor(
     private readonly database: Database,
     private readonly hosts: HostsStore,
@@ -44,37 +38,36 @@ export class RemoveKey {
     private readonly audit: AuditStore,
   ) {}
 
-  /** Decides by the records alone. */
   async evaluate(node: Node): Promise<KeyVerdict> {
     const credential = await this.credentialOf(node);
     const keys = keysOf(credential);
     const leaving = (some: readonly KeyOnNode[], why: WhyLeft) =>
       some.length > 0 ? keyLeft(node.address, credential, some, why) : null;
     if (await this.users.isNeededByOthers(this.database.read, credential.id, node.clusterId))
-      return { credential, removable: [], left: leaving(keys, { reason: 'needed' }) };
+      return { credential, removable: [], isRemovable: false, left: leaving(keys, { reason: 'needed' }) };
     const supplied = keys.filter(({ isOurs }) => !isOurs);
     const removable = keys.filter(({ isOurs }) => isOurs);
-    return { credential, removable, left: leaving(supplied, { reason: 'supplied' }) };
+    return {
+      credential,
+      removable,
+      isRemovable: removable.length > 0,
+      left: leaving(supplied, { reason: 'supplied' }),
+    };
   }
 
-  /**
-   * What stays if nothing is removed from the node now. A refused login does not show that the key is gone: Proxmox VE refuses it while
-   * pve-cluster is stopped.
-   */
+  /** A refused login does not show that the key is gone: Proxmox VE refuses it while pve-cluster is stopped. */
   async untouched(node: Node, why: WhyLeft): Promise<Finding | null> {
     const { credential, removable, left } = await this.evaluate(node);
     if (await this.users.wasLeft(this.database.read, node.id)) return null;
     return removable.length === 0 ? left : keyLeft(node.address, credential, keysOf(credential), why);
   }
 
-  /** For a person to run on the node. */
   async commandFor(node: Node): Promise<string> {
     const credential = await this.credentialOf(node);
     return removalCommand(credential.user, keysOf(credential));
   }
 
-  /** Repeating it does no harm. @returns what stays on the node; null if nothing does */
-  async run(node: Node, attempt: Attempt): Promise<Finding | null> {
+  async remove(node: Node, attempt: Attempt): Promise<Finding | null> {
     const { actor, session, signal } = attempt;
     const { credential, removable: keys, left } = await this.evaluate(node);
     if (keys.length === 0) return left;
@@ -83,7 +76,7 @@ export class RemoveKey {
       await this.authorized.edit(session, { actor, host: node, credential, action: 'remove', own: credential, keys });
       // A rotation that has begun meanwhile may have added its key.
       const isComplete = keysOf(await this.credentialOf(node)).every(isAmong(keysOf(credential)));
-      if (!isComplete) return await this.run(node, attempt);
+      if (!isComplete) return await this.remove(node, attempt);
       if (await this.acceptsAny(node, keys, signal))
         return keyLeft(node.address, credential, keys, { reason: 'still-accepted' });
     } catch (thrown) {

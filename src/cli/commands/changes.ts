@@ -147,7 +147,7 @@ export const addChanges = (program: Command): void => {
   job('offboard <cluster>', "take a cluster's vote away")
     .option('--absent <nodes>', 'nodes that are known to be dead', several)
     .option('--remove-packages', 'also purge the packages that onboarding installed')
-    .option('--remove-key', "at the end, remove Umpire's SSH key from the nodes")
+    .option('--remove-key', "at the end, remove Umpire's SSH key and any tunnel from the nodes")
     .option('--arbiter-gone', 'the arbiter is dead for good')
     .action(action(offboard));
   job('verify <cluster>', 'check a vote on the nodes and on the arbiter').action(simple('verify', 'cluster'));

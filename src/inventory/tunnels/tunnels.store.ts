@@ -40,6 +40,11 @@ export class TunnelsStore {
     return (await plainRows(session, 'SELECT id FROM nodes WHERE via = ? LIMIT 1', [id])).length > 0;
   }
 
+  async isUsedByOthers(session: Session, id: string, clusterId: string): Promise<boolean> {
+    const sql = 'SELECT id FROM nodes WHERE via = ? AND cluster_id <> ? LIMIT 1';
+    return (await plainRows(session, sql, [id, clusterId])).length > 0;
+  }
+
   newlyUsed(session: Session): Promise<Tunnel[]> {
     return entityRows(session, Tunnel, `WHERE NOT was_used AND id IN ${ROUTES_OF_NODES}`, []);
   }

@@ -47,4 +47,11 @@ export const DEPARTURE = {
     action: commandInParams,
     see: ['offboarding.md#removing-umpires-key'],
   },
+  tunnel_left_on_node: {
+    message: (subject: string, params: WhyLeft & { command: string }) =>
+      `The tunnel to Umpire ${params.reason === 'failed' ? 'may still be' : 'stays'} installed on ${subject}. ${because(params)}`,
+    remedy: 'If nothing needs the tunnel any more, remove it on the node. Until then, the node keeps calling Umpire.',
+    action: commandInParams,
+    see: ['offboarding.md#removing-umpires-key'],
+  },
 } satisfies Declarations;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { RemoveKey } from '../../changes/ssh-keys/remove-key.ts';
+import { Departure } from '../../changes/offboard/departure.ts';
 import { Nodes, type NodePath } from '../../inventory/clusters/nodes.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { conflict } from '../../kernel/refusal.ts';
@@ -21,14 +21,14 @@ export class DeleteNode {
     private readonly sightings: SightingsStore,
     private readonly connected: ConnectedNodes,
     private readonly certificates: RefuseCertificates,
-    private readonly keys: RemoveKey,
+    private readonly departure: Departure,
   ) {}
 
   /** @throws a refusal: 409 `still_voting` if its device is connected, because it would lose the vote at its next handshake */
   async run(caller: Caller, path: NodePath, ifMatch: string | undefined): Promise<RemovalReport> {
     const { cluster, node } = await this.nodes.find(caller, path, ifMatch);
     if ((await this.connected.of(cluster)).get(node.id)) throw conflict('still_voting', { address: node.address });
-    const left = leftOnNode(cluster, node, await this.keys.commandFor(node));
+    const left = leftOnNode(cluster, node, await this.departure.commandFor(node));
     const certificateIds = await this.database.write(async (tx) => {
       await this.nodes.remove(tx, caller.actor, cluster, node);
       await this.sightings.forgetHost(tx, node.id);

@@ -6,7 +6,7 @@ import { Generations } from '../../certificates/generations.ts';
 import type { Job } from '../../changes/job.entity.ts';
 import { AbandonJob } from '../../changes/abandon-job.ts';
 import { abandoned } from '../../changes/rules/jobs/frozen.ts';
-import { RemoveKey } from '../../changes/ssh-keys/remove-key.ts';
+import { Departure } from '../../changes/offboard/departure.ts';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
@@ -59,7 +59,7 @@ export class Removals {
     private readonly alerts: KeepAlerts,
     private readonly connected: ConnectedNodes,
     private readonly audit: AuditStore,
-    private readonly keys: RemoveKey,
+    private readonly departure: Departure,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -135,7 +135,8 @@ export class Removals {
 
   private async commandsFor(clusters: readonly ClusterWithNodes[]): Promise<Map<string, string>> {
     const commands = new Map<string, string>();
-    for (const node of clusters.flatMap(({ nodes }) => nodes)) commands.set(node.id, await this.keys.commandFor(node));
+    for (const node of clusters.flatMap(({ nodes }) => nodes))
+      commands.set(node.id, await this.departure.commandFor(node));
     return commands;
   }
 

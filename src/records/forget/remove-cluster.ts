@@ -3,7 +3,8 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import { leaveHost } from '../../changes/fence-hosts.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
 import { HostWork, type SessionOf } from '../../changes/host-work.ts';
-import { RemoveKey } from '../../changes/ssh-keys/remove-key.ts';
+import { Departure } from '../../changes/offboard/departure.ts';
+import { RemoveTunnel } from '../../changes/offboard/remove-tunnel.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { Clusters } from '../../inventory/clusters/clusters.ts';
@@ -11,18 +12,18 @@ import { failuresToOpen } from '../../inventory/clusters/prove-one-cluster.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import type { WhyLeft } from '../../kernel/findings/departure.ts';
 import { conflict } from '../../kernel/refusal.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import type { RemovalReport, RemoveOptions } from './forget.schema.ts';
 
-/** Deletes a cluster that has no vote, after taking the service's key off the nodes that answer. */
+/** Deletes a cluster that has no vote, after taking the service's key and tunnels off the nodes that answer. */
 @Injectable()
 export class RemoveCluster {
   constructor(
     private readonly database: Database,
     private readonly clusters: Clusters,
-    private readonly keys: RemoveKey,
+    private readonly departure: Departure,
+    private readonly tunnels: RemoveTunnel,
     private readonly work: HostWork,
     private readonly freezes: FreezeStore,
     private readonly audit: AuditStore,
@@ -37,11 +38,12 @@ export class RemoveCluster {
   ): Promise<RemovalReport> {
     const cluster = await this.clusters.requireDeletable(this.database.read, caller, id, ifMatch);
     const findings = keepKey
-      ? await this.untouched(cluster, { reason: 'asked' })
+      ? await this.departure.untouched(cluster.nodes, { reason: 'asked' })
       : await this.leaveNodes(caller.actor, cluster, dryRun === true);
     if (!dryRun)
       await this.database.write(async (tx) => {
         await this.clusters.remove(tx, caller.actor, await this.clusters.requireDeletable(tx, caller, id, '*'));
+        for (const node of cluster.nodes) await this.tunnels.deleteRecord(tx, caller.actor, node);
         await this.record(tx, caller.actor, cluster, findings);
       });
     return { allowed: true, clusterIds: [id], certificateIds: [], findings };
@@ -49,15 +51,14 @@ export class RemoveCluster {
 
   /** @returns what stays on the nodes */
   private async leaveNodes(actor: Actor, cluster: ClusterWithNodes, isDryRun: boolean): Promise<Finding[]> {
-    const verdicts = await Promise.all(cluster.nodes.map((node) => this.keys.evaluate(node)));
-    if (isDryRun || verdicts.every(({ removable }) => removable.length === 0))
-      return verdicts.flatMap(({ left }) => left ?? []);
+    const { removable, left } = await this.departure.evaluate(cluster.nodes);
+    if (isDryRun || removable.length === 0) return [...left];
     const findings = await this.work.together('removal', cluster.id, cluster.nodes, (sessionOf, signal) =>
       this.inTurn(actor, cluster.nodes, sessionOf, signal),
     );
     if (findings) return findings;
     if (!(await this.freezes.find(this.database.read)).frozen) throw conflict('change_in_progress');
-    return this.untouched(cluster, { reason: 'frozen' });
+    return this.departure.untouched(cluster.nodes, { reason: 'frozen' });
   }
 
   private async inTurn(
@@ -67,24 +68,15 @@ export class RemoveCluster {
     signal: AbortSignal,
   ): Promise<Finding[]> {
     const hosts = nodes.map((node) => ({ ...node, session: sessionOf(node) }));
-    const failures = await failuresToOpen(hosts);
+    const failures = new Map((await failuresToOpen(hosts)).map(({ host, finding }) => [host.id, finding]));
     const findings: (Finding | null)[] = [];
-    for (const host of hosts) {
-      const { session, ...node } = host;
-      const failure = failures.find((one) => one.host === host)?.finding;
+    for (const { access, node } of this.departure.allOn(nodes)) {
+      const failure = failures.get(node.id);
       // Nobody should wait twice for a node that does not answer.
-      if (failure) {
-        findings.push(await this.keys.untouched(node, { reason: 'failed', detail: failure.message }));
-        continue;
-      }
-      findings.push(await this.keys.run(node, { actor, session, signal }));
-      await leaveHost(session);
+      if (failure) findings.push(await access.untouched(node, { reason: 'failed', detail: failure.message }));
+      else findings.push(await access.remove(node, { actor, session: sessionOf(node), signal }));
     }
-    return findings.filter((finding) => finding !== null);
-  }
-
-  private async untouched({ nodes }: ClusterWithNodes, why: WhyLeft): Promise<Finding[]> {
-    const findings = await Promise.all(nodes.map((node) => this.keys.untouched(node, why)));
+    await Promise.all(hosts.filter(({ id }) => !failures.has(id)).map(({ session }) => leaveHost(session)));
     return findings.filter((finding) => finding !== null);
   }
 

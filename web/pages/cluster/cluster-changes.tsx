@@ -58,7 +58,7 @@ const forget = (cluster: Cluster): void =>
 
 const remove = (cluster: Cluster): void =>
   ask<RemoveCluster>(t('Delete {name}?', { name: cluster.name }), {
-    intro: t('Umpire removes its SSH key from the nodes that answer.'),
+    intro: t('Umpire removes its SSH key and any tunnel from the nodes that answer.'),
     fields: [{ name: 'keepKey', label: t('Leave the nodes as they are'), type: 'check' }],
     button: t('Delete'),
     submit: async (request) => {

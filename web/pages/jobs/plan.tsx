@@ -142,7 +142,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, above, on
           {bare.kind === 'offboard' && (
             <label class="check section">
               <input type="checkbox" checked={removesKey} onChange={() => setRemovesKey(!removesKey)} />
-              <span>{t('At the end, remove Umpire’s SSH key from the nodes')}</span>
+              <span>{t('At the end, remove Umpire’s SSH key and any tunnel from the nodes')}</span>
             </label>
           )}
           <Steps steps={plan?.steps ?? []} nodes={nodes} />

@@ -34,6 +34,7 @@ export const STEP_WORDS: Readonly<Record<string, readonly [title: string, undo?:
   'delete-old-databases': ['Delete the old private keys'],
   'clear-leftovers': ['Delete what is left of the device'],
   'remove-key': ['Remove the SSH key of Umpire'],
+  'remove-tunnel': ['Remove the tunnel to Umpire'],
   'distrust-certificates': ['Make qnetd refuse the old certificates', 'Make it accept them again'],
   'publish-revocations': ['Install the new revocation list', 'Install a list without this entry'],
   'end-connection': ['End the connection that uses the certificate'],
