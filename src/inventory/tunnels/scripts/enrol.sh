@@ -64,9 +64,17 @@ write_client() {
 
 ask() { ssh -n -F "$work/ssh_config" umpire "$@"; }
 
+# Where sshd sees the tunnel's logins come from. A connection to a second address of an interface comes from its first one.
+login_source() {
+  case $sshd_address in
+  127.0.0.1 | ::1) echo "$sshd_address" ;;
+  *) { ip -o route get "$sshd_address" | sed -n 's/.* src \([^ ]*\).*/\1/p'; echo "$sshd_address"; } 2>/dev/null | grep -m 1 . ;;
+  esac
+}
+
 # It appends, because on Proxmox VE the file is a link into /etc/pve.
 authorize() {
-  line="restrict,from=\"$sshd_address\" $1"
+  line="restrict,from=\"$(login_source)\" $1"
   home=$(getent passwd root | cut -d : -f 6)
   file=$(sshd_setting authorizedkeysfile | sed "s/ .*//; s|%h|$home|g; s|%u|root|g; s|%U|0|g")
   case $file in
