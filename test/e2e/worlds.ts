@@ -36,6 +36,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'split-brain-promotion': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true },
   firewall: { clusters: ['open:2', 'shut:2'], arbiter: 'fresh', spareArbiter: true },
+  'first-steps': { clusters: ['acme:2:nat', 'shop:2:nat', 'bank:2:bastion'], arbiter: 'fresh' },
   dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh' },
   spreadsheet: { clusters: ['a', 'b', 'c', 'd'].flatMap(tenClusters), arbiter: 'fresh' },
   histories: {
@@ -122,6 +123,7 @@ export const QUICK: readonly string[] = [
   'before-adoption',
   'proxmox-states',
   'command-line',
+  'first-steps',
   'firewall',
   'vote-address',
   'redirect',

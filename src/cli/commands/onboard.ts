@@ -26,6 +26,7 @@ export interface ClusterFlags extends TrustFlags {
   readonly ref?: string;
   readonly arbiter?: string;
   readonly credential?: string;
+  readonly via?: string;
 }
 
 export const withTrustFlags = (command: Command): Command =>
@@ -38,6 +39,7 @@ export const withClusterFlags = (command: Command): Command =>
   withTrustFlags(command)
     .option('--customer <name>', 'the owner; added if it is new')
     .option('--arbiter <host>', 'its name, or [user@]address if it is new; not needed if there is only one')
+    .option('--via <jump-host>', 'reach the nodes through it: its name, or [user@]address if it is new')
     .option('--credential <name>', "Umpire's SSH credential for the nodes, if there are several");
 
 export const withOnboardFlags = (command: Command): Command =>
@@ -59,7 +61,10 @@ export const loginOf = (text: string): Login => {
   return login;
 };
 
-export const wantedAt = (hosts: readonly string[], { customer, ref, arbiter, credential }: ClusterFlags): Wanted => {
+export const wantedAt = (
+  hosts: readonly string[],
+  { customer, ref, arbiter, credential, via }: ClusterFlags,
+): Wanted => {
   if (!customer?.trim()) throw wrongUsage('Say with --customer whose cluster this is.');
   return {
     where: hosts.join(' '),
@@ -67,6 +72,7 @@ export const wantedAt = (hosts: readonly string[], { customer, ref, arbiter, cre
     reference: ref ? referenceIn(ref) : undefined,
     arbiter,
     credential,
+    via,
     nodes: hosts.map(loginOf),
   };
 };
@@ -90,6 +96,8 @@ const onboard = async (session: Session, names: string[], flags: ClusterFlags & 
     throw wrongUsage(
       `${fullName(known)} is registered for ${known.arbiterName ?? 'its arbiter'}. Leave out --arbiter.`,
     );
+  if (known && flags.via !== undefined)
+    throw wrongUsage(`${fullName(known)} is registered with the routes to its nodes. Leave out --via.`);
   const {
     clusters: [cluster],
     mayPrepare,
@@ -148,13 +156,14 @@ const importSheet = async (session: Session, file: string, flags: ImportFlags): 
     `Columns: ${named.map(({ heading, field }) => `"${heading}" ${field ? `is the ${field}` : 'is ignored'}`).join(', ')}.`,
   );
   const wanted = wantedClusters(sheet, flags);
+  const columns = wanted.some(({ via }) => via) ? { ...READ_COLUMNS, via: ({ via }: Wanted) => via } : READ_COLUMNS;
   if (flags.check)
     return (
       terminal.show({
         json: { items: wanted },
         rows: wanted,
-        columns: READ_COLUMNS,
-        text: table(wanted, READ_COLUMNS),
+        columns,
+        text: table(wanted, columns),
       }),
       EXIT.yes
     );

@@ -7,6 +7,7 @@ import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
 import { counted } from '../terminal/text.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
+import { isNew, JumpHosts } from './jump-hosts.ts';
 import { Records } from './records.ts';
 import { Registrar } from './register.ts';
 import { isRecorded, Survey, type Surveyed, type Wanted } from './survey.ts';
@@ -34,6 +35,7 @@ const understood = (all: readonly Surveyed[], survey: Survey) => ({
     registered ? `${registered.name} (${registered.state})` : `${wanted.name ?? ''} (new)`.trim(),
   nodes: ({ hosts, registered }: Surveyed) =>
     (registered?.nodes.map(hostLabel) ?? hosts.map((host) => `${host.user}@${hostLabel(host)}`)).join(', '),
+  ...(all.some(({ wanted }) => wanted.via) ? { via: ({ wanted }: Surveyed) => wanted.via } : {}),
   arbiter: ({ arbiter }: Surveyed) =>
     isRecorded(arbiter) ? arbiter.name : `${arbiter.user}@${hostLabel(arbiter)} (new)`,
 });
@@ -65,10 +67,16 @@ export const enrol = async (
     return results.flat();
   };
 
-  const surveyed = await each(
+  const jumpHosts = new JumpHosts(session, trust);
+  const routed = await each(
     wanted.map((one) => ({ wanted: one })),
-    (one) => survey.of(one.wanted),
+    async (one) => ({ jumpHost: await jumpHosts.of(one.wanted, survey.customerOf(one.wanted), isPlan) }),
   );
+  await jumpHosts.confirm(routed.map(({ jumpHost }) => jumpHost).filter(isNew));
+  const surveyed = await each(routed, async ({ wanted: one, jumpHost: named }) => {
+    const jumpHost = isNew(named) ? await registrar.jumpHost(named, one, survey.customerOf(one)) : named;
+    return survey.of(jumpHost ? await jumpHosts.behind(jumpHost, one, isPlan) : one);
+  });
   const [known, unknown] = [
     surveyed.flatMap(({ registered }) => registered ?? []),
     surveyed.filter(({ registered }) => !registered),

@@ -1,10 +1,11 @@
 import type { Arbiter, Finding } from '../../../client/umpire.ts';
-import { hostLabel } from '../hosts/login.ts';
+import { hostLabel, type Login } from '../hosts/login.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
+import { jumpLoginOf } from './jump-logins.ts';
 
-type RecordedHost = Pick<Arbiter, 'address' | 'sshPort' | 'via' | 'credentialId' | 'hostKeyId'>;
+type RecordedHost = Login & Pick<Arbiter, 'credentialId' | 'hostKeyId'>;
 type Answer = { readonly findings: readonly Finding[] };
 
 /** Adds the service's key to registered hosts that refuse it, such as those where an earlier run failed to add it. */
@@ -32,9 +33,10 @@ export class RecordedAccess {
       umpire.credentials.get(credentialId).catch(() => null),
       umpire.hostKeys.get(hostKeyId),
     ]);
-    if (!credential || via !== null || status !== 'confirmed' || fingerprint === null) return false;
+    const jump = via ? await jumpLoginOf(this.session, via) : undefined;
+    if (!credential || jump === null || status !== 'confirmed' || fingerprint === null) return false;
     this.trust.add([fingerprint]);
-    const host = await this.trust.scan({ user: credential.user, address, sshPort });
+    const host = await this.trust.scan({ user: credential.user, address, sshPort, via, jump });
     if (host?.fingerprint !== fingerprint || this.trust.hasTried(host)) return false;
     terminal.say(`${host.user}@${hostLabel(host)} does not have Umpire's key yet.`);
     await this.trust.letIn(host, credential);

@@ -5,16 +5,17 @@ import type {
   Customer,
   Discovery,
   Finding,
+  JumpHost,
   NewDiscovery,
 } from '../../../client/umpire.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { hostLabel, type Login } from '../hosts/login.ts';
+import { hostLabel, placeOf, type Login } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
 import { nameKey, type Records } from './records.ts';
-import { isRecorded, type Surveyed } from './survey.ts';
+import { isRecorded, type Surveyed, type Wanted } from './survey.ts';
 
 /** A cluster as its first node describes it. */
 export interface Discovered {
@@ -27,12 +28,12 @@ export interface Discovered {
   readonly peers: readonly PinnedHost[];
 }
 
-const isAt = (one: Login, other: Login): boolean => hostLabel(one) === hostLabel(other);
+const isAt = (one: Login, other: Login): boolean => placeOf(one) === placeOf(other);
 
 /** Puts clusters on record, together with whatever else they need there. Each thing is created only once. */
 export class Registrar {
   private readonly made = new Map<string, Promise<unknown>>();
-  /** The hosts of what was registered, by `hostLabel`. */
+  /** The hosts of what was registered, by `placeOf`. */
   private readonly inUse = new Set<string>();
   private readonly shown = new Set<string>();
 
@@ -44,7 +45,7 @@ export class Registrar {
 
   /** Lets the service in to the nodes that the user named, and asks the first of them about the cluster. */
   async discover({ wanted, hosts, ...surveyed }: Surveyed): Promise<Discovered> {
-    const [{ user, address, sshPort, alias }, ...others] = hosts as [PinnedHost, ...PinnedHost[]];
+    const [{ user, address, sshPort, alias, via, jump }, ...others] = hosts as [PinnedHost, ...PinnedHost[]];
     const customer = surveyed.customer ?? (await this.customer(wanted.customer, wanted.reference));
     await this.addReference(customer, wanted.reference);
     const credential = await this.credential(customer.id, user, wanted.credential);
@@ -54,6 +55,7 @@ export class Registrar {
       customerId: customer.id,
       address,
       sshPort,
+      via,
       otherNodes:
         others.length > 0 ? others.map((host) => ({ address: host.address, sshPort: host.sshPort })) : undefined,
       credentialId: credential.id,
@@ -68,7 +70,7 @@ export class Registrar {
     const obstacle = discovery.findings.find(({ severity }) => severity === 'error');
     if (obstacle) throw new Stop(EXIT.no, obstacle.code, obstacle.message);
     const unnamed = discovery.nodes.filter((node) => !hosts.some((host) => isAt(host, node)));
-    const peers = await Promise.all(unnamed.map((node) => this.pin(node, { user, alias })));
+    const peers = await Promise.all(unnamed.map((node) => this.pin(node, { user, alias, jump })));
     return { asked, arbiter, credential, discovery, hosts, peers: peers.flatMap((host) => host ?? []) };
   }
 
@@ -96,7 +98,7 @@ export class Registrar {
 
   /** Whether a host belongs to something that this command has registered. */
   isInUse(host: Login): boolean {
-    return this.inUse.has(hostLabel(host));
+    return this.inUse.has(placeOf(host));
   }
 
   arbiter(
@@ -124,6 +126,25 @@ export class Registrar {
     });
   }
 
+  jumpHost(host: PinnedHost, wanted: Wanted, known: Customer | undefined): Promise<JumpHost> {
+    return this.once(`jump host ${nameKey(known?.name ?? wanted.customer)} ${placeOf(host)}`, async () => {
+      const { user, address, sshPort, fingerprint: hostKeyFingerprint } = host;
+      const { id: customerId } = known ?? (await this.customer(wanted.customer, wanted.reference));
+      const credential = await this.credential(customerId, user);
+      const jumpHost = await this.session.umpire.jumpHosts.create({
+        name: hostLabel(host),
+        customerId,
+        address,
+        sshPort,
+        hostKeyFingerprint,
+        credentialId: credential.id,
+      });
+      this.use([host]);
+      await this.trust.letIn(host, credential);
+      return jumpHost;
+    });
+  }
+
   private async create({ asked, arbiter, credential, hosts, peers }: Discovered): Promise<Cluster> {
     await aFewAtOnce(peers, (host) => this.trust.letIn(host, credential));
     const hostKeys = [...hosts, ...peers].filter((host) => this.trust.has(host)).map(({ fingerprint }) => fingerprint);
@@ -132,8 +153,8 @@ export class Registrar {
     this.showStrangers(cluster.findings);
     // If a peer turned out to be a clone, the service has found the real node at another address, with the same host key.
     const moved = cluster.nodes.filter((node) => ![...hosts, ...peers].some((host) => isAt(host, node)));
-    await aFewAtOnce(moved, async ({ address, sshPort }) => {
-      const host = await this.trust.scan({ user: credential.user, address, sshPort });
+    await aFewAtOnce(moved, async ({ address, sshPort, via }) => {
+      const host = await this.trust.scan({ user: credential.user, address, sshPort, via, jump: hosts[0]?.jump });
       if (host && peers.some(({ fingerprint }) => fingerprint === host.fingerprint))
         await this.trust.letIn(host, credential);
     });
@@ -142,12 +163,12 @@ export class Registrar {
 
   /** @returns null unless the node presents the key that was vouched for */
   private async pin(
-    { address, sshPort, hostKey }: Discovery['nodes'][number],
-    like: Pick<Login, 'user' | 'alias'>,
+    { address, sshPort, via, hostKey }: Discovery['nodes'][number],
+    like: Pick<Login, 'user' | 'alias' | 'jump'>,
   ): Promise<PinnedHost | null> {
     if (hostKey.fingerprint === null) return null;
     if (hostKey.status === 'confirmed') this.trust.add([hostKey.fingerprint]);
-    const host = await this.trust.scan({ ...like, address, sshPort });
+    const host = await this.trust.scan({ ...like, address, sshPort, via });
     return host?.fingerprint === hostKey.fingerprint ? host : null;
   }
 
@@ -160,13 +181,15 @@ export class Registrar {
   }
 
   private use(hosts: readonly Login[]): void {
-    for (const host of hosts) this.inUse.add(hostLabel(host));
+    for (const host of hosts) this.inUse.add(placeOf(host));
   }
 
   private customer(name: string, reference: Surveyed['wanted']['reference']): Promise<Customer> {
-    return this.once(`customer ${nameKey(name)}`, () =>
-      this.session.umpire.customers.create({ name, externalRefs: reference ? [reference] : [] }),
-    );
+    return this.once(`customer ${nameKey(name)}`, async () => {
+      const customer = await this.session.umpire.customers.create({ name, externalRefs: reference ? [reference] : [] });
+      this.records.customers.push(customer);
+      return customer;
+    });
   }
 
   private async addReference(customer: Customer, reference: Surveyed['wanted']['reference']): Promise<void> {

@@ -3,7 +3,7 @@ import { closestTo } from '../../kernel/closest.ts';
 import { folded } from '../../kernel/folded.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { fullName } from '../find.ts';
-import { hostLabel, type Login } from '../hosts/login.ts';
+import { hostLabel, placeOf, type Login } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import type { Trust } from '../hosts/trust.ts';
@@ -18,6 +18,8 @@ export interface Wanted {
   readonly reference?: { readonly system: string; readonly id: string };
   readonly arbiter?: string;
   readonly credential?: string;
+  /** The name or the address of the jump host that leads to the nodes. */
+  readonly via?: string;
   readonly name?: string;
   /** At least one of its nodes. */
   readonly nodes: readonly Login[];
@@ -72,7 +74,7 @@ export class Survey {
     );
   }
 
-  private customerOf({ customer: name, reference }: Wanted): Customer | undefined {
+  customerOf({ customer: name, reference }: Wanted): Customer | undefined {
     const [byName, byReference] = [name, reference && `${reference.system}:${reference.id}`].map((text) =>
       text ? this.records.customer(text) : undefined,
     );
@@ -92,10 +94,11 @@ export class Survey {
 
   /** Customers often use the same private addresses, so only the customer's own clusters count. */
   private async registered({ nodes, name }: Wanted, customer: Customer | undefined): Promise<Cluster | undefined> {
-    const [{ address, sshPort } = { address: '', sshPort: 0 }] = nodes;
-    if (!customer) return undefined;
+    const [first] = nodes;
+    if (!customer || !first) return undefined;
+    const { address } = first;
     const { items } = await this.session.umpire.clusters.list({ customerId: customer.id, q: address, limit: 500 });
-    const cluster = items.find((one) => one.nodes.some((node) => node.address === address && node.sshPort === sshPort));
+    const cluster = items.find((one) => one.nodes.some((node) => placeOf(node) === placeOf(first)));
     if (cluster && name !== undefined && nameKey(name) !== nameKey(cluster.name))
       throw wrongUsage(`${address} is on record as a node of ${fullName(cluster)}, not of "${name}".`);
     return cluster;

@@ -9,6 +9,7 @@ export const FIELDS = [
   'port',
   'arbiter',
   'credential',
+  'via',
   'hostKey',
 ] as const;
 export type Field = (typeof FIELDS)[number];
@@ -31,6 +32,7 @@ const HEADINGS: readonly (readonly [Field, string])[] = [
     'arbiter',
     `(?:arbiter|arbitre|qnetd|qdevice|witness|temoin|schiedsrichter)(?:host|server|name|ip|address|adresse)?`,
   ],
+  ['via', `(?:ssh)?(?:(?:jump|sprung)(?:host|server|box)|proxyjump|bastion(?:host)?|(?:serveur|hote)derebond)`],
   ['user', `(?:ssh)?(?:user|username|login|benutzer|benutzername|utilisateur|identifiant)(?:ssh)?`],
   ['port', `(?:ssh)?port(?:ssh)?`],
   ['credential', `(?:ssh)?credential`],

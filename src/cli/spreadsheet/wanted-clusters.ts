@@ -13,6 +13,7 @@ export interface Defaults {
   readonly customer?: string;
   readonly arbiter?: string;
   readonly credential?: string;
+  readonly via?: string;
   /** The system that the numbers of customers belong to. */
   readonly refSystem: string;
 }
@@ -87,6 +88,7 @@ const wantedIn = ({ line, cells }: Row, { columns }: Sheet, defaults: Defaults):
     reference: reference === undefined ? undefined : referenceOf(reference, defaults),
     arbiter: one('arbiter') ?? defaults.arbiter,
     credential: one('credential') ?? defaults.credential,
+    via: one('via') ?? defaults.via,
     name: one('name'),
     nodes,
     hostKeys: all('hostKey').flatMap(fingerprintsIn),
@@ -110,10 +112,11 @@ const demandClearColumns = ({ columns }: Sheet, { customer }: Defaults): void =>
 /** Something that two rows say differently. */
 const contradictions = (all: readonly Wanted[]): string[] => {
   const said = new Map<string, { value: string; where: string }>();
-  return all.flatMap(({ where, customer, reference, nodes }) => {
+  return all.flatMap(({ where, customer, reference, via, nodes }) => {
     const ref = reference && `${reference.system}:${reference.id}`;
     const claims = [
-      ...nodes.map((node) => [`${hostLabel(node)} belongs to`, customer]),
+      // Each customer has its own jump hosts, and the same private addresses behind them.
+      ...(via ? [] : nodes).map((node) => [`${hostLabel(node)} belongs to`, customer]),
       ...(ref
         ? [
             [`${ref} belongs to`, customer],

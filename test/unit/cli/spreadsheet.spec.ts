@@ -45,6 +45,16 @@ const ENCODINGS: ((text: string) => Buffer)[] = [
 ];
 
 describe('a list of clusters', () => {
+  it.each(['Jump host', 'Bastion', 'Sprungserver', 'Serveur de rebond'])(
+    'may have one address at several customers, behind the jump hosts in "%s"',
+    (heading) => {
+      const rows = [`Customer,Address,${heading}`, 'A,192.168.1.11,root@a.example:2222', 'B,192.168.1.11,bastion'];
+      const wanted = wantedClusters(readSheet(Buffer.from(rows.join('\n'))), { refSystem: 'psa' });
+      expect(wanted.map(({ via }) => via)).toEqual(['root@a.example:2222', 'bastion']);
+      expect(() => read('Customer,Address\nA,192.168.1.11\nB,192.168.1.11')).toThrow(/belongs to/);
+    },
+  );
+
   it('is read the same however it was saved', () => {
     const ways = fc.record({
       headings: fc.constantFrom(...HEADINGS),

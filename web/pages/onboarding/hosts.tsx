@@ -18,6 +18,8 @@ interface HostsProps {
   readonly arbiterId: string;
   readonly address: string;
   readonly sshPort: number;
+  /** The id of the jump host that leads to the nodes. */
+  readonly via: string | undefined;
   readonly way: ComponentChildren;
 }
 
@@ -37,7 +39,7 @@ interface Place {
 const placesIn = (text: string): Place[] =>
   [...text.matchAll(/([^\s,]+) (\d+)/g)].map(([, address = '', port]) => ({ address, sshPort: Number(port) }));
 
-/** For a node that the first one cannot vouch for. */
+/** For a node that the first one cannot vouch for, or that has an address or a port of its own, such as a forwarded one. */
 const NameNode = ({ others }: { others: string }) => (
   <Form<Place>
     fields={[
@@ -62,26 +64,26 @@ const hostsIn = ({ nodes, findings }: Discovery, pasted: readonly PrintedKey[]):
     }));
 
 /** The first node tells Umpire about the others, but only once its own key matches. */
-export const HostsStep = ({ customerId, arbiterId, address: host, sshPort, way }: HostsProps) => {
+export const HostsStep = ({ customerId, arbiterId, address: host, sshPort, via, way }: HostsProps) => {
   const [text, setText] = usePasted(`keys ${customerId} ${host}`);
   const pasted = printedKeysIn(text);
   const { others = '' } = query();
   const otherNodes = placesIn(others);
   const { value: first, error } = useLive(async () => {
-    const scan = async (place: Place) => ({ ...place, ...(await umpire.hostKeys.scan(place)) });
+    const scan = async (place: Place) => ({ ...place, ...(await umpire.hostKeys.scan({ ...place, via })) });
     const [credential, scans] = await Promise.all([
       credentialFor(customerId),
       Promise.all([{ address: host, sshPort }, ...otherNodes].map(scan)),
     ]);
     return { credential, scans };
-  }, [host, others]);
+  }, [host, via, others]);
   const named: ComparedHost[] = (first?.scans ?? []).map(({ address, fingerprint }, at) => ({
     name: address,
     presented: fingerprint,
     verdict: verdictOn(fingerprint ?? '', at === 0 ? null : address, pasted),
   }));
   const mayAsk = named.length > otherNodes.length && named.every(({ verdict }) => verdict.is === 'matches');
-  const request = { customerId, address: host, sshPort, otherNodes, credentialId: first?.credential.id };
+  const request = { customerId, address: host, sshPort, via, otherNodes, credentialId: first?.credential.id };
   const discover = async (): Promise<Discovery> => {
     const hostKeys = named.flatMap(({ presented }) => presented ?? []);
     const listed = await umpire.clusters.discover({ ...request, hostKeys });
@@ -97,9 +99,9 @@ export const HostsStep = ({ customerId, arbiterId, address: host, sshPort, way }
   const discovery = mayAsk ? found.value : null;
   const hosts = discovery ? hostsIn(discovery, pasted) : named;
   const aboutHosts = (discovery?.findings ?? []).filter(({ code }) =>
-    ['stranger_at_address', 'node_not_vouched'].includes(code),
+    ['stranger_at_address', 'node_not_vouched', 'node_not_reached'].includes(code),
   );
-  const lacksNode = aboutHosts.some(({ severity }) => severity === 'error');
+  const lacksNode = aboutHosts.some(({ severity, code }) => severity === 'error' || code === 'node_not_reached');
   const allMatch = Boolean(discovery) && !lacksNode && hosts.every((one) => one.verdict.is === 'matches');
   const runOn = (discovery ? hosts.filter(({ presented }) => presented !== null) : named).map(({ name }) => name);
 
@@ -137,7 +139,12 @@ export const HostsStep = ({ customerId, arbiterId, address: host, sshPort, way }
               <ComparedHosts hosts={hosts} />
             )}
             {mayAsk && !discovery && <Waiting error={found.error} />}
-            <Findings of={aboutHosts} />
+            <Findings
+              of={[
+                ...first.scans.map(({ finding }) => (finding?.code === 'jump_host_failed' ? finding : null)),
+                ...aboutHosts,
+              ]}
+            />
             {lacksNode && <NameNode others={others} />}
           </>
         )}

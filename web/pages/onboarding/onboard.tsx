@@ -149,7 +149,7 @@ const WatchStep = ({ clusterId, jobId }: { clusterId: string; jobId: string }) =
 
 /** Each step has its own address, so that it can be left and taken up again. */
 export const OnboardPage = () => {
-  const { customerId, arbiterId, address: host, sshPort, clusterId, jobId, step } = query();
+  const { customerId, arbiterId, address: host, sshPort, via, clusterId, jobId, step } = query();
   if (!may('operate')) return <Heading title={t('There is no such page')} />;
   if (clusterId) return jobId ? <WatchStep clusterId={clusterId} jobId={jobId} /> : <PlanStep clusterId={clusterId} />;
   if (customerId && arbiterId && host && step !== 'where')
@@ -159,6 +159,7 @@ export const OnboardPage = () => {
         arbiterId={arbiterId}
         address={host}
         sshPort={Number(sshPort ?? 22)}
+        via={via}
         way={<Way at={1} />}
       />
     );

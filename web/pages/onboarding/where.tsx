@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { go, link, query } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
+import { pathOf } from '../../parts/command.tsx';
 import type { Field } from '../../parts/field.tsx';
 import { Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
@@ -18,6 +19,7 @@ interface Where {
   readonly arbiterId: string;
   readonly address: string;
   readonly sshPort: number;
+  readonly via?: string;
 }
 
 /** A customer's token sees no arbiters, but knows those of its own clusters. */
@@ -31,6 +33,11 @@ export const readArbiters = async (): Promise<Record<string, string>> => {
     );
   const { items } = await firstOf(Infinity, umpire.arbiters.list);
   return Object.fromEntries(items.filter(({ standbyFor }) => standbyFor === null).map(({ id, name }) => [id, name]));
+};
+
+const readJumpHosts = async (customerId: string | undefined): Promise<Record<string, string>> => {
+  const { items } = await firstOf(Infinity, (page) => umpire.jumpHosts.list({ ...page, customerId }));
+  return Object.fromEntries(items.filter((one) => one.customerId !== null).map((one) => [one.id, pathOf(one)]));
 };
 
 export const customerNameField = (): Field => ({
@@ -52,16 +59,18 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
   const { value: arbiters, error } = useLive(readArbiters, []);
   const entered = query();
   const givenId = me.value?.customerId ?? entered['customerId'];
+  const { value: jumpHosts = {} } = useLive(() => readJumpHosts(givenId), [givenId]);
   if (!arbiters) return <Waiting error={error} />;
   if (Object.keys(arbiters).length === 0)
     return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
-  const next = async ({ customer = '', arbiterId, address: host, sshPort }: Where): Promise<void> =>
+  const next = async ({ customer = '', arbiterId, address: host, sshPort, via }: Where): Promise<void> =>
     go(
       link('/onboard', {
         customerId: givenId ?? (await customerCalled(customer)),
         arbiterId,
         address: hostIn(host),
         sshPort: String(sshPort),
+        via,
       }),
     );
   return (
@@ -82,6 +91,13 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
               hint: t('Umpire finds the cluster’s name and its other nodes from there.'),
             },
             { name: 'sshPort', label: t('SSH port'), type: 'number', value: entered['sshPort'] ?? 22 },
+            Object.keys(jumpHosts).length > 0 && {
+              name: 'via',
+              label: t('Jump host'),
+              options: jumpHosts,
+              value: entered['via'],
+              isOptional: true,
+            },
           ]}
           button={t('Next: compare the host keys')}
           submit={next}
