@@ -29,10 +29,10 @@ export class DuplicatesStore {
   }
 
   /** The same for a cluster that is about to be registered. The warnings name another cluster only if it seems to be this one. */
-  async ofHosts(session: Session, scope: Scope, keys: readonly HostSeen[], name?: string): Promise<Finding[]> {
+  async ofHosts(session: Session, scope: Scope, keys: readonly HostSeen[], name: string): Promise<Finding[]> {
     const nodes = keys.map((key) => ({ ...key, cluster_id: null }));
     const shared = nodes.flatMap(await this.lookUp(session, scope, nodes));
-    if (shared.length === 0 || name === undefined) return shared;
+    if (shared.length === 0) return [];
     const clusterId = await this.sameCluster(session, scope, keys, name);
     return shared.map(({ subject }) =>
       warning(
