@@ -11,6 +11,6 @@ export const requireSilence = (login: Login, finding: Finding | null | undefined
     throw new Stop(EXIT.no, finding.code, `${hostLabel(login)}: ${finding.message}`);
   const proxy = login.via ? null : proxyOf(login);
   if (proxy === null) return null;
-  const message = `The service gets no answer from SSH at ${hostLabel(login)}. Your own ssh gets there with "${proxy}", but the service connects by itself. Give it a jump host too.`;
+  const message = `The service gets no answer from SSH at ${hostLabel(login)}. Your own ssh gets there with "${proxy}", but the service connects by itself. Name its jump host with --via.`;
   throw new Stop(EXIT.no, 'ssh_unreachable', message);
 };
