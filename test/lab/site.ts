@@ -60,6 +60,10 @@ export class Site {
     await this.network.nft(CONTROLLER, CONTROLLER_RULES);
   }
 
+  get hasBastion(): boolean {
+    return this.cluster.site === 'bastion';
+  }
+
   remove(): Promise<void> {
     return this.network.removeSite(this.name, this.router);
   }
@@ -84,6 +88,11 @@ export class Site {
   /** Blocks everything between the site and the controller, which cuts tunnels and the way to the bastion, but no vote. */
   async cutManagement(how: keyof typeof VERDICTS = 'drop'): Promise<void> {
     await this.network.nft(this.router, `flush chain ip site management\nadd rule ip site management ${VERDICTS[how]}`);
+  }
+
+  /** Ends the open connections between the site and the controller with a reset at both ends. New ones may follow at once. */
+  async resetManagement(): Promise<void> {
+    await command(this.network.inController(['ss', '--kill', '--tcp', 'dst', await this.outsideAddress()]));
   }
 
   async restoreManagement(): Promise<void> {
