@@ -4,7 +4,7 @@ import { spokenProgress } from '../lab/progress.ts';
 import { play } from './play.ts';
 
 /*
- * `npm run demo [-- --once]`: real hosts, the service, three clusters onboarded over its API, and their votes for as long as
+ * `npm run demo [-- --once]`: real hosts, the service, four clusters onboarded over its API, and their votes for as long as
  * one likes to look. With `--once` it ends after the first table, with 0 only when every vote is ok.
  * UMPIRE_LAB names its lab (default: demo).
  */

@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Client, type Finding } from '../e2e/client.ts';
 import { Inventory } from '../e2e/inventory.ts';
-import { Lab } from '../lab/lab.ts';
+import { callIn } from '../e2e/site-access.ts';
+import { Lab, type LabCluster } from '../lab/lab.ts';
 import { LabPaths } from '../lab/paths.ts';
 import type { Progress } from '../lab/progress.ts';
 import { buildWhenStale } from '../machine/build.ts';
@@ -14,8 +15,10 @@ import { dashboardAt, tryNext } from './try-next.ts';
 import { voteTable, type ClusterVote } from './vote-table.ts';
 import { allAreOk, watchVotes, type Clusters } from './votes.ts';
 
-/** Clusters of two, four and three nodes. Onboarding the last one requires accepting the risk of an odd node count. */
-const CLUSTERS = ['duo:2', 'quad:4', 'trio:3'];
+/** Stands behind a router that lets nothing in, so its nodes call in. */
+const SITE = 'office';
+/** Onboarding the cluster of three requires accepting the risk of an odd node count. */
+const CLUSTERS = ['duo:2', 'quad:4', 'trio:3', `${SITE}:2:nat`];
 const OPTIONS: Readonly<Record<string, Record<string, unknown>>> = { trio: { acceptOddNodeRisk: true } };
 /** Each side of a vote is read again within this time. */
 const VOTES_MS = 60_000;
@@ -41,7 +44,7 @@ interface Stage {
 }
 
 /**
- * Runs the demo from an empty machine to three votes, then keeps running until `stop` fires.
+ * Runs the demo from an empty machine to the votes of all clusters, then keeps running until `stop` fires.
  * @throws Error that says what failed; the reason of `stop` when that came first
  */
 export const play = async (demo: Demo): Promise<void> => {
@@ -63,7 +66,7 @@ const perform = async (demo: Demo, stage: Stage): Promise<void> => {
   if (demo.once) return;
   const { service, token } = stage;
   const cluster = { name: 'duo', id: clusters.get('duo') ?? '' };
-  demo.show(tryNext({ lab: demo.labName, url: service.url, token, logFile: service.logFile, cluster }));
+  demo.show(tryNext({ lab: demo.labName, url: service.url, token, logFile: service.logFile, cluster, site: SITE }));
   await keepShowing(demo, stage, clusters);
 };
 
@@ -113,15 +116,29 @@ const onboardAll = async ({ say, stop }: Demo, { lab, client, token }: Stage): P
   const preparation = { kind: 'prepare-arbiter', arbiterId, options: { customerId } };
   await runAndTell(client, 'prepare-arbiter', preparation, following);
   const clusters = new Map<string, string>();
-  for (const { name } of lab.clusters) {
+  for (const cluster of lab.clusters) {
     stop.throwIfAborted();
-    const clusterId = await inventory.register(name);
+    const { name } = cluster;
+    const clusterId = await (name === SITE ? invite(client, inventory, cluster, say) : inventory.register(name));
     const request = { kind: 'onboard', clusterId, options: OPTIONS[name] ?? {} };
     await tellPlan(client, name, request, say);
     await runAndTell(client, `onboard ${name}`, request, following);
     clusters.set(name, clusterId);
   }
   return clusters;
+};
+
+/** @returns the id of the cluster, registered through the tunnels of its nodes */
+const invite = async (
+  client: Client,
+  { customerId, arbiterId }: Inventory,
+  { name, nodes }: LabCluster,
+  say: Progress,
+): Promise<string> => {
+  say(`${name} is behind a closed router: pasting a line of an invitation into each node's shell`);
+  const access = await callIn(client, customerId, nodes);
+  say(`${nodes.map((node) => node.name).join(' and ')} have called in`);
+  return (await client.post<{ id: string }>('/v1/clusters', { customerId, arbiterId, ...access })).id;
 };
 
 interface PlanView {

@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import type { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { TUNNELS_ON } from '../e2e/site-access.ts';
 import type { Lab } from '../lab/lab.ts';
 import { PROJECT } from '../machine/build.ts';
 import { Child } from './child.ts';
@@ -80,6 +81,7 @@ const launch = (lab: Lab, directory: string, adminToken: string): Child => {
     UMPIRE_LISTEN: `${HOST}:${PORT}`,
     UMPIRE_ADMIN_TOKEN: adminToken,
     UMPIRE_RATE_LIMIT_PER_MINUTE: '1000000',
+    ...TUNNELS_ON,
   };
   const log = openSync(logIn(directory), 'a', 0o600);
   try {

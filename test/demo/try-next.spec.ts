@@ -7,6 +7,7 @@ const text = tryNext({
   token: 'made-for-this-test',
   logFile: '/tmp/umpire-demo-x/service.log',
   cluster: { name: 'duo', id: '019aa000-0000-7000-8000-000000000000' },
+  site: 'office',
 });
 
 describe('What to try next', () => {
@@ -18,12 +19,17 @@ describe('What to try next', () => {
     expect(text).toContain('http://127.0.0.1:8750/docs');
   });
 
-  it.each(['poweroff duo-1', 'poweron duo-1', 'cut arbiter', 'heal arbiter', 'list'])(
-    'offers a line to copy: %s',
-    (words) => {
-      expect(text).toContain(`UMPIRE_LAB=demo npm run lab -- ${words}\n`);
-    },
-  );
+  it.each([
+    'poweroff duo-1',
+    'poweron duo-1',
+    'cut arbiter',
+    'heal arbiter',
+    'cut-management office',
+    'heal office',
+    'list',
+  ])('offers a line to copy: %s', (words) => {
+    expect(text).toContain(`UMPIRE_LAB=demo npm run lab -- ${words}\n`);
+  });
 
   it('offers a ready-to-run curl command for the vote', () => {
     const curl = text.split('\n').find((line) => line.includes('curl'));

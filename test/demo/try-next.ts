@@ -5,13 +5,15 @@ export interface Surroundings {
   readonly logFile: string;
   /** A two-node cluster's name, and its id. */
   readonly cluster: { readonly name: string; readonly id: string };
+  /** The cluster that calls in. */
+  readonly site: string;
 }
 
 /** Browsers never send the fragment, so the token reaches no log. */
 export const dashboardAt = (url: string, token: string): string => `${url}/#token=${token}`;
 
 /** Suggested next steps, each a line to copy into another terminal. */
-export const tryNext = ({ lab, url, token, logFile, cluster: { name, id } }: Surroundings): string => {
+export const tryNext = ({ lab, url, token, logFile, cluster: { name, id }, site }: Surroundings): string => {
   const inLab = `UMPIRE_LAB=${lab} npm run lab --`;
   return [
     `The dashboard, signed in:  ${dashboardAt(url, token)}`,
@@ -24,6 +26,8 @@ export const tryNext = ({ lab, url, token, logFile, cluster: { name, id } }: Sur
     `  and back:                ${inLab} poweron ${name}-1`,
     `  cut off the arbiter:     ${inLab} cut arbiter`,
     `  and back:                ${inLab} heal arbiter`,
+    `  cut a site's tunnels:    ${inLab} cut-management ${site}`,
+    `  and back:                ${inLab} heal ${site}`,
     `  the view from the node:  ${inLab} exec ${name}-2 -- corosync-quorumtool -s`,
     `  all hosts:               ${inLab} list`,
     `  the vote of ${`${name}:`.padEnd(13)}curl -s -H 'Authorization: Bearer ${token}' ${url}/v1/clusters/${id}/vote`,
