@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { untilVoted } from './arbiter-life.ts';
 import { CONF, firstOf } from './hand-edits.ts';
@@ -33,6 +33,7 @@ describeWorld('Customers behind routers', { env }, (world) => {
     for (const name of SITES) customers[name] = await SiteCustomer.begin(world(), name);
     expect((await world().inventory.prepareArbiter('shared')).state).toBe('done');
   });
+  afterEach(() => world().lab.heal());
 
   it('cannot use each other’s routes (invariant 33)', async () => {
     const { client } = world();
@@ -44,7 +45,7 @@ describeWorld('Customers behind routers', { env }, (world) => {
     ] as const) {
       const body = { customerId: one.customerId, address: '192.168.1.11', via: other.access.via };
       const answer = await client.ask('POST', '/v1/clusters/discovery', body);
-      expect(answer.status, JSON.stringify(answer.body)).toBe(422);
+      expect(answer.body).toMatchObject({ code: 'reference_not_found', findings: [{ subject: 'via' }] });
     }
     expect(await Promise.all([...acme.nodes, ...bank.nodes].map(loginsAt))).toEqual(before);
   });
@@ -84,7 +85,7 @@ describeWorld('Customers behind routers', { env }, (world) => {
         };
         await vi.waitFor(isUnreachable, PATIENTLY);
         const { items } = await client.get<{ items: { to: string }[] }>(
-          `/v1/clusters/${customer.clusterId}/vote/history`,
+          `/v1/clusters/${customer.clusterId}/vote-history`,
         );
         expect(items.map(({ to }) => to)).not.toContain('lost');
       }
