@@ -54,6 +54,7 @@ describeWorld('Customers behind routers', { env }, (world) => {
     const { acme, bank } = customers;
     await acme.register();
     await acme.run('onboard');
+    for (const node of acme.nodes) expect(await loginsAt(node)).not.toEqual([]);
     expect(await Promise.all(bank.nodes.map(loginsAt))).toEqual([[], []]);
   });
 
@@ -154,6 +155,9 @@ describeWorld('Customers behind routers', { env }, (world) => {
       const removed = await client.ask('DELETE', `/v1/clusters/${customer.clusterId}`, undefined, { 'if-match': '*' });
       expect(removed.status, JSON.stringify(removed.body)).toBeLessThan(300);
       expect(await tunnelsOf(client, customer.customerId)).toEqual([]);
+      const tunnelUnits = 'systemctl list-units --all --no-legend umpire-tunnel.service';
+      for (const node of customer.nodes)
+        await expect.poll(async () => (await node.run(tunnelUnits)).stdout, PATIENTLY).toBe('');
     });
   });
 });
