@@ -3,6 +3,7 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { Clusters } from '../inventory/clusters/clusters.ts';
 import { DiscoverCluster, type ClusterDraft } from '../inventory/clusters/discover-cluster.ts';
 import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
+import type { NodeDraft } from '../inventory/clusters/nodes.ts';
 import { isSamePlace, type Place } from '../inventory/hosts/rules/place.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { hasError, type Finding } from '../kernel/finding.ts';
@@ -46,9 +47,13 @@ export class RegisterCluster {
     };
     try {
       const draft = await this.discovery.run(caller, asked);
+      // A node's line enrols it a moment before its tunnel connects, so having a tunnel is not enough.
+      const isAwaited = ({ hostKey }: NodeDraft): boolean => isInvited && hostKey.fingerprint === null;
+      if (draft.nodes.some(isAwaited)) {
+        const nodes = draft.nodes.map((node) => (isAwaited(node) ? { ...node, via: null } : node));
+        return { stage: 'calling-in', findings: [], found: foundIn({ ...draft, nodes }), tunnelIds };
+      }
       const found = foundIn(draft);
-      if (isInvited && draft.findings.some(({ code }) => code === 'node_not_called_in'))
-        return { stage: 'calling-in', findings: [], found, tunnelIds };
       const byAnotherNode = await this.findOnRecord(caller, customerId, draft.nodes);
       if (byAnotherNode) return byAnotherNode;
       const twins = await this.twinsOf(caller, draft);

@@ -1,4 +1,5 @@
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
+import { TunnelAccess } from '../../../src/inventory/tunnels/tunnel-access.ts';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { report } from '../../unit/corosync/facts/frames.ts';
@@ -86,6 +87,24 @@ onEachDatabase('an onboarding', (start) => {
     expect((await afterJob(await approve(planned))).stage).toBe('done');
     expect(app.logged() + app.stored().toString('latin1')).not.toContain(/User (\w+)/.exec(lines[0]!)![1]);
   });
+});
+
+it('waits for a node that has enrolled, but whose tunnel has not connected yet', async () => {
+  app = await startUnregistered();
+  const { create, get, next } = requestsOf(app.admin);
+  const begun = await create({ customer: 'ACME GmbH', invitation: {} });
+  await runLine(app, begun.lines[0]!, 1);
+  const connected = new Set((await shown(app.admin, '/v1/tunnels')).items.map(({ id }: { id: string }) => id));
+  await runLine(app, begun.lines[1]!, 2);
+  const states = vi.spyOn(TunnelAccess.prototype, 'states');
+  states.mockImplementation((ids) => Promise.resolve(ids.map((id) => (connected.has(id) ? 'connected' : 'absent'))));
+  app.ssh.shown.delete(SECOND);
+  expect(await next(begun)).toMatchObject({ stage: 'calling-in', nodes: [{ via: expect.any(String) }, { via: null }] });
+
+  states.mockImplementation((ids) => Promise.resolve(ids.map(() => 'connected')));
+  app.ssh.shown.set(SECOND, keyOfNode(2));
+  expect((await get(begun)).stage).toBe('ready');
+  expect((await next(begun)).stage).toBe('plan');
 });
 
 it('starts no other plan than the approved one (invariant 36), and plans again after a job has failed', async () => {
