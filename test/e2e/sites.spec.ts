@@ -65,7 +65,7 @@ describeWorld('Customers behind routers', { env }, (world) => {
     for (const customer of all()) expect((await customer.vote()).findings).toEqual([]);
   });
 
-  it.each(SITES)('have their certificates rotated: %s (invariants 1, 33)', async (name) => {
+  it.each(SITES)('have their certificates rotated: %s (invariants 1, 33)', THOROUGH, async (name) => {
     const customer = customers[name];
     const before = await serialsOf(customer);
     await customer.run('rotate');
