@@ -83,7 +83,15 @@ const WITHOUT_ADVICE = wordsOf(`already_onboarded already_prepared already_there
   older_job_under_way`);
 
 /** These are about the service, its own keys or the form of a request, and not about hosts, clusters or votes. */
-const OTHER_SUBJECTS = new Set(['NOTIFICATIONS', 'REPORTS', 'API', 'API_ACCESS', 'API_CONFLICTS', 'SERVICE']);
+const OTHER_SUBJECTS = new Set([
+  'NOTIFICATIONS',
+  'REPORTS',
+  'API',
+  'API_ACCESS',
+  'API_CONFLICTS',
+  'ONBOARDINGS',
+  'SERVICE',
+]);
 const OTHER_CODES = /^(token|kek|seal|signer|signing|ssh_key|invalid|renewal_window|policy|schedule|unknown_time)_/;
 
 const CODES = Object.entries(SUBJECTS)

@@ -1,7 +1,7 @@
 import { constants } from 'node:os';
 import type { Client } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
-import { isUsable } from '../tunnel/channel-stream.ts';
+import { isUsable } from './channel-stream.ts';
 import type { CapturedOutput } from './captured-output.ts';
 import { excerpt } from './quoting.ts';
 import { SshFailure } from './ssh-failure.ts';

@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import type { Client, ClientChannel } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
-import { channelStream, isUsable } from '../tunnel/channel-stream.ts';
+import { channelStream, isUsable } from './channel-stream.ts';
 import { excerpt } from './quoting.ts';
 import { SshFailure } from './ssh-failure.ts';
 

@@ -1,6 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import type { Duplex } from 'node:stream';
-import type { Opened } from './channel-stream.ts';
+import type { Opened } from '../ssh/channel-stream.ts';
 import { failureIn, PATIENCE_MS, type OpenOptions, type TunnelState } from './tunnel-hub.ts';
 
 /** On a bad line, a node replaces its own tunnel at most every 30 s. Two hosts do it every few seconds. */

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Connection } from 'ssh2';
-import { channelStream, isUsable, openChannel } from './channel-stream.ts';
+import { channelStream, isUsable, openChannel } from '../ssh/channel-stream.ts';
 import type { LiveTunnel, LiveTunnels } from './live-tunnels.ts';
 import { PORTS } from './tunnel-hub.ts';
 

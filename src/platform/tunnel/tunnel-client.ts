@@ -5,7 +5,7 @@ import type { Client as Ssh2Client } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { SshKeyPair } from '../crypto/ssh-keys.ts';
 import { handshake } from '../ssh/handshake.ts';
-import { openChannel } from './channel-stream.ts';
+import { openChannel } from '../ssh/channel-stream.ts';
 import {
   failureIn,
   PATIENCE_MS,
