@@ -4,7 +4,7 @@ import type { JobView } from './client.ts';
 import { clientsOf, SHARED } from './two-qnetds.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
-const [FIRST, SECOND] = ['10.77.200.1', '10.77.200.2'];
+const [FIRST, SECOND, TRANSLATED] = ['10.77.200.1', '10.77.200.2', '10.77.200.3'];
 const PATIENTLY = { timeout: 300_000, interval: 500 };
 const ANY_VERSION = { 'if-match': '*' };
 
@@ -56,6 +56,13 @@ describeWorld('An arbiter whose nodes dial another address than Umpire', {}, (wo
     await expect
       .poll(async () => (await client.get<TestsView>(`${path()}/tests`)).standby?.ready, PATIENTLY)
       .toBe(true);
+
+    // As a cloud machine's public address, it is on no interface.
+    await lab.spareArbiter.run(`ip route add local ${TRANSLATED} dev lo`);
+    await change({ voteAddress: TRANSLATED });
+    const test = { kind: 'sync-standby', arbiterId: inventory.arbiterId, dryRun: true };
+    expect(codesOf((await client.post<Replacement>('/v1/jobs', test)).findings)).toContain('standby_has_address');
+    await change({ voteAddress: SECOND });
 
     await lab.arbiter.powerOff();
     const promote = async (body: object) => (await client.ask('POST', `${path()}/promote-standby`, body)).body;

@@ -5,6 +5,7 @@ import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
+import { HostKeys } from '../../inventory/hosts/host-keys.ts';
 import { error, hasError, type Finding } from '../../kernel/finding.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -22,7 +23,7 @@ import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
 import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
 import { parkInstance, reachStandby, recordStandby, tryInstance } from './standby-steps.ts';
 import { probedPort } from '../steps/probed-port.ts';
-import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
+import { hasSeparateVoteAddress, voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
 
 const options = z.strictObject(customerOption);
@@ -47,6 +48,7 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
     private readonly arbiters: ArbitersStore,
     private readonly dependencies: DependenciesStore,
     private readonly contents: InstanceContents,
+    private readonly hostKeys: HostKeys,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -59,11 +61,22 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
     const needs = await this.dependencies.needsAt(this.database.read, standby);
     const inUse = standbyInUse(standby.name, [...needsOf(needs, instance.id), ...needsOfOthers(needs, all)]);
     if (inUse.length > 0) return refusal(inUse);
+    if (await this.hasVoteAddress(standby, arbiter))
+      return refusal([error('standby_has_address', standby.name, { address: voteAddressOf(arbiter) })]);
     const { found } = await probeArbiter(standby, instance, () => request.openOther(standby), this.clock);
     if ('unreachable' in found) return refusal([found.unreachable]);
     const findings = [...arbiterHostFindings(found.facts, standby.name), ...hasClients(found.facts, standby.name)];
     if (hasError(findings)) return refusal(findings);
     return { ...(await this.planOn(standby, request, found.facts, all)), findings };
+  }
+
+  /** The standby checks its own addresses before it starts the copy, but cannot see one that a router translates (invariant 32). */
+  private async hasVoteAddress(standby: Arbiter, arbiter: Arbiter): Promise<boolean> {
+    if (!hasSeparateVoteAddress(arbiter)) return false;
+    const place = { customerId: null, address: voteAddressOf(arbiter), port: standby.sshPort, via: null };
+    const there = await this.hostKeys.read(place);
+    const { hostKey } = await this.dependencies.machineOf(this.database.read, standby);
+    return there !== null && there === hostKey;
   }
 
   private async planOn(

@@ -111,6 +111,8 @@ export const FAILOVER = {
   },
   standby_has_address: {
     script: quoteScript,
+    message: (subject: string, { address }: { address: string }) =>
+      `${address} leads to the standby ${subject}, so nodes could connect to it.`,
     remedy:
       "The arbiter's address leads to the standby, so its copy is not started for a test. Promote the standby, or take the address away.",
   },
