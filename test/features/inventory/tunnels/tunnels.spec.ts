@@ -17,6 +17,7 @@ import { EVERYTHING } from '../../../../src/kernel/scope.ts';
 import { DAY_MS, HOUR_MS } from '../../../../src/kernel/time.ts';
 import type { TunnelConfig } from '../../../../src/platform/config/tunnel-config.ts';
 import { command } from '../../../../src/platform/ssh/command.ts';
+import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { IssuedInvitation, Tunnel } from '../../../../client/umpire.ts';
 import { freePort } from '../../../unit/platform/ssh/sshd.ts';
@@ -182,6 +183,8 @@ onEachDatabase('nodes that call in', (start) => {
       return (await tunnelsOf(customerId)).map(({ hostname }) => hostname);
     };
     expect(await sweep()).toEqual(['pve-2', 'pve-1']);
+    // A node that answers would have its tunnel removed, and stop calling.
+    app.ssh.answer = (target) => Promise.reject(new SshFailure('ssh_unreachable', target.address));
     await app.admin.delete(`/v1/clusters/${clusterId}`).set('If-Match', '*').expect(204);
     expect(await sweep()).toEqual(['pve-2']);
     await vi.waitFor(() => expect(used.read('journal')).toMatch(/closed by remote host|reset|Broken pipe/), SLOWLY);
