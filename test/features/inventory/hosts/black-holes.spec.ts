@@ -241,6 +241,9 @@ describe('outgoing connections', () => {
       'platform/ssh/handshake.ts',
       // Only forwards and counts.
       'platform/ssh/measured-ssh.ts',
+      // These only forward. The wait for a rate limit is bounded: test/unit/platform/ssh/paced-ssh.spec.ts.
+      'platform/ssh/paced-ssh.ts',
+      'platform/ssh/spare-logins.ts',
       // Connects to one configured address, with its own deadline: test/features/alerts/watchers.spec.ts.
       'platform/webhook/heartbeat.ts',
     ]);
