@@ -114,7 +114,7 @@ export class ContinueOnboarding {
   }
 }
 
-/** The hosts and keys that a customer has named never count as the provider's word, whoever continues. */
+/** An onboarding that a customer began keeps that customer's rights, even if the provider continues it. */
 const callerFor = (caller: Caller, { byCustomer, customerId, jobId }: Onboarding): Caller => ({
   ...caller,
   scope: byCustomer ? onlyCustomer(customerId) : caller.scope,

@@ -5,6 +5,6 @@ section connections ss -tinH state established sport ge ":$2" sport le ":$3"
 shift 3
 for instance in "$@"; do
   qnetd_instance "$instance"
-  # qnetd creates its socket anew at each start.
+  # qnetd creates a new socket each time it starts.
   section "started.$instance" stat -c %y "$qnetd_socket"
 done

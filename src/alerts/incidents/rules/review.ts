@@ -36,7 +36,7 @@ const causesIn = ({ causes }: Assessment): string =>
 
 const culpritsIn = ({ causes }: Assessment): string[] => causes.flatMap(({ culprits }) => culprits);
 
-/** Whoever muted the incident knew nothing of this host. */
+/** A mute covers only the hosts that people were told about. */
 const hasNewCulprit = (assessment: Assessment, known: Assessment): boolean =>
   culpritsIn(assessment).some((name) => !culpritsIn(known).includes(name));
 
