@@ -116,7 +116,8 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () =
     expect(await umpire('tunnels')).toMatch(new RegExp(`${node.address} +connected`));
     await host.run('systemctl restart umpire');
     await expect.poll(() => umpire('tunnels'), { timeout: 90_000, interval: 1_000 }).toContain('connected');
-    await node.run('sh /etc/umpire-tunnel/remove');
+    const removed = await node.run('sh /etc/umpire-tunnel/remove');
+    expect(removed.stdout).toContain("Umpire's key stays in /root/.ssh/authorized_keys");
     await expect.poll(() => umpire('tunnels'), { timeout: 90_000, interval: 1_000 }).toContain('absent');
     const left = 'systemctl list-units --all --no-legend "umpire-tunnel*"; find /etc -name "umpire-tunnel*"';
     await expect.poll(async () => (await node.run(left)).stdout, { timeout: 90_000 }).toBe('');

@@ -11,11 +11,12 @@ import { CheckArbiterPort } from '../arbiter-port/check-arbiter-port.ts';
 import { CheckDeparture } from '../former-hosts/check-departure.ts';
 import { arrivalStage } from '../former-hosts/stages.ts';
 import { clusterOf, type Destination, type JobKind, type JobTarget, type PlanRequest } from '../job-kind.ts';
+import { Departure } from '../offboard/departure.ts';
 import { recordOnboarding } from '../onboard/record-onboarding.ts';
 import { planRejoin } from '../rejoin/rejoin-step.ts';
 import { gateFindings } from '../rules/gates/gates.ts';
 import { seenNodes } from '../rules/gates/situation.ts';
-import { inStages, refusal, type Plan, type Stage } from '../rules/jobs/plan.ts';
+import { inStages, isAllowed, refusal, type Plan, type Stage } from '../rules/jobs/plan.ts';
 import { distrustCertificates } from '../steps/distrust-certificates.ts';
 import { enableQdevice } from '../steps/enable-at-boot.ts';
 import { recordRotation } from '../steps/record-rotation.ts';
@@ -48,6 +49,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     private readonly inspect: InspectCluster,
     private readonly port: CheckArbiterPort,
     private readonly departure: CheckDeparture,
+    private readonly access: Departure,
   ) {}
 
   /** The records may be out of date, so `FindNodes` has the nodes that it finds prove it instead. */
@@ -67,11 +69,21 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     const leaving = await this.departure.run(clusterOf(request.target), to.value, request.options.oldHostIsOff);
     if (hasError(leaving)) return refusal(leaving, quorum);
     const work = planWork(request, to.value, inspected.value, decision);
-    const plan = { ...work, findings: [...work.findings, ...findings, ...inspected.findings, ...leaving], quorum };
+    const left = isAllowed(work) ? await this.formerNodeFindings(request.target, inspected.value) : [];
+    const all = [...work.findings, ...left, ...findings, ...inspected.findings, ...leaving];
+    const plan = { ...work, findings: all, quorum };
     const nodes = inspected.value.members
       .filter(({ id }) => decision.start.some((node) => node.id === id))
       .map((member) => ({ ...member, name: member.record.name }));
     return this.port.requireReachable(plan, request, { to: to.value, nodes });
+  }
+
+  /** Their records are about to go, so this is the last chance to say what stays on them. */
+  private async formerNodeFindings(target: JobTarget, { situation }: Inspection): Promise<Finding[]> {
+    const nodes = seenNodes(situation.nodes);
+    const former = clusterOf(target).nodes.filter(({ id }) => !nodes.some((node) => node.id === id));
+    const access = await this.access.untouched(former, { reason: 'not-a-member' });
+    return [...former.map(({ address }) => nodeLeft(address)), ...access];
   }
 
   private async destination({
@@ -127,7 +139,6 @@ const planWork = (
     return { steps: inStages(enabling, arrivalStage(target)), findings };
   }
   const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to, watchdogs };
-  const left = cluster.nodes.filter(({ id }) => !nodes.some((node) => node.id === id));
   return {
     steps: inStages(
       records.length > 0 ? [recordNodes(found)] : [],
@@ -135,11 +146,7 @@ const planWork = (
       ...deviceStages(scene, work, ...recordStages(target, found, work, unused)),
       usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter)] : [],
     ),
-    findings: [
-      ...summaryOf(situation, work, records),
-      ...left.map(({ address }) => nodeLeft(address)),
-      ...watchdogs.findings,
-    ],
+    findings: [...summaryOf(situation, work, records), ...watchdogs.findings],
     toInstanceId: to.instance.id === cluster.instanceId ? undefined : to.instance.id,
     toArbiterId: to.arbiter.id === cluster.arbiterId ? undefined : to.arbiter.id,
     nodes: records.length > 0 ? found.nodes : undefined,

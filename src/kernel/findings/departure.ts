@@ -3,7 +3,7 @@ import { commandInParams } from './actions.ts';
 import type { Declarations } from './declaration.ts';
 
 export type WhyLeft =
-  | { readonly reason: 'supplied' | 'needed' | 'leftovers' | 'still-accepted' | 'frozen' | 'asked' }
+  | { readonly reason: 'supplied' | 'needed' | 'leftovers' | 'not-a-member' | 'still-accepted' | 'frozen' | 'asked' }
   | { readonly reason: 'failed'; readonly detail: string };
 
 const because = (why: WhyLeft): string => {
@@ -14,6 +14,8 @@ const because = (why: WhyLeft): string => {
       return 'Something else that is registered on a host of this cluster needs it.';
     case 'leftovers':
       return 'Umpire needs it until every node is cleaned up. Then run "umpire offboard --remove-key" again. If a node is gone for good, run "umpire remove".';
+    case 'not-a-member':
+      return 'The host has left its cluster, so Umpire changes nothing on it.';
     case 'still-accepted':
       return 'sshd still accepts it. If sshd gets keys from another place than a file, remove it there too.';
     case 'frozen':

@@ -74,6 +74,15 @@ onEachDatabase('the records of a cluster that is reconciled', (start) => {
     expect(key).toMatchObject({ address: SECOND, status: 'confirmed', fingerprint: OTHER_KEY });
   });
 
+  it('lose a node only with a warning that the key stays on it', async () => {
+    await loseSecond(OTHER_KEY);
+    const { body } = await ask({ hostKeys: [OTHER_KEY] }, app.admin, true).expect(200);
+    const command = expect.stringContaining('authorized_keys');
+    expect(body.findings.filter(({ code }: { code: string }) => code === 'key_left_on_node')).toMatchObject([
+      { subject: '10.77.9.9', params: { command } },
+    ]);
+  });
+
   it('cannot be made by a customer to use the provider’s credential on another host', async () => {
     await loseSecond(OTHER_KEY);
     const { agent } = await app.tokenFor({ scopes: ['operate'], customerId: app.customerId });

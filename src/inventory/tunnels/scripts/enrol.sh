@@ -90,6 +90,17 @@ $line"
     fail "$file cannot be written. On Proxmox VE, that needs quorum. Run the line again when it can."
 }
 
+# The key stays, because the other nodes of a Proxmox VE cluster share the file, and need it for their own tunnels.
+write_removal() {
+  cat >"$etc/remove" <<REMOVAL
+$removal
+cat <<'TEXT'
+The tunnel is removed. Umpire's key stays in $file, and works only through a tunnel.
+When no node of this cluster has one, delete the lines there that start with "restrict,from=" and contain " umpire-".
+TEXT
+REMOVAL
+}
+
 # Each node has a pause of its own, so that they do not all call at once after Umpire has restarted.
 write_unit() {
   cat >"/etc/systemd/system/$unit" <<UNIT && chmod 644 "/etc/systemd/system/$unit"
@@ -127,7 +138,7 @@ answer=$(ask enrol "$(uname -n)" "$(main_address)" "${sshd_at##*:}" "$(cat "$etc
 mkdir -p "$etc" && printf '%s\n' "$answer" | sed -n 1p >"$etc/id" || exit
 authorize "$(printf '%s\n' "$answer" | sed -n 2p)"
 {
-  printf '%s\n' "$removal" >"$etc/remove" && write_client "$etc" node && write_unit && sync "$etc"/* "/etc/systemd/system/$unit" &&
+  write_removal && write_client "$etc" node && write_unit && sync "$etc"/* "/etc/systemd/system/$unit" &&
     systemctl daemon-reload && systemctl enable --quiet "$unit" && systemctl restart "$unit"
 } || fail 'The tunnel could not be set up. Remove the cause, and run the line again.'
 
