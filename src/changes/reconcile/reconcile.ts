@@ -16,7 +16,7 @@ import { recordOnboarding } from '../onboard/record-onboarding.ts';
 import { planRejoin } from '../rejoin/rejoin-step.ts';
 import { gateFindings } from '../rules/gates/gates.ts';
 import { seenNodes } from '../rules/gates/situation.ts';
-import { inStages, isAllowed, refusal, type Plan, type Stage } from '../rules/jobs/plan.ts';
+import { inStages, refusal, type Plan, type Stage } from '../rules/jobs/plan.ts';
 import { distrustCertificates } from '../steps/distrust-certificates.ts';
 import { enableQdevice } from '../steps/enable-at-boot.ts';
 import { recordRotation } from '../steps/record-rotation.ts';
@@ -69,7 +69,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     const leaving = await this.departure.run(clusterOf(request.target), to.value, request.options.oldHostIsOff);
     if (hasError(leaving)) return refusal(leaving, quorum);
     const work = planWork(request, to.value, inspected.value, decision);
-    const left = isAllowed(work) ? await this.formerNodeFindings(request.target, inspected.value) : [];
+    const left = hasError(work.findings) ? [] : await this.formerNodeFindings(request.target, inspected.value);
     const all = [...work.findings, ...left, ...findings, ...inspected.findings, ...leaving];
     const plan = { ...work, findings: all, quorum };
     const nodes = inspected.value.members
