@@ -46,6 +46,12 @@ export class Assess {
     const instances = await this.store.instances(session, idsIn('instanceId'));
     const refusedIds = await this.refusedNodeIds(unwell);
     const isUmpireCutOff = await this.isUmpireCutOff();
+    const reasons = new Set(unwell.flatMap(({ vote }) => vote.findings.map(reasonOf)));
+    const isTunnelPortBlocked = reasons.has('tunnel_absent') && (await this.isTunnelPortBlocked());
+    const jumpHosts = await this.store.jumpHostsOf(
+      session,
+      [...reasons].some(isJumpHostFailure) ? idsIn('arbiterId') : [],
+    );
     for (const { cluster, vote } of unwell) {
       const { id, name, kind, customerId, arbiterId, instanceId } = cluster;
       const instance = instances.get(instanceId);
@@ -56,10 +62,11 @@ export class Assess {
         vote,
         customer: { id: customerId, name: customers.get(customerId) ?? '' },
         nodes: await Promise.all(cluster.nodes.map((node) => this.knownNode(node, { cluster, vote }, refusedIds))),
-        arbiter: { id: arbiterId, name: arbiters.get(arbiterId) ?? '' },
+        arbiter: { id: arbiterId, name: arbiters.get(arbiterId) ?? '', jumpHost: jumpHosts.get(arbiterId) },
         qnetd: { port: instance?.port ?? QNETD_PORT, unit: (instance ? placeOf(instance) : STOCK_INSTANCE).unit },
         job: await this.jobOn(cluster, instance),
         isUmpireCutOff,
+        isTunnelPortBlocked,
       });
       if (assessment) assessments.set(id, assessment);
     }
@@ -67,7 +74,7 @@ export class Assess {
   }
 
   /** @returns null if nothing is wrong */
-  async arbiter({ id, name, credentialId }: Arbiter): Promise<Assessment | null> {
+  async arbiter({ id, name, via, credentialId }: Arbiter): Promise<Assessment | null> {
     const session = this.database.read;
     const states = await this.store.failingInstances(session, id);
     if (states.length === 0) return null;
@@ -84,6 +91,7 @@ export class Assess {
       id,
       name,
       qnetds,
+      jumpHost: (await this.store.jumpHostsOf(session, via === null ? [] : [id])).get(id),
       login: isRefusing ? await this.store.login(session, credentialId) : null,
       isVoteMissing: await this.store.isVoteMissingAt(session, id),
       isUmpireCutOff: await this.isUmpireCutOff(),
@@ -97,6 +105,14 @@ export class Assess {
 
   async isFleetFallingSilent(): Promise<boolean> {
     return isFallingSilent(await this.store.reachability(this.database.read));
+  }
+
+  /** The tunnels of a single customer are more likely stopped at its own site. */
+  private async isTunnelPortBlocked(): Promise<boolean> {
+    const session = this.database.read;
+    return (
+      !(await this.store.hasWorkingTunnel(session)) && (await this.store.countCustomersWithoutTunnels(session)) > 1
+    );
   }
 
   /** A certificate matters only while the arbiter answers, so an outage of the arbiter loads none. */

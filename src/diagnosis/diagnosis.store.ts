@@ -3,12 +3,19 @@ import { Job } from '../changes/job.entity.ts';
 import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
 import type { Session } from '../platform/database/database.ts';
-import { rowsWhere } from '../platform/database/entity-rows.ts';
+import { marks, rowsWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/vote.entity.ts';
 import type { Login, Reachability } from './rules/access.ts';
 
 const IS_SILENT = `findings LIKE '%"no_fresh_node_view"%' AND findings LIKE '%"node_unreachable"%'`;
+
+const LACKS_TUNNEL = `(findings LIKE '%"tunnel_absent"%' OR findings LIKE '%"tunnel_server_unreachable"%')`;
+
+/** The vote states of the clusters whose nodes all call in. */
+const CALLING_IN = `tunnels t JOIN nodes n ON n.via = t.id JOIN vote_states v ON v.cluster_id = n.cluster_id
+  WHERE NOT EXISTS (SELECT 1 FROM nodes other LEFT JOIN tunnels its ON its.id = other.via
+    WHERE other.cluster_id = n.cluster_id AND its.id IS NULL)`;
 
 /** Limits how many different statements are prepared. */
 const AT_ONCE = 50;
@@ -53,6 +60,29 @@ export class DiagnosisStore {
     return (await plainRows(session, sql, [arbiterId])).length > 0;
   }
 
+  /** The names of the jump hosts of these arbiters, by the id of the arbiter. */
+  async jumpHostsOf(session: Session, arbiterIds: readonly string[]): Promise<Map<string, string>> {
+    const sql = 'SELECT a.id, j.name FROM arbiters a JOIN jump_hosts j ON j.id = a.via';
+    const rows = await inChunks(arbiterIds, (ids) =>
+      plainRows<{ id: string; name: string }>(session, `${sql} WHERE a.id IN (${marks(ids)})`, ids),
+    );
+    return new Map(rows.map(({ id, name }) => [id, name]));
+  }
+
+  /** Whether a node answers through its tunnel. */
+  async hasWorkingTunnel(session: Session): Promise<boolean> {
+    const sql = `SELECT t.id FROM ${CALLING_IN} AND findings NOT LIKE '%"no_fresh_node_view"%' LIMIT 1`;
+    return (await plainRows(session, sql, [])).length > 0;
+  }
+
+  /** Leaves out the sites that the arbiter has lost too. */
+  async countCustomersWithoutTunnels(session: Session): Promise<number> {
+    const sql = `SELECT COUNT(DISTINCT v.customer_id) AS customers FROM ${CALLING_IN}
+      AND ${LACKS_TUNNEL} AND arbiter_vote <> 'none'`;
+    const [row] = await plainRows<{ customers: number | string }>(session, sql, []);
+    return Number(row?.customers);
+  }
+
   /** Answered from an index, unlike `reachability`. */
   async hasKnownCluster(session: Session): Promise<boolean> {
     const sql = `SELECT cluster_id FROM vote_states WHERE state IN ('ok', 'at-risk', 'lost') LIMIT 1`;
@@ -64,6 +94,7 @@ export class DiagnosisStore {
         COUNT(CASE WHEN state <> 'unknown' THEN 1 END) AS known,
         COUNT(CASE WHEN ${IS_SILENT} THEN 1 END) AS silent,
         COUNT(DISTINCT CASE WHEN ${IS_SILENT} THEN customer_id END) AS customers,
+        COUNT(CASE WHEN ${IS_SILENT} AND ${LACKS_TUNNEL} AND arbiter_vote = 'ack' THEN 1 END) AS uncalled,
         (SELECT COUNT(DISTINCT arbiter_id) FROM instance_states WHERE state <> 'unreachable') AS arbiters
       FROM vote_states`;
     const [row = {}] = await plainRows<Record<string, number | string>>(session, sql, []);
@@ -72,6 +103,7 @@ export class DiagnosisStore {
       knownClusters: Number(row['known']),
       silentClusters: Number(row['silent']),
       silentCustomers: Number(row['customers']),
+      onlyWithoutTunnels: Number(row['uncalled']),
       answeringArbiters: Number(row['arbiters']),
     };
   }

@@ -159,7 +159,9 @@ const reviewed = (before: Incident, tallies: readonly Tally[], { statuses, now }
   const severity = worstOf(tallies.map((tally) => tally.severity));
   if (severity === undefined) return null;
   const { incident, notice } = reviewIncident(before, statuses.get(before.key) ?? 'unknown', severity, now);
-  const joined = before.customerId === null ? tallies.flatMap(({ customerId }) => customerId ?? []) : [];
+  // Their votes are fine without the tunnel server, and there is nothing that they could do.
+  const concernsCustomers = before.customerId === null && before.key !== KEYS.tunnels;
+  const joined = concernsCustomers ? tallies.flatMap(({ customerId }) => customerId ?? []) : [];
   const notifiedCustomerIds = [...new Set([...before.notifiedCustomerIds, ...joined])];
   return { before, after: { ...incident, notifiedCustomerIds }, notice };
 };

@@ -1,27 +1,20 @@
 import { onHosts, umpireCommand } from '../../kernel/action.ts';
-import { authorizeKey, isJumpHostFailure, isUnanswered } from './access.ts';
+import { authorizeKey, isJumpHostFailure, isTunnelMissing, isUnanswered } from './access.ts';
 import { KEYS, type Cause } from './cause.ts';
 import {
-  findingsOf,
   has,
   namesOf,
-  nodesIn,
   nodesWith,
   ofCluster,
   ofNodes,
   pathOf,
-  reasonOf,
+  unreachableBecause,
   without,
   type CauseRule,
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
-
-const unreachableBecause = (facts: ClusterFacts, isReason: (code: string) => boolean): KnownNode[] =>
-  nodesIn(
-    facts,
-    findingsOf(facts, 'node_unreachable').filter((finding) => isReason(reasonOf(finding))),
-  );
+import { missingTunnels } from './tunnel-causes.ts';
 
 /** Whether SSH gets through to no node. */
 const isSilent = (facts: ClusterFacts): boolean =>
@@ -55,12 +48,15 @@ const refusedLogins = (facts: ClusterFacts, nodes: readonly KnownNode[], key: st
 /** Why Umpire cannot see nodes that may be fine. */
 export const unseenHosts: CauseRule = (facts) => {
   const behind = unreachableBecause(facts, isJumpHostFailure);
-  // At a dark site, the jump host is only one more machine that is off.
-  if (isSilent(facts) && (behind.length === 0 || has(facts, 'cluster_absent_at_arbiter'))) return [silentSite(facts)];
+  const uncalled = without(unreachableBecause(facts, isTunnelMissing), nodesWith(facts, 'node_offline'));
+  const routed = [...behind, ...uncalled];
+  // At a dark site, the jump host and the tunnels are only more things that are off.
+  if (isSilent(facts) && (routed.length === 0 || has(facts, 'cluster_absent_at_arbiter'))) return [silentSite(facts)];
   const key = KEYS.access(facts.id);
   const changed = unreachableBecause(facts, (code) => code === 'host_key_mismatch');
   const refusing = unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
-  const explained = [...behind, ...changed, ...refusing, ...nodesWith(facts, 'node_offline')];
+  const contested = unreachableBecause(facts, (code) => code === 'tunnel_contested');
+  const explained = [...routed, ...contested, ...changed, ...refusing, ...nodesWith(facts, 'node_offline')];
   const closed = without(
     unreachableBecause(facts, (code) => code === 'ssh_connection_refused'),
     explained,
@@ -71,7 +67,9 @@ export const unseenHosts: CauseRule = (facts) => {
     ...nodesWith(facts, 'device_not_alive'),
   ]);
   return [
+    ...ofNodes(facts, 'tunnel_contested', contested, { key }),
     ...failedJumpHosts(facts, behind),
+    ...missingTunnels(facts, uncalled, isSilent(facts) ? KEYS.site(facts.customer.id) : key),
     ...ofNodes(facts, 'host_key_changed', changed, { key, action: confirm }),
     ...refusedLogins(facts, refusing, key),
     ...ofNodes(facts, 'ssh_refused', closed, { key, action: onHosts(namesOf(closed), 'systemctl start ssh') }),

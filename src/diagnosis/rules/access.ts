@@ -6,18 +6,20 @@ export interface Login {
   readonly publicKey: string;
 }
 
+/** Why a node that calls in is not reached. Neither says anything about the node itself. */
+export const isTunnelMissing = (code: string): boolean =>
+  code === 'tunnel_absent' || code === 'tunnel_server_unreachable';
+
 /** These leave open whether the host is running. Every other failure of SSH is an answer from it. */
 const NETWORK_FAILURES = [
   'ssh_connect_timeout',
   'ssh_unreachable',
   'ssh_connection_refused',
-  'tunnel_absent',
-  'tunnel_server_unreachable',
   'ssh_connection_lost',
   'ssh_command_timeout',
 ];
 
-export const isNetworkFailure = (code: string): boolean => NETWORK_FAILURES.includes(code);
+export const isNetworkFailure = (code: string): boolean => NETWORK_FAILURES.includes(code) || isTunnelMissing(code);
 
 export const isJumpHostFailure = (code: string): boolean => code === 'jump_host_failed';
 
@@ -36,6 +38,8 @@ export interface Reachability {
   /** The clusters of which no node answers, and how many customers they belong to. */
   readonly silentClusters: number;
   readonly silentCustomers: number;
+  /** The silent clusters that only lack their tunnels, and have the arbiter's vote. */
+  readonly onlyWithoutTunnels: number;
   readonly answeringArbiters: number;
 }
 
@@ -45,6 +49,7 @@ export interface Reachability {
  */
 export const isCutOff = (fleet: Reachability): boolean =>
   fleet.knownClusters === 0 &&
+  fleet.silentClusters > fleet.onlyWithoutTunnels &&
   fleet.silentClusters * 2 > fleet.clusters &&
   (fleet.answeringArbiters === 0 || fleet.silentCustomers > 1);
 
@@ -62,4 +67,5 @@ export const CUT_OFF = aboutUmpire('umpire_cut_off', KEYS.umpire);
 /** A check that is overdue, but has not failed, says nothing about the cluster. */
 export const BEHIND_WITH_CHECKS = aboutUmpire('not_read_yet', KEYS.checks);
 
-export const isAboutUmpire = (key: string): boolean => key === KEYS.umpire || key === KEYS.checks;
+export const isAboutUmpire = (key: string): boolean =>
+  key === KEYS.umpire || key === KEYS.checks || key === KEYS.tunnels;

@@ -1,12 +1,14 @@
 import { onHosts, umpireCommand } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import { authorizeKey, CUT_OFF, isNetworkFailure, isUnanswered, type Login } from './access.ts';
+import { authorizeKey, CUT_OFF, isJumpHostFailure, isNetworkFailure, isUnanswered, type Login } from './access.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode } from './cause.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
 
 export interface KnownArbiter {
   readonly id: string;
   readonly name: string;
+  /** The name of its jump host, if it has one. */
+  readonly jumpHost?: string;
   /** Umpire's SSH login there; only known while the arbiter refuses it. */
   readonly login: Login | null;
 }
@@ -42,9 +44,13 @@ export const ofArbiter = (
 
 /** A cluster passes the failure of its own qnetd, and the arbiter those of all, so that both get the same words. */
 export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFailure[]): Cause[] => {
-  const { name, login } = arbiter;
+  const { name, login, jumpHost } = arbiter;
   const unitsWith = (wanted: string): string =>
     failures.flatMap(({ reason, unit }) => (reason === wanted ? [unit] : [])).join(' ');
+  if (failures.some(({ reason }) => isJumpHostFailure(reason))) {
+    const action = umpireCommand(['test-arbiter', name]);
+    return [ofArbiter(arbiter, 'arbiter_jump_host_failed', { action, detail: jumpHost })];
+  }
   if (unitsWith('ssh_connection_refused'))
     return [ofArbiter(arbiter, 'ssh_refused', { action: onHosts([name], 'systemctl start ssh') })];
   if (failures.some(({ reason }) => isNetworkFailure(reason))) return [ofArbiter(arbiter, 'arbiter_down')];

@@ -51,14 +51,19 @@ const causesIn = (facts: ClusterFacts): readonly Cause[] => {
   return RULES.flatMap((rule) => rule(facts)).filter(({ code }) => !(isChanging && CAUSED_BY_JOBS.includes(code)));
 };
 
-const meaningOf = (facts: ClusterFacts): Meaning => {
-  const { state, presence, findings } = facts.vote;
+const meaningOfUnknown = ({ vote: { findings } }: ClusterFacts, first: Cause): Meaning => {
+  if (first.key === KEYS.tunnels) return 'votes_unaffected';
+  if (findings.length > 0 && !isUnproven(findings.map(({ code }) => code))) return 'vote_unconfirmed';
+  return first.code === 'only_tunnel_absent' ? 'voted_but_unseen' : 'unknown';
+};
+
+const meaningOf = (facts: ClusterFacts, first: Cause): Meaning => {
+  const { state, presence } = facts.vote;
   if (has(facts, 'two_quorate_partitions')) return 'runs_twice';
   if (has(facts, 'nodes_on_two_qnetds')) return 'may_run_twice';
   if (state === 'lost') return 'stopped';
   if (hasProbablyStopped(facts.vote)) return 'probably_stopped';
-  if (state === 'unknown')
-    return findings.length === 0 || isUnproven(findings.map(({ code }) => code)) ? 'unknown' : 'vote_unconfirmed';
+  if (state === 'unknown') return meaningOfUnknown(facts, first);
   if (has(facts, 'one_failure_from_loss')) return 'next_failure_stops_it';
   return presence === 'absent' ? 'vote_missing' : 'still_quorate';
 };
@@ -71,7 +76,7 @@ export const assessCluster = (facts: ClusterFacts): Assessment | null => {
   const [first = remainingCause(facts), ...others] = causesIn(facts);
   if (first === null) return BEHIND_WITH_CHECKS;
   const key = state === 'lost' || hasProbablyStopped(facts.vote) ? KEYS.quorum(facts.id) : first.key;
-  return { key, causes: [first, ...others], meaning: meaningOf(facts) };
+  return { key, causes: [first, ...others], meaning: meaningOf(facts, first) };
 };
 
 /** A cluster that is not onboarded is expected to lack the vote. Only two votes and a held device are a problem there too. */

@@ -21,6 +21,7 @@ export const CAUSE_CODES = [
   'qnetd_stopped',
   'qnetd_hung',
   'arbiter_unreadable',
+  'arbiter_jump_host_failed',
   'arbiter_misconfigured',
   'left_behind',
   // the way from the nodes to the arbiter
@@ -35,6 +36,11 @@ export const CAUSE_CODES = [
   'site_dark',
   'site_unreachable',
   'jump_host_failed',
+  'tunnel_absent',
+  'only_tunnel_absent',
+  'tunnel_contested',
+  'tunnel_server_down',
+  'tunnel_port_blocked',
   'host_key_changed',
   'login_refused',
   'pve_login_refused',
@@ -82,9 +88,11 @@ export type Meaning =
   | 'vote_missing'
   | 'still_quorate'
   | 'vote_unconfirmed'
+  | 'voted_but_unseen'
   | 'unknown'
   | 'votes_missing'
   | 'votes_unknown'
+  | 'votes_unaffected'
   | 'no_effect_yet';
 
 /** All that is wrong with a cluster or an arbiter. */
@@ -100,6 +108,7 @@ export interface Assessment {
 export const KEYS = {
   umpire: 'umpire',
   checks: 'checks',
+  tunnels: 'tunnels',
   arbiter: (arbiterId: string): string => `arbiter:${arbiterId}`,
   site: (customerId: string): string => `site:${customerId}`,
   /** A bad line can last for weeks, so it must not share an incident with an outage. */

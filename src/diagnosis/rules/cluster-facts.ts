@@ -32,12 +32,14 @@ export interface ClusterFacts {
   readonly kind: 'pve' | 'corosync';
   readonly customer: { readonly id: string; readonly name: string };
   readonly nodes: readonly KnownNode[];
-  readonly arbiter: { readonly id: string; readonly name: string };
+  readonly arbiter: { readonly id: string; readonly name: string; readonly jumpHost?: string };
   readonly qnetd: { readonly port: number; readonly unit: string };
   readonly vote: Vote;
   /** The job that has locked the cluster or its qnetd. */
   readonly job: { readonly id: string; readonly isFrozen: boolean; readonly isOnCluster: boolean } | null;
   readonly isUmpireCutOff: boolean;
+  /** Whether nobody gets through to the tunnel server; only known while a tunnel of this cluster is absent. */
+  readonly isTunnelPortBlocked?: boolean;
 }
 
 /** @returns the causes of this kind; none if the facts do not show it */
@@ -61,6 +63,12 @@ export const without = (nodes: readonly KnownNode[], others: readonly KnownNode[
 export const namesOf = (nodes: readonly KnownNode[]): string[] => nodes.map(({ name }) => name);
 
 export const reasonOf = ({ params }: Finding): string => String(params['reason']);
+
+export const unreachableBecause = (facts: ClusterFacts, isReason: (code: string) => boolean): KnownNode[] =>
+  nodesIn(
+    facts,
+    findingsOf(facts, 'node_unreachable').filter((finding) => isReason(reasonOf(finding))),
+  );
 
 /** What the `umpire` command calls the cluster. Another customer may have one of the same name. */
 export const pathOf = ({ customer, name }: Pick<ClusterFacts, 'customer' | 'name'>): string =>

@@ -34,6 +34,9 @@ const MOST_CAUSES = 3;
 
 const isHidden = ({ isAboutArbiter }: Cause, reader: Reader): boolean => isAboutArbiter && reader === 'customer';
 
+const isLeftToProvider = (cause: Cause, reader: Reader): boolean =>
+  reader === 'customer' && (cause.isAboutArbiter || isAboutUmpire(cause.key));
+
 const valuesOf = (cause: Cause, reader: Reader, language: Language): Values => {
   const { culprits, subject, detail = '', isAboutArbiter } = cause;
   const name = isHidden(cause, reader) ? '' : subject;
@@ -42,7 +45,7 @@ const valuesOf = (cause: Cause, reader: Reader, language: Language): Values => {
     hosts,
     isPlural: culprits.length > 1,
     subject: isAboutArbiter ? hosts : WORDS[language].cluster(name),
-    detail,
+    detail: isHidden(cause, reader) ? '' : detail,
   };
 };
 
@@ -67,10 +70,7 @@ const sentencesOf = (
   return {
     what: [first, ...others].map((cause) => asSentence(say(cause).what, cause)).join(' '),
     meaning: words.meanings[meaning],
-    next:
-      isHidden(first, reader) || (reader === 'customer' && isAboutUmpire(first.key))
-        ? words.leaveToProvider
-        : say(mostHelpful(first, meaning)).next,
+    next: isLeftToProvider(first, reader) ? words.leaveToProvider : say(mostHelpful(first, meaning)).next,
   };
 };
 
@@ -84,7 +84,7 @@ export const diagnosisOf = (assessment: Assessment, reader: Reader): Diagnosis =
     cause: first.code,
     culprits: isHidden(first, reader) ? [] : first.culprits,
     ...sentencesIn('en'),
-    action: isHidden(first, reader) ? null : first.action,
+    action: isLeftToProvider(first, reader) ? null : first.action,
     translations: { de: sentencesIn('de'), fr: sentencesIn('fr') },
   };
 };

@@ -18,12 +18,17 @@ import {
 
 const listIn = ({ params }: Finding, name: string): string[] => [params[name] ?? []].flat().map(String);
 
+/** Which nodes to stop, from the finding `two_quorate_partitions`. */
+export const sidesIn = (split: Finding): Pick<Cause, 'culprits' | 'action' | 'detail'> => {
+  const culprits = listIn(split, 'stop');
+  const action = onHosts(culprits, String(split.params['command']));
+  return { culprits, action, detail: listIn(split, 'keep').join(', ') };
+};
+
 export const twoVotes: CauseRule = (facts) => {
   const [split] = findingsOf(facts, 'two_quorate_partitions');
   if (!split) return findingsOf(facts, 'nodes_on_two_qnetds').map(() => twoQnetds(facts));
-  const culprits = listIn(split, 'stop');
-  const action = onHosts(culprits, String(split.params['command']));
-  return [ofCluster(facts, 'split_brain', { culprits, action, detail: listIn(split, 'keep').join(', ') })];
+  return [ofCluster(facts, 'split_brain', sidesIn(split))];
 };
 
 const twoQnetds = (facts: ClusterFacts): Cause => ofCluster(facts, 'two_qnetds', { action: repair(facts) });

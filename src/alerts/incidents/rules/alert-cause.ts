@@ -3,6 +3,7 @@ import { ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-cau
 import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from '../../../diagnosis/rules/cause.ts';
 import { pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
+import { sidesIn } from '../../../diagnosis/rules/node-causes.ts';
 import { jobRequest, umpireCommand, type Action } from '../../../kernel/action.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
@@ -53,6 +54,7 @@ const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
 const PLAINEST_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
   imposter: 'unknown_client',
   vote_lost: 'too_few_votes',
+  split_brain: 'split_brain',
   two_qnetds: 'two_qnetds',
 };
 const MEANINGS: Partial<Record<AlertRuleName, Meaning>> = {
@@ -111,7 +113,8 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
     alert.findings.some((finding) => finding.subject === subjectOf(node, subject.nodes)),
   );
   const culprits = named.map(({ name, address }) => name ?? address);
-  return { code, key, culprits, subject: subject.name, isAboutArbiter: false, action };
+  const split = code === 'split_brain' && alert.findings.find((one) => one.code === 'two_quorate_partitions');
+  return { code, key, culprits, subject: subject.name, isAboutArbiter: false, action, ...(split && sidesIn(split)) };
 };
 
 /** For an alert that the assessment of its cluster or arbiter does not explain. */

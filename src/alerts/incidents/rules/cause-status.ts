@@ -1,13 +1,18 @@
+import { isAboutUmpire } from '../../../diagnosis/rules/access.ts';
 import { KEYS, narrowTo, type Assessment, type Meaning } from '../../../diagnosis/rules/cause.ts';
 import type { CauseStatus } from './review.ts';
 
 /** With these, a cause that is not seen may still be there. */
-const BLIND: readonly Meaning[] = ['unknown', 'votes_unknown'];
+const BLIND: readonly Meaning[] = ['unknown', 'voted_but_unseen', 'votes_unknown', 'votes_unaffected'];
+
+/** A cluster whose own tunnels stay away must not keep the incident of the tunnel server open. */
+const mayHide = (key: string, assessment: Assessment): boolean =>
+  key === KEYS.tunnels ? isAboutUmpire(assessment.key) : BLIND.includes(assessment.meaning);
 
 /** What the assessment of one cluster or arbiter says about the cause with this key. */
 export const statusIn = (key: string, assessment: Assessment | null): CauseStatus => {
   if (assessment === null) return 'over';
-  return narrowTo(key, assessment) ?? (BLIND.includes(assessment.meaning) ? 'unknown' : 'over');
+  return narrowTo(key, assessment) ?? (mayHide(key, assessment) ? 'unknown' : 'over');
 };
 
 /** A site may have several clusters. Each kind of fault, and each jump host, appears once, with the nodes of all clusters that have it. */
@@ -19,7 +24,10 @@ const combined = (first: Assessment, all: readonly Assessment[]): Assessment => 
   );
   const causes = [...byCode.values()].flatMap((alike) => {
     const culprits = [...new Set(alike.flatMap((cause) => cause.culprits))];
-    return alike.slice(0, 1).map((cause) => ({ ...cause, culprits }));
+    const hosts = [...new Set(alike.flatMap(({ action }) => action?.hosts ?? []))];
+    return alike
+      .slice(0, 1)
+      .map((cause) => ({ ...cause, culprits, action: cause.action && { ...cause.action, hosts } }));
   });
   return { ...first, causes };
 };

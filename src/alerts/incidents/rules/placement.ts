@@ -33,7 +33,11 @@ const WHILE_RECONNECTING: readonly CauseCode[] = [
   'not_read_yet',
   'site_unreachable',
   'jump_host_failed',
+  'only_tunnel_absent',
 ];
+
+/** The tunnel server explains none of these, so they must not disappear in its incident. */
+const NOT_THE_TUNNEL_SERVER: readonly CauseCode[] = ['site_dark', 'tunnel_absent', 'tunnel_contested'];
 
 /** These also freeze a job, and fail the test of an arbiter. */
 const HOST_AWAY: readonly CauseCode[] = [
@@ -44,6 +48,11 @@ const HOST_AWAY: readonly CauseCode[] = [
   'site_dark',
   'site_unreachable',
   'jump_host_failed',
+  'arbiter_jump_host_failed',
+  'tunnel_absent',
+  'only_tunnel_absent',
+  'tunnel_server_down',
+  'tunnel_port_blocked',
   'umpire_cut_off',
 ];
 const FAILED_WORK: readonly Member['rule'][] = ['job_frozen', 'arbiter_unproven', 'standby_not_ready'];
@@ -75,7 +84,9 @@ const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: 
     holds(KEYS.site(customerId ?? ''), isUnexplained || cause === 'views_differ') ??
     (cause === 'job_running' ? holds(KEYS.certificate(clusterId), true) : undefined) ??
     (isReconnecting
-      ? (holds(KEYS.arbiter(arbiterId ?? ''), isUnexplained) ?? holds(KEYS.umpire, isUnexplained))
+      ? (holds(KEYS.arbiter(arbiterId ?? ''), isUnexplained) ??
+        holds(KEYS.umpire, isUnexplained) ??
+        (cause === 'only_tunnel_absent' ? holds(KEYS.tunnels, true) : undefined))
       : undefined)
   );
 };
@@ -100,7 +111,10 @@ export const placeAlert = (alert: Member, surroundings: Surroundings): string =>
   const isAboutCluster = current === null || current.key === KEYS.cluster(alert.clusterId ?? '');
   if (assessment?.key === quorum && open.has(quorum) && isAboutCluster && ownKeyOf(alert) === null) return quorum;
   if (current === null) return firstKeyOf(alert, surroundings);
-  if (assessment?.key === KEYS.umpire && mayBeCutOff(alert, now)) return KEYS.umpire;
+  if ((assessment?.key === KEYS.umpire || assessment?.key === KEYS.tunnels) && mayBeCutOff(alert, now))
+    return assessment.key;
+  const [cause] = assessment?.causes ?? [];
+  if (current.key === KEYS.tunnels && cause && NOT_THE_TUNNEL_SERVER.includes(cause.code)) return cause.key;
   const isAboutToResolve = alert.clearedAt !== null || (assessment === null && ownKeyOf(alert) === null);
   return keepsItsAlerts(current, now) || isAboutToResolve ? current.key : firstKeyOf(alert, surroundings);
 };

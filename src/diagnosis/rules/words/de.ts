@@ -68,6 +68,10 @@ export const DE: Words = {
       what: `${hosts} konnte nicht geprüft werden.`,
       next: 'Folgen Sie den Befunden des Arbiters, die den Grund nennen. Starten Sie bis dahin keinen Knoten neu.',
     }),
+    arbiter_jump_host_failed: ({ hosts, detail }) => ({
+      what: `${hosts} liegt hinter ${detail ? `dem Jump-Host ${detail}` : 'einem Jump-Host'}, und Umpire kommt dort nicht durch.`,
+      next: 'Prüfen Sie den Jump-Host; ein Test des Arbiters nennt, was dort fehlschlägt. Fehlen auch Stimmen, prüfen Sie Strom und Leitung dieses Standorts.',
+    }),
     arbiter_misconfigured: ({ hosts }) => ({
       what: `${hosts} hat einen qnetd, der nicht so arbeitet, wie Umpire ihn eingerichtet hat.`,
       next: 'Folgen Sie den Befunden des Arbiters. Prüfen Sie vor einem Neustart von qnetd, welche Cluster anhalten würden.',
@@ -115,6 +119,26 @@ export const DE: Words = {
     jump_host_failed: ({ hosts, detail }) => ({
       what: `Umpire kommt über den Jump-Host ${detail} nicht zu ${hosts}.`,
       next: 'Prüfen Sie den Jump-Host. Die Befunde nennen, was dort fehlschlug.',
+    }),
+    tunnel_absent: ({ hosts, isPlural }) => ({
+      what: `Umpire erreicht ${hosts} nicht, weil ${isPlural ? 'die Tunnel nicht verbunden sind' : 'der Tunnel nicht verbunden ist'}.`,
+      next: `${hosts} ${isPlural ? 'laufen' : 'läuft'} vielleicht noch. Prüfen Sie Strom und Netz am Standort, dann den Tunnel an der Konsole.`,
+    }),
+    only_tunnel_absent: ({ hosts, isPlural }) => ({
+      what: `${isPlural ? 'Die' : 'Der'} Tunnel von ${hosts} ${isPlural ? 'sind' : 'ist'} nicht verbunden, aber der Arbiter sieht ${isPlural ? 'die' : 'den'} Knoten noch.`,
+      next: 'Starten Sie den Tunnel an der Konsole, sofern der Kunde ihn nicht absichtlich gestoppt hat. Verbindet er sich nicht, prüfen Sie Firewall, Proxy und DNS des Standorts sowie Umpires eigenen Tunnel-Port.',
+    }),
+    tunnel_contested: ({ hosts, isPlural }) => ({
+      what: `${isPlural ? 'Je zwei' : 'Zwei'} Hosts melden sich als ${hosts}, daher nutzt Umpire keinen von beiden.`,
+      next: 'Suchen Sie den Klon, etwa eine kopierte oder wiederhergestellte virtuelle Maschine. Schalten Sie ihn aus, oder führen Sie nur auf dem Klon "sh /etc/umpire-tunnel/remove" aus. Umpire nutzt den Tunnel binnen zwei Minuten wieder.',
+    }),
+    tunnel_server_down: () => ({
+      what: 'Umpires Tunnel-Server ist aus oder antwortet nicht.',
+      next: 'Starten Sie den Prozess, der ihn ausführt, und prüfen Sie UMPIRE_TUNNEL_ADDRESS und UMPIRE_TUNNEL_SERVER. Die Knoten melden sich von selbst wieder.',
+    }),
+    tunnel_port_blocked: () => ({
+      what: 'Die Knoten keines Kunden melden sich, also ist Umpires Tunnel-Port wahrscheinlich blockiert.',
+      next: 'Prüfen Sie die Firewall vor Umpire und ob der Name in UMPIRE_TUNNEL_ADDRESS noch dorthin führt. Die Knoten melden sich von selbst wieder.',
     }),
     host_key_changed: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'zeigen' : 'zeigt'} einen anderen SSH-Hostschlüssel als den bestätigten.`,
@@ -199,10 +223,14 @@ export const DE: Words = {
     still_quorate: 'Der Cluster hat noch sein Quorum.',
     vote_unconfirmed:
       'Der Cluster hat sein Quorum, aber Umpire kann nicht bestätigen, dass er einen Ausfall überstehen würde.',
+    voted_but_unseen:
+      'Der Cluster bekommt noch die Stimme des Arbiters, aber Umpire kann ihn weder prüfen noch ändern.',
     unknown: 'Es ist unbekannt, ob der Cluster läuft.',
     votes_missing:
       'Seine Cluster laufen ohne seine Stimme. Ein Cluster mit zwei Knoten hält an, wenn ein Knoten ausfällt.',
     votes_unknown: 'Die Cluster haben ihre Stimmen vielleicht noch, aber Umpire kann das nicht bestätigen.',
+    votes_unaffected:
+      'Die Stimmen hängen nicht von den Tunneln ab, aber Umpire kann diese Cluster weder prüfen noch ändern.',
     no_effect_yet: 'Das kann später eine Stimme kosten.',
   },
   leaveToProvider: 'Ihr Dienstleister muss das reparieren. Starten Sie bis dahin keinen Knoten neu.',

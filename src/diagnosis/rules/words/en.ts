@@ -68,6 +68,10 @@ export const EN: Words = {
       what: `${hosts} could not be checked.`,
       next: 'Follow the findings of the arbiter, which say why. Until then, do not restart any node.',
     }),
+    arbiter_jump_host_failed: ({ hosts, detail }) => ({
+      what: `${hosts} is behind ${detail ? `the jump host ${detail}` : 'a jump host'}, and Umpire cannot get through that.`,
+      next: 'Check the jump host; a test of the arbiter says what fails there. If votes are missing too, check the power and the line of that site.',
+    }),
     arbiter_misconfigured: ({ hosts }) => ({
       what: `${hosts} has a qnetd that does not work as Umpire set it up.`,
       next: 'Follow the findings of the arbiter. Before you restart qnetd, check which clusters would stop.',
@@ -115,6 +119,26 @@ export const EN: Words = {
     jump_host_failed: ({ hosts, detail }) => ({
       what: `Umpire cannot get through the jump host ${detail} to ${hosts}.`,
       next: 'Check the jump host. The findings say what failed there.',
+    }),
+    tunnel_absent: ({ hosts, isPlural }) => ({
+      what: `Umpire cannot reach ${hosts}, because ${isPlural ? 'their tunnels are' : 'its tunnel is'} not connected.`,
+      next: `${hosts} may still be running. Check the power and the network at the site, then the tunnel on the console.`,
+    }),
+    only_tunnel_absent: ({ hosts, isPlural }) => ({
+      what: `${isPlural ? 'The tunnels' : 'The tunnel'} of ${hosts} ${isPlural ? 'are' : 'is'} not connected, but the arbiter still sees ${isPlural ? 'the nodes' : 'the node'}.`,
+      next: 'Unless the customer has stopped the tunnel on purpose, start it on the console. If it cannot connect, check the site’s firewall, proxy and DNS, and Umpire’s own tunnel port.',
+    }),
+    tunnel_contested: ({ hosts, isPlural }) => ({
+      what: `Two hosts call in as ${isPlural ? 'each of ' : ''}${hosts}, so Umpire uses neither.`,
+      next: 'Find the clone, such as a copied or restored virtual machine. Switch it off, or run "sh /etc/umpire-tunnel/remove" on the clone only. Umpire uses the tunnel again within two minutes.',
+    }),
+    tunnel_server_down: () => ({
+      what: 'Umpire’s tunnel server is off or does not answer.',
+      next: 'Start the process that runs it, and check UMPIRE_TUNNEL_ADDRESS and UMPIRE_TUNNEL_SERVER. The nodes call in again by themselves.',
+    }),
+    tunnel_port_blocked: () => ({
+      what: 'No customer’s nodes call in, so Umpire’s tunnel port is probably blocked.',
+      next: 'Check the firewall in front of Umpire, and that the name in UMPIRE_TUNNEL_ADDRESS still leads to it. The nodes call in again by themselves.',
     }),
     host_key_changed: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'show' : 'shows'} another SSH host key than the confirmed one.`,
@@ -198,9 +222,11 @@ export const EN: Words = {
     vote_missing: 'The cluster is running without the arbiter’s vote.',
     still_quorate: 'The cluster still has its quorum.',
     vote_unconfirmed: 'The cluster has its quorum, but Umpire cannot confirm that it would survive a failure.',
+    voted_but_unseen: 'The cluster still gets the arbiter’s vote, but Umpire can neither check nor change it.',
     unknown: 'It is unknown whether the cluster is running.',
     votes_missing: 'Clusters are without its vote. One with two nodes stops if a node fails.',
     votes_unknown: 'The clusters may still have their votes, but Umpire cannot confirm it.',
+    votes_unaffected: 'The votes do not depend on the tunnels, but Umpire can neither check nor change these clusters.',
     no_effect_yet: 'This can cost a vote later.',
   },
   leaveToProvider: 'Your provider has to repair this. Until then, do not restart any node.',

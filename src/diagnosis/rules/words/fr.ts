@@ -68,6 +68,10 @@ export const FR: Words = {
       what: `${hosts} n’a pas pu être contrôlé.`,
       next: 'Suivez les constats de l’arbitre, qui en donnent la raison. D’ici là, ne redémarrez aucun nœud.',
     }),
+    arbiter_jump_host_failed: ({ hosts, detail }) => ({
+      what: `${hosts} est derrière ${detail ? `l’hôte de rebond ${detail}` : 'un hôte de rebond'}, qu’Umpire ne peut pas traverser.`,
+      next: 'Vérifiez l’hôte de rebond ; un test de l’arbitre indique ce qui y échoue. Si des voix manquent aussi, vérifiez l’alimentation et la ligne de ce site.',
+    }),
     arbiter_misconfigured: ({ hosts }) => ({
       what: `${hosts} a un qnetd qui ne fonctionne pas comme Umpire l’a configuré.`,
       next: 'Suivez les constats de l’arbitre. Avant de redémarrer qnetd, vérifiez quels clusters s’arrêteraient.',
@@ -115,6 +119,28 @@ export const FR: Words = {
     jump_host_failed: ({ hosts, detail }) => ({
       what: `Umpire ne peut pas joindre ${hosts} par l’hôte de rebond ${detail}.`,
       next: 'Vérifiez l’hôte de rebond. Les constats indiquent ce qui y a échoué.',
+    }),
+    tunnel_absent: ({ hosts, isPlural }) => ({
+      what: `Umpire ne peut pas joindre ${hosts}, car ${isPlural ? 'leurs tunnels ne sont pas connectés' : 'son tunnel n’est pas connecté'}.`,
+      next: `${hosts} ${isPlural ? 'fonctionnent' : 'fonctionne'} peut-être encore. Vérifiez l’alimentation et le réseau du site, puis le tunnel depuis la console.`,
+    }),
+    only_tunnel_absent: ({ hosts, isPlural }) => ({
+      what: isPlural
+        ? `Les tunnels de ${hosts} ne sont pas connectés, mais l’arbitre voit encore les nœuds.`
+        : `Le tunnel de ${hosts} n’est pas connecté, mais l’arbitre voit encore le nœud.`,
+      next: 'Démarrez le tunnel depuis la console, sauf si le client l’a arrêté exprès. S’il ne se connecte pas, vérifiez le pare-feu, le proxy et le DNS du site, ainsi que le port de tunnel d’Umpire.',
+    }),
+    tunnel_contested: ({ hosts, isPlural }) => ({
+      what: `Deux hôtes se présentent comme ${isPlural ? 'chacun de ' : ''}${hosts} : Umpire n’utilise donc aucun des deux.`,
+      next: 'Trouvez le clone, par exemple une machine virtuelle copiée ou restaurée. Éteignez-le, ou exécutez "sh /etc/umpire-tunnel/remove" sur le clone seulement. Umpire réutilise le tunnel dans les deux minutes.',
+    }),
+    tunnel_server_down: () => ({
+      what: 'Le serveur de tunnels d’Umpire est arrêté ou ne répond pas.',
+      next: 'Démarrez le processus qui l’exécute, et vérifiez UMPIRE_TUNNEL_ADDRESS et UMPIRE_TUNNEL_SERVER. Les nœuds se reconnectent d’eux-mêmes.',
+    }),
+    tunnel_port_blocked: () => ({
+      what: 'Les nœuds d’aucun client ne se connectent : le port de tunnel d’Umpire est sans doute bloqué.',
+      next: 'Vérifiez le pare-feu devant Umpire, et que le nom dans UMPIRE_TUNNEL_ADDRESS y mène toujours. Les nœuds se reconnectent d’eux-mêmes.',
     }),
     host_key_changed: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'présentent' : 'présente'} une autre clé d’hôte SSH que celle qui a été confirmée.`,
@@ -198,9 +224,13 @@ export const FR: Words = {
     vote_missing: 'Le cluster fonctionne sans la voix de l’arbitre.',
     still_quorate: 'Le cluster a toujours son quorum.',
     vote_unconfirmed: 'Le cluster a son quorum, mais Umpire ne peut pas confirmer qu’il survivrait à une panne.',
+    voted_but_unseen:
+      'Le cluster reçoit encore la voix de l’arbitre, mais Umpire ne peut ni le contrôler ni le modifier.',
     unknown: 'On ne sait pas si le cluster fonctionne.',
     votes_missing: 'Des clusters sont privés de sa voix. Un cluster à deux nœuds s’arrête si un nœud tombe.',
     votes_unknown: 'Les clusters ont peut-être encore leur voix, mais Umpire ne peut pas le confirmer.',
+    votes_unaffected:
+      'Les voix ne dépendent pas des tunnels, mais Umpire ne peut ni contrôler ni modifier ces clusters.',
     no_effect_yet: 'Cela peut coûter une voix plus tard.',
   },
   leaveToProvider: 'Votre prestataire doit réparer cela. D’ici là, ne redémarrez aucun nœud.',
