@@ -77,7 +77,7 @@ const checkNodes = async (
       const found = await gatherFacts(session(id, address), SCRIPTS.lookGates, clock, (sections) =>
         nodeGlance(sections, address),
       );
-      glances.set(id, { address, found });
+      glances.set(id, { id, address, found });
     }
   };
   await Promise.all(Array.from({ length: Math.min(AT_ONCE, nodes.length) }, takeTurns));

@@ -65,6 +65,7 @@ export class StepGates {
   private glance(nodes: readonly GatedNode[]): Promise<GlancedNode[]> {
     return Promise.all(
       nodes.map(async ({ id, address }) => ({
+        id,
         address,
         found: await gatherFacts(this.session(id), SCRIPTS.lookGates, this.clock, (sections) =>
           nodeGlance(sections, address),

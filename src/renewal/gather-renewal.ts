@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { RolloversStore } from './campaigns/rollovers.store.ts';
 import type { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
+import { subjectsOf } from '../inventory/clusters/rules/node-subject.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { SERVER_COMMON_NAME } from '../certificates/rules/subject.ts';
 import { RotationSchedules } from './rotation-schedules.ts';
@@ -55,7 +56,7 @@ export class GatherRenewal {
     const target = {
       customerId: cluster.customerId,
       expectedSubject: `CN=${cluster.name}`,
-      hosts: new Map(cluster.nodes.map((node) => [node.id, node.address])),
+      hosts: subjectsOf(cluster.nodes),
       connected: await this.connections.of(cluster),
     };
     const { customerId, arbiterId } = cluster;

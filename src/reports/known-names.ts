@@ -1,4 +1,5 @@
 import type { Session } from '../platform/database/database.ts';
+import { labelOf } from '../inventory/clusters/rules/node-subject.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { Names } from './report-source.ts';
@@ -9,7 +10,8 @@ export const readNames = async (sources: ReportSourcesStore, session: Session, s
   const arbiters = namesOf(await sources.arbiters(session));
   const customers = namesOf(await readAll((after) => sources.customers(session, scope, after)));
   const ofNodes = await readAll((after) => sources.nodes(session, scope, after));
-  const nodes = new Map(ofNodes.map(({ id, address }) => [id, address]));
+  const byCluster = Map.groupBy(ofNodes, ({ clusterId }) => clusterId);
+  const nodes = new Map(ofNodes.map((node) => [node.id, labelOf(node, byCluster.get(node.clusterId) ?? [])]));
   const cluster = (id: string | null): string => (id === null ? '' : (clusters.get(id) ?? id));
   const arbiter = (id: string | null): string => (id === null ? '' : (arbiters.get(id) ?? id));
   return {

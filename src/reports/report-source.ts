@@ -22,7 +22,7 @@ export interface Names {
   customer(id: string | null): string;
   /** The cluster of a job or, without one, its arbiter. */
   subject(job: { readonly clusterId: string | null; readonly arbiterId: string }): string;
-  /** The address of a node, or the name of an arbiter. */
+  /** The address of a node (its name if that address is shared or behind a route), or the name of an arbiter. */
   host(id: string | null): string;
 }
 

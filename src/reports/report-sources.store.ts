@@ -141,8 +141,12 @@ export class ReportSourcesStore {
       .getOne() as Promise<ClusterDeleted | null>;
   }
 
-  nodes(session: Session, scope: Scope, after: string): Promise<Pick<Node, 'id' | 'address'>[]> {
-    const select = { id: true, address: true } as const;
+  nodes(
+    session: Session,
+    scope: Scope,
+    after: string,
+  ): Promise<Pick<Node, 'id' | 'clusterId' | 'address' | 'name' | 'via'>[]> {
+    const select = { id: true, clusterId: true, address: true, name: true, via: true } as const;
     return session.manager.find(Node, { select, where: { id: MoreThan(after), ...ownedBy(scope) }, ...A_PIECE });
   }
 

@@ -14,7 +14,7 @@ import { assessAlert, isQuorumRule, ownKeyOf, type Subject } from './rules/alert
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { keepsItsAlerts, placeAlert } from './rules/placement.ts';
 import type { CauseStatus } from './rules/review.ts';
-import { isTooEarly } from './rules/too-early.ts';
+import { isTooEarly, mayWorsen } from './rules/too-early.ts';
 
 /** Alerts that go to the incident with one key. */
 export interface Move {
@@ -89,6 +89,7 @@ export class PlanRound {
     for (const [key, status] of fleetWide) statuses.set(key, status);
     const idOf = new Map(open.map(({ key, id }) => [key, id]));
     const moves = [...placed].flatMap(([key, own]): Move[] => {
+      if (!idOf.has(key) && own.every((alert) => mayWorsen(alert, now))) return [];
       const [first, ...others] = own.filter(({ incidentId }) => incidentId === null || incidentId !== idOf.get(key));
       const assessment = first && openingAssessment(key, first, statuses.get(key), evidence);
       return first && assessment ? [{ key, alerts: [first, ...others], assessment }] : [];

@@ -3,6 +3,7 @@ import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { RefusedClients } from '../../certificates/refused-clients.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { subjectsOf } from '../../inventory/clusters/rules/node-subject.ts';
 import {
   certificateSymptoms,
   SOON_MS,
@@ -51,7 +52,7 @@ export class CertificatesSource implements AlertSource {
   private async ofCluster(session: Session, subject: AlertSubject, now: Instant): Promise<SubjectStatus | null> {
     const cluster = await this.clusters.find(session, EVERYTHING, subject.id);
     if (!cluster) return null;
-    const hosts = new Map(cluster.nodes.map(({ id, address }) => [id, address]));
+    const hosts = subjectsOf(cluster.nodes);
     const installed = installedOf(await this.watched.installedCertificates(session, subject), hosts);
     const vote = await this.watched.vote(session, cluster.id);
     const renewal = renewalOf(await this.watched.renewal(session, subject));
@@ -68,7 +69,12 @@ export class CertificatesSource implements AlertSource {
   private async refusedOf(session: Session, cluster: ClusterWithNodes): Promise<RefusedNode[]> {
     const refused = (await this.refused.of(session, [cluster])).filter(({ cause }) => cause !== 'ended');
     const connected = await this.connections.of(cluster);
-    return refused.map((client) => ({ ...client, connected: connected.get(client.hostId) ?? null }));
+    const hosts = subjectsOf(cluster.nodes);
+    return refused.map((client) => ({
+      ...client,
+      address: hosts.get(client.hostId) ?? client.address,
+      connected: connected.get(client.hostId) ?? null,
+    }));
   }
 
   private async ofArbiter(session: Session, subject: AlertSubject, now: Instant): Promise<SubjectStatus | null> {

@@ -8,7 +8,7 @@ import { Database } from '../../platform/database/database.ts';
 import type { Authenticated } from '../../platform/http/caller.ts';
 import { CommandNamesStore } from './command-names.store.ts';
 import { partsOf, placeIn, type Advice, type Place, type PlacedAdvice } from './rules/advice-in-answer.ts';
-import { nameAt, withNodeNames, type NamedNode } from './rules/node-names.ts';
+import { nameAt, nodesMeant, withNodeNames, type NamedNode } from './rules/node-names.ts';
 import { UseNames } from './use-names.ts';
 
 export const NOWHERE: Place = { clusterId: null, arbiterId: null, jobId: null };
@@ -67,12 +67,13 @@ export class AdviceInterceptor implements NestInterceptor {
   }
 }
 
-const completeFinding = ({ advice, ...place }: PlacedAdvice, nodes: readonly NamedNode[]): void => {
+const completeFinding = ({ advice, ...place }: PlacedAdvice, all: readonly NamedNode[]): void => {
   const { code, subject, params } = advice;
   // A conformance check has no parameters, and brings its own action.
   if (!params) return;
+  const nodes = nodesMeant(all, params);
   const name = nameAt(subject, nodes);
-  const isAboutNode = nodes.some((node) => [node.address, subjectOf(node, nodes)].includes(subject));
+  const isAboutNode = all.some((node) => [node.address, subjectOf(node, all)].includes(subject));
   advice.subjectName = name;
   advice.message &&= withNodeNames(advice.message, nodes);
   advice.action = actionFor(code, { ...place, subject: name ?? subject, isAboutNode, params });

@@ -20,10 +20,17 @@ const JOB_TARGETS = `SELECT id, COALESCE(cluster_id, arbiter_id) AS name, custom
   WHERE state IN ${OPEN} AND NOT EXISTS (SELECT 1 FROM jobs WHERE state IN ${OPEN} AND id <> one.id
     AND COALESCE(cluster_id, arbiter_id) = COALESCE(one.cluster_id, one.arbiter_id))`;
 
-const NODES = `SELECT cluster_id AS id, address, node_id AS "nodeId", name, customer_id AS owner FROM nodes`;
+const NODES = `SELECT cluster_id AS id, id AS "hostId", address, node_id AS "nodeId", name, customer_id AS owner FROM nodes`;
 
 type NamedRow = { id: string; name: string; owner: string | null };
-type NodeRow = { id: string; address: string; nodeId: number | null; name: string | null; owner: string | null };
+type NodeRow = {
+  id: string;
+  hostId: string;
+  address: string;
+  nodeId: number | null;
+  name: string | null;
+  owner: string | null;
+};
 
 /** Limits how many different statements are prepared. */
 const AT_ONCE = 50;

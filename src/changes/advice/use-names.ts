@@ -4,7 +4,7 @@ import type { Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { CommandNamesStore } from './command-names.store.ts';
 import { idsInCommands, withNamesInCommands } from './rules/advice-in-answer.ts';
-import { withNodeNames } from './rules/node-names.ts';
+import { nodesMeant, withNodeNames } from './rules/node-names.ts';
 
 /** Puts names into texts that leave the service, as far as the reader's scope covers them. */
 @Injectable()
@@ -28,6 +28,9 @@ export class UseNames {
     const named = await this.inCommands(session, scope, messages);
     const nodes = await this.names.nodesOf(session, scope, clusterId === null ? [] : [clusterId]);
     const own = nodes.get(clusterId ?? '') ?? [];
-    return findings.map((finding) => ({ ...finding, message: named(withNodeNames(finding.message, own)) }));
+    return findings.map((finding) => ({
+      ...finding,
+      message: named(withNodeNames(finding.message, nodesMeant(own, finding.params))),
+    }));
   }
 }

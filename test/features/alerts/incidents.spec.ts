@@ -3,8 +3,11 @@ import type { Incident } from '../../../client/umpire.ts';
 import { Alert } from '../../../src/alerts/alert.entity.ts';
 import { WatchedStore } from '../../../src/alerts/watched.store.ts';
 import { Cluster, Node } from '../../../src/inventory/clusters/cluster.entity.ts';
+import { Arbiter } from '../../../src/inventory/arbiters/arbiter.entity.ts';
+import { Tunnel } from '../../../src/inventory/tunnels/tunnel.entity.ts';
 import type { Finding, Params } from '../../../src/kernel/finding.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
+import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { VoteStateRow } from '../../../src/votes/vote.entity.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { created } from '../changes/jobs-app.ts';
@@ -51,6 +54,10 @@ const silent = (name: string, ...more: Finding[]): Vote => ({
   presence: 'unknown',
   findings: [found('no_fresh_node_view', name), ...onBoth(name, 'node_unreachable', TIMEOUT), ...more],
 });
+const uncalled = (name: string, reason = 'tunnel_absent', ...more: Finding[]): Vote => ({
+  ...silent(name),
+  findings: [found('no_fresh_node_view', name), ...onBoth(name, 'node_unreachable', { reason }), ...more],
+});
 
 onEachDatabasePreferringPostgres('incidents', (start) => {
   let app: AlertsApp;
@@ -86,8 +93,22 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     for (let half = 0; half < 2 * count; half += 1) await app.pass(30);
   };
   const change = (id: string, body: object) => app.admin.patch(`/v1/incidents/${id}`).set('If-Match', '*').send(body);
+  /** Until the first sign of an outage has waited for a critical one. */
+  const settle = async () => {
+    await app.pass();
+    await app.pass(5);
+  };
+  const callIn = () =>
+    app.database.write(async (tx) => {
+      for (const { id, customerId, credentialId, address } of await tx.manager.find(Node)) {
+        const host = { customerId, credentialId, address, hostname: address, sshPort: 22, fingerprint: id };
+        const tunnel = { ...host, id: randomUUIDv7(), invitationId: id, wasUsed: true, version: 1 };
+        await tx.manager.insert(Tunnel, { ...tunnel, enrolledAt: app.clock.now() });
+        await tx.manager.update(Node, { id }, { via: tunnel.id });
+      }
+    });
 
-  it('a dead arbiter is one incident and three messages, however its clusters fail and return', async () => {
+  it('a dead arbiter is one incident and two messages, however its clusters fail and return', async () => {
     await arbiterAway();
     await app.pass(31);
     await vote('duo', withoutArbiter('duo'));
@@ -114,8 +135,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     await minutes(3);
     expect(await open()).toEqual([]);
     expect(toProvider()).toEqual([
-      '[error] The arbiter north does not answer.',
-      '[critical] Update: The arbiter north does not answer.',
+      '[critical] The arbiter north does not answer.',
       'Resolved: The arbiter north does not answer.',
     ]);
     expect(app.incidentNotices.at(-1)?.text).toMatch(
@@ -145,7 +165,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
 
   it('a cluster that loses its quorum pages by itself, even if its incident is muted', async () => {
     await vote('pair', nodeDown('pair'));
-    await app.pass();
+    await settle();
     const [{ id } = { id: '' }] = await open();
     await change(id, { mutedUntil: iso(plus(app.clock.now(), DAY_MS)) }).expect(200);
     await arbiterAway();
@@ -188,7 +208,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
 
   it('a mute does not hide the failure of another node, and what is over keeps the cause that people know', async () => {
     await vote('duo', { ...nodeDown('duo'), findings: [...failure('duo'), found('qdevice_down', 'duo-1.example')] });
-    await app.pass();
+    await settle();
     const [incident] = await open();
     await change(incident?.id ?? '', { mutedUntil: iso(plus(app.clock.now(), DAY_MS)) }).expect(200);
     await vote('duo', nodeDown('duo'));
@@ -247,6 +267,74 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     expect(await open()).toMatchObject([{ diagnosis: { cause: 'jump_host_failed', what }, affected: { clusters: 2 } }]);
   });
 
+  it('an arbiter behind a failed jump host is one incident, which names the hop to the provider only', async () => {
+    const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'j', user: 'jump', generate: true });
+    const via = await created(app.admin, '/v1/jump-hosts', { name: 'gate', address: 'gate.example', credentialId });
+    await app.database.write((tx) => tx.manager.update(Arbiter, { id: app.arbiterId }, { via }));
+    await app.instance({ state: 'unreachable', findings: [found('jump_host_failed', 'north')] });
+    const findings = [found('arbiter_unreadable', 'arbiter', { reason: 'jump_host_failed' })];
+    await all(() => ({ state: 'unknown', presence: 'unknown', arbiterVote: 'unknown', findings }));
+    await minutes(3);
+    const what = 'The arbiter north is behind the jump host gate, and Umpire cannot get through that.';
+    expect(await open()).toMatchObject([{ diagnosis: { what, action: { command: 'umpire test-arbiter north' } } }]);
+    const { agent: customer } = await app.tokenFor({ scopes: ['read'], customerId: millId });
+    const { body } = await customer.get('/v1/incidents').expect(200);
+    expect(body.items[0].diagnosis.what).toBe('The arbiter is behind a jump host, and Umpire cannot get through that.');
+    expect(JSON.stringify(body)).not.toMatch(/gate|north/);
+  });
+
+  it('the missing tunnels of one site are one incident, also if other sites miss theirs while one calls in', async () => {
+    await callIn();
+    await all((name) => (name === 'mill' ? {} : uncalled(name)));
+    await minutes(3);
+    const hosts = ['duo-1.example', 'duo-2.example', 'pair-1.example', 'pair-2.example'];
+    const [incident, ...others] = await open();
+    expect(others).toEqual([]);
+    expect(incident).toMatchObject({ key: `site:${app.customerId}`, diagnosis: { cause: 'only_tunnel_absent' } });
+    expect(incident?.diagnosis.meaning).toContain('still gets the arbiter’s vote');
+    expect(incident?.diagnosis.action?.hosts.toSorted()).toEqual(hosts);
+    await all((name) => (name === 'pair' ? {} : uncalled(name)));
+    await minutes(3);
+    expect((await open()).map(({ key }) => key)).toEqual([`site:${millId}`, `site:${app.customerId}`]);
+  });
+
+  it.each([
+    ['tunnel_absent', 'tunnel_port_blocked'],
+    ['tunnel_server_unreachable', 'tunnel_server_down'],
+  ])('%s at all customers is one incident of the provider, until a site alone stays away', async (reason, cause) => {
+    await app.admin.post('/v1/mail-recipients').send({ address: 'it@mill.example', customerId: millId }).expect(201);
+    await callIn();
+    await all((name) => uncalled(name, reason));
+    await minutes(5);
+    const diagnosis = { cause, action: { command: 'umpire tunnels' } };
+    expect(await open()).toMatchObject([{ key: 'tunnels', customerId: null, diagnosis, affected: { clusters: 3 } }]);
+    await all((name) => (name === 'mill' ? uncalled(name) : {}));
+    await minutes(2);
+    expect(app.incidentNotices).toMatchObject([{ customerId: null }]);
+    await minutes(2);
+    expect(await open()).toMatchObject([{ key: `site:${millId}`, diagnosis: { cause: 'only_tunnel_absent' } }]);
+    expect(toProvider()).toContainEqual(expect.stringMatching(/^Resolved: .*Umpire’s tunnel/));
+  });
+
+  it('a site that goes dark while the tunnel server is down gets an incident of its own', async () => {
+    const reason = 'tunnel_server_unreachable';
+    await all((name) => uncalled(name, reason));
+    await minutes(3);
+    await vote('mill', {
+      ...uncalled('mill', reason, found('cluster_absent_at_arbiter', 'mill')),
+      arbiterVote: 'none',
+    });
+    await app.pass();
+    expect((await open()).map(({ diagnosis }) => diagnosis.cause)).toEqual(['site_dark', 'tunnel_server_down']);
+  });
+
+  it('a contested tunnel is an incident that says to find the clone', async () => {
+    const findings = [found('node_unreachable', 'duo-2.example', { reason: 'tunnel_contested' })];
+    await vote('duo', { state: 'unknown', presence: 'unknown', findings });
+    await minutes(3);
+    expect(toProvider()).toEqual(['[error] Two hosts call in as duo-2.example, so Umpire uses neither. (Bakery/duo)']);
+  });
+
   it('if no host answers, the incident is about Umpire, also for the arbiter that timed out first', async () => {
     await arbiterAway();
     await app.pass(31);
@@ -273,7 +361,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
 
   it('another cause is told once it has lasted, and muting an alert mutes its incident', async () => {
     await vote('duo', nodeDown('duo'));
-    await app.pass();
+    await settle();
     const cutOff = nodeDown('duo');
     await vote('duo', { ...cutOff, findings: [...(cutOff.findings ?? []), found('node_inquorate', 'duo-2.example')] });
     await app.pass();

@@ -54,6 +54,20 @@ describe('the diagnosis of findings from real daemons', () => {
     });
   });
 
+  it('says that only the tunnel is gone if the arbiter sees the node, and never that it is down for that', () => {
+    const uncalled = found('node_unreachable', TWO, { reason: 'tunnel_absent' });
+    expect(diagnose(uncalled)).toMatchObject({
+      key: 'access:c1',
+      what: 'The tunnel of duo-2 is not connected, but the arbiter still sees the node.',
+      action: { hosts: ['duo-2'], command: expect.stringContaining('systemctl enable --now umpire-tunnel') },
+    });
+    expect(diagnose(uncalled, found('client_absent', TWO))).toMatchObject({
+      what: 'Umpire cannot reach duo-2, because its tunnel is not connected.',
+      next: expect.stringContaining('may still be running'),
+    });
+    expect(diagnose(uncalled, found('node_offline', TWO))).toMatchObject({ what: 'duo-2 is down.' });
+  });
+
   it('blames the site for a blocked port only if no node gets through', () => {
     const absent = found('cluster_absent_at_arbiter', 'duo');
     expect(diagnose(absent, disconnected(ONE), disconnected(TWO))).toMatchObject({ key: 'site:k1' });

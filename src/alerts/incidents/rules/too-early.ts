@@ -38,3 +38,16 @@ export const isTooEarly = (alert: Member, { assessment, isFallingSilent, now }: 
   const isUnconfirmed = cause === 'port_blocked' && !hasFinding(alert, 'device_not_connected');
   return (isUnconfirmed || PASSING.includes(cause)) && now - alert.since < SYNC_MS;
 };
+
+const FIRST_SIGNS: readonly Member['rule'][] = ['next_failure_fatal', 'arbiter_unreachable'];
+const WORSENING_MS = 5 * SECOND_MS;
+
+/**
+ * Whether an alert is too young to open an incident by itself. The hosts are read one after another, so a critical one often follows. If
+ * it ends meanwhile, its cause is no longer known, and it opens none.
+ */
+export const mayWorsen = ({ rule, severity, incidentId, openedAt, clearedAt }: Member, now: Instant): boolean =>
+  incidentId === null &&
+  FIRST_SIGNS.includes(rule) &&
+  severity !== 'critical' &&
+  (clearedAt ?? now) - openedAt < WORSENING_MS;

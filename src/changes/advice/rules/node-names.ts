@@ -1,4 +1,5 @@
 export interface NamedNode {
+  readonly hostId?: string;
   readonly address: string;
   readonly nodeId: number | null;
   readonly name: string | null;
@@ -21,6 +22,15 @@ const ADDRESS_AS_SUCH = /(?:\baddress(?:es)?|\bat|\s--[a-z-]+) $/;
 export const nameAt = (address: string, nodes: readonly NamedNode[]): string | null => {
   const [node, ...others] = nodes.filter((one) => one.address === address);
   return node && others.length === 0 && node.name !== address ? node.name : null;
+};
+
+/** Of the nodes that share an address, only the one that a finding with these parameters is about. */
+export const nodesMeant = (
+  nodes: readonly NamedNode[],
+  params: Readonly<Record<string, unknown>>,
+): readonly NamedNode[] => {
+  const meant = nodes.find(({ hostId }) => hostId !== undefined && hostId === params['hostId']);
+  return nodes.filter((node) => node === meant || node.address !== meant?.address);
 };
 
 const withNamesInProse = (prose: string, nodes: readonly NamedNode[]): string =>

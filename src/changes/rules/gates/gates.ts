@@ -4,7 +4,8 @@ import { DEVICE_GATES } from './device-gates.ts';
 import { withoutNulls } from './gate.ts';
 import { hostFindings } from './host-gates.ts';
 import { NODE_GATES } from './node-gates.ts';
-import { seenArbiter, seenNodes, type ClusterSituation, type SeenNode } from './situation.ts';
+import { ofNode } from './shared-address.ts';
+import { seenArbiter, seenNodes, whyUnreachable, type ClusterSituation, type SeenNode } from './situation.ts';
 
 /**
  * Why this cluster cannot be changed now, whatever the change is: hosts that could not be checked, and every gate that is closed. Each kind
@@ -18,17 +19,18 @@ export const gateFindings = (
   deviceDemanded: boolean = situation.cluster.onboarded,
 ): Finding[] => {
   const { nodes, arbiter } = situation;
-  const needed = arbiter.isGone ? nodes : [...nodes, arbiter];
-  const unreachable = needed.flatMap(({ found }) => ('unreachable' in found ? [found.unreachable] : []));
   const arbiterFacts = seenArbiter(arbiter);
   const nodeGates = deviceDemanded ? [...NODE_GATES, ...DEVICE_GATES] : NODE_GATES;
   return withoutConsequences([
-    ...unreachable,
-    ...seenNodes(nodes).flatMap((node) => [
-      ...hostFindings(node.facts, node.address),
-      ...withoutNulls(nodeGates.map((gate) => gate.check(node, situation))),
-      ...nodeObstacles(node),
-    ]),
+    ...nodes.flatMap((node) => ofNode(node, nodes, whyUnreachable(node))),
+    ...(arbiter.isGone ? [] : whyUnreachable(arbiter)),
+    ...seenNodes(nodes).flatMap((node) =>
+      ofNode(node, nodes, [
+        ...hostFindings(node.facts, node.address),
+        ...withoutNulls(nodeGates.map((gate) => gate.check(node, situation))),
+        ...nodeObstacles(node),
+      ]),
+    ),
     ...(arbiterFacts ? hostFindings(arbiterFacts, arbiter.name) : []),
     ...CLUSTER_GATES.flatMap((gate) => gate.check(situation)),
   ]);

@@ -62,3 +62,6 @@ export const seenNodes = (nodes: readonly NodeFound[]): readonly SeenNode[] =>
 
 export const seenArbiter = ({ found }: Pick<ArbiterFound, 'found'>): ArbiterFacts | null =>
   'facts' in found ? found.facts : null;
+
+export const whyUnreachable = ({ found }: { readonly found: Found<unknown> }): Finding[] =>
+  'unreachable' in found ? [found.unreachable] : [];

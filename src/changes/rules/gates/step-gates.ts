@@ -7,7 +7,8 @@ import { viewsDiffer } from './cluster-gates.ts';
 import { NO_FINDINGS, withoutNulls, type Gate } from './gate.ts';
 import { goingDown, otherUmpire, signsUnknown } from './host-gates.ts';
 import { beingEdited, corosyncDown, corosyncHung, membershipFinding, quorateFinding } from './node-gates.ts';
-import type { Found } from './situation.ts';
+import { ofNode } from './shared-address.ts';
+import { whyUnreachable, type Found } from './situation.ts';
 
 /** The state of a node right before a step that can affect quorum. */
 export interface NodeGlance {
@@ -18,6 +19,7 @@ export interface NodeGlance {
 }
 
 export interface GlancedNode {
+  readonly id: string;
   readonly address: string;
   readonly found: Found<NodeGlance>;
 }
@@ -30,11 +32,13 @@ export const nodeGlance = (sections: Sections, subject: string): NodeGlance => (
 });
 
 interface Glanced {
+  readonly id: string;
   readonly address: string;
   readonly glance: NodeGlance;
 }
 
 interface Known {
+  readonly id: string;
   readonly address: string;
   readonly status: QuorumStatus;
 }
@@ -43,14 +47,19 @@ interface Known {
 export type StepGate = Gate<[nodes: readonly GlancedNode[]]>;
 
 const seen = (nodes: readonly GlancedNode[]): readonly Glanced[] =>
-  nodes.flatMap(({ address, found }) => ('facts' in found ? [{ address, glance: found.facts }] : []));
+  nodes.flatMap(({ id, address, found }) => ('facts' in found ? [{ id, address, glance: found.facts }] : []));
 
 const known = (nodes: readonly GlancedNode[]): readonly Known[] =>
-  seen(nodes).flatMap(({ address, glance: { quorum } }) =>
-    quorum.kind === 'known' ? [{ address, status: quorum.value }] : [],
+  seen(nodes).flatMap(({ id, address, glance: { quorum } }) =>
+    quorum.kind === 'known' ? [{ id, address, status: quorum.value }] : [],
   );
 
-const each = <T>(nodes: readonly T[], check: (node: T) => Finding | null): Finding[] => withoutNulls(nodes.map(check));
+/** Checks those of the nodes that `select` returns. */
+const each = <T extends Glanced | Known>(
+  nodes: readonly GlancedNode[],
+  select: (nodes: readonly GlancedNode[]) => readonly T[],
+  check: (node: T) => Finding | null,
+): Finding[] => select(nodes).flatMap((node) => ofNode(node, nodes, withoutNulls([check(node)])));
 
 /** Why a node's state is unknown, or null. */
 const viewFinding = ({ address, glance: { quorum, signs } }: Glanced): Finding | null => {
@@ -68,24 +77,24 @@ const votesFinding = ({ address, status: { members, quorum } }: Known): Finding 
 export const STEP_GATES: readonly StepGate[] = [
   {
     because: 'a node that cannot be reached may be down',
-    check: (nodes) => nodes.flatMap(({ found }) => ('unreachable' in found ? [found.unreachable] : [])),
+    check: (nodes) => nodes.flatMap((node) => ofNode(node, nodes, whyUnreachable(node))),
   },
   {
     because: 'if a node’s state cannot be read, it cannot be assumed to be healthy',
-    check: (nodes) => each(seen(nodes), viewFinding),
+    check: (nodes) => each(nodes, seen, viewFinding),
   },
   {
     because: 'what a node did not report may be a reason against the step',
     check: (nodes) =>
-      each(seen(nodes), ({ address, glance }) => (glance.signs === null ? signsUnknown(address) : null)),
+      each(nodes, seen, ({ address, glance }) => (glance.signs === null ? signsUnknown(address) : null)),
   },
   {
     because: 'a cluster without quorum must not be changed',
-    check: (nodes) => each(known(nodes), ({ address, status }) => quorateFinding(status, address)),
+    check: (nodes) => each(nodes, known, ({ address, status }) => quorateFinding(status, address)),
   },
   {
     because: 'all nodes must still be online, because the others may have no vote to spare',
-    check: (nodes) => each(known(nodes), ({ address, status }) => membershipFinding(status, address, nodes.length)),
+    check: (nodes) => each(nodes, known, ({ address, status }) => membershipFinding(status, address, nodes.length)),
   },
   {
     because: 'for a moment, nodes of two partitions may each count all votes',
@@ -97,7 +106,7 @@ export const STEP_GATES: readonly StepGate[] = [
   {
     because:
       'the votes of the nodes alone must be enough for quorum, whatever the step does to the device (invariant 2)',
-    check: (nodes) => each(known(nodes), votesFinding),
+    check: (nodes) => each(nodes, known, votesFinding),
   },
   {
     because: 'a reload reads the file on every node, so different files would split the cluster (invariant 12)',
@@ -111,17 +120,17 @@ export const STEP_GATES: readonly StepGate[] = [
   {
     because: 'someone else is about to change the same file, and their change wins',
     check: (nodes) =>
-      each(seen(nodes), ({ address, glance }) => beingEdited(signOf(glance.signs, 'editing')?.detail, address)),
+      each(nodes, seen, ({ address, glance }) => beingEdited(signOf(glance.signs, 'editing')?.detail, address)),
   },
   {
     because: 'a node that goes down takes its vote with it in the middle of the step',
     check: (nodes) =>
-      each(seen(nodes), ({ address, glance }) => goingDown(signOf(glance.signs, 'going-down')?.detail, address)),
+      each(nodes, seen, ({ address, glance }) => goingDown(signOf(glance.signs, 'going-down')?.detail, address)),
   },
   {
     because: 'two installations of this service know nothing of each other’s jobs',
     check: (nodes) =>
-      each(seen(nodes), ({ address, glance }) => otherUmpire(signOf(glance.signs, 'other-umpire')?.detail, address)),
+      each(nodes, seen, ({ address, glance }) => otherUmpire(signOf(glance.signs, 'other-umpire')?.detail, address)),
   },
 ];
 
@@ -138,5 +147,5 @@ export const undoFindings = (node: GlancedNode): Finding[] => {
   const { quorum } = node.found.facts;
   if (quorum.kind === 'down') return [];
   const views = [node];
-  return [...each(seen(views), viewFinding), ...each(known(views), votesFinding)];
+  return [...each(views, seen, viewFinding), ...each(views, known, votesFinding)];
 };

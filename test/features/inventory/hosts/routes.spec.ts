@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Cluster, Discovery } from '../../../../client/umpire.ts';
+import { Node } from '../../../../src/inventory/clusters/cluster.entity.ts';
 import { Routes, type OwnedRoute } from '../../../../src/inventory/hosts/routes.ts';
 import type { Place } from '../../../../src/inventory/hosts/rules/place.ts';
 import { fingerprintOfKey } from '../../../../src/platform/crypto/ssh-keys.ts';
@@ -100,6 +101,20 @@ describe('the route of a host (invariant 33)', () => {
     expect((await changeNode(1, { address: FIRST })).body).toMatchObject({ code: 'address_taken' });
     expect((await changeNode(1, { address: FIRST, via: addRoute() })).status).toBe(200);
     expect((await changeNode(1, { address: SECOND, via: null })).status).toBe(200);
+  });
+
+  it('lets a refusal call one of two nodes with one address by its name', async () => {
+    const gone = addRoute();
+    await changeNode(1, { address: FIRST, via: gone });
+    routes.delete(gone);
+    const { id, name } = (await cluster()).nodes[1]!;
+    const rename = (to: string | null) => app.database.write((tx) => tx.manager.update(Node, { id }, { name: to }));
+    await rename('pve-2');
+    const { body } = await app.admin.post('/v1/jobs').send({ kind: 'onboard', clusterId: app.clusterId }).expect(409);
+    const message = expect.stringContaining(`pve-2 (${FIRST})`);
+    expect(body.findings[0]).toMatchObject({ code: 'route_missing', subject: FIRST, subjectName: 'pve-2', message });
+    await rename(name);
+    await changeNode(1, { address: SECOND, via: null });
   });
 
   it('is never replaced by a direct connection, and outlasts an onboarding and a reconcile job', async () => {

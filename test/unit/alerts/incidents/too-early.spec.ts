@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../../../../src/alerts/incidents/rules/alert-cause.ts';
-import { isTooEarly } from '../../../../src/alerts/incidents/rules/too-early.ts';
+import { isTooEarly, mayWorsen } from '../../../../src/alerts/incidents/rules/too-early.ts';
 import type { Assessment, CauseCode } from '../../../../src/diagnosis/rules/cause.ts';
 import { instant, SECOND_MS } from '../../../../src/kernel/time.ts';
 
@@ -54,5 +54,18 @@ describe('an alert about an unreachable arbiter', () => {
   it('waits for at most a minute, and only while the nodes fall silent too', () => {
     expect([59, 60].map((seconds) => waits(alert, 'arbiter_down', seconds, true))).toEqual([true, false]);
     expect(waits(alert, 'arbiter_down', 0)).toBe(false);
+  });
+});
+
+describe.each(['next_failure_fatal', 'arbiter_unreachable'] as const)('an alert %s', (rule) => {
+  const after = (seconds: number, more: Partial<Member> = {}): boolean =>
+    mayWorsen({ ...alertOf(rule), ...more }, instant(seconds * SECOND_MS));
+
+  it('waits 5 s for a critical one, unless it is critical itself', () => {
+    expect([after(4), after(5), after(0, { severity: 'critical' })]).toEqual([true, false, false]);
+  });
+
+  it('opens no incident if it has ended by then', () => {
+    expect([4, 5].map((seconds) => after(60, { clearedAt: instant(seconds * SECOND_MS) }))).toEqual([true, false]);
   });
 });

@@ -24,6 +24,7 @@ const NOTED = notedClients(listed());
 
 const glancedIn = (options: Parameters<typeof world>[0]): GlancedNode[] =>
   world(options).nodes.map((view, index) => ({
+    id: view.id,
     address: `10.77.1.${index + 1}`,
     found:
       'quorum' in view

@@ -11,6 +11,7 @@ const AWAY = { unreachable: anyError('ssh_unreachable', '10.77.1.9', 'Away.') };
 /** The result of probing every node of a cluster in this condition. */
 const looked = (condition: Condition): GlancedNode[] =>
   world(condition).nodes.map((view, index) => ({
+    id: view.id,
     address: `10.77.1.${index + 1}`,
     found: 'quorum' in view ? { facts: { quorum: view.quorum, config: null, signs: [] } } : AWAY,
   }));

@@ -21,7 +21,7 @@ const whole = (device: boolean): GlancedNode[] =>
   world(device ? { nodeCount: 4 } : { nodeCount: 4, device: null }).nodes.map((view, index) => {
     if (!('quorum' in view)) throw new Error('no view in this world');
     const facts: NodeGlance = { quorum: view.quorum, config: HASH, signs: [] };
-    return { address: `10.77.1.${index + 1}`, found: { facts } };
+    return { id: `node-${index + 1}`, address: `10.77.1.${index + 1}`, found: { facts } };
   });
 
 type Break = (nodes: readonly GlancedNode[]) => readonly GlancedNode[];
@@ -148,4 +148,12 @@ describe('a quick probe of a node', () => {
       { kind: 'hung', detail: 'corosync' },
     ]);
   });
+});
+
+it('a finding about a node that shares its address says which node it is', () => {
+  const nodes = showing('editing', '/etc/corosync/corosync.conf.new')(whole(true));
+  expect(stepFindings(nodes)[0]?.params).not.toHaveProperty('hostId');
+  expect(stepFindings(nodes.map((node) => ({ ...node, address: 'router.example' })))).toMatchObject([
+    { code: 'config_being_edited', subject: 'router.example', params: { hostId: 'node-2' } },
+  ]);
 });
