@@ -94,7 +94,8 @@ export class DiagnosisStore {
         COUNT(CASE WHEN state <> 'unknown' THEN 1 END) AS known,
         COUNT(CASE WHEN ${IS_SILENT} THEN 1 END) AS silent,
         COUNT(DISTINCT CASE WHEN ${IS_SILENT} THEN customer_id END) AS customers,
-        COUNT(CASE WHEN ${IS_SILENT} AND ${LACKS_TUNNEL} AND arbiter_vote = 'ack' THEN 1 END) AS uncalled,
+        COUNT(CASE WHEN ${IS_SILENT} AND ${LACKS_TUNNEL} THEN 1 END) AS uncalled,
+        COUNT(CASE WHEN ${IS_SILENT} AND ${LACKS_TUNNEL} AND arbiter_vote = 'ack' THEN 1 END) AS voted,
         (SELECT COUNT(DISTINCT arbiter_id) FROM instance_states WHERE state <> 'unreachable') AS arbiters
       FROM vote_states`;
     const [row = {}] = await plainRows<Record<string, number | string>>(session, sql, []);
@@ -103,7 +104,8 @@ export class DiagnosisStore {
       knownClusters: Number(row['known']),
       silentClusters: Number(row['silent']),
       silentCustomers: Number(row['customers']),
-      onlyWithoutTunnels: Number(row['uncalled']),
+      withoutTunnel: Number(row['uncalled']),
+      votedWithoutTunnel: Number(row['voted']),
       answeringArbiters: Number(row['arbiters']),
     };
   }

@@ -38,10 +38,14 @@ export interface Reachability {
   /** The clusters of which no node answers, and how many customers they belong to. */
   readonly silentClusters: number;
   readonly silentCustomers: number;
-  /** The silent clusters that only lack their tunnels, and have the arbiter's vote. */
-  readonly onlyWithoutTunnels: number;
+  /** The silent clusters that lack a tunnel, and how many of them have the arbiter's vote. */
+  readonly withoutTunnel: number;
+  readonly votedWithoutTunnel: number;
   readonly answeringArbiters: number;
 }
+
+const lacksOnlyTunnels = (fleet: Reachability): boolean =>
+  fleet.withoutTunnel === fleet.silentClusters && fleet.votedWithoutTunnel > 0;
 
 /**
  * Whether the fault is Umpire's own network. It takes minutes until every node of a large fleet has timed out, so half of them are enough.
@@ -49,7 +53,7 @@ export interface Reachability {
  */
 export const isCutOff = (fleet: Reachability): boolean =>
   fleet.knownClusters === 0 &&
-  fleet.silentClusters > fleet.onlyWithoutTunnels &&
+  !lacksOnlyTunnels(fleet) &&
   fleet.silentClusters * 2 > fleet.clusters &&
   (fleet.answeringArbiters === 0 || fleet.silentCustomers > 1);
 
