@@ -142,7 +142,8 @@ const admitted = (
   const onboarded = clusters.filter(({ state }) => state === 'onboarded').flatMap(({ nodes }) => nodes);
   const waysIn = onboarded.map(({ wayIn }) => wayIn);
   return {
-    nodes: onboarded.map(({ address }) => address),
+    // The address of a routed node is the one that its route knows it by.
+    nodes: onboarded.flatMap(({ address, via, wayIn }) => (via === null ? address : (wayIn ?? []))),
     others: [...known, ...admit, ...serviceAddresses, ...[...waysIn, service].filter((address) => address !== null)],
   };
 };

@@ -110,6 +110,7 @@ export class Firewall implements JobKind<Options> {
     const known = nodes.map(async (node) => ({
       nodeId: node.nodeId,
       addresses: [node.address, ...(await this.views.addressesOf(node))],
+      isRouted: node.via !== null,
     }));
     return { name, nodes: await Promise.all(known) };
   }

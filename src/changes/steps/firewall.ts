@@ -4,6 +4,7 @@ import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { theJob } from '../../kernel/actor.ts';
 import type { SeenNode } from '../rules/gates/situation.ts';
+import { sourceAddresses } from '../../votes/firewall/rules/source-addresses.ts';
 import { numericAddresses } from '../../votes/rules/addresses.ts';
 import { Database } from '../../platform/database/database.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
@@ -67,7 +68,9 @@ export const admitNodes = ({ id, name }: Arbiter, { firewalled, port }: QnetdIns
   firewalled ? [planned<Port>('admit-nodes', name, id, { port, admitted: addressesToAdmit(nodes) })] : [];
 
 export const addressesToAdmit = (nodes: readonly SeenNode[]): readonly string[] =>
-  numericAddresses(nodes.flatMap(({ address, facts }) => [address, ...facts.addresses]));
+  numericAddresses(
+    nodes.flatMap(({ address, facts, isRouted }) => sourceAddresses([address, ...facts.addresses], isRouted)),
+  );
 
 /** Comes before the first connection of new nodes. */
 @Injectable()

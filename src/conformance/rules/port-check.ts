@@ -11,7 +11,7 @@ import type { Ruleset } from './nft-ruleset.ts';
 export interface GuardedPort {
   readonly arbiter: string;
   readonly port: number;
-  /** The registered addresses of the nodes that must reach it. */
+  /** The addresses of the nodes that must reach it. */
   readonly nodes: readonly string[];
   /** Others that may reach it: nodes that are not yet onboarded, further addresses of nodes, addresses and ranges that users have added, and this service. */
   readonly others: readonly string[];

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
 # Who tries to connect to a port with a firewall, and whom that firewall admits. Changes nothing.
-# Arguments: NONCE INSTALLATION PORT SECONDS (see report.sh, firewall.sh).
+# Arguments: NONCE INSTALLATION PORT SECONDS DIALLED-PORT (see report.sh, firewall.sh). Packets are seen before they are redirected.
 firewall_of "$2"
 
 # Nothing is dropped unless the rules are loaded.
@@ -75,6 +75,6 @@ for my $address (sort keys %seen) {
 PERL
 }
 
-section attempts attempts "$rules_port" "$3"
+section attempts attempts "$4" "$3"
 section loaded loaded
 section admitted firewall_admitted

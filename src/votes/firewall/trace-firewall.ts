@@ -46,7 +46,7 @@ export class TraceFirewall {
     if (!observer) return nodes.map(() => ({ result: 'unknown' }));
     const seconds = testers.includes(null) ? RETRY_SECONDS : TEST_SECONDS;
     const [traffic, isShared, tests] = await Promise.all([
-      observe(observer, port, seconds),
+      observe(observer, instance, seconds),
       this.servesSeveralCustomers(instance),
       Promise.all(testers.map(async (node) => node && testPort(node, { address, port }))),
     ]);
@@ -72,8 +72,9 @@ const opened = async (session: HostSession | null): Promise<HostSession | null> 
   }
 };
 
-const observe = async (arbiter: HostSession, port: number, seconds: number): Promise<PortTraffic | null> => {
-  const options = { args: [String(port), String(seconds)], timeoutMs: seconds * SECOND_MS + SPARE_MS };
+const observe = async (arbiter: HostSession, instance: QnetdInstance, seconds: number): Promise<PortTraffic | null> => {
+  const args = [instance.port, seconds, votePortOf(instance)].map(String);
+  const options = { args, timeoutMs: seconds * SECOND_MS + SPARE_MS };
   try {
     return portTraffic(await arbiter.read(SCRIPTS.watchPort, options));
   } catch (thrown) {

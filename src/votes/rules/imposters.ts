@@ -10,6 +10,8 @@ export interface RegisteredCluster {
     /** null until the node has first been read. Until then no client of this cluster can be called unexpected. */
     readonly nodeId: number | null;
     readonly addresses: readonly string[];
+    /** Whether it is reached through a jump host or a tunnel. */
+    readonly isRouted?: boolean;
   }[];
 }
 

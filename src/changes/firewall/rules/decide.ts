@@ -2,6 +2,7 @@ import type { QnetdCluster } from '../../../corosync/tools/qnetd-tool.ts';
 import type { ToolReading } from '../../../corosync/tools/tool.ts';
 import { isWithin, standardRanges } from '../../../kernel/ip-range.ts';
 import { error, info, type Finding } from '../../../kernel/finding.ts';
+import { sourceAddresses } from '../../../votes/firewall/rules/source-addresses.ts';
 import { numericAddresses } from '../../../votes/rules/addresses.ts';
 import { unauthorisedClients, type RegisteredCluster } from '../../../votes/rules/imposters.ts';
 
@@ -33,7 +34,9 @@ export const decideFirewall = (situation: FirewallSituation): FirewallDecision =
   const { arbiter, port, clusters, connected, waysIn, further } = situation;
   const listed = connected.kind === 'known' ? connected.value : [];
   const inUse = listed.flatMap(({ clients }) => clients.map(({ address }) => address));
-  const nodes = clusters.flatMap(({ nodes: all }) => all.flatMap(({ addresses }) => addresses));
+  const nodes = clusters.flatMap(({ nodes: all }) =>
+    all.flatMap(({ addresses, isRouted }) => sourceAddresses(addresses, isRouted)),
+  );
   const admitted = standardRanges([...nodes, ...inUse, ...waysIn.filter((way) => way !== null), ...further]);
   const strangers = unauthorisedClients(listed, clusters).filter((found) => !isSettled(found, further));
   const errors = [

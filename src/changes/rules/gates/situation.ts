@@ -54,11 +54,14 @@ export interface ClusterSituation {
 export interface SeenNode {
   readonly id: string;
   readonly address: string;
+  readonly isRouted?: boolean | undefined;
   readonly facts: NodeFacts;
 }
 
 export const seenNodes = (nodes: readonly NodeFound[]): readonly SeenNode[] =>
-  nodes.flatMap(({ id, address, found }) => ('facts' in found ? [{ id, address, facts: found.facts }] : []));
+  nodes.flatMap(({ id, address, isRouted, found }) =>
+    'facts' in found ? [{ id, address, isRouted, facts: found.facts }] : [],
+  );
 
 export const seenArbiter = ({ found }: Pick<ArbiterFound, 'found'>): ArbiterFacts | null =>
   'facts' in found ? found.facts : null;

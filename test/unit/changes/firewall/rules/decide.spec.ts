@@ -27,6 +27,16 @@ describe('a firewall admits', () => {
     expect(decided({ clusters: [{ name: 'c1', nodes: heard }] }).admitted).toEqual([...NODES, '2001:db8::1']);
   });
 
+  it('of a routed node no private address, unless it has connected from there (invariant 33)', () => {
+    const nodes = [
+      { nodeId: 1, addresses: ['192.168.1.11', 'fd00::11', '2001:db8::11'], isRouted: true },
+      { nodeId: 2, addresses: ['127.0.0.1', '172.16.0.12', '10.8.0.12'], isRouted: true },
+    ];
+    const site = { clusters: [{ name: 'c1', nodes }], connected: { kind: 'known', value: [] } } as const;
+    const { admitted } = decided({ ...site, waysIn: ['203.0.113.7', '10.8.0.12'] });
+    expect(admitted).toEqual(['10.8.0.12', '2001:db8::11', '203.0.113.7']);
+  });
+
   it('additional addresses that a user names, and reports them', () => {
     const { admitted, findings } = decided({ further: ['203.0.113.7'] });
     expect(admitted).toContain('203.0.113.7');
