@@ -5,6 +5,7 @@ import type { Transaction } from '../platform/database/database.ts';
 import { AdoptInstances } from './adopt-instances.ts';
 import { AdoptPromotion, type SurveyedHost } from './adopt-promotion.ts';
 import { AdoptRebuild } from './adopt-rebuild.ts';
+import { AdoptRedirect } from './adopt-redirect.ts';
 import { notCompared } from './rules/differences.ts';
 import type { SeenArbiter, SeenCluster } from './survey-hosts.ts';
 
@@ -27,6 +28,7 @@ export class AdoptArbiters {
     private readonly instances: AdoptInstances,
     private readonly promotion: AdoptPromotion,
     private readonly rebuild: AdoptRebuild,
+    private readonly redirect: AdoptRedirect,
   ) {}
 
   async run(
@@ -63,6 +65,9 @@ export class AdoptArbiters {
     { instances }: SeenArbiter,
     { clusters, adopt }: Comparison,
   ): Promise<void> {
-    for (const seen of instances) await adopt(host.name, (tx) => this.instances.found(tx, host, seen, clusters));
+    for (const seen of instances) {
+      await adopt(host.name, (tx) => this.instances.found(tx, host, seen, clusters));
+      await adopt(host.name, (tx) => this.redirect.run(tx, host, seen));
+    }
   }
 }

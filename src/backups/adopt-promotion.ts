@@ -12,6 +12,7 @@ import { Database } from '../platform/database/database.ts';
 import { adopted } from './rules/differences.ts';
 import { namedQnetds, namesInstance } from './rules/named-qnetds.ts';
 import { wasPromoted, type HostEvidence } from './rules/promotion.ts';
+import { clustersConnectedTo, servesAny } from './rules/vote-address.ts';
 import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
 import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
@@ -53,7 +54,9 @@ export class AdoptPromotion {
     const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.host.id);
     const evidenceOf = (surveyed: SurveyedHost) => this.evidenceOf(surveyed, instances, clusters);
     if (hasSeparateVoteAddress(arbiter.host)) {
-      const hasTaken = (await this.replace.hasVoteAddress(arbiter.host, standby.host)) === true;
+      const hasTaken =
+        (await this.replace.hasVoteAddress(arbiter.host, standby.host)) ??
+        servesVoteAddress(standby, arbiter, clusters);
       if (hasTaken && (await evidenceOf(standby)).serves) return { ...standby, takesAddress: true };
     } else if (arbiter.read.findings[0]?.code === 'host_key_mismatch') {
       // This login succeeds only if the address leads to the standby's key.
@@ -100,3 +103,10 @@ export class AdoptPromotion {
     };
   }
 }
+
+/** Whether the nodes that are connected to the arbiter's vote address arrive at the standby, and not at the arbiter's own host. */
+const servesVoteAddress = (standby: SurveyedHost, arbiter: SurveyedHost, clusters: readonly SeenCluster[]): boolean => {
+  const names = clustersConnectedTo(voteAddressOf(arbiter.host), arbiter.host.id, clusters);
+  const serves = ({ read }: SurveyedHost): boolean => read.ok && servesAny(read.value, names);
+  return serves(standby) && !serves(arbiter);
+};

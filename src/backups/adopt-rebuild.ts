@@ -14,10 +14,10 @@ import { Database, type Transaction } from '../platform/database/database.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import type { SurveyedHost } from './adopt-promotion.ts';
 import { RestoresStore } from './restores.store.ts';
-import { adopted, differs, unknownHost } from './rules/differences.ts';
+import { adopted, differs, otherVoteAddress, unknownHost, unknownSshAddress } from './rules/differences.ts';
+import { clustersConnectedTo, servesAny } from './rules/vote-address.ts';
 import type { SeenArbiter, SeenCluster } from './survey-hosts.ts';
-import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
-import { portsOf } from '../inventory/arbiters/rules/redirect.ts';
+import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 /** Follows a rebuild that is newer than the backup. Only a person can confirm the key of its host, so this takes two comparisons. */
 @Injectable()
@@ -34,15 +34,18 @@ export class AdoptRebuild {
     private readonly replacement: RecordReplacement,
   ) {}
 
-  /** @returns how to confirm the arbiter's new host; null if nothing points to one */
+  /** @returns how to confirm the arbiter's new host or vote address; null if nothing points to one */
   async advise(
     { host, read }: SurveyedHost,
     standby: Arbiter | undefined,
     clusters: readonly SeenCluster[],
   ): Promise<Finding | null> {
     const hasOtherKey = read.findings[0]?.code === 'host_key_mismatch';
-    const address = (await this.unknownAddress(host, standby, clusters)) ?? (hasOtherKey ? host.address : null);
-    if (address === null) return null;
+    const dialled = await this.unknownAddress(host, standby, clusters);
+    if (dialled !== null && read.ok && servesAny(read.value, clustersConnectedTo(dialled, host.id, clusters)))
+      return otherVoteAddress(host, dialled);
+    const address = dialled ?? (hasOtherKey ? host.address : null);
+    if (address === null) return isServedElsewhere({ host, read }, clusters) ? unknownSshAddress(host) : null;
     const key = await this.hostKeys.read({ customerId: null, address, port: host.sshPort, via: host.via });
     if (!standby || key === null || key !== (await this.reach.confirmedKeyOf(standby)) || address !== host.address)
       return unknownHost(host, address, key);
@@ -80,7 +83,7 @@ export class AdoptRebuild {
     return there.certificates.some(({ description }) => description.sha256 === recorded?.sha256) ? null : recorded;
   }
 
-  /** An address that is on no record, at which a cluster uses the port and the CA of one of the arbiter's instances. */
+  /** An address that is on no record, at which a cluster uses the CA of one of the arbiter's instances. */
   private async unknownAddress(
     arbiter: Arbiter,
     standby: Arbiter | undefined,
@@ -97,11 +100,16 @@ export class AdoptRebuild {
       const nodes = clusters.filter(({ cluster }) => cluster.arbiterId === id).flatMap((seen) => seen.nodes);
       for (const { view, certificate } of nodes) {
         const net = view.quorum.device?.net;
-        if (!certificate || !net || !portsOf(instance).includes(net.port) || known.includes(net.host.toLowerCase()))
-          continue;
+        if (!certificate || !net || known.includes(net.host.toLowerCase())) continue;
         if (await this.certificates.issuerOf(session, instance.id, certificate)) return net.host.toLowerCase();
       }
     }
     return null;
   }
 }
+
+/** Nodes get their vote at the vote address, although the host on record is silent or runs no qnetd. */
+const isServedElsewhere = ({ host, read }: SurveyedHost, clusters: readonly SeenCluster[]): boolean =>
+  hasSeparateVoteAddress(host) &&
+  (!read.ok || read.value.instances.length === 0) &&
+  clustersConnectedTo(voteAddressOf(host), host.id, clusters).length > 0;

@@ -16,6 +16,7 @@ import { AdoptDependencies } from './adopt-dependencies.ts';
 import { AdoptInstances } from './adopt-instances.ts';
 import { AdoptPromotion } from './adopt-promotion.ts';
 import { AdoptRebuild } from './adopt-rebuild.ts';
+import { AdoptRedirect } from './adopt-redirect.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
 import { BackupsController } from './backups.controller.ts';
 import { CompareHosts } from './compare-hosts.ts';
@@ -35,7 +36,7 @@ import { SurveyHosts } from './survey-hosts.ts';
   providers: [
     ...[RegularBackups, RestoresStore, HistoryMarks, NoticeRestore, CompareHosts, SurveyHosts],
     ...[AdoptCertificates, AdoptInstances, AdoptCluster, AdoptRevocations],
-    ...[AdoptArbiters, AdoptPromotion, AdoptRebuild, AdoptDependencies],
+    ...[AdoptArbiters, AdoptPromotion, AdoptRebuild, AdoptRedirect, AdoptDependencies],
   ],
 })
 export class BackupsModule {}

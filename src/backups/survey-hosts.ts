@@ -35,6 +35,8 @@ export interface SeenNode extends Pick<Traces, 'fences'> {
   readonly view: ConfView;
   /** The address and port that its running device asks; null if that is not known. */
   readonly runningQnetd: string | null;
+  /** The address to which its device is connected; null if to none. */
+  readonly connectedTo: string | null;
   readonly identity: Pick<Node, 'nodeId' | 'name' | 'machineId'>;
   readonly certificate: SeenCertificate | null;
   /** The job that built its database. */
@@ -97,11 +99,12 @@ export class SurveyHosts {
     const { view } = config.value;
     const nodeId = facts.quorum.kind === 'known' ? facts.quorum.value.nodeId : node.nodeId;
     const name = view.nodes.find((listed) => listed.nodeId === nodeId)?.name ?? node.name;
+    const net = facts.device.kind === 'known' ? facts.device.value.net : null;
     return {
       node,
       view,
-      runningQnetd:
-        facts.device.kind === 'known' ? qnetdAt(facts.device.value.net.host, facts.device.value.net.port) : null,
+      runningQnetd: net && qnetdAt(net.host, net.port),
+      connectedTo: net?.state === 'connected' ? net.host.toLowerCase() : null,
       identity: { nodeId, name, machineId: facts.machineId },
       certificate: certificates.find(({ nickname }) => nickname === Nickname.clusterCert) ?? null,
       jobId: builderOf(facts.database),

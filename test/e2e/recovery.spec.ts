@@ -1,14 +1,13 @@
-import { copyFile, mkdtemp, rm, rmdir, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, rmdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import Sqlite from 'better-sqlite3';
 import { expect, it } from 'vitest';
 import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
 import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
 import { Inventory } from './inventory.ts';
-import { comparison, release, runAdvised, type RestoreView } from './restoring.ts';
+import { comparison, copyDatabase, release, restoreCopy, runAdvised, toDo, type RestoreView } from './restoring.ts';
 import { Service } from './service.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
@@ -41,23 +40,8 @@ describeWorld('Recovery', {}, (world) => {
       ({ code, result }) => code === `${kind === 'arbiters' ? 'qnetd' : 'device'}_starts_at_boot` && result !== 'met',
     );
 
-  const file = (name: string): string => join(world().service.dataDirectory, `${name}.sqlite`);
-  const backUp = async (name: string): Promise<void> => {
-    const database = new Sqlite(file('umpire'), { readonly: true });
-    await database.backup(file(name));
-    database.close();
-  };
-  const restore = async (name: string): Promise<RestoreView> => {
-    const { service, client } = world();
-    await service.kill();
-    await copyFile(file(name), file('umpire'));
-    for (const rest of ['-wal', '-shm']) await rm(`${file('umpire')}${rest}`, { force: true });
-    await service.restart({ UMPIRE_START_FROZEN: 'yes' });
-    await client.post('/v1/restore');
-    return comparison(client);
-  };
-  const toDo = ({ unresolved }: RestoreView): Finding[] =>
-    unresolved.filter(({ code }) => code !== 'restore_cannot_know');
+  const backUp = (name: string): Promise<void> => copyDatabase(world().service, name);
+  const restore = (name: string): Promise<RestoreView> => restoreCopy(world().service, name);
   /** The records match the hosts: no job finds anything to change. */
   const expectNothingToDo = async (): Promise<void> => {
     const preparations = [{}, own].map((options) => ofArbiter('prepare-arbiter', options));

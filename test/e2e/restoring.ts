@@ -1,5 +1,8 @@
 import { execFile } from 'node:child_process';
+import { copyFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
+import Sqlite from 'better-sqlite3';
 import { expect } from 'vitest';
 import { COMMAND } from '../cli/user.ts';
 import type { Client, Finding } from './client.ts';
@@ -26,6 +29,30 @@ export const comparison = async (client: Client): Promise<RestoreView> => {
   await expect.poll(async () => (await look()).comparedAt, { timeout: 120_000, interval: 200 }).not.toBeNull();
   return look();
 };
+
+const fileOf = ({ dataDirectory }: Service, name: string): string => join(dataDirectory, `${name}.sqlite`);
+
+/** Copies the database of a running service. */
+export const copyDatabase = async (service: Service, name: string): Promise<void> => {
+  const database = new Sqlite(fileOf(service, 'umpire'), { readonly: true });
+  await database.backup(fileOf(service, name));
+  database.close();
+};
+
+/** Starts the service again with such a copy, and has it compared with the hosts. */
+export const restoreCopy = async (service: Service, name: string): Promise<RestoreView> => {
+  const live = fileOf(service, 'umpire');
+  await service.kill();
+  await copyFile(fileOf(service, name), live);
+  for (const rest of ['-wal', '-shm']) await rm(`${live}${rest}`, { force: true });
+  await service.restart({ UMPIRE_START_FROZEN: 'yes' });
+  await service.client.post('/v1/restore');
+  return comparison(service.client);
+};
+
+/** What a comparison leaves to a person. */
+export const toDo = ({ unresolved }: RestoreView): Finding[] =>
+  unresolved.filter(({ code }) => code !== 'restore_cannot_know');
 
 export const release = async (client: Client): Promise<void> =>
   expect(await client.ask('DELETE', '/v1/freeze', undefined, { 'if-match': '*' })).toMatchObject({ status: 204 });

@@ -32,6 +32,20 @@ export const unknownHost = (
   );
 };
 
+/** It is not adopted, because only nodes name the address, and all other customers would be given it. */
+export const otherVoteAddress = ({ id, name }: { id: string; name: string }, address: string): Finding =>
+  differs(
+    name,
+    `Nodes now reach "${name}" at ${address}. If that is its new vote address, run "umpire api PATCH arbiters/${id} voteAddress=${quoted(address)}" and ${COMPARE_AGAIN}. This changes no host.`,
+  );
+
+/** The vote address does not tell where a rebuilt arbiter answers on SSH. */
+export const unknownSshAddress = ({ id, name, address }: { id: string; name: string; address: string }): Finding =>
+  differs(
+    name,
+    `Nodes get their vote from "${name}", but its host at ${address} does not answer or runs no qnetd. If it is still that host, make it reachable and compare again. If it was rebuilt since the backup, run "umpire api PATCH arbiters/${id} address=NEW_ADDRESS" with the SSH address of the new host, and ${COMPARE_AGAIN}.`,
+  );
+
 export const leftBehind = (cluster: { id: string; name: string }, address: string): Finding =>
   differs(
     cluster.name,

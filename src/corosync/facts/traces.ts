@@ -1,3 +1,4 @@
+import { standardRanges } from '../../kernel/ip-range.ts';
 import { builderOf, QNETD_PORT } from '../qnetd/nss.ts';
 import { answer, type Sections } from './sections.ts';
 
@@ -6,6 +7,8 @@ export interface InstanceTrace {
   readonly isShared: boolean;
   readonly port: number;
   readonly jobId: string;
+  /** Another port that leads to it, and from where. */
+  readonly redirect: { readonly port: number; readonly sources: readonly string[] } | null;
 }
 
 /** The output of look-traces.sh. */
@@ -18,15 +21,23 @@ export interface Traces {
 
 const FENCE = /^\/run\/umpire\/([a-z]+-[0-9a-f-]{36})\.fence:(\d{1,15})$/gm;
 const INSTANCE = /^(stock|\d{4,5}) (.*)$/gm;
+/** One line for each IP version. */
+const REDIRECT = /^(\d{4,5}) (\d{1,4}) (\S+)$/gm;
+
+const redirectTo = (port: number, listed: string): InstanceTrace['redirect'] => {
+  const rules = [...listed.matchAll(REDIRECT)].filter(([, to]) => Number(to) === port);
+  const sources = standardRanges(rules.flatMap(([, , , ranges = '']) => ranges.split(',')));
+  return sources.length > 0 ? { port: Number(rules[0]?.[2]), sources } : null;
+};
 
 export const tracesOf = (sections: Sections): Traces => {
   const fences = [...(answer(sections, 'fences') ?? '').matchAll(FENCE)];
   const listed = answer(sections, 'instances');
+  const redirects = answer(sections, 'redirects') ?? '';
   const instances = [...(listed ?? '').matchAll(INSTANCE)].flatMap(([, key, database = '']) => {
     const jobId = builderOf(database);
-    return jobId === null
-      ? []
-      : [{ isShared: key === 'stock', port: key === 'stock' ? QNETD_PORT : Number(key), jobId }];
+    const port = key === 'stock' ? QNETD_PORT : Number(key);
+    return jobId === null ? [] : [{ isShared: key === 'stock', port, jobId, redirect: redirectTo(port, redirects) }];
   });
   return {
     fences: new Map(fences.map(([, subject = '', fence]) => [subject, Number(fence)])),

@@ -10,5 +10,11 @@ instances() {
     echo "$key $(nss_database "$qnetd_database")"
   done
 }
+# The rules of redirect.sh, each after the port of its qnetd.
+redirects() {
+  grep -sh ' redirect to ' /etc/umpire-redirect/*.nft |
+    sed -n 's/^ *tcp dport \([0-9]*\) .* saddr { \(.*\) } .* redirect to :\([0-9]*\)$/\3 \1 \2/p'
+}
 section fences fences
 section instances instances
+section redirects redirects
