@@ -29,7 +29,7 @@ const IN_SUITES = Object.entries({
     device_as_counted`,
   'debian-13.spec.ts': 'ssh_turned_away',
   'failover.spec.ts': `old_host_unconfirmed old_host_still_votes old_host_stopped no_standby standby_port_closed
-    standby_in_use standby_has_address room_left runs_steadily split_decided standby_ready standby_test_failed
+    standby_in_use room_left runs_steadily split_decided standby_ready standby_test_failed
     uses_former_host old_hosts_harmless`,
   '../features/failover/former-hosts.spec.ts': 'old_host_certificate_ends new_host_certificate_ends',
   '../features/inventory/hosts/jump-hosts.spec.ts': `jump_host_failed ssh_forwarding_refused jump_host_in_use
@@ -55,7 +55,7 @@ const IN_SUITES = Object.entries({
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
   'stranded.spec.ts': 'previous_qnetd_away',
-  'vote-address.spec.ts': 'vote_address_taken rebuild_needed vote_address_unclear',
+  'vote-address.spec.ts': 'vote_address_taken rebuild_needed vote_address_unclear vote_path_closed vote_path_unproven',
   'strangers.spec.ts': 'not_one_cluster membership_not_tested stranger_at_address node_not_vouched not_a_member',
 });
 

@@ -49,6 +49,7 @@ import { HandOverDevices } from './hand-over/hand-over-devices.ts';
 import { ClearHandOver, FinishDevice, PrepareDevice } from './hand-over/prepare-device.ts';
 import { WATCHDOG_STEPS } from './watchdogs/watchdogs.ts';
 import { RenewSettings } from './prove-arbiter/prove-arbiter.ts';
+import { ProveVotePath } from './prove-arbiter/prove-vote-path.ts';
 import { ProveVote } from './prove-arbiter/prove-vote.ts';
 import { ParkInstance, ReachStandby, RecordStandby, TryInstance } from './standby/standby-steps.ts';
 import { RecordArrival } from './former-hosts/record-arrival.ts';
@@ -127,7 +128,7 @@ export const STEP_PROVIDERS = [
   RecordFirewall,
   SetRedirect,
   RecordRedirect,
-  ...[RenewSettings, ProveVote, ParkInstance, TryInstance, ReachStandby, RecordStandby],
+  ...[RenewSettings, ProveVote, ProveVotePath, ParkInstance, TryInstance, ReachStandby, RecordStandby],
   ...[RefuseFormerHosts, RefuseNewHost, RecordArrival, StopOldHost],
   ...WATCHDOG_STEPS,
 ] as const;

@@ -354,7 +354,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     const route = (verb: string) =>
       command(lab.network.inController(['ip', 'route', verb, old.address, 'via', spare.address]));
     await route('add');
-    await expect.poll(async () => (await run('sync-standby')).finding?.code, SOON).toBe('standby_has_address');
+    await expect.poll(async () => (await run('sync-standby')).state, SOON).toBe('done');
     expectAdvice((await plan('/promote-standby')).findings, { old_host_unconfirmed: /give that address instead/ });
     const wrong = await plan('/promote-standby', { oldHostIsOff: true });
     expectAdvice(wrong.findings, { old_host_still_votes: /Switch it off/ });

@@ -1,16 +1,20 @@
 import { expect, it } from 'vitest';
 import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from './arbiter-life.ts';
 import type { JobView } from './client.ts';
+import { copyDatabase, release, restoreCopy, toDo } from './restoring.ts';
 import { SiteRouter } from './site-router.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
 const [SITE, ELSEWHERE, SECOND_ADDRESS] = ['10.77.201.1', '10.77.202.1', '10.77.200.2'];
+const NEXT_SITE = '10.77.201.2';
+const THOROUGH = { tags: 'thorough' };
 const PATIENTLY = { timeout: 300_000, interval: 500 };
 
 const done = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done');
 
 describeWorld('A customer whose nodes may only go out on port 443', { isolation: 'per-customer' }, (world) => {
   let clusterId: string;
+  let router: SiteRouter;
   const nodes = () => world().lab.cluster('duo').nodes;
   const request = (options: object) => {
     const { arbiterId, customerId } = world().inventory;
@@ -41,7 +45,8 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
 
   it('is refused while another program has the port at the vote address, or another customer the site’s address', async () => {
     const { lab, inventory } = world();
-    await new SiteRouter(lab.spareArbiter, lab.arbiter).assign(nodes(), SITE);
+    router = new SiteRouter(lab.spareArbiter, lab.arbiter);
+    await router.assign(nodes(), SITE);
     for (const node of nodes())
       await node.run(
         `nft 'table ip only443 { chain out { type filter hook output priority 0; tcp dport 1024-9999 tcp flags syn reject; }; }'`,
@@ -65,7 +70,8 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
   });
 
   it('gets its vote on port 443, and keeps it while the list changes (invariant 34)', async () => {
-    const { client, inventory } = world();
+    const { client, service, inventory } = world();
+    await copyDatabase(service, 'without-redirect');
     await redirect({ sources: [SITE] });
     done(await inventory.onboard(clusterId));
     expect(await dialled()).toBe('443');
@@ -78,6 +84,29 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     expect(await planned({ kind: 'reconcile', clusterId })).toContain('nothing_to_do');
   });
 
+  it('fails the proof while the redirect is missing, although its nodes are still connected', async () => {
+    const { lab, client } = world();
+    const proof = { ...request({}), kind: 'prove-arbiter' };
+    // Open connections stay translated as long as any table translates, such as the neighbour's.
+    await lab.arbiter.run('systemctl stop umpire-redirect@5410');
+    const { finding } = await client.run(proof);
+    await lab.arbiter.run('systemctl start umpire-redirect@5410');
+    expect(finding).toMatchObject({ code: 'vote_path_closed', params: { port: 443 } });
+    done(await client.run(proof));
+  });
+
+  it('keeps its redirect after the restore of an older backup (invariant 25)', THOROUGH, async () => {
+    const { client, service, inventory } = world();
+    const instances = async () =>
+      (await client.get<{ instances: object[] }>(`/v1/arbiters/${inventory.arbiterId}`)).instances;
+    const before = await instances();
+    const left = toDo(await restoreCopy(service, 'without-redirect'));
+    await release(client);
+    expect(left).toEqual([]);
+    expect(await instances()).toEqual(before);
+    expect(await planned({ kind: 'reconcile', clusterId })).toContain('nothing_to_do');
+  });
+
   it('has its vote again after a reboot of the arbiter, also with a firewall', async () => {
     const { lab, client } = world();
     done(await client.run({ ...request({ admit: [SITE] }), kind: 'firewall' }));
@@ -86,6 +115,27 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     await expect.poll(connections, PATIENTLY).toHaveLength(2);
     await untilVoted(nodes());
     expect((await lab.arbiter.run('nft list tables')).stdout).toContain('umpire_qnetd_5410');
+  });
+
+  it('is told that the firewall drops a new address of its site (invariant 34)', THOROUGH, async () => {
+    const { client } = world();
+    await redirect({ sources: [SITE, NEXT_SITE] });
+    await router.assign(nodes(), NEXT_SITE);
+    const drop = async () => (await client.vote(clusterId)).findings.find(({ code }) => code === 'firewall_drops_node');
+    await expect.poll(drop, { ...PATIENTLY, timeout: 150_000 }).toMatchObject({ params: { addresses: [NEXT_SITE] } });
+    await router.assign(nodes(), SITE);
+    await untilVoted(nodes());
+  });
+
+  it('has its vote on port 443 again after a rebuild of the arbiter', THOROUGH, async () => {
+    const { lab, client, inventory } = world();
+    await lab.reset('arbiter');
+    const rebuild = (dryRun: boolean) =>
+      client.post<Replacement>(`/v1/arbiters/${inventory.arbiterId}/rebuild`, { oldHostIsOff: true, dryRun });
+    await expect.poll(() => rebuild(true), PATIENTLY).toMatchObject({ allowed: true });
+    await campaignDone(client, (await rebuild(false)).campaignId);
+    await expect.poll(connections, PATIENTLY).toHaveLength(2);
+    await untilVoted(nodes());
   });
 
   it('keeps the rule until no node dials the port, and hands the cluster over each way (invariant 1)', async () => {

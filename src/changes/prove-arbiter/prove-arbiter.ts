@@ -4,13 +4,16 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { notPrepared } from '../firewall/firewall.ts';
 import { customerOption } from '../instance-of-job.ts';
-import type { JobKind, PlanRequest } from '../job-kind.ts';
-import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
+import type { JobKind, JobTarget, PlanRequest } from '../job-kind.ts';
+import { inStages, refusal, type Plan, type Stage } from '../rules/jobs/plan.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 import { admitNodes } from '../steps/firewall.ts';
+import { nodesToTry } from './nodes-to-try.ts';
+import { proveVotePath } from './prove-vote-path.ts';
 import { proveVote } from './prove-vote.ts';
 import { probedPort } from '../steps/probed-port.ts';
-import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
+import { hasSeparateVoteAddress, voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 const options = z.strictObject(customerOption);
 
@@ -22,17 +25,27 @@ export class ProveArbiter implements JobKind<z.output<typeof options>> {
   readonly changes = false;
   readonly options = options;
 
-  plan({ target: { arbiter, instance } }: PlanRequest<z.output<typeof options>>): Promise<Plan> {
+  plan({ target }: PlanRequest<z.output<typeof options>>): Promise<Plan> {
+    const { arbiter, instance } = target;
     const { id, name } = arbiter;
     if (instance.state !== 'prepared') return Promise.resolve(refusal([notPrepared(name)]));
     const steps = inStages(
       [planned<Settings>('renew-settings', name, id, { address: voteAddressOf(arbiter) })],
       admitNodes(arbiter, instance, []),
       [proveVote(name, probedPort(arbiter, instance))],
+      pathStage(target),
     );
     return Promise.resolve({ steps, findings: [], quorum: null });
   }
 }
+
+/** Needed if the stand-ins may come another way than the nodes: to the SSH address, through a jump host, or past a redirect. */
+const pathStage = (target: JobTarget): Stage => {
+  const { arbiter, instance } = target;
+  const dialled = { address: voteAddressOf(arbiter), port: votePortOf(instance) };
+  const isSameWay = !hasSeparateVoteAddress(arbiter) && arbiter.via === null && dialled.port === instance.port;
+  return isSameWay ? [] : [proveVotePath(arbiter.name, { ...dialled, nodes: nodesToTry(target) })];
+};
 
 interface Settings {
   readonly address: string;

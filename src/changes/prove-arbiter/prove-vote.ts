@@ -16,7 +16,7 @@ interface Output {
 
 export const proveVote = (subject: string, input: Input) => planned('prove-vote', subject, null, input);
 
-/** Splits a stand-in cluster at the address that the nodes use, and checks that exactly one side keeps the vote. */
+/** Splits a stand-in cluster, and checks that exactly one side keeps the vote. */
 @Injectable()
 export class ProveVote implements Step<Input, Output> {
   readonly name = 'prove-vote';

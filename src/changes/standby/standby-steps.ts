@@ -1,12 +1,15 @@
 import { Injectable } from '@nestjs/common';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
 import { IssueCertificate } from '../../certificates/issue-certificate.ts';
-import { couldNotConnect } from '../../corosync/qnetd/trial.ts';
+import { STOCK_INSTANCE } from '../../corosync/qnetd/instance-place.ts';
+import { QNETD_PORT } from '../../corosync/qnetd/nss.ts';
+import type { PortTest } from '../../corosync/qnetd/port-test.ts';
+import { standInName } from '../../corosync/qnetd/voting.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { error } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
+import { testPort } from '../../votes/firewall/test-port.ts';
 import { planned, StepFailure, type Step, type StepWork } from '../step.ts';
-import { tryIfReached } from '../steps/try-certificate.ts';
 
 interface Parked {
   /** The keys of all instances of the arbiter. */
@@ -29,21 +32,18 @@ export class ParkInstance implements Step<Parked> {
   readonly do = park;
 }
 
-interface Tried extends Parked {
-  readonly arbiterAddress: string;
-}
-
-export const tryInstance = (subject: string, hostId: string, input: Tried) =>
+export const tryInstance = (subject: string, hostId: string, input: Parked) =>
   planned('try-instance', subject, hostId, input);
 
-/** Runs the standby's qnetd for a test. No cluster on record depends on it, so it votes for no real one. */
+/** Runs the standby's qnetd for a test. Only the job's stand-in cluster can connect to it (invariant 32). */
 @Injectable()
-export class TryInstance implements Step<Tried> {
+export class TryInstance implements Step<Parked> {
   readonly name = 'try-instance';
   readonly undo = park;
 
-  async do({ host, qnetd, input }: StepWork<Tried>): Promise<void> {
-    await host().change(SCRIPTS.tryInstance, { args: [qnetd.key, input.arbiterAddress] });
+  async do({ job, host, qnetd }: StepWork<Parked>): Promise<void> {
+    const port = qnetd.key === STOCK_INSTANCE.key ? String(QNETD_PORT) : qnetd.key;
+    await host().change(SCRIPTS.tryInstance, { args: [qnetd.key, port, standInName(job.id)] });
   }
 }
 
@@ -52,26 +52,25 @@ interface Reached {
   readonly port: number;
   /** Whether the port has Umpire's firewall; missing in old jobs. */
   readonly firewalled?: boolean;
-  readonly nodes: readonly { readonly id: string; readonly address: string; readonly clusterName: string }[];
+  readonly nodes: readonly { readonly id: string; readonly address: string }[];
 }
 
 export const reachStandby = (subject: string, input: Reached) => planned('reach-standby', subject, null, input);
 
-/** Makes a test handshake from real nodes. One that is away, or whose certificate is refused, says nothing about the standby. */
+const hasFailed = (test: PortTest | null | undefined): boolean =>
+  !['connected', 'unclear'].includes(test?.result ?? 'unclear');
+
+/** Has real nodes connect to the port. One that is away says nothing about the standby. */
 @Injectable()
 export class ReachStandby implements Step<Reached> {
   readonly name = 'reach-standby';
   readonly undo = null;
 
-  async do({ subject, hostOf, input: { address, port, nodes, firewalled } }: StepWork<Reached>): Promise<void> {
-    const trials = await Promise.all(
-      nodes.map(({ id, clusterName }) =>
-        tryIfReached({ host: () => hostOf(id), input: { address, port, clusterName } }),
-      ),
-    );
-    const cutOff = nodes
-      .filter((_, index) => trials[index] && couldNotConnect(trials[index]))
-      .map((node) => node.address);
+  async do({ subject, hostOf, input, signal }: StepWork<Reached>): Promise<void> {
+    const { address, port, nodes, firewalled } = input;
+    const tests = await Promise.all(nodes.map(({ id }) => testPort(hostOf(id), { address, port })));
+    signal.throwIfAborted();
+    const cutOff = nodes.filter((_, index) => hasFailed(tests[index])).map((node) => node.address);
     if (cutOff.length === 0) return;
     throw new StepFailure(
       error('standby_port_closed', subject, { address, port, nodes: cutOff, firewalled: Boolean(firewalled) }),

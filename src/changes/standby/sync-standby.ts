@@ -5,7 +5,6 @@ import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
-import { HostKeys } from '../../inventory/hosts/host-keys.ts';
 import { error, hasError, type Finding } from '../../kernel/finding.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -14,23 +13,21 @@ import { Database } from '../../platform/database/database.ts';
 import { notPrepared } from '../firewall/firewall.ts';
 import { needsOf, needsOfOthers, standbyInUse } from '../former-hosts/rules/needs.ts';
 import { customerOption } from '../instance-of-job.ts';
-import type { JobKind, JobTarget, PlanRequest } from '../job-kind.ts';
+import type { JobKind, PlanRequest } from '../job-kind.ts';
 import { InstanceContents } from '../prepare-arbiter/instance-contents.ts';
 import { arbiterHostFindings } from '../prepare-arbiter/rules/obstacles.ts';
 import { probeArbiter } from '../probe-hosts.ts';
+import { nodesToTry } from '../prove-arbiter/nodes-to-try.ts';
 import { proveVote } from '../prove-arbiter/prove-vote.ts';
 import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
 import { deleteOldDatabases } from '../steps/delete-old-databases.ts';
 import { parkInstance, reachStandby, recordStandby, tryInstance } from './standby-steps.ts';
 import { probedPort } from '../steps/probed-port.ts';
-import { hasSeparateVoteAddress, voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
 
 const options = z.strictObject(customerOption);
 type Request = PlanRequest<z.output<typeof options>>;
-
-/** The test has to end within the minute for which the standby's qnetd runs. */
-const MAX_NODES = 16;
 
 /**
  * Brings the standby's copy of an instance up to date, and tests it. It locks nothing, so that a standby that fails never holds up the
@@ -48,7 +45,6 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
     private readonly arbiters: ArbitersStore,
     private readonly dependencies: DependenciesStore,
     private readonly contents: InstanceContents,
-    private readonly hostKeys: HostKeys,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -61,22 +57,11 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
     const needs = await this.dependencies.needsAt(this.database.read, standby);
     const inUse = standbyInUse(standby.name, [...needsOf(needs, instance.id), ...needsOfOthers(needs, all)]);
     if (inUse.length > 0) return refusal(inUse);
-    if (await this.hasVoteAddress(standby, arbiter))
-      return refusal([error('standby_has_address', standby.name, { address: voteAddressOf(arbiter) })]);
     const { found } = await probeArbiter(standby, instance, () => request.openOther(standby), this.clock);
     if ('unreachable' in found) return refusal([found.unreachable]);
     const findings = [...arbiterHostFindings(found.facts, standby.name), ...hasClients(found.facts, standby.name)];
     if (hasError(findings)) return refusal(findings);
     return { ...(await this.planOn(standby, request, found.facts, all)), findings };
-  }
-
-  /** The standby checks its own addresses before it starts the copy, but cannot see one that a router translates (invariant 32). */
-  private async hasVoteAddress(standby: Arbiter, arbiter: Arbiter): Promise<boolean> {
-    if (!hasSeparateVoteAddress(arbiter)) return false;
-    const place = { customerId: null, address: voteAddressOf(arbiter), port: standby.sshPort, via: null };
-    const there = await this.hostKeys.read(place);
-    const { hostKey } = await this.dependencies.machineOf(this.database.read, standby);
-    return there !== null && there === hostKey;
   }
 
   private async planOn(
@@ -99,7 +84,7 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
       packages,
       [parkInstance(name, id, parked)],
       ...contents,
-      [tryInstance(name, id, { ...parked, arbiterAddress: voteAddressOf(target.arbiter) })],
+      [tryInstance(name, id, parked)],
       [proveVote(name, probedPort(standby, target.instance))],
       [reachStandby(name, { ...there, firewalled: target.instance.firewalled, nodes: nodesToTry(target) })],
       [parkInstance(name, id, parked)],
@@ -112,16 +97,6 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
     return { steps, quorum: null, toArbiterId: id, otherHost, copyOf: digest };
   }
 }
-
-/** The first nodes of all clusters come before any second one. */
-const nodesToTry = ({ served }: JobTarget) =>
-  served
-    .filter(({ state }) => state === 'onboarded')
-    .flatMap(({ name: clusterName, nodes }) =>
-      nodes.map(({ id, address, position }) => ({ id, address, position, clusterName })),
-    )
-    .toSorted((one, other) => one.position - other.position)
-    .slice(0, MAX_NODES);
 
 export const noStandby = (arbiter: string): Finding => error('no_standby', arbiter);
 

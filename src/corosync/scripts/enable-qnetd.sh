@@ -8,5 +8,3 @@ if [ "$1" != stock ]; then
 fi
 put_guard "$2"
 enable_unit "$qnetd_unit" "$file"
-# A promoted standby may have been in the middle of a test, whose timer would stop it.
-systemctl stop "umpire-test-$1.timer" 2>/dev/null || true

@@ -2,17 +2,14 @@
 # Leaves an instance on a standby ready to start, but stopped, also after a boot. Deletes the copies of instances that no longer exist.
 # Arguments: INSTANCE (see qnetd-instance.sh) and all instances of the arbiter.
 qnetd_instance "$1"
-# The service knows which clusters need this host, but not what was edited by hand. The stand-ins of a test are gone in a moment.
-for _ in 1 2 3 4 5 6 7 8 9 10; do
-  clients=$(qnetd_count)
-  [ "${clients:-0}" -ne 0 ] || break
-  sleep 0.2
-done
+remove_test_unit
+# The service knows which clusters need this host, but not what was edited by hand.
+clients=$(qnetd_count)
 # A qnetd that runs but does not answer may have clients too.
 [ "$clients" = 0 ] || ! systemctl -q is-active "$qnetd_unit" ||
   refuse standby_in_use "$qnetd_unit on the standby has ${clients:-an unknown number of} clients"
 rm -f "/etc/systemd/system/multi-user.target.wants/$qnetd_unit"
-systemctl stop "$qnetd_unit" "umpire-test-$1.timer" 2>/dev/null
+systemctl stop "$qnetd_unit" 2>/dev/null
 ! systemctl -q is-active "$qnetd_unit" || refuse qnetd_not_stopped "systemctl stop $qnetd_unit failed"
 # Each test and each promotion loads it again, so one that has ended meanwhile does not stay.
 redirect_of "$1"

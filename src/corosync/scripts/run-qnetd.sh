@@ -13,8 +13,6 @@ run_qnetd() {
     refuse qnetd_not_started 'the link that starts it at boot cannot be created'
   systemctl reset-failed "$qnetd_unit" 2>/dev/null || true
   waive_guard
-  # A promoted standby may have been in the middle of a test.
-  systemctl stop "umpire-test-$qnetd_key.timer" 2>/dev/null
   # It reads its certificate and its options only when it starts.
   systemctl restart "$qnetd_unit" || refuse qnetd_not_started "systemctl restart $qnetd_unit failed; see its messages in syslog"
   qnetd_started

@@ -11,7 +11,7 @@ export interface StandbyTests {
   readonly ignore: boolean;
 }
 
-/** These say why the copy could not be started for a test, not that it would fail. */
+/** These say why the copy could not be started for a test, not that it would fail. Versions up to 0.5 have stored the first. */
 const NOT_TESTED = ['standby_has_address', 'standby_in_use'];
 const MAX_FINDINGS = 10;
 

@@ -109,12 +109,21 @@ export const FAILOVER = {
       'The named clusters have not left the host that is now the standby. Keep it running. Run `umpire reconcile` for each when all its nodes are online.',
     see: ['failover.md#a-cluster-that-was-left-behind'],
   },
-  standby_has_address: {
-    script: quoteScript,
-    message: (subject: string, { address }: { address: string }) =>
-      `${address} leads to the standby ${subject}, so nodes could connect to it.`,
+  vote_path_closed: {
+    message: (
+      _subject: string,
+      { address, port, nodes }: { address: string; port: number; nodes: readonly string[] },
+    ) =>
+      `qnetd has decided the split, but ${nodes.join(', ')} cannot make a new connection to it at port ${port} of ${address}. A vote lasts only as long as its present connection.`,
     remedy:
-      "The arbiter's address leads to the standby, so its copy is not started for a test. Promote the standby, or take the address away.",
+      'Check that the vote address leads to the arbiter, that every firewall on the way admits the nodes, and that a redirect lists their present address. Then run `umpire test-arbiter`.',
+    see: ['failover.md#the-nightly-proof'],
+  },
+  vote_path_unproven: {
+    message: (_subject: string, { address, port }: { address: string; port: number }) =>
+      `qnetd has decided the split. No node could test whether port ${port} of ${address} leads to it, so that is not proven.`,
+    remedy: 'Run `umpire test-arbiter` again when this qnetd has a cluster whose nodes Umpire can reach.',
+    see: ['failover.md#the-nightly-proof'],
   },
   proof_failed: {
     message: (_subject: string, { port, detail }: Detail & { port: number }) =>

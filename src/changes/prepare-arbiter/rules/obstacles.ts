@@ -21,7 +21,7 @@ export const arbiterHostFindings = (facts: ArbiterFacts, name: string): Finding[
 export const clientsOf = ({ status }: ArbiterFacts): number =>
   status.kind === 'known' ? status.value.connectedClients : 0;
 
-/** Whether clusters may depend on this qnetd, even if none is connected now. A standby's copy runs for a test, but never starts at boot. */
+/** Whether clusters may depend on this qnetd, even if none is connected now. */
 export const mayServeClusters = (facts: ArbiterFacts, unit: string): boolean =>
   servesOurs(facts) && (clientsOf(facts) > 0 || facts.units.get(unit)?.enabled === 'enabled');
 

@@ -57,6 +57,7 @@ export const STEP_WORDS: Readonly<Record<string, readonly [title: string, undo?:
   'admit-nodes': ['Let the nodes through the firewall'],
   'renew-settings': ['Update the settings of qnetd'],
   'prove-vote': ['Have qnetd decide the split of a stand-in cluster', 'Remove the stand-in cluster'],
+  'prove-vote-path': ['Check that the nodes can reach qnetd'],
   'park-instance': ['Keep qnetd stopped on the standby'],
   'try-instance': ['Test qnetd on the standby', 'Stop it'],
   'reach-standby': ['Check that the node can reach the standby'],
